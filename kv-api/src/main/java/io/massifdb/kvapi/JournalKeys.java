@@ -25,6 +25,13 @@ public final class JournalKeys {
     return KeySpan.prefix(Keys.append(new Key(tablePrefix), INDEX_ID));
   }
 
+  /// Returns the part of a table's journal that belongs to the transaction of a key in any journal.
+  public static KeySpan spanOfTransaction(byte[] tablePrefix, Key key) {
+    byte[] transaction =
+        Arrays.copyOfRange(key.bytes(), key.length() - SUFFIX_BYTES, key.length() - Long.BYTES);
+    return KeySpan.prefix(Keys.append(span(tablePrefix).start(), transaction));
+  }
+
   /// Transactions are spread over 16 shards, so that a busy journal can be split by load.
   public static Key of(byte[] tablePrefix, TransactionId transaction, int step, int part) {
     long begin = transaction.begin().value();

@@ -33,6 +33,7 @@ import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -69,9 +70,17 @@ final class Publishing {
     return publications().applyTo(Restoration.of(selection, ids, target));
   }
 
+  /// Returns the warnings for subscribers of the truncated tables that get their rows back.
+  List<String> remarksOnRefills(CatalogSnapshot catalog, Collection<Long> refilled) {
+    return publications().remarksOnRefills(catalog, refilled);
+  }
+
   /// Completes the transaction that commits the restored catalog.
-  void complete(CatalogSnapshot restored, Transaction writer, JobRun run) {
-    publications().record(restored, writer);
+  ///
+  /// @param refilled the ids of the truncated tables that get their rows back
+  void complete(
+      CatalogSnapshot restored, Collection<Long> refilled, Transaction writer, JobRun run) {
+    publications().record(restored, refilled, writer);
     run.markCommitted(writer);
   }
 
@@ -111,7 +120,7 @@ final class Publishing {
     CatalogDraft draft = catalog.draft(catalog.latest());
     CatalogSnapshot restored = addedTo(draft.recording()).catalog();
     catalog.change(writer, draft, restored);
-    complete(restored, writer, run);
+    complete(restored, List.of(), writer, run);
     return catalog.write(writer, draft);
   }
 

@@ -52,11 +52,10 @@ final class SessionPublishing {
           statement,
           before -> refills.stream().flatMap(it -> it.lockedTables(before).stream()).toList(),
           before -> restored(publishing, before, refills));
-      CatalogSnapshot restored = transaction.context().catalog();
       work.run();
       validateOutgoing(refills);
-
-      publishing.complete(restored, writer, run);
+      publishing.complete(
+          transaction.context().catalog(), Each.map(refills, it -> it.old().id()), writer, run);
     });
   }
 

@@ -46,7 +46,11 @@ public final class DecodedTransaction implements AutoCloseable {
 
   private static void describe(
       TableShape shape, long lsn, Map<Long, TableShape> described, Sink sink) {
-    if (!shape.equals(described.put(shape.descriptor().id(), shape))) {
+    // Another partition may have described their common ancestor differently since.
+    TableShape ancestor = described.get(shape.table().descriptor().id());
+    TableShape own = described.put(shape.descriptor().id(), shape);
+    described.put(shape.table().descriptor().id(), shape);
+    if (!shape.equals(own) || ancestor == null || !shape.describesLike(ancestor)) {
       shape.description().forEach(message -> sink.accept(lsn, message, true));
     }
   }

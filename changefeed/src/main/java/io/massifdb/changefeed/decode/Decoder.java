@@ -9,13 +9,16 @@ import io.massifdb.changefeed.feed.FeedEvent;
 import io.massifdb.changefeed.feed.FeedScope;
 import io.massifdb.changefeed.pgoutput.Messages;
 import io.massifdb.changefeed.pgoutput.OutputOptions;
+import io.massifdb.execution.journal.JournalPointers;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.ChangeQuery;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.sqlengine.state.history.History;
 import io.massifdb.txnlayer.TransactionUnavailableException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 /// catalog as of its commit. Every replay from any position gives the same messages at the same
 /// positions, which clients rely on to resume within a transaction. Confined to one thread.
 public final class Decoder implements AutoCloseable {
+  private static final Duration PAGE_BUDGET = Duration.ofSeconds(2);
+
   private final StreamServices services;
   private final long databaseId;
   private final OutputOptions options;
@@ -172,6 +177,22 @@ public final class Decoder implements AutoCloseable {
     @Override
     public List<KeySpan> spansAfter(Timestamp at) {
       return schemaAt(at).spans();
+    }
+
+    @Override
+    public Map<Timestamp, List<KeySpan>> passingSpans(Timestamp from, Timestamp to) {
+      Map<Timestamp, List<KeySpan>> journals = new TreeMap<>();
+      services
+          .history()
+          .changes()
+          .forEach(
+              ChangeQuery.all(JournalPointers.span(databaseId), from, to),
+              PAGE_BUDGET,
+              pointer ->
+                  journals
+                      .computeIfAbsent(pointer.at(), _ -> new ArrayList<>())
+                      .add(JournalPointers.follow(pointer)));
+      return journals;
     }
 
     /// Bulk-loaded rows carry no commit timestamp, so the feed reads their spans whole.

@@ -25,12 +25,16 @@ final class JournalReplay implements AutoCloseable {
   private final JournalReader reader = new JournalReader();
   private final Set<Long> covered = new HashSet<>();
 
-  /// For each truncated table, whether that came before all its other changes.
-  private final Map<Long, Boolean> truncatedFirst = new HashMap<>();
+  /// The tables that RESTORE created.
+  private final Set<Long> restored = new HashSet<>();
+
+  /// For each restored partition, the ancestors under whose names its rows are not sent.
+  private final Map<Long, List<Long>> withheld = new HashMap<>();
 
   /// The tables truncated in the current step.
   private final List<TableShape> truncated = new ArrayList<>();
 
+  private JournalEntry.TruncateOptions options = JournalEntry.TruncateOptions.NONE;
   private @Nullable NetChanges rewritten;
   private int step;
 
@@ -44,13 +48,14 @@ final class JournalReplay implements AutoCloseable {
 
   /// Whether the journal has all of the transaction's changes to the table.
   boolean covers(long tableId) {
-    return covered.contains(tableId);
+    return covered.contains(tableId) && !restored.contains(tableId);
   }
 
-  /// Whether the recorded changes, applied to an empty table, give the table's rows even without
-  /// the truncations among them.
-  boolean startsEmpty(long tableId, boolean created) {
-    return truncatedFirst.getOrDefault(tableId, created);
+  /// Whether the rows are those of a restored partition whose loss this stream did not send.
+  boolean withholds(TableShape shape) {
+    return withheld
+        .getOrDefault(shape.descriptor().id(), List.of())
+        .contains(shape.table().descriptor().id());
   }
 
   /// Adds a stored part of the journal. Parts must arrive in the order of their positions.
@@ -64,14 +69,12 @@ final class JournalReplay implements AutoCloseable {
       step = JournalKeys.step(key);
     }
     long tableId = KeyCodec.tableId(key.bytes());
-    if (entry.kind() == JournalEntry.Kind.TRUNCATE) {
-      truncatedFirst.put(tableId, !covers(tableId));
-    }
-    if (entry.kind() != JournalEntry.Kind.RESTORE) {
-      covered.add(tableId);
+    (entry.kind() == JournalEntry.Kind.RESTORE ? restored : covered).add(tableId);
+    if (!entry.withheldFrom().isEmpty()) {
+      withheld.put(tableId, entry.withheldFrom());
     }
     TableShape shape = shapes.of(tableId, entry.descriptors());
-    if (shape == null) {
+    if (shape == null || withholds(shape)) {
       return;
     }
     switch (entry.kind()) {
@@ -79,11 +82,12 @@ final class JournalReplay implements AutoCloseable {
       case TRUNCATE, RESTORE -> {
         if (shape.publishes(Publication.Action.TRUNCATE) && !shape.isSentAsAncestor()) {
           truncated.add(shape);
+          options = entry.options();
         }
       }
       case RELOAD -> {
         if (shape.publishes(Publication.Action.UPDATE)) {
-          out.truncate(List.of(shape));
+          out.truncate(List.of(shape), entry.options());
         }
       }
       case REWRITE -> addRewritten(shapes.of(tableId, entry.earlierDescriptors()), shape, entry);
@@ -104,6 +108,7 @@ final class JournalReplay implements AutoCloseable {
     }
   }
 
+  /// A transaction of 0.2.0 sends what that release sent, whichever node serves the stream.
   private void addRewritten(@Nullable TableShape older, TableShape shape, JournalEntry entry) {
     if (older == null) {
       return;
@@ -123,7 +128,7 @@ final class JournalReplay implements AutoCloseable {
 
   /// Finishes the current step. Must also be called after the last part.
   void endStep() {
-    out.truncate(truncated);
+    out.truncate(truncated, options);
     truncated.clear();
     if (rewritten != null) {
       for (MessageList list : List.of(rewritten.deletes, rewritten.updates, rewritten.inserts)) {

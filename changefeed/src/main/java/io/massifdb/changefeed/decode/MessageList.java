@@ -2,6 +2,7 @@ package io.massifdb.changefeed.decode;
 
 import io.massifdb.catalog.publication.ReplicaIdentity;
 import io.massifdb.changefeed.pgoutput.Messages;
+import io.massifdb.execution.journal.JournalEntry;
 import io.massifdb.execution.spill.SpillSpace;
 import io.massifdb.expression.collect.Each;
 import java.util.LinkedHashMap;
@@ -38,9 +39,9 @@ final class MessageList implements AutoCloseable {
     add(List.of(shape), messages.update(shape.table(), before, shape.published(row)));
   }
 
-  void truncate(List<TableShape> shapes) {
+  void truncate(List<TableShape> shapes, JournalEntry.TruncateOptions options) {
     if (!shapes.isEmpty()) {
-      add(List.copyOf(shapes), Messages.truncate(Each.map(shapes, TableShape::table)));
+      add(List.copyOf(shapes), Messages.truncate(Each.map(shapes, TableShape::table), options));
     }
   }
 

@@ -4,7 +4,6 @@ import io.massifdb.catalog.descriptor.Publication;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.changefeed.pgoutput.Messages;
 import io.massifdb.execution.spill.SpillSpace;
-import io.massifdb.sqlengine.transaction.journal.RowVersions;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -12,10 +11,10 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Orders changes whose real order is unknown, at most one per row: those of a rewrite, and those
-/// of a table without a journal. A consumer's constraints hold at every step if it gets the
-/// deletes, then the updates, then the inserts. An update that frees a unique value which an
-/// earlier update may have taken is split into a delete and an insert.
+/// Orders changes whose real order is unknown, at most one per row: those of a table without a
+/// journal, and those that 0.2.0 recorded for a rewrite. A consumer's constraints hold at every
+/// step if it gets the deletes, then the updates, then the inserts. An update that frees a unique
+/// value which an earlier update may have taken is split into a delete and an insert.
 final class NetChanges implements AutoCloseable {
   /// Once this many taken values are tracked, every further update of a unique value is split.
   private static final int TAKEN_VALUES_MAX = 100_000;

@@ -9,7 +9,6 @@ import io.massifdb.kvapi.ChangePosition;
 import io.massifdb.kvapi.ChangeQuery;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Timestamp;
-import io.massifdb.sqlengine.transaction.journal.RowVersions;
 import io.massifdb.txnlayer.TransactionUnavailableException;
 import io.massifdb.txnlayer.changes.ChangeReader;
 import java.time.Duration;
@@ -20,9 +19,9 @@ import java.util.List;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the changes of a commit without a journal that copied a table to a new primary index. The
-/// store cannot tell the copies from the transaction's own changes, so this class compares the
-/// table before and after.
+/// Finds the changes of a commit without a journal that copied a table to a new primary index, as
+/// happens before format version 7 or on a node of 0.2.0. The store cannot tell the copies from the
+/// transaction's own changes, so this class compares the table before and after.
 ///
 /// @param tend called for each row, so that the caller can serve its client or give up
 record Rewrite(

@@ -8,12 +8,14 @@ import io.massifdb.catalog.descriptor.Publication;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.publication.PublishedTable;
 import io.massifdb.catalog.publication.ReplicaIdentity;
 import io.massifdb.changefeed.pgoutput.Messages;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.CompiledExpression;
 import io.massifdb.expression.eval.Evaluator;
 import io.massifdb.expression.vector.Batch;
@@ -21,8 +23,8 @@ import io.massifdb.expression.vector.Vector;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.sqlengine.state.plancache.StatementPlanner;
-import io.massifdb.sqlengine.transaction.journal.RowVersions;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,6 +39,10 @@ final class TableShape {
   private final TableLayout layout;
   private final Messages.Table table;
   private final List<byte[]> description;
+
+  /// The Relation message of the table under whose name the rows are sent.
+  private final byte[] relation;
+
   private final int[] ordinals;
 
   /// For each published action, the filters of which at least one must pass; empty if all rows are
@@ -62,8 +68,10 @@ final class TableShape {
               .formatted(schema, descriptor.name()));
     }
     this.layout = TableLayout.of(descriptor, schema);
-    this.table = new Messages.Table(sentAs, schema, columns, ReplicaIdentity.columnIds(descriptor));
+    List<Integer> keyIds = ReplicaIdentity.columnIds(descriptor);
+    this.table = new Messages.Table(sentAs, schema, columns, keyIds, flagged(sentAs, descriptor));
     this.description = new ArrayList<>(messages.describe(table, catalog));
+    this.relation = description.getLast();
     if (sentAs.id() != descriptor.id()) {
       // As in PostgreSQL, a partition is described too, though no row is sent under its name.
       description.addAll(
@@ -72,7 +80,8 @@ final class TableShape {
                   descriptor,
                   catalog.schema(descriptor.schemaId()).orElseThrow().name(),
                   descriptor.columns().stream().filter(columns::contains).toList(),
-                  table.keyIds()),
+                  keyIds,
+                  keyIds),
               catalog));
     }
     this.ordinals = columns.stream().mapToInt(it -> descriptor.ordinal(it.id())).toArray();
@@ -80,9 +89,22 @@ final class TableShape {
       List<PublishedTable> sending =
           sources.stream().filter(it -> it.publication().actions().contains(action)).toList();
       if (!sending.isEmpty()) {
-        filters.put(action, compile(sending, catalog, planner));
+        // As in PostgreSQL, only the publications that send it as the highest table filter it.
+        List<PublishedTable> filtering =
+            Each.filter(sending, it -> it.sentAs().id() == sentAs.id());
+        filters.put(action, compile(filtering, catalog, planner));
       }
     }
+  }
+
+  /// As in PostgreSQL, a partition is described with the replica identity of the table whose name
+  /// it takes. It keeps its own if a consumer could not find its rows by that one.
+  private static List<Integer> flagged(TableDescriptor sentAs, TableDescriptor table) {
+    List<Integer> own = ReplicaIdentity.columnIds(table);
+    List<Integer> inherited =
+        PartitionTree.columnIds(sentAs, ReplicaIdentity.columnIds(sentAs), table);
+    boolean usable = ReplicaIdentity.isFull(sentAs) || own.isEmpty() || own.containsAll(inherited);
+    return usable && !inherited.isEmpty() ? inherited : own;
   }
 
   private List<CompiledExpression> compile(
@@ -117,6 +139,11 @@ final class TableShape {
   /// The messages that must precede the first row of this shape.
   List<byte[]> description() {
     return description;
+  }
+
+  /// Whether both shapes describe the table under whose name they are sent in the same way.
+  boolean describesLike(TableShape other) {
+    return equals(other) || Arrays.equals(relation, other.relation);
   }
 
   /// Whether it is a partition whose rows are sent under the name of an ancestor.

@@ -7,6 +7,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.changefeed.feed.FeedEvent;
 import io.massifdb.changefeed.pgoutput.Messages;
+import io.massifdb.execution.journal.JournalEntry;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.kvapi.Change;
 import io.massifdb.kvapi.JournalKeys;
@@ -25,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Decodes one commit. A table's changes come from its journal if the transaction kept one, and
 /// else from the versions of its rows. There is no journal for a statement that changes one row in
-/// one request, for restored rows, for a table that was published after the transaction had written
-/// to it, and before format version 7.
+/// one request, for restored rows, for a table that another transaction published after this one
+/// had written to it, and before format version 7.
 final class TransactionDecoder implements AutoCloseable {
   private final PublishedSchema before;
   private final PublishedSchema after;
@@ -82,7 +83,7 @@ final class TransactionDecoder implements AutoCloseable {
     TableShape older = before.tables().get(tableId);
     // A table that this transaction dropped or unpublished still sends its earlier changes.
     TableShape shape = after.tables().getOrDefault(tableId, older);
-    if (shape == null) {
+    if (shape == null || journal.withholds(shape)) {
       return;
     }
     if (!shape.span().contains(key)) {
@@ -129,7 +130,7 @@ final class TransactionDecoder implements AutoCloseable {
         truncated.add(shape);
       }
     });
-    truncations.truncate(truncated);
+    truncations.truncate(truncated, JournalEntry.TruncateOptions.NONE);
     withHiddenDeletes.retainAll(withInserts);
     withHiddenDeletes.forEach(this::warnOfChangedKeys);
     // Rows may have moved between partitions of which only some have a journal.
@@ -144,7 +145,7 @@ final class TransactionDecoder implements AutoCloseable {
         .report((old, row) -> addNet(older, old, shape, row));
   }
 
-  /// A partitioned table counts if its partitions were truncated one by one, or are new.
+  /// Without a journal, a partitioned table counts if all its partitions were truncated or are new.
   private boolean isEmptied(TableShape shape) {
     if (shape.isSentAsAncestor()) {
       return false;
@@ -153,11 +154,7 @@ final class TransactionDecoder implements AutoCloseable {
     for (TableDescriptor leaf : PartitionTree.leaves(after.catalog(), shape.descriptor())) {
       PublishedSchema.Move move = moves.get(leaf.id());
       boolean created = move == PublishedSchema.Move.CREATED;
-      boolean startsEmpty =
-          journal.covers(leaf.id())
-              ? journal.startsEmpty(leaf.id(), created)
-              : created || move == PublishedSchema.Move.TRUNCATED;
-      if (!startsEmpty) {
+      if (journal.covers(leaf.id()) || !(created || move == PublishedSchema.Move.TRUNCATED)) {
         return false;
       }
       any |= !created;

@@ -3,6 +3,7 @@ package io.massifdb.changefeed.feed;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Decides which spans a [ChangeFeed] reads. Answers must depend only on the timestamp, because the
@@ -19,5 +20,11 @@ public interface FeedScope {
   /// otherwise miss them.
   default List<KeySpan> filledAt(Timestamp commit) {
     return List.of();
+  }
+
+  /// Returns spans that are read for one commit only, by that commit. It must lie in (from, to] and
+  /// have written to the trigger span.
+  default Map<Timestamp, List<KeySpan>> passingSpans(Timestamp from, Timestamp to) {
+    return Map.of();
   }
 }

@@ -73,6 +73,15 @@ record WindowPlan(
     }
     since.forEach(
         (span, start) -> add(stretches, span, new ScopeInterval(start, to, ChangeMode.ALL)));
+    if (!triggers.isEmpty()) {
+      scope
+          .passingSpans(from, to)
+          .forEach((commit, passing) -> {
+            var stretch =
+                new ScopeInterval(new Timestamp(commit.value() - 1), commit, ChangeMode.ALL);
+            passing.forEach(span -> add(stretches, span, stretch));
+          });
+    }
     List<ChangeQuery> queries = new ArrayList<>();
     stretches.forEach((stretch, all) -> queries.add(query(stretch, all)));
     return new WindowPlan(to, triggers, spans, queries);

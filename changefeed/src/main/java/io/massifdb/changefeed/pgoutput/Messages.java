@@ -7,6 +7,7 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.publication.ReplicaIdentity;
 import io.massifdb.changefeed.slot.Lsn;
+import io.massifdb.execution.journal.JournalEntry;
 import io.massifdb.expression.bytes.ByteWriter;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.codec.BinaryFormat;
@@ -32,12 +33,14 @@ public record Messages(boolean binary, TextEncoding encoding, EvaluationContext 
 
   /// A table as the client is told about it.
   ///
-  /// @param keyIds the columns of its replica identity
+  /// @param keyIds the columns whose old values an update or a delete sends
+  /// @param flaggedIds the columns that its description marks as the replica identity
   public record Table(
       TableDescriptor descriptor,
       String schema,
       List<ColumnDescriptor> columns,
-      List<Integer> keyIds) {}
+      List<Integer> keyIds,
+      List<Integer> flaggedIds) {}
 
   /// Derived from the timestamp, so it is the same on every replay. It is not unique.
   public static int xid(Timestamp commit) {
@@ -77,7 +80,7 @@ public record Messages(boolean binary, TextEncoding encoding, EvaluationContext 
       if (Integer.toUnsignedLong(type.catalogOid()) >= FIRST_UNKNOWN_OID) {
         messages.add(type(type, catalog));
       }
-      out.writeByte(table.keyIds().contains(column.id()) ? 1 : 0);
+      out.writeByte(table.flaggedIds().contains(column.id()) ? 1 : 0);
       string(out, column.name());
       out.writeInt(type.catalogOid());
       out.writeInt(type.domain() == null ? type.typmod() : -1);
@@ -109,11 +112,10 @@ public record Messages(boolean binary, TextEncoding encoding, EvaluationContext 
     return out.toBytes();
   }
 
-  /// Omits the CASCADE and RESTART IDENTITY flags; every emptied table is listed instead.
-  public static byte[] truncate(List<Table> tables) {
+  public static byte[] truncate(List<Table> tables, JournalEntry.TruncateOptions options) {
     ByteWriter out = start('T');
     out.writeInt(tables.size());
-    out.writeByte(0);
+    out.writeByte((options.cascade() ? 1 : 0) | (options.restartIdentity() ? 2 : 0));
     tables.forEach(table -> out.writeInt((int) table.descriptor().id()));
     return out.toBytes();
   }

@@ -19,7 +19,10 @@ final class JournalCodec {
   static byte[] encode(JournalEntry source) {
     var entry =
         JournalProto.JournalEntry.newBuilder()
-            .setKind(JournalProto.JournalEntry.Kind.valueOf(source.kind().name()));
+            .setKind(JournalProto.JournalEntry.Kind.valueOf(source.kind().name()))
+            .setCascade(source.options().cascade())
+            .setRestartIdentity(source.options().restartIdentity())
+            .addAllWithheldFrom(source.withheldFrom());
     for (RowChange change : source.changes()) {
       var stored = JournalProto.JournalEntry.Change.newBuilder().setUpdate(change.update());
       if (change.before() != null) {
@@ -59,7 +62,9 @@ final class JournalCodec {
                       it.hasAfter() ? decode(it.getAfter()) : null,
                       it.getUpdate())),
           decode(entry.getDescriptorsList()),
-          decode(entry.getEarlierDescriptorsList()));
+          decode(entry.getEarlierDescriptorsList()),
+          new JournalEntry.TruncateOptions(entry.getCascade(), entry.getRestartIdentity()),
+          entry.getWithheldFromList());
     } catch (InvalidProtocolBufferException e) {
       throw new AssertionError("a journal entry is damaged", e);
     }

@@ -9,11 +9,19 @@ import java.util.List;
 /// @param descriptors the descriptors that decide how the table is published, if the transaction
 ///   had changed them by then; no committed catalog version shows such intermediate states
 /// @param earlierDescriptors the same descriptors before a [Kind#REWRITE]
+/// @param withheldFrom the ancestors of a restored partition under whose names its rows are not
+///   sent
 public record JournalEntry(
     Kind kind,
     List<RowChange> changes,
     List<Descriptor> descriptors,
-    List<Descriptor> earlierDescriptors) {
+    List<Descriptor> earlierDescriptors,
+    TruncateOptions options,
+    List<Long> withheldFrom) {
+
+  public record TruncateOptions(boolean cascade, boolean restartIdentity) {
+    public static final TruncateOptions NONE = new TruncateOptions(false, false);
+  }
 
   /// The names are those of `journal.proto`.
   public enum Kind {
@@ -21,19 +29,29 @@ public record JournalEntry(
     ROWS,
     /// The table was emptied, together with the other tables of the step.
     TRUNCATE,
-    /// The rows whose values an ALTER TABLE changed, in no particular order.
+    /// The rows whose values an ALTER TABLE changed, in no particular order. Only 0.2.0 wrote it.
     REWRITE,
-    /// An ALTER TABLE changed a table without a replica identity. All its rows follow.
+    /// An ALTER TABLE changed a table without a replica identity, and all its rows follow. Only
+    /// 0.2.0 wrote it.
     RELOAD,
     /// RESTORE created the table. Its rows are not in the journal.
     RESTORE
   }
 
   public static JournalEntry of(Kind kind, List<Descriptor> descriptors) {
-    return new JournalEntry(kind, List.of(), descriptors, List.of());
+    return new JournalEntry(
+        kind, List.of(), descriptors, List.of(), TruncateOptions.NONE, List.of());
+  }
+
+  public JournalEntry with(TruncateOptions others) {
+    return new JournalEntry(kind, changes, descriptors, earlierDescriptors, others, withheldFrom);
+  }
+
+  public JournalEntry withholdingFrom(List<Long> ancestors) {
+    return new JournalEntry(kind, changes, descriptors, earlierDescriptors, options, ancestors);
   }
 
   JournalEntry with(List<RowChange> rows) {
-    return new JournalEntry(kind, rows, descriptors, earlierDescriptors);
+    return new JournalEntry(kind, rows, descriptors, earlierDescriptors, options, withheldFrom);
   }
 }

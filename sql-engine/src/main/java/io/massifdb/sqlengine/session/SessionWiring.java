@@ -390,7 +390,7 @@ final class SessionWiring {
   }
 
   private DdlRunner ddlRunner(DdlContexts contexts) {
-    var journal = new DdlJournal(transaction, executor, services.spill(), writer);
+    var journal = new DdlJournal(transaction, executor.journal(), writer);
     return new DdlRunner(
         session,
         services.catalog(),

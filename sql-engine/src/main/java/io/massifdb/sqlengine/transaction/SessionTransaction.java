@@ -50,6 +50,7 @@ public final class SessionTransaction {
   private final Savepoints savepoints;
   private final Characteristics characteristics;
   private final List<Consumer<Boolean>> ends = new ArrayList<>();
+  private final List<Runnable> ddlCommits = new ArrayList<>();
   private final SessionAudit audit = new SessionAudit();
   private Status status = Status.IDLE;
   private volatile @Nullable Transaction transaction;
@@ -454,6 +455,9 @@ public final class SessionTransaction {
     Transaction open = transaction;
     try {
       locks.beforeCommit();
+      if (schema.isChanged()) {
+        ddlCommits.forEach(Runnable::run);
+      }
       CatalogCommit written = schema.isChanged() ? schema.write(open()) : null;
       if (written != null) {
         shown.commitsChanges();
@@ -510,6 +514,11 @@ public final class SessionTransaction {
   /// Adds a listener that is told, at the end of each transaction, whether it committed.
   public void onEnd(Consumer<Boolean> listener) {
     ends.add(listener);
+  }
+
+  /// Adds work that may still write, or fail the commit, when a transaction with DDL commits.
+  public void beforeDdlCommit(Runnable work) {
+    ddlCommits.add(work);
   }
 
   /// Ends an internal implicit transaction that only read the catalog.

@@ -10,10 +10,8 @@ import io.massifdb.changefeed.slot.SlotLease;
 import io.massifdb.changefeed.slot.Slots;
 import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.kvapi.Key;
-import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.server.node.Node;
 import io.massifdb.sqltests.TestCluster;
-import io.massifdb.txnlayer.changes.ChangeReader;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.sql.Connection;
@@ -212,35 +210,66 @@ class ChangeStreamTest {
   }
 
   @Test
-  void aRewriteWithoutAJournalSendsTheRowsThatDiffer() throws Exception {
-    run(admin, "INSERT INTO t SELECT g, repeat('x', 100) FROM generate_series(-100, 100) g");
-    ClusterSettings settings = FeedReading.node(CLUSTER, 0).services().settings();
-    settings.override(ChangeReader.PAGE_BYTES, 2_000L);
-    try {
-      commitWithoutJournal(
-          "",
-          "DELETE FROM t WHERE id IN (-100, 1, 100); UPDATE t SET v = 'two' WHERE id = 2",
-          "ALTER TABLE t ALTER id TYPE bigint; INSERT INTO t VALUES (5000000000, 'new')");
-      // The update is split, because the type of its key has changed.
-      assertThat(changes())
-          .containsExactly(
-              "D t K[-100, -]",
-              "D t K[1, -]",
-              "D t K[2, -]",
-              "D t K[100, -]",
-              "I t N[2, two]",
-              "I t N[5000000000, new]");
-    } finally {
-      settings.override(ChangeReader.PAGE_BYTES, ChangeReader.PAGE_BYTES.defaultValue());
-    }
+  void aRewriteThatCouldNotBeToldFromEarlierWritesIsRefused() throws Exception {
+    run(admin, "INSERT INTO t VALUES (1, 'a'), (2, 'b')");
+    assertState(
+        "40001",
+        () ->
+            commitWithoutJournal(
+                "", "UPDATE t SET v = 'c' WHERE id = 2", "ALTER TABLE t ALTER id TYPE bigint"));
+    run(
+        admin,
+        "BEGIN; UPDATE t SET v = 'c' WHERE id = 2; ALTER TABLE t ALTER id TYPE text; COMMIT");
+    assertThat(changes()).containsExactly("U t N[2, c]");
   }
 
   @Test
-  void aRewriteWithoutAJournalOrAnIdentitySendsTheTableAgain() throws Exception {
-    run(admin, "ALTER TABLE t REPLICA IDENTITY NOTHING", "INSERT INTO t VALUES (1, 'a'), (2, 'b')");
-    commitWithoutJournal(
-        "", "UPDATE t SET v = 'c' WHERE id = 2", "ALTER TABLE t ALTER id TYPE bigint");
-    assertThat(changes()).containsExactly("T0 t", "I t N[1, a]", "I t N[2, c]");
+  void aPublicationThatWasRolledBackLeavesNoGapInTheJournal() throws Exception {
+    run(admin, "DROP PUBLICATION p", "CREATE PUBLICATION p");
+    createSlot();
+    try (Connection early = CLUSTER.connect(1)) {
+      run(early, "BEGIN ISOLATION LEVEL READ COMMITTED", "INSERT INTO t VALUES (1)", "SAVEPOINT a");
+      run(early, "ALTER PUBLICATION p ADD TABLE t", "INSERT INTO t VALUES (2)", "ROLLBACK TO a");
+      run(admin, "ALTER PUBLICATION p ADD TABLE t");
+      run(early, "INSERT INTO t VALUES (3)", "COMMIT");
+    }
+    assertThat(changes()).containsExactly("I t N[1, -]", "I t N[3, -]");
+  }
+
+  @Test
+  void aRestoredPartitionIsSentOnlyToThoseWhoLoseItsRows() throws Exception {
+    run(
+        admin,
+        "CREATE TABLE whole (id int) PARTITION BY LIST (id)",
+        "CREATE TABLE one PARTITION OF whole FOR VALUES IN (1)",
+        "CREATE TABLE two PARTITION OF whole FOR VALUES IN (2)",
+        "ALTER PUBLICATION p SET (publish_via_partition_root)",
+        "CREATE PUBLICATION leaves FOR TABLE whole",
+        "INSERT INTO whole VALUES (1), (2)",
+        "SELECT pg_create_logical_replication_slot('leaves', 'pgoutput')");
+    createSlot();
+    try {
+      undo("DROP TABLE one", "one");
+      assertThat(changes()).isEmpty();
+      assertThat(changes("leaves", "leaves")).containsExactly("T0 one", "I one N[1]");
+      undo("TRUNCATE one, two", "whole");
+      assertThat(changes()).isEmpty();
+      assertThat(changes("leaves", "leaves"))
+          .containsExactlyInAnyOrder("T0 one two", "I one N[1]", "I two N[2]");
+      undo("DROP TABLE one; TRUNCATE whole", "whole");
+      assertThat(changes()).containsExactly("T0 whole", "I whole N[2]", "I whole N[1]");
+      undo("DROP TABLE whole", "whole");
+      assertThat(changes())
+          .startsWith("T0 whole")
+          .containsExactlyInAnyOrder("T0 whole", "I whole N[1]", "I whole N[2]");
+    } finally {
+      run(admin, "DROP PUBLICATION leaves", "DROP TABLE IF EXISTS whole");
+    }
+  }
+
+  private void undo(String mistake, String table) throws SQLException {
+    String moment = rows(admin, "SELECT massif_cluster_time()").getFirst();
+    run(admin, mistake, "RESTORE TABLE %s AS OF SYSTEM TIME '%s'".formatted(table, moment));
   }
 
   @Test
@@ -360,7 +389,7 @@ class ChangeStreamTest {
   }
 
   @Test
-  void bulkLoadsAreSentAndRewritesSendOnlyWhatTheyChange() throws Exception {
+  void bulkLoadsAreSentAndRewritesAreNot() throws Exception {
     createSlot();
     run(
         admin,
@@ -373,7 +402,7 @@ class ChangeStreamTest {
         admin,
         "BEGIN; DELETE FROM t WHERE id = 1; ALTER TABLE t ALTER v TYPE varchar USING CASE id WHEN 2"
             + " THEN 'two' ELSE v END; INSERT INTO t VALUES (0, 'new'); COMMIT");
-    assertThat(changes()).containsExactly("D t K[1, -]", "U t N[2, two]", "I t N[0, new]");
+    assertThat(changes()).containsExactly("D t K[1, -]", "I t N[0, new]");
     // Two schema changes in one backlog: the second is judged against the first.
     run(
         admin,
@@ -485,7 +514,11 @@ class ChangeStreamTest {
   }
 
   private List<String> changes() throws SQLException {
-    return PgOutputText.take(admin, "s", "p", false).stream()
+    return changes("s", "p");
+  }
+
+  private List<String> changes(String slot, String publication) throws SQLException {
+    return PgOutputText.take(admin, slot, publication, false).stream()
         .filter(it -> "IUDT".indexOf(it.charAt(0)) >= 0)
         .toList();
   }

@@ -116,8 +116,7 @@ public final class DdlRows {
       return List.of();
     }
     List<TableDescriptor> candidates = StorageKeys.candidates(change, before);
-    List<TableDescriptor> moving =
-        Each.filter(candidates, it -> journal.canRecordMove(it, change.catalog()));
+    List<TableDescriptor> moving = Each.filter(candidates, journal::canRecordMove);
     // ADD PRIMARY KEY can fall back to an index, but ALTER PRIMARY KEY would then do nothing.
     if (moving.size() < candidates.size()
         && Each.any(alter.actions(), it -> it instanceof Ddl.AlterAction.AlterPrimaryKey)) {
@@ -137,7 +136,6 @@ public final class DdlRows {
     CatalogSnapshot after = IndexIds.madeUnique(before, moved, catalogStore::newId).catalog();
     executor.triggers().requireIdle("ALTER TABLE", before, after);
     transaction.change(after, List.of());
-    journal.moved(tableId, before);
     TableDescriptor table = after.table(tableId).orElseThrow();
     if (executor.bulk().moveRows(old, table, executor.memoryBudget(), ownStatements.evaluation())
         > 0) {

@@ -451,7 +451,7 @@ public final class DdlRunner {
     executor.triggers().requireIdle("TRUNCATE", before, after);
     locks(statement, false, context).changing(SchemaChange.of(after), false).take();
     transaction.change(after, List.of(new SchemaWork.RemoveStatistics(emptied)));
-    journal.truncated(emptied);
+    journal.truncated(statement, emptied);
   }
 
   private void split(Ddl.Alter alter) {

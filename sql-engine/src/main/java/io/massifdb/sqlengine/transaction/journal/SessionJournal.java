@@ -1,5 +1,7 @@
 package io.massifdb.sqlengine.transaction.journal;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -7,38 +9,74 @@ import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.publication.PublishedTable;
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.access.Journal;
+import io.massifdb.execution.access.TransactionAccess;
 import io.massifdb.execution.journal.JournalEntry;
+import io.massifdb.execution.journal.JournalPointers;
 import io.massifdb.execution.journal.JournalStep;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.FormatFeature;
+import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// The journal of a session's transaction.
+/// Decides which changes of a session's transaction belong to publications, whichever path writes
+/// them. As in PostgreSQL, that depends on the catalog at the point of the change, so each entry
+/// carries the transaction's own DDL up to there, and the rows that DDL rewrites are no changes.
+///
+/// A stream sends the versions of a table's rows if it finds no journal. So the commit adds an
+/// empty entry wherever those versions hold more than the changes that were recorded.
 public final class SessionJournal implements Journal {
   private final SessionTransaction transaction;
   private final ClusterSettings settings;
-
-  /// Whether each table is journaled. The first write to a table decides for the whole transaction,
-  /// even if the table is published later, so a journal is either complete or absent.
-  private final Map<Long, Boolean> recorded = new HashMap<>();
-
+  private final Map<Long, Use> used = new TreeMap<>();
   private final Set<Long> paused = new TreeSet<>();
   private int steps;
+
+  /// Which changes of a table are recorded. The transaction's first write to it decides.
+  private enum Coverage {
+    /// The table was published. Streams leave out what is recorded while it is not.
+    ALL,
+    /// The table was not published, so changes count once the transaction's own DDL publishes it.
+    /// If another transaction publishes it, nothing is recorded: a subscriber may have copied the
+    /// table without the earlier changes, and needs them too.
+    FROM_OWN_DDL,
+    /// The cluster's format has no journals.
+    NONE
+  }
+
+  /// What the transaction has done with one table.
+  private static final class Use {
+    final Coverage coverage;
+
+    /// The first descriptors that an entry carried; empty until then.
+    List<Descriptor> descriptors = List.of();
+
+    boolean hadOtherDescriptors;
+
+    /// Set with the descriptors, since the table may be gone at the commit.
+    long databaseId;
+
+    Use(Coverage coverage) {
+      this.coverage = coverage;
+    }
+  }
 
   public SessionJournal(SessionTransaction transaction, ClusterSettings settings) {
     this.transaction = transaction;
     this.settings = settings;
+    transaction.beforeDdlCommit(this::complete);
     transaction.onEnd(_ -> {
-      if (!recorded.isEmpty()) {
-        recorded.clear();
+      if (!used.isEmpty()) {
+        used.clear();
       }
       steps = 0;
     });
@@ -46,9 +84,23 @@ public final class SessionJournal implements Journal {
 
   @Override
   public @Nullable JournalEntry heading(long tableId) {
-    return records(tableId) && !paused.contains(tableId)
-        ? JournalEntry.of(JournalEntry.Kind.ROWS, ownDescriptors(tableId, transaction.catalog()))
-        : null;
+    return paused.contains(tableId) ? null : heading(JournalEntry.Kind.ROWS, tableId);
+  }
+
+  /// An entry without rows for the table as it is now, or null if its changes are not recorded.
+  public @Nullable JournalEntry heading(JournalEntry.Kind kind, long tableId) {
+    if (!records(tableId)) {
+      return null;
+    }
+    List<Descriptor> descriptors = ownDescriptors(tableId);
+    Use use = use(tableId);
+    if (use.descriptors.isEmpty() && !descriptors.isEmpty()) {
+      use.descriptors = descriptors;
+      use.databaseId = transaction.catalog().table(tableId).orElseThrow().databaseId();
+    } else if (!use.hadOtherDescriptors) {
+      use.hadOtherDescriptors = !use.descriptors.equals(descriptors);
+    }
+    return JournalEntry.of(kind, descriptors);
   }
 
   @Override
@@ -57,29 +109,28 @@ public final class SessionJournal implements Journal {
     return new JournalStep(data::put, transaction.open().id(), steps);
   }
 
-  public boolean records(long tableId) {
-    Boolean decided = recorded.get(tableId);
-    if (decided == null) {
-      CatalogSnapshot catalog = transaction.catalog();
-      decided = settings.isActive(FormatFeature.ORDERED_CHANGES) && isPublished(tableId, catalog);
-      recorded.put(tableId, decided);
+  /// Starts a step outside any write operator.
+  public JournalStep nextStep() {
+    return nextStep(new TransactionAccess(transaction.open(), false));
+  }
+
+  /// Whether streams would take the table's changes from the versions of its rows, where they
+  /// cannot tell a row that DDL has moved from one that was changed.
+  public boolean isSentWithoutJournal(long tableId) {
+    return switch (use(tableId).coverage) {
+      case ALL -> false;
+      case FROM_OWN_DDL -> isPublished(tableId, committed());
+      case NONE -> isPublished(tableId, transaction.catalog());
+    };
+  }
+
+  /// Runs DDL's own writes to these tables, which streams do not send.
+  public void rewriting(Set<Long> tables, Runnable work) {
+    for (long id : tables) {
+      if (use(id).coverage == Coverage.FROM_OWN_DDL) {
+        requireNotPublishedByOthers(id);
+      }
     }
-    return decided;
-  }
-
-  /// Whether the table would be journaled if it were published. Unlike [#records], this does not
-  /// fix the decision.
-  public boolean wouldRecord(long tableId) {
-    return recorded.getOrDefault(tableId, settings.isActive(FormatFeature.ORDERED_CHANGES));
-  }
-
-  private static boolean isPublished(long tableId, CatalogSnapshot catalog) {
-    TableDescriptor table = catalog.table(tableId).orElse(null);
-    return table != null && !PublishedTable.of(table, catalog).isEmpty();
-  }
-
-  /// Runs work whose writes to these tables the caller records itself.
-  public void pausing(Set<Long> tables, Runnable work) {
     List<Long> added = tables.stream().filter(it -> !paused.contains(it)).toList();
     paused.addAll(added);
     try {
@@ -89,15 +140,91 @@ public final class SessionJournal implements Journal {
     }
   }
 
-  public JournalEntry rewriteHeading(long tableId, CatalogSnapshot before) {
-    return new JournalEntry(
-        JournalEntry.Kind.REWRITE,
-        List.of(),
-        ownDescriptors(tableId, transaction.catalog()),
-        ownDescriptors(tableId, before));
+  private boolean records(long tableId) {
+    return switch (use(tableId).coverage) {
+      case ALL -> true;
+      case FROM_OWN_DDL ->
+          transaction.schema().catalogBefore() != null
+              && isPublished(tableId, transaction.catalog())
+              && !isPublished(tableId, committed());
+      case NONE -> false;
+    };
   }
 
-  public List<Descriptor> ownDescriptors(long tableId, CatalogSnapshot catalog) {
+  private Use use(long tableId) {
+    return used.computeIfAbsent(tableId, _ -> new Use(coverage(tableId)));
+  }
+
+  private Coverage coverage(long tableId) {
+    if (!settings.isActive(FormatFeature.ORDERED_CHANGES)) {
+      return Coverage.NONE;
+    }
+    CatalogSnapshot committed = transaction.schema().catalogBefore();
+    return isPublished(tableId, transaction.catalog())
+            || (committed != null && isPublished(tableId, committed))
+        ? Coverage.ALL
+        : Coverage.FROM_OWN_DDL;
+  }
+
+  private static boolean isPublished(long tableId, CatalogSnapshot catalog) {
+    TableDescriptor table = catalog.table(tableId).orElse(null);
+    return table != null && !PublishedTable.of(table, catalog).isEmpty();
+  }
+
+  private CatalogSnapshot committed() {
+    return requireNonNullElse(transaction.schema().catalogBefore(), transaction.catalog());
+  }
+
+  private void requireNotPublishedByOthers(long tableId) {
+    if (isPublished(tableId, committed())) {
+      throw new SqlException(
+          SqlState.SERIALIZATION_FAILURE,
+          "table \"%s\" was published by a concurrent transaction"
+              .formatted(committed().table(tableId).orElseThrow().name()),
+          "This transaction wrote to the table before that, and did not record its changes.",
+          "The transaction might succeed if retried.");
+    }
+  }
+
+  /// Writes the empty entries and the pointers. No rollback to a savepoint can undo them here.
+  private void complete() {
+    CatalogSnapshot before = committed();
+    CatalogSnapshot after = transaction.catalog();
+    for (TableDescriptor table : after.tablesChangedSince(before)) {
+      if (before
+          .table(table.id())
+          .filter(it -> !it.isView() && it.primary().id() != table.primary().id())
+          .isPresent()) {
+        var _ = use(table.id());
+      }
+    }
+    JournalStep step = nextStep();
+    int pointers = 0;
+    for (Map.Entry<Long, Use> each : used.entrySet()) {
+      long id = each.getKey();
+      Use use = each.getValue();
+      if (use.coverage == Coverage.FROM_OWN_DDL && !use.descriptors.isEmpty()) {
+        requireNotPublishedByOthers(id);
+      }
+      boolean mayBeRewritten =
+          before.table(id).isPresent() && !before.table(id).equals(after.table(id));
+      if (records(id) && (mayBeRewritten || use.coverage == Coverage.FROM_OWN_DDL)) {
+        step.write(id, JournalEntry.of(JournalEntry.Kind.ROWS, List.of()));
+      }
+      if (!use.descriptors.isEmpty()
+          && (use.hadOtherDescriptors
+              || after.table(id).isEmpty()
+              || !use.descriptors.equals(ownDescriptors(id)))) {
+        Key key = JournalPointers.key(use.databaseId, transaction.open().id(), pointers++);
+        transaction.open().put(key, JournalPointers.value(id), null);
+      }
+    }
+  }
+
+  /// Returns the descriptors that decide how the table is published, if the transaction has changed
+  /// them.
+  private List<Descriptor> ownDescriptors(long tableId) {
+    CatalogSnapshot catalog = transaction.catalog();
     CatalogSnapshot committed = transaction.schema().catalogBefore();
     if (committed == null) {
       return List.of();

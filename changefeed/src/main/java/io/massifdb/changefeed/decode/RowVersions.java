@@ -1,4 +1,4 @@
-package io.massifdb.sqlengine.transaction.journal;
+package io.massifdb.changefeed.decode;
 
 import static java.util.Objects.requireNonNull;
 
@@ -13,10 +13,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Compares rows of two versions of a table as a consumer sees them: by the text of their values.
-public final class RowVersions {
+final class RowVersions {
   private RowVersions() {}
 
-  public static @Nullable Object[] decode(TableLayout layout, KeyValue stored) {
+  static @Nullable Object[] decode(TableLayout layout, KeyValue stored) {
     @Nullable Object[] row = new @Nullable Object[layout.columns().size()];
     layout.primary().decode(stored.key().bytes(), requireNonNull(stored.value()), row);
     return row;
@@ -24,7 +24,7 @@ public final class RowVersions {
 
   /// Finds the same column in another version of the table. A column whose type changed may have
   /// another id there.
-  public static @Nullable ColumnDescriptor counterpart(
+  private static @Nullable ColumnDescriptor counterpart(
       ColumnDescriptor column, TableDescriptor other) {
     return other
         .findColumn(column.id())
@@ -35,7 +35,7 @@ public final class RowVersions {
 
   /// Whether a consumer that applies the same schema change to the old row ends up with the new
   /// row.
-  public static boolean showSame(
+  static boolean showSame(
       List<ColumnDescriptor> columns,
       TableDescriptor table,
       @Nullable Object[] row,
@@ -51,7 +51,7 @@ public final class RowVersions {
     return true;
   }
 
-  public static @Nullable String text(@Nullable Object value, ColumnDescriptor column) {
+  private static @Nullable String text(@Nullable Object value, ColumnDescriptor column) {
     if (value == null) {
       return null;
     }
