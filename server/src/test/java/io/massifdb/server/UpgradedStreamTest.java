@@ -28,6 +28,18 @@ class UpgradedStreamTest {
           CREATE PUBLICATION up FOR TABLE streamed WITH (publish_via_partition_root)
           """);
       admin.execute("SELECT pg_create_logical_replication_slot('up', 'pgoutput')");
+      // Without a journal, the rows before and after a rewrite are compared.
+      admin.execute(
+          """
+          CREATE TABLE keyed (id int PRIMARY KEY); CREATE TABLE keyless (id int, v int);
+          INSERT INTO keyed VALUES (1), (2); INSERT INTO keyless VALUES (1, 1), (2, 2)
+          """);
+      admin.execute("ALTER PUBLICATION up ADD TABLE keyed, keyless");
+      admin.execute("DELETE FROM keyed WHERE id = 1; ALTER TABLE keyed ALTER id TYPE bigint");
+      admin.execute(
+          """
+          TRUNCATE keyless; INSERT INTO keyless VALUES (3, 3); ALTER TABLE keyless ALTER v TYPE text
+          """);
       admin.execute(
           """
           BEGIN; TRUNCATE streamed; CREATE TABLE ninth PARTITION OF streamed FOR VALUES IN (9);
@@ -45,7 +57,8 @@ class UpgradedStreamTest {
                 'up', NULL, NULL, 'proto_version', '1', 'publication_names', 'up')
               """)) {
         assertThat(kinds.next()).isTrue();
-        assertThat(kinds.getString(1).replace("R", "")).isEqualTo("BTIC" + "BDIC" + "BUUC");
+        assertThat(kinds.getString(1).replace("R", ""))
+            .isEqualTo("BDC" + "BTIC" + "BTIC" + "BDIC" + "BUUC");
       }
     }
   }

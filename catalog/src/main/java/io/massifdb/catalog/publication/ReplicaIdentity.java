@@ -10,6 +10,7 @@ import io.massifdb.catalog.descriptor.TableReplication;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -63,40 +64,48 @@ public final class ReplicaIdentity {
   public static Optional<Supplier<SqlException>> refusal(
       Publication.Action action, TableDescriptor table, CatalogSnapshot catalog) {
     boolean update = action == Publication.Action.UPDATE;
-    for (PublishedTable published : PublishedTable.of(table, catalog)) {
-      if (!published.publication().actions().contains(action)) {
-        continue;
-      }
-      String refusal =
-          "cannot %s table \"%s\"".formatted(update ? "update" : "delete from", table.name());
-      List<Integer> identity = columnIds(table);
-      String filter = published.filterSql();
-      if (filter != null && !identity.containsAll(StoredText.ownColumns(filter))) {
-        return Optional.of(() ->
-            new SqlException(SqlState.INVALID_COLUMN_REFERENCE, refusal)
-                .withDetail(
-                    "Column used in the publication WHERE expression is not part of the replica"
-                        + " identity."));
-      }
-      if (!published.columnIds().isEmpty()
-          && (isFull(table) || !published.columnIds().containsAll(identity))) {
-        return Optional.of(() ->
-            new SqlException(SqlState.INVALID_COLUMN_REFERENCE, refusal)
-                .withDetail(
-                    "Column list used by the publication does not cover the replica identity."));
-      }
-      if (identity.isEmpty()) {
-        return Optional.of(() ->
-            new SqlException(
-                    SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-                    refusal
-                        + " because it does not have a replica identity and publishes "
-                        + (update ? "updates" : "deletes"))
-                .withHint(
-                    "To enable %s the table, set REPLICA IDENTITY using ALTER TABLE."
-                        .formatted(update ? "updating" : "deleting from")));
-      }
+    List<PublishedTable> sending =
+        Each.filter(
+            PublishedTable.of(table, catalog), it -> it.publication().actions().contains(action));
+    if (sending.isEmpty()) {
+      return Optional.empty();
+    }
+    String refusal =
+        "cannot %s table \"%s\"".formatted(update ? "update" : "delete from", table.name());
+    List<Integer> identity = columnIds(table);
+    if (Each.any(sending, it -> !identity.containsAll(filtered(it)))) {
+      return Optional.of(() ->
+          new SqlException(SqlState.INVALID_COLUMN_REFERENCE, refusal)
+              .withDetail(
+                  "Column used in the publication WHERE expression is not part of the replica"
+                      + " identity."));
+    }
+    if (Each.any(
+        sending,
+        it ->
+            !it.columnIds().isEmpty()
+                && (isFull(table) || !it.columnIds().containsAll(identity)))) {
+      return Optional.of(() ->
+          new SqlException(SqlState.INVALID_COLUMN_REFERENCE, refusal)
+              .withDetail(
+                  "Column list used by the publication does not cover the replica identity."));
+    }
+    if (identity.isEmpty()) {
+      return Optional.of(() ->
+          new SqlException(
+                  SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+                  refusal
+                      + " because it does not have a replica identity and publishes "
+                      + (update ? "updates" : "deletes"))
+              .withHint(
+                  "To enable %s the table, set REPLICA IDENTITY using ALTER TABLE."
+                      .formatted(update ? "updating" : "deleting from")));
     }
     return Optional.empty();
+  }
+
+  private static List<Integer> filtered(PublishedTable published) {
+    String filter = published.filterSql();
+    return filter == null ? List.of() : StoredText.ownColumns(filter);
   }
 }

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Generates a [History] from a seed, in SQL that PostgreSQL 15 and MassifDB share.
@@ -26,6 +27,11 @@ public final class HistoryGenerator {
     /// Tables, columns, keys and partitions, in steps of [Kind#SCHEMA].
     SCHEMA
   }
+
+  /// PostgreSQL 15 keeps what it knows of a partition when only an ancestor changes, until any
+  /// publication changes. This statement does nothing else.
+  private static final String DESCRIBE_AGAIN =
+      "CREATE PUBLICATION passing; DROP PUBLICATION passing";
 
   private final Random random;
   private final Scope scope;
@@ -66,8 +72,8 @@ public final class HistoryGenerator {
   private History history(int episodes) {
     List<String> setup = new ArrayList<>(HistoryTable.TRIGGERS);
     tables.forEach(table -> setup.add(writes.insert(table).sql()));
-    setup.add("CREATE PUBLICATION p FOR %s WITH (%s)".formatted(members(null), options()));
-    setup.add("CREATE PUBLICATION q FOR %s WITH (%s)".formatted(members(null), options()));
+    setup.add(creation("p", null));
+    setup.add(creation("q", null));
     setup.add(
         "CREATE PUBLICATION everything FOR ALL TABLES WITH (publish_via_partition_root = %s)"
             .formatted(random.nextBoolean()));
@@ -163,11 +169,10 @@ public final class HistoryGenerator {
     add(
         Kind.PUBLICATION,
         switch (random.nextInt(6)) {
-          case 0, 1 -> "ALTER PUBLICATION %s SET (%s)".formatted(publication, options());
-          case 2 ->
-              "DROP PUBLICATION %s; CREATE PUBLICATION %1$s FOR %s"
-                  .formatted(publication, members(table));
-          default -> "ALTER PUBLICATION %s SET %s".formatted(publication, members(table));
+          case 0, 1 ->
+              "ALTER PUBLICATION %s SET (%s)".formatted(publication, options(random.nextBoolean()));
+          case 2, 3 -> "DROP PUBLICATION " + publication + "; " + creation(publication, table);
+          default -> "ALTER PUBLICATION %s SET %s".formatted(publication, members(table, false));
         });
   }
 
@@ -180,22 +185,28 @@ public final class HistoryGenerator {
         Kind.PUBLICATION,
         all
             ? "DROP PUBLICATION p; CREATE PUBLICATION p FOR ALL TABLES"
-            : "ALTER PUBLICATION p ADD TABLE " + member(table, listsColumns));
+            : "ALTER PUBLICATION p ADD TABLE " + member(table, listsColumns, false));
     steps.add(writes.any(table));
     add(
         Kind.PUBLICATION,
         all
-            ? "DROP PUBLICATION p; CREATE PUBLICATION p FOR " + members(null)
+            ? "DROP PUBLICATION p; " + creation("p", null)
             : "ALTER PUBLICATION p DROP TABLE " + table.name);
   }
 
+  private String creation(String publication, @Nullable HistoryTable likely) {
+    boolean viaRoot = random.nextBoolean();
+    return "CREATE PUBLICATION %s FOR %s WITH (%s)"
+        .formatted(publication, members(likely, viaRoot), options(viaRoot));
+  }
+
   /// @param likely a table that is listed more often than the others
-  private String members(@Nullable HistoryTable likely) {
+  private String members(@Nullable HistoryTable likely, boolean viaRoot) {
     boolean schema = random.nextInt(3) == 0;
     List<String> members = new ArrayList<>();
     for (HistoryTable table : tables) {
       if (random.nextInt(10) < (table == likely ? 7 : 4)) {
-        members.add(member(table, listsColumns && !schema));
+        members.add(member(table, listsColumns && !schema, viaRoot));
       }
     }
     Collections.shuffle(members, random);
@@ -206,8 +217,8 @@ public final class HistoryGenerator {
 
   /// PostgreSQL cannot change the type of a column that a filter or a column list names, so they
   /// leave out `n`, and `s.other` has neither.
-  private String member(HistoryTable table, boolean mayListColumns) {
-    if (table.is("s.other") || (table.isPartitioned() && random.nextInt(3) > 0)) {
+  private String member(HistoryTable table, boolean mayListColumns, boolean viaRoot) {
+    if (table.is("s.other") || (table.isPartitioned() && !viaRoot)) {
       return table.name;
     }
     return table.name
@@ -215,16 +226,34 @@ public final class HistoryGenerator {
         + pick(List.of("", "", "", " WHERE (id % 2 = 0)", " WHERE (id > 1500000)"));
   }
 
-  private String options() {
+  private String options(boolean viaRoot) {
     List<String> actions = new ArrayList<>(List.of("insert", "update", "delete", "truncate"));
     if (random.nextInt(3) == 0) {
       actions.removeIf(_ -> random.nextInt(3) == 0);
     }
     return "publish = '%s', publish_via_partition_root = %s"
-        .formatted(String.join(", ", actions), random.nextBoolean());
+        .formatted(String.join(", ", actions), viaRoot);
+  }
+
+  /// A root and its partitions change together: where their identities do not fit, MassifDB sends
+  /// more than PostgreSQL, so that a subscriber still finds the rows.
+  private void changeIdentityOfTree(HistoryTable root) {
+    for (String identity : List.of("FULL", "DEFAULT")) {
+      add(
+          Kind.PUBLICATION,
+          tables.stream()
+              .filter(it -> it == root || (it.isPartition() && it.firstBand >= root.firstBand))
+              .map(it -> "ALTER TABLE " + it.name + " REPLICA IDENTITY " + identity)
+              .collect(Collectors.joining("; ")));
+      write(root);
+    }
   }
 
   private void changeIdentity(HistoryTable table) {
+    if (table.isPartitioned()) {
+      changeIdentityOfTree(table);
+      return;
+    }
     String usual = table.is("coded") ? "USING INDEX code" : table.isKeyless() ? "FULL" : "DEFAULT";
     String alter = "ALTER TABLE " + table.name + " REPLICA IDENTITY ";
     if (random.nextInt(3) == 0) {
@@ -264,11 +293,12 @@ public final class HistoryGenerator {
     String bare = table.home.replace("s.", "");
     boolean renames = random.nextBoolean();
     String elsewhere = schema.equals("s") ? "public" : "s";
-    alter(table, renames ? "RENAME TO moved" : "SET SCHEMA " + elsewhere);
+    String after = table.isPartitioned() ? "; " + DESCRIBE_AGAIN : "";
+    alter(table, (renames ? "RENAME TO moved" : "SET SCHEMA " + elsewhere) + after);
     table.name = renames ? schema + ".moved" : elsewhere + "." + bare;
     steps.add(writes.any(table));
     write(table);
-    alter(table, renames ? "RENAME TO " + bare : "SET SCHEMA " + schema);
+    alter(table, (renames ? "RENAME TO " + bare : "SET SCHEMA " + schema) + after);
     table.name = table.home;
   }
 
@@ -277,7 +307,9 @@ public final class HistoryGenerator {
     String bare = table.home.replace("s.", "");
     table.name = table.is("s.other") ? "s.fresh" : "fresh";
     String source =
-        random.nextBoolean() ? "SELECT id, n, v FROM " + table.home : writes.query(table);
+        random.nextBoolean()
+            ? "SELECT id, n, v FROM " + table.home + " ORDER BY id"
+            : writes.query(table);
     add(Kind.SCHEMA, "CREATE TABLE %s AS %s".formatted(table.name, source));
     alter(table, table.isKeyless() ? "REPLICA IDENTITY FULL" : "ADD PRIMARY KEY (id)");
     if (random.nextBoolean()) {

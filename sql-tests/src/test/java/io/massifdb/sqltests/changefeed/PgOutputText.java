@@ -16,6 +16,16 @@ import java.util.Map;
 /// Prints the messages of `pgoutput` without what differs between servers: oids and times.
 final class PgOutputText {
   private final Map<Integer, String> tables = new HashMap<>();
+  private final boolean namesByDescription;
+
+  PgOutputText() {
+    this(false);
+  }
+
+  /// @param namesByDescription whether a message shows its table's last description for its name
+  PgOutputText(boolean namesByDescription) {
+    this.namesByDescription = namesByDescription;
+  }
 
   String of(ByteBuffer in) {
     char kind = (char) in.get();
@@ -49,13 +59,13 @@ final class PgOutputText {
     int oid = in.getInt();
     String schema = string(in);
     String name = string(in);
-    tables.put(oid, name);
     text.append(" %s.%s %c".formatted(schema, name, (char) in.get()));
     for (int columns = in.getShort(); columns > 0; columns--) {
       text.append(in.get() == 1 ? " *" : " ").append(string(in));
       int type = in.getInt();
       text.append(':').append(type > 0 && type < 10_000 ? type : 0).append(':').append(in.getInt());
     }
+    tables.put(oid, namesByDescription ? "{" + text.substring(2) + "}" : name);
   }
 
   private static List<String> tuple(ByteBuffer in) {
@@ -96,18 +106,28 @@ final class PgOutputText {
   /// Consumes the slot's changes through SQL.
   static List<String> take(Connection connection, String slot, String publication, boolean binary)
       throws SQLException {
+    return new PgOutputText().read(connection, "get", slot, publication, binary);
+  }
+
+  /// Reads the slot's changes without consuming them.
+  List<String> peek(Connection connection, String slot, String publications) throws SQLException {
+    return read(connection, "peek", slot, publications, false);
+  }
+
+  private List<String> read(
+      Connection connection, String how, String slot, String publications, boolean binary)
+      throws SQLException {
     String sql =
         """
-        SELECT data FROM pg_logical_slot_get_binary_changes(
+        SELECT data FROM pg_logical_slot_%s_binary_changes(
           '%s', NULL, NULL, 'proto_version', '1', 'publication_names', '%s', 'binary', '%s')\
         """
-            .formatted(slot, publication, binary);
-    PgOutputText text = new PgOutputText();
+            .formatted(how, slot, publications, binary);
     List<String> messages = new ArrayList<>();
     try (java.sql.Statement statement = connection.createStatement();
         ResultSet rows = statement.executeQuery(sql)) {
       while (rows.next()) {
-        messages.add(text.of(ByteBuffer.wrap(rows.getBytes(1))));
+        messages.add(of(ByteBuffer.wrap(rows.getBytes(1))));
       }
     }
     return messages;

@@ -3,6 +3,7 @@ package io.massifdb.sqlengine.statement.ddl.rows;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ColumnDescriptor.Filling;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableTriggers;
 import io.massifdb.ddl.Names;
@@ -80,10 +81,19 @@ public final class ColumnBackfill {
       copy(role);
       return true;
     }
-    new ColumnRewrite(executor.internal(), transaction.catalog())
+    new ColumnRewrite(executor.internal(), withoutPublications())
         .fill(role, List.copyOf(replaced.values()));
     updateComputed(role);
     return false;
+  }
+
+  /// Streams do not send the updates of a rewrite, so these need no replica identity.
+  private CatalogSnapshot withoutPublications() {
+    CatalogSnapshot catalog = transaction.catalog();
+    DatabaseDescriptor database = catalog.database(table().databaseId()).orElseThrow();
+    return database.publications().isEmpty()
+        ? catalog
+        : catalog.with(database.withPublications(List.of()));
   }
 
   private TableDescriptor table() {
@@ -162,7 +172,7 @@ public final class ColumnBackfill {
         table = table.withColumn(column.id(), RowRewrite::keepingValues);
       }
     }
-    CatalogSnapshot catalog = transaction.catalog();
+    CatalogSnapshot catalog = withoutPublications();
     var _ =
         executor
             .internal()

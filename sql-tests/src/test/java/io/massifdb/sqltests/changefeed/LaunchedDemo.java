@@ -1,0 +1,44 @@
+package io.massifdb.sqltests.changefeed;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/// One node of another build, such as the last release, started by that build's launcher.
+record LaunchedDemo(Process process, int port) implements AutoCloseable {
+  static LaunchedDemo start(String launcher, Path log) throws IOException, InterruptedException {
+    int port = freePort();
+    Process process =
+        new ProcessBuilder(
+                launcher,
+                "demo",
+                "--no-shell",
+                "--nodes=1",
+                "--sql-port=" + port,
+                "--http-port=" + freePort())
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile())
+            .start();
+    while (Files.readString(log).lines().noneMatch(it -> it.startsWith("ready"))) {
+      if (!process.isAlive()) {
+        throw new IOException(launcher + " ended:\n" + Files.readString(log));
+      }
+      Thread.sleep(100);
+    }
+    return new LaunchedDemo(process, port);
+  }
+
+  private static int freePort() throws IOException {
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      return socket.getLocalPort();
+    }
+  }
+
+  @Override
+  public void close() {
+    process.destroy();
+    process.onExit().join();
+  }
+}
