@@ -139,6 +139,10 @@ BEGIN; CREATE TABLE twig AS SELECT 1 AS id, text 'loaded' AS v; ALTER TABLE tree
 BEGIN; CREATE TABLE brief PARTITION OF tree DEFAULT; INSERT INTO tree VALUES (2); DROP TABLE brief; COMMIT
 TRUNCATE twig
 DROP TABLE late, tree; ALTER PUBLICATION p SET (publish_via_partition_root = false)
+-- A key that is equal but not identical is sent too.
+CREATE TABLE scaled (k numeric PRIMARY KEY); ALTER PUBLICATION p ADD TABLE scaled; INSERT INTO scaled VALUES (1.0)
+UPDATE scaled SET k = 1.00
+DROP TABLE scaled
 -- Refusals.
 CREATE PUBLICATION p
 CREATE PUBLICATION q FOR TABLE nowhere

@@ -18,6 +18,7 @@ import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.CompiledExpression;
 import io.massifdb.expression.eval.Evaluator;
+import io.massifdb.expression.value.Datums;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
 import io.massifdb.kvapi.KeySpan;
@@ -27,7 +28,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -225,7 +225,7 @@ final class TableShape {
   boolean keyDiffers(@Nullable Object[] row, TableShape older, @Nullable Object[] old) {
     return table.keyIds().stream()
         .anyMatch(id ->
-            !Objects.deepEquals(row[descriptor.ordinal(id)], old[older.descriptor.ordinal(id)]));
+            !Datums.areIdentical(row[descriptor.ordinal(id)], old[older.descriptor.ordinal(id)]));
   }
 
   boolean showsSame(@Nullable Object[] row, TableShape older, @Nullable Object[] old) {

@@ -7,8 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// One node of another build, such as the last release, started by that build's launcher.
-record LaunchedDemo(Process process, int port) implements AutoCloseable {
-  static LaunchedDemo start(String launcher, Path log) throws IOException, InterruptedException {
+public record LaunchedDemo(Process process, int port) implements AutoCloseable {
+  public static LaunchedDemo start(String launcher, Path log)
+      throws IOException, InterruptedException {
     int port = freePort();
     Process process =
         new ProcessBuilder(
