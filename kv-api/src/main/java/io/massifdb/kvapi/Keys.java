@@ -81,8 +81,19 @@ public final class Keys {
 
   /// The id with which all keys of a table start: one byte below 240, else 240 + n and n + 1 bytes.
   public static Key tablePrefix(Key key) {
-    int first = key.bytes()[0] & 0xFF;
-    return new Key(
-        Arrays.copyOf(key.bytes(), Math.min(key.length(), first < 240 ? 1 : first - 238)));
+    return new Key(Arrays.copyOf(key.bytes(), endOfId(key, 0)));
+  }
+
+  /// The two ids with which all keys of an index start.
+  public static Key indexPrefix(Key key) {
+    return new Key(Arrays.copyOf(key.bytes(), endOfId(key, endOfId(key, 0))));
+  }
+
+  private static int endOfId(Key key, int start) {
+    if (start == key.length()) {
+      return start;
+    }
+    int first = key.bytes()[start] & 0xFF;
+    return Math.min(key.length(), start + (first < 240 ? 1 : first - 238));
   }
 }

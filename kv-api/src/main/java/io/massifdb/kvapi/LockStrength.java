@@ -20,4 +20,8 @@ public enum LockStrength {
   public boolean isExclusive() {
     return compareTo(NO_KEY_EXCLUSIVE) >= 0;
   }
+
+  public boolean isShared() {
+    return this == KEY_SHARED || this == SHARED;
+  }
 }

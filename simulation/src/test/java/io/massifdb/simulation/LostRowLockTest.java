@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.massifdb.expression.SqlException;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Keys;
+import io.massifdb.rangestore.mvcc.IntentLimits;
 import io.massifdb.server.node.NodeSettings;
 import java.time.Duration;
 import java.util.List;
@@ -19,8 +20,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Row locks outlast the crash of their leaseholder. A transaction that loses one does no harm.
 @Tag("slow")
 class LostRowLockTest {
-  private final ScriptedCluster world =
-      new ScriptedCluster(3, NodeSettings.DEFAULT.withCatalogLease(Duration.ofMinutes(2)));
+  private static final NodeSettings USUAL =
+      NodeSettings.DEFAULT.withCatalogLease(Duration.ofMinutes(2));
+
+  /// A gateway lists 20 locks of a transaction, and a store has room for 40.
+  private static final NodeSettings FEW_LOCKS =
+      USUAL
+          .withTransactions(USUAL.transactions().withListedLocks(20))
+          .withMvcc(USUAL.mvcc().withIntents(new IntentLimits(1_024, 16, 32, 4_096, 40)));
+
+  private ScriptedCluster world = new ScriptedCluster(3, USUAL);
 
   @ParameterizedTest
   @CsvSource({
@@ -147,6 +156,83 @@ class LostRowLockTest {
       }
       holder.query("COMMIT");
       assertThat(other.query("SELECT id FROM parent WHERE id < 3 FOR UPDATE").rows()).hasSize(2);
+    });
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          READ COMMITTED  | true  | SELECT FROM parent FOR SHARE
+          SERIALIZABLE    | true  | SELECT FROM parent FOR KEY SHARE; INSERT INTO child VALUES (1)
+          READ COMMITTED  | true  | INSERT INTO child SELECT id FROM parent
+          REPEATABLE READ | true  | WITH l AS (SELECT id FROM parent FOR SHARE) INSERT INTO child SELECT min(id) FROM l
+          READ COMMITTED  | false | SELECT FROM parent FOR SHARE
+          """)
+  void whoLosesUnlistedLocksDoesNotCommit(String isolation, boolean crash, String locking) {
+    playWithManyRows((holder, other) -> {
+      // The listed locks lie in a range that nothing happens to.
+      holder.query("CREATE TABLE first (id int PRIMARY KEY)");
+      holder.query("INSERT INTO first SELECT generate_series(1, 20)");
+      holder.query("ALTER TABLE first SPLIT AT VALUES (0)");
+      moveLeasesTo(machine(2), span -> !span.contains(Keys.TABLES_START));
+      holder.query("BEGIN ISOLATION LEVEL " + isolation);
+      holder.query("SELECT FROM first FOR SHARE");
+      holder.query(locking);
+      if (crash) {
+        machine(0).crash();
+        other.query("SELECT FROM parent WHERE id = 100 FOR UPDATE");
+      } else {
+        takeLockDuringPause(other);
+      }
+      fails(holder, "COMMIT", "40001");
+      holder.query("BEGIN; " + locking + "; COMMIT");
+    });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"SHARE, READ COMMITTED", "KEY SHARE, SERIALIZABLE"})
+  void locksBeyondAllLimitsMoveWithTheirRows(String mode, String isolation) {
+    playWithManyRows((holder, other) -> {
+      holder.query("BEGIN ISOLATION LEVEL " + isolation);
+      holder.query("SELECT FROM parent FOR " + mode);
+      holder.query("SELECT FROM parent WHERE id = 2 FOR UPDATE");
+      for (Runnable move :
+          List.<Runnable>of(
+              () -> {},
+              () -> moveLeasesTo(machine(2), _ -> true),
+              () -> other.query("ALTER TABLE parent SPLIT AT VALUES (50)"),
+              () -> moveLeasesTo(machine(0), LostRowLockTest::isOfTables))) {
+        move.run();
+        for (int id : List.of(1, 30, 70, 100)) {
+          fails(other, "SELECT FROM parent WHERE id = " + id + " FOR UPDATE NOWAIT", "55P03");
+        }
+        fails(other, "SELECT FROM parent WHERE id = 2 FOR SHARE NOWAIT", "55P03");
+      }
+      holder.query("INSERT INTO child VALUES (70)");
+      holder.query("COMMIT");
+      assertThat(other.query("SELECT FROM parent WHERE id % 10 = 0 FOR UPDATE NOWAIT").rows())
+          .hasSize(10);
+    });
+  }
+
+  @Test
+  void unlistedLocksThatWereRolledBackDoNotCount() {
+    playWithManyRows((holder, other) -> {
+      holder.query("BEGIN; SAVEPOINT s; SELECT FROM parent FOR SHARE; ROLLBACK TO s");
+      other.query("SELECT FROM parent WHERE id = 70 FOR UPDATE NOWAIT");
+      machine(0).crash();
+      holder.query("INSERT INTO child VALUES (1)");
+      holder.query("COMMIT");
+    });
+  }
+
+  private void playWithManyRows(BiConsumer<SimulatedClient, SimulatedClient> script) {
+    world = new ScriptedCluster(3, FEW_LOCKS);
+    play((holder, other) -> {
+      holder.query("INSERT INTO parent SELECT generate_series(2, 100)");
+      script.accept(holder, other);
     });
   }
 

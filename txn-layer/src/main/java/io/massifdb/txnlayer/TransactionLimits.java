@@ -4,6 +4,8 @@ import java.time.Duration;
 
 /// The limits of a transaction at its gateway.
 ///
+/// @param listedLocksMax how many row locks the gateway lists, so that a new leaseholder can reclaim
+///   them
 /// @param pageBytesMax the approximate size of a scan page, unless the scan sets one
 /// @param requestBudget how long ranges or the oracle may be unreachable before a call fails
 /// @param recoveryBudget how long the gateway tries to determine the outcome of a commit with lost
@@ -13,6 +15,7 @@ import java.time.Duration;
 public record TransactionLimits(
     long bufferBytesMax,
     int readSpansMax,
+    int listedLocksMax,
     int stagedKeysMax,
     long stagedKeyBytesMax,
     long onePhaseBytesMax,
@@ -25,6 +28,7 @@ public record TransactionLimits(
       new TransactionLimits(
           8L << 20,
           10_000,
+          100_000,
           1_000,
           256L << 10,
           3_400_000,
@@ -51,6 +55,7 @@ public record TransactionLimits(
     return new TransactionLimits(
         bufferBytesMax,
         readSpansMax,
+        listedLocksMax,
         stagedKeysMax,
         stagedKeyBytesMax,
         onePhaseBytesMax,
@@ -65,6 +70,7 @@ public record TransactionLimits(
     return new TransactionLimits(
         bufferBytesMax,
         readSpansMax,
+        listedLocksMax,
         stagedKeysMax,
         stagedKeyBytesMax,
         onePhaseBytesMax,
@@ -80,6 +86,7 @@ public record TransactionLimits(
     return new TransactionLimits(
         bufferBytesMax,
         readSpansMax,
+        listedLocksMax,
         max,
         stagedKeyBytesMax,
         onePhaseBytesMax,
@@ -94,6 +101,22 @@ public record TransactionLimits(
   public TransactionLimits withReadSpans(int max) {
     return new TransactionLimits(
         bufferBytesMax,
+        max,
+        listedLocksMax,
+        stagedKeysMax,
+        stagedKeyBytesMax,
+        onePhaseBytesMax,
+        pageBytesMax,
+        requestBudget,
+        recoveryBudget,
+        heartbeatInterval,
+        heartbeatTrust);
+  }
+
+  public TransactionLimits withListedLocks(int max) {
+    return new TransactionLimits(
+        bufferBytesMax,
+        readSpansMax,
         max,
         stagedKeysMax,
         stagedKeyBytesMax,
@@ -110,6 +133,7 @@ public record TransactionLimits(
     return new TransactionLimits(
         bytesMax,
         readSpansMax,
+        listedLocksMax,
         stagedKeysMax,
         stagedKeyBytesMax,
         onePhaseBytesMax,
@@ -124,6 +148,7 @@ public record TransactionLimits(
     return new TransactionLimits(
         bufferBytesMax,
         readSpansMax,
+        listedLocksMax,
         stagedKeysMax,
         stagedKeyBytesMax,
         onePhaseBytesMax,

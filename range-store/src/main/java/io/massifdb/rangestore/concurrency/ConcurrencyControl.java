@@ -314,7 +314,7 @@ public final class ConcurrencyControl {
     complete(() ->
         wakeWaiters(
             kept == LockStrength.NONE
-                ? locks.drop(transaction, span, false)
+                ? locks.drop(transaction, span)
                 : locks.weaken(transaction, span, kept)));
   }
 

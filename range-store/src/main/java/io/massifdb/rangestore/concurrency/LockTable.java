@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The in-memory locks of transactions and their wait queues. Requests that wait for an intent use
@@ -39,6 +40,8 @@ import org.jspecify.annotations.Nullable;
 /// A SPECULATIVE claim waits for every earlier waiter and every holder except those of KEY_SHARED.
 /// Only other speculative claims wait for it.
 ///
+/// Shared locks that exceed the [LockBudget] become [SpanLocks].
+///
 /// The table never blocks: its methods return the waiters that were granted. Not thread-safe.
 final class LockTable {
   private static final int ENDED_MAX = 1_024;
@@ -50,6 +53,11 @@ final class LockTable {
 
   private final TreeMap<Key, Queue> queues = new TreeMap<>();
   private final Map<TransactionId, TreeSet<Key>> keysOf = new HashMap<>();
+
+  /// For each transaction of `keysOf`, an upper bound on the number of its shared locks.
+  private final Map<TransactionId, Integer> sharedGrants = new HashMap<>();
+
+  private final SpanLocks spans = new SpanLocks();
 
   /// Transactions that have released their locks. Their requests still in flight take no new ones.
   private final LinkedHashSet<TransactionId> ended = new LinkedHashSet<>();
@@ -82,7 +90,11 @@ final class LockTable {
       TransactionId transaction,
       LockStrength strength,
       @Nullable Holding holding,
-      @Nullable Intent intent) {}
+      @Nullable Intent intent) {
+    private boolean holdsSince(Timestamp since) {
+      return holding != null && !holding.since().isAfter(since);
+    }
+  }
 
   /// A place in the queue of a key.
   static final class Waiter {
@@ -128,15 +140,19 @@ final class LockTable {
 
   /// Takes the lock if that needs no wait.
   boolean tryAcquire(Claim claim) {
+    return tryAcquire(claim, spans.holdersOf(claim.key()));
+  }
+
+  private boolean tryAcquire(Claim claim, List<Holder> overKey) {
     Queue queue = queues.computeIfAbsent(claim.key(), _ -> new Queue());
-    if (!blockers(queue, claim, queue.waiters.size()).isEmpty()) {
-      return false;
+    boolean free = blockers(queue, claim, queue.waiters.size(), overKey).isEmpty();
+    if (free) {
+      hold(queue, claim);
     }
-    hold(queue, claim);
     if (queue.isEmpty()) {
       queues.remove(claim.key());
     }
-    return true;
+    return free;
   }
 
   boolean hasWaiters(Key key) {
@@ -151,9 +167,13 @@ final class LockTable {
   /// Returns the holders and then the waiters that would block the claim.
   List<Holder> blockersOf(TransactionId transaction, Key key, LockStrength strength) {
     Queue queue = queues.get(key);
+    if (queue == null && spans.isEmpty()) {
+      return List.of();
+    }
+    Claim claim = new Claim(transaction, key, strength, NOBODY);
     return queue == null
-        ? List.of()
-        : blockers(queue, new Claim(transaction, key, strength, NOBODY), queue.waiters.size());
+        ? blockers(new Queue(), claim, 0)
+        : blockers(queue, claim, queue.waiters.size());
   }
 
   /// Joins the queue. The waiter is granted at once if nothing blocks it.
@@ -324,14 +344,34 @@ final class LockTable {
 
   /// Drops the transaction's locks in the span, or only its request-scoped ones if `scoped`.
   List<Waiter> release(TransactionId transaction, KeySpan span, boolean scoped) {
-    if (!scoped) {
-      noteEnded(transaction);
+    if (scoped) {
+      return dropKeys(transaction, span, true);
     }
-    return drop(transaction, span, scoped);
+    noteEnded(transaction);
+    // The gateway releases the keys that it has locked, which need not cover a span lock.
+    List<Waiter> granted = dropSpans(transaction, KeySpan.ALL);
+    granted.addAll(dropKeys(transaction, span, false));
+    return granted;
   }
 
   /// Like [#release], but does not mark the transaction as ended.
-  List<Waiter> drop(TransactionId transaction, KeySpan span, boolean scoped) {
+  List<Waiter> drop(TransactionId transaction, KeySpan span) {
+    List<Waiter> granted = dropSpans(transaction, span);
+    granted.addAll(dropKeys(transaction, span, false));
+    return granted;
+  }
+
+  private List<Waiter> dropSpans(TransactionId transaction, KeySpan span) {
+    List<Waiter> granted = new ArrayList<>();
+    if (spans.drop(transaction, span)) {
+      for (Key key : queues.keySet().stream().filter(this::hasWaiters).toList()) {
+        granted.addAll(grant(Objects.requireNonNull(queues.get(key)), key));
+      }
+    }
+    return granted;
+  }
+
+  private List<Waiter> dropKeys(TransactionId transaction, KeySpan span, boolean scoped) {
     TreeSet<Key> keys = keysOf.get(transaction);
     if (keys == null) {
       return List.of();
@@ -375,6 +415,8 @@ final class LockTable {
     List<Waiter> woken = wake(queues);
     budget.add(-count());
     keysOf.clear();
+    sharedGrants.clear();
+    spans.clear();
     behindIntents.clear();
     return woken;
   }
@@ -387,6 +429,8 @@ final class LockTable {
     int before = count();
     keysOf.values().forEach(keys -> keys.removeIf(key -> !span.contains(key)));
     keysOf.values().removeIf(TreeSet::isEmpty);
+    sharedGrants.keySet().retainAll(keysOf.keySet());
+    spans.retain(span);
     budget.add(count() - before);
     return woken;
   }
@@ -405,7 +449,7 @@ final class LockTable {
 
   /// Returns the locks in the span, except request-scoped and speculative ones.
   List<HeldLock> held(KeySpan span) {
-    List<HeldLock> held = new ArrayList<>();
+    List<HeldLock> held = new ArrayList<>(spans.within(span));
     queues
         .subMap(span.start(), span.end())
         .forEach((key, queue) ->
@@ -425,8 +469,14 @@ final class LockTable {
     return held;
   }
 
-  /// Adds the locks that are not speculative, until the list has `limit` entries.
+  /// Adds the locks that are not speculative, until the list has `limit` entries. A span lock
+  /// appears at its first key.
   void addHeld(List<KeyLock> into, int limit) {
+    for (HeldLock lock : spans.within(KeySpan.ALL)) {
+      if (into.size() < limit) {
+        into.add(new KeyLock(lock.transaction(), lock.key(), lock.strength(), List.of(), 0));
+      }
+    }
     for (Map.Entry<Key, Queue> queue : queues.entrySet()) {
       for (Holder holder : queue.getValue().locks.values()) {
         if (into.size() >= limit) {
@@ -445,34 +495,47 @@ final class LockTable {
   boolean isHeldSince(TransactionId transaction, Key key, Timestamp since) {
     Queue queue = queues.get(key);
     Holder holder = queue == null ? null : queue.locks.get(transaction);
-    return holder != null && holder.holding() != null && !holder.holding().since().isAfter(since);
+    return (holder != null && holder.holdsSince(since))
+        || spans.holdersOf(key).stream()
+            .anyMatch(it -> it.transaction().equals(transaction) && it.holdsSince(since));
   }
 
   /// Takes on locks from another leaseholder or range. If two conflict, the first wins.
   void inherit(List<HeldLock> locks) {
     for (HeldLock lock : locks) {
+      if (!lock.span().isPoint()) {
+        spans.add(lock, Timestamp.ZERO);
+        continue;
+      }
+      // A span lock may cover keys that others held before it, so it displaces none of them.
       var _ =
           tryAcquire(
               new Claim(
                   lock.transaction(),
                   lock.key(),
                   lock.strength(),
-                  new Holding(lock.gateway(), false, Timestamp.ZERO)));
+                  new Holding(lock.gateway(), false, Timestamp.ZERO)),
+              List.of());
     }
   }
 
   boolean isEmpty() {
-    return queues.isEmpty() && keysOf.isEmpty();
+    return queues.isEmpty() && keysOf.isEmpty() && spans.isEmpty();
   }
 
   private List<Holder> blockers(Queue queue, Claim claim, int position) {
+    return blockers(queue, claim, position, spans.holdersOf(claim.key()));
+  }
+
+  /// @param overKey the holders of span locks that cover the key
+  private List<Holder> blockers(Queue queue, Claim claim, int position, List<Holder> overKey) {
     List<Holder> blockers = new ArrayList<>();
     if (queue.intent != null) {
       boolean deletes = Objects.requireNonNull(queue.intent.intent()).deletes();
       if (queue.intent.transaction().equals(claim.transaction())) {
         // All others here wait for this transaction, except the holders of KEY_SHARED.
         return claim.strength() == LockStrength.EXCLUSIVE && !deletes
-            ? keySharers(queue, claim)
+            ? keySharers(queue, claim, overKey)
             : blockers;
       }
       if (deletes || claim.strength() != LockStrength.KEY_SHARED) {
@@ -502,20 +565,28 @@ final class LockTable {
             new Holder(holder.transaction(), LockStrength.SPECULATIVE, holder.holding(), null));
       }
     }
+    boolean holds = own != null;
+    for (Holder holder : overKey) {
+      if (holder.transaction().equals(claim.transaction())) {
+        holds = true;
+      } else if (conflict(holder.strength(), claim.strength())) {
+        blockers.add(holder);
+      }
+    }
     boolean arrives = position == queue.waiters.size();
     boolean overtakes =
         claim.strength() == LockStrength.KEY_SHARED
             || (blockers.isEmpty()
                 && (claim.strength() == LockStrength.NO_KEY_EXCLUSIVE
                     || (claim.strength() == LockStrength.SHARED && arrives)));
-    if (own == null && !overtakes) {
+    if (!holds && !overtakes) {
       addEarlier(queue.waiters.subList(0, position), claim, blockers);
     }
     return blockers;
   }
 
-  private static List<Holder> keySharers(Queue queue, Claim claim) {
-    return queue.locks.values().stream()
+  private static List<Holder> keySharers(Queue queue, Claim claim, List<Holder> overKey) {
+    return Stream.concat(queue.locks.values().stream(), overKey.stream())
         .filter(it ->
             it.strength() == LockStrength.KEY_SHARED
                 && !it.transaction().equals(claim.transaction()))
@@ -575,11 +646,7 @@ final class LockTable {
       return;
     }
     Holder own = queue.locks.get(claim.transaction());
-    TreeSet<Key> held = keysOf.get(claim.transaction());
-    if (own == null
-        && held != null
-        && !claim.holding().scoped()
-        && !budget.allowsMore(held.size())) {
+    if (own == null && !claim.holding().scoped() && !makeRoom(claim)) {
       return;
     }
     LockStrength strength = claim.strength();
@@ -601,7 +668,52 @@ final class LockTable {
     queue.locks.put(claim.transaction(), new Holder(claim.transaction(), strength, holding, null));
     if (keysOf.computeIfAbsent(claim.transaction(), _ -> new TreeSet<>()).add(claim.key())) {
       budget.add(1);
+      if (strength.isShared()) {
+        sharedGrants.merge(claim.transaction(), 1, Integer::sum);
+      }
     }
+  }
+
+  /// Returns whether a new lock gets an entry of its own. A shared one is held in either case.
+  private boolean makeRoom(Claim claim) {
+    TransactionId transaction = claim.transaction();
+    TreeSet<Key> held = keysOf.get(transaction);
+    int all = held == null ? 0 : held.size();
+    int shared = Math.min(all, sharedGrants.getOrDefault(transaction, 0));
+    if (!claim.strength().isShared()) {
+      return held == null || budget.allowsMore(all - shared);
+    }
+    if (held != null && !budget.allowsMore(shared)) {
+      escalate(transaction, held);
+    }
+    return !spans.covers(transaction, claim.key(), claim.strength());
+  }
+
+  /// Replaces the transaction's shared locks by span locks, if an exact count finds too many.
+  private void escalate(TransactionId transaction, TreeSet<Key> held) {
+    List<Key> shared = held.stream().filter(key -> isSharedBy(transaction, key)).toList();
+    if (budget.allowsMore(shared.size())) {
+      sharedGrants.put(transaction, shared.size());
+      return;
+    }
+    for (Key key : shared) {
+      Queue queue = Objects.requireNonNull(queues.get(key));
+      Holder holder = Objects.requireNonNull(queue.locks.get(transaction));
+      Holding holding = Objects.requireNonNull(holder.holding());
+      spans.add(
+          new HeldLock(transaction, key, holder.strength(), holding.gateway()), holding.since());
+      queue.remove(transaction);
+      forget(transaction, key);
+      if (queue.isEmpty()) {
+        queues.remove(key);
+      }
+    }
+    sharedGrants.remove(transaction);
+  }
+
+  private boolean isSharedBy(TransactionId transaction, Key key) {
+    Holder holder = Objects.requireNonNull(queues.get(key)).locks.get(transaction);
+    return holder != null && holder.strength().isShared() && !isScoped(holder);
   }
 
   private void forget(TransactionId transaction, Key key) {
@@ -610,6 +722,7 @@ final class LockTable {
       budget.add(-1);
       if (keys.isEmpty()) {
         keysOf.remove(transaction);
+        sharedGrants.remove(transaction);
       }
     }
   }

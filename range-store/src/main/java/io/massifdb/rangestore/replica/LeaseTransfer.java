@@ -11,18 +11,21 @@ import io.massifdb.rangestore.concurrency.HeldLock;
 import io.massifdb.rangestore.concurrency.LatchSpan;
 import io.massifdb.rangestore.lease.LeaseState;
 import io.massifdb.rangestore.mvcc.MvccWriter;
+import io.massifdb.rangestore.replication.ProposalOutcome;
 import io.massifdb.rangestore.state.Command;
 import io.massifdb.rangestore.state.HandedOverLocks;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /// Transfers the lease and its locks to another voter:
 ///
 /// - It latches the whole range, so that no lock is taken or released.
 /// - It proposes the [HandedOverLocks], which the next leader applies before it serves.
 /// - It starts the leadership transfer, after which this replica serves nothing.
-/// - It releases the latch, and waiting requests retry at the next leaseholder.
+/// - It releases the latch when the transfer has ended, and waiting requests retry at the next
+///   leaseholder. If the transfer was refused, it first withdraws the handed-over locks.
 ///
 /// If the latch is not available in time, the lease moves without the locks. That is safe, and lets
 /// a stuck range move.
@@ -83,29 +86,51 @@ final class LeaseTransfer {
     if (guard == null) {
       return replica.group().transferLeadership(target);
     }
+    CompletableFuture<Boolean> moved = null;
     try {
-      leaveLocks(replica);
-      return replica.group().transferLeadership(target);
+      LeaseState lease = leaveLocks(replica);
+      moved = replica.group().transferLeadership(target);
+      var _ =
+          moved
+              .thenCompose(done ->
+                  done || lease == null
+                      ? CompletableFuture.completedFuture(null)
+                      : takeLocksBack(replica, lease))
+              .whenComplete((_, _) -> guard.release());
+      return moved;
     } finally {
-      guard.release();
+      if (moved == null) {
+        guard.release();
+      }
     }
   }
 
   /// Does not wait for the command, which either precedes the transfer in the log or is never
-  /// applied.
-  private static void leaveLocks(Replica replica) {
+  /// applied. Returns the lease whose locks it carries, or null if there is none.
+  private static @Nullable LeaseState leaveLocks(Replica replica) {
     List<HeldLock> locks = replica.concurrency().heldLocks(KeySpan.ALL);
     LeaseState lease = replica.leaseStates().present();
-    if (lease == null) {
-      return;
+    if (lease != null) {
+      // Written even if there are no locks, or the next lease would reclaim locks that this one
+      // revoked.
+      MvccWriter writer = new MvccWriter();
+      new HandedOverLocks(lease.term(), locks).writeTo(writer, replica.range());
+      var _ = propose(replica, lease, writer);
     }
-    // Written even if there are no locks, or the next lease would reclaim locks that this one
-    // revoked.
+    return lease;
+  }
+
+  private static CompletableFuture<ProposalOutcome> takeLocksBack(
+      Replica replica, LeaseState lease) {
     MvccWriter writer = new MvccWriter();
-    new HandedOverLocks(lease.term(), locks).writeTo(writer, replica.range());
-    var _ =
-        replica
-            .proposer()
-            .propose(lease, replica.state().descriptor().epoch(), writer, Command.Effects.NONE);
+    HandedOverLocks.withdraw(writer, replica.range());
+    return propose(replica, lease, writer);
+  }
+
+  private static CompletableFuture<ProposalOutcome> propose(
+      Replica replica, LeaseState lease, MvccWriter writer) {
+    return replica
+        .proposer()
+        .propose(lease, replica.state().descriptor().epoch(), writer, Command.Effects.NONE);
   }
 }

@@ -9,7 +9,6 @@ import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
 import io.massifdb.rangestore.concurrency.LatchSpan;
 import io.massifdb.rangestore.lease.LeaseState;
-import io.massifdb.rangestore.mvcc.LocalKeys;
 import io.massifdb.rangestore.mvcc.MvccWriter;
 import io.massifdb.rangestore.replication.ProposalOutcome;
 import io.massifdb.rangestore.state.Applier;
@@ -139,7 +138,7 @@ final class MergeRightSide {
       return replica.notLeaseholder();
     }
     MvccWriter locks = new MvccWriter();
-    locks.meta(LocalKeys.leftLocks(replica.range()), null);
+    HandedOverLocks.withdraw(locks, replica.range());
     return AdministrativeOutcome.await(
         replica, propose(lease, locks, new MergeChange.Thaw(asked.attempt())), deadline);
   }

@@ -14,18 +14,23 @@ import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
 import io.massifdb.rangestore.concurrency.LatchSpan;
+import io.massifdb.rangestore.mvcc.IntentLimits;
 import io.massifdb.rangestore.replica.ReplicaHarness.Client;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// Locks stay held when their range or its lease moves on purpose (ADR 0021).
 class LockHandOverTest {
   private static final KeySpan EVERYTHING = new KeySpan(key("a"), key("z"));
 
-  private final ReplicaHarness h = new ReplicaHarness();
+  /// The store has room for eight locks.
+  private final ReplicaHarness h = new ReplicaHarness(new IntentLimits(1_024, 4, 32, 4_096, 8));
+
   private final Client holder = h.begin();
 
   private static Request lock(String key, LockStrength strength, WaitPolicy policy) {
@@ -81,6 +86,97 @@ class LockHandOverTest {
     holder.send(new Request.ReleaseLocks(new KeySpan(key("a"), key("m"))));
     transfer("a");
     assertThat(isFree("a", LockStrength.EXCLUSIVE)).isTrue();
+  }
+
+  @Test
+  void aRefusedTransferLeavesNothingForTheNextLease() {
+    holds("a", LockStrength.EXCLUSIVE);
+    h.group("a").refusesTransfers = true;
+    Request transfer = new Request.TransferLease(key("a"), new NodeId(2));
+    assertThat(h.execute(holder.header(), List.of(transfer), Duration.ofSeconds(1)))
+        .isInstanceOf(BatchResult.Unavailable.class);
+    assertThat(isFree("a", LockStrength.EXCLUSIVE)).isFalse();
+    h.group("a").loseLease();
+    h.group("a").winLease();
+    assertThat(isFree("a", LockStrength.EXCLUSIVE)).isTrue();
+  }
+
+  /// Locks the even keys from `aa10` to `aa90`, which count as one index.
+  private void holdsMany(LockStrength strength) {
+    for (int i = 10; i <= 90; i += 2) {
+      holds("aa" + i, strength);
+    }
+  }
+
+  private void assertManyAreHeld(LockStrength strength) {
+    for (int i = 10; i <= 90; i += 2) {
+      assertThat(isFree("aa" + i, LockStrength.EXCLUSIVE)).isFalse();
+      assertThat(isFree("aa" + i, LockStrength.NO_KEY_EXCLUSIVE))
+          .isEqualTo(strength == LockStrength.KEY_SHARED);
+      assertThat(isFree("aa" + i, LockStrength.SHARED)).isTrue();
+    }
+    assertThat(isFree("aa09", LockStrength.EXCLUSIVE)).isTrue();
+    assertThat(isFree("aa91", LockStrength.EXCLUSIVE)).isTrue();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"SHARED", "KEY_SHARED"})
+  void sharedLocksBeyondTheBudgetAreHeldAndMove(LockStrength strength) {
+    assertThat(h.ask(new Request.Split(key("a")))).isEqualTo(new Answer.Done());
+    holdsMany(strength);
+    assertThat(h.services.intents().locks().held()).isLessThanOrEqualTo(8);
+    assertManyAreHeld(strength);
+    transfer("a");
+    assertManyAreHeld(strength);
+    assertThat(h.ask(new Request.Split(key("aa51")))).isEqualTo(new Answer.Done());
+    assertManyAreHeld(strength);
+    assertThat(h.ask(new Request.Merge(key("aa10")))).isEqualTo(new Answer.Done());
+    assertManyAreHeld(strength);
+    holder.send(new Request.ReleaseLocks(new KeySpan(key("a"), key("m"))));
+    assertThat(h.at(key("a")).concurrency().isIdle()).isTrue();
+  }
+
+  @Test
+  void aSpanLockLeavesEarlierHoldersTheirKeys() {
+    Client earlier = h.begin();
+    earlier.send(lock("aa21", LockStrength.EXCLUSIVE, WaitPolicy.WAIT));
+    holdsMany(LockStrength.SHARED);
+    transfer("a");
+    assertThat(holder.send(lock("aa21", LockStrength.SHARED, WaitPolicy.NO_WAIT)).getFirst())
+        .isInstanceOf(Answer.Refused.class);
+    assertThat(earlier.send(lock("aa21", LockStrength.EXCLUSIVE, WaitPolicy.NO_WAIT)).getFirst())
+        .isInstanceOf(Answer.Value.class);
+  }
+
+  @Test
+  void theHolderOfASpanLockOvertakesItsWaiters() {
+    holdsMany(LockStrength.SHARED);
+    CompletableFuture<BatchResult> waiting =
+        async(() ->
+            h.execute(
+                h.begin().header(),
+                List.of(lock("aa20", LockStrength.EXCLUSIVE, WaitPolicy.WAIT)),
+                Duration.ofHours(1)));
+    while (h.at(key("a")).concurrency().waiters() == 0) {
+      Thread.onSpinWait();
+    }
+    assertThat(holder.send(lock("aa20", LockStrength.EXCLUSIVE, WaitPolicy.NO_WAIT)).getFirst())
+        .isInstanceOf(Answer.Value.class);
+    holder.send(new Request.ReleaseLocks(KeySpan.of(key("aa20"))));
+    assertThat(((BatchResult.Answers) waiting.join()).answers().getFirst())
+        .isInstanceOf(Answer.Value.class);
+  }
+
+  @Test
+  void locksThatAreTooLargeToHandOverStayHeld() {
+    String padding = "x".repeat(5 << 20);
+    holds("aa1" + padding, LockStrength.SHARED);
+    holds("aa2" + padding, LockStrength.SHARED);
+    holds("aa3" + padding, LockStrength.SHARED);
+    holds("ab" + padding, LockStrength.EXCLUSIVE);
+    transfer("a");
+    assertThat(isFree("aa3" + padding, LockStrength.EXCLUSIVE)).isFalse();
+    assertThat(isFree("ab" + padding, LockStrength.SHARED)).isFalse();
   }
 
   @Test

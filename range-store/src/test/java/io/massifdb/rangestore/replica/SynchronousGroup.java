@@ -39,6 +39,7 @@ final class SynchronousGroup implements ReplicaGroup {
   private volatile boolean leads = true;
   private volatile boolean holdsBack;
   final AtomicBoolean dropsNext = new AtomicBoolean();
+  volatile boolean refusesTransfers;
   final AtomicInteger proposals = new AtomicInteger();
   volatile byte[] lastCommand = {};
   final List<byte[]> applied = new CopyOnWriteArrayList<>();
@@ -174,8 +175,8 @@ final class SynchronousGroup implements ReplicaGroup {
 
   @Override
   public CompletableFuture<Boolean> transferLeadership(NodeId target) {
-    leads = false;
-    return CompletableFuture.completedFuture(true);
+    leads &= refusesTransfers;
+    return CompletableFuture.completedFuture(!refusesTransfers);
   }
 
   @Override

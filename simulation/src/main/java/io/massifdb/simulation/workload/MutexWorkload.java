@@ -19,30 +19,43 @@ final class MutexWorkload implements Workload {
   /// Long enough for a fault to strike, and for another node to take over, while the lock is held.
   private static final int HOLD_MILLIS_MAX = 3000;
 
+  /// More rows than a run with tiny limits locks one by one.
+  private static final int GATE_ROWS = 40;
+
   private final Counter advised = new Counter("advised");
   private final Counter locked = new Counter("locked");
+  private final Counter gated = new Counter("gated");
 
   @Override
   public List<String> setup() {
-    return Stream.of(advised.table, locked.table)
-        .flatMap(table ->
-            Stream.of(
-                "CREATE TABLE IF NOT EXISTS " + table + " (id INT PRIMARY KEY, n BIGINT NOT NULL)",
-                "INSERT INTO " + table + " VALUES (1, 0) ON CONFLICT DO NOTHING"))
-        .toList();
+    Stream<String> gate =
+        Stream.of(
+            "CREATE TABLE IF NOT EXISTS gate (id INT PRIMARY KEY)",
+            "INSERT INTO gate SELECT generate_series(1, " + GATE_ROWS + ") ON CONFLICT DO NOTHING");
+    Stream<String> counters =
+        Stream.of(advised.table, locked.table, gated.table)
+            .flatMap(table ->
+                Stream.of(
+                    "CREATE TABLE IF NOT EXISTS " + table + " (id INT PRIMARY KEY, n BIGINT NOT NULL)",
+                    "INSERT INTO " + table + " VALUES (1, 0) ON CONFLICT DO NOTHING"));
+    return Stream.concat(gate, counters).toList();
   }
 
   @Override
   public String split(SeededRandom random) {
+    if (random.chance(0.3)) {
+      return "ALTER TABLE gate SPLIT AT VALUES (" + random.nextInt(GATE_ROWS) + ")";
+    }
     return "ALTER TABLE %s SPLIT AT VALUES (%d)"
         .formatted((random.chance(0.5) ? advised : locked).table, random.nextInt(3));
   }
 
   @Override
   public void act(Actor actor) {
-    switch (actor.random().nextInt(3)) {
+    switch (actor.random().nextInt(4)) {
       case 0 -> underSessionLock(actor);
       case 1 -> underLock(actor, advised, "SELECT pg_advisory_xact_lock(1)");
+      case 2 -> underRowLocks(actor);
       default -> {
         List<String> modes = List.of("SHARE UPDATE", "SHARE ROW", "", "ACCESS");
         underLock(
@@ -60,6 +73,25 @@ final class MutexWorkload implements Workload {
         actor,
         () -> {
           var _ = actor.query(lock);
+          return true;
+        });
+  }
+
+  /// One client locks the last row of the gate, and another shares all its rows. An advisory lock
+  /// keeps the sharers apart.
+  private void underRowLocks(Actor actor) {
+    String mode = List.of("UPDATE", "SHARE", "KEY SHARE").get(actor.random().nextInt(3));
+    gated.increment(
+        actor,
+        () -> {
+          boolean shares = !mode.equals("UPDATE");
+          if (shares) {
+            var _ = actor.query("SELECT pg_advisory_xact_lock(2)");
+          }
+          var _ =
+              actor.query(
+                  "SELECT id FROM gate WHERE id >= %d FOR %s"
+                      .formatted(shares ? 1 : GATE_ROWS, mode));
           return true;
         });
   }
@@ -86,6 +118,7 @@ final class MutexWorkload implements Workload {
             () -> {
               var _ = advised.read(actor);
               var _ = locked.read(actor);
+              var _ = gated.read(actor);
               return true;
             })
         == ClientOutcome.COMMITTED;

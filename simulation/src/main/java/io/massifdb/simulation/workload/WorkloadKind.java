@@ -56,7 +56,7 @@ public enum WorkloadKind {
   PLACEMENT,
   /// DDL of all clients at once, on their own objects and on common ones.
   CATALOG,
-  /// Counters that only advisory locks or table locks protect.
+  /// Counters that only advisory, table or row locks protect.
   MUTEX,
   /// Columns and tables are copied, and foreign keys added, beside writers.
   MIGRATIONS;

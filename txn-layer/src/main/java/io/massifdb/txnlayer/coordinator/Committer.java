@@ -64,7 +64,7 @@ final class Committer {
     }
     if (state.buffer.isEmpty()) {
       // An UPDATE that changes no value writes nothing, but a lost lock must still be detected.
-      if ((!state.validatedReads().isEmpty() || !state.held.confirmations().isEmpty())
+      if ((!state.validatedReads().isEmpty() || state.held.needConfirmation())
           && !refresher.refreshForCommit(state.lastHeader().readTimestamp())) {
         throw conflict();
       }
@@ -235,7 +235,7 @@ final class Committer {
       // Only the gateway can repeat a check or ask for the confirmation of a lock.
       boolean elsewhere =
           !state.checks.reads().isEmpty()
-              || !state.held.confirmations().isEmpty()
+              || state.held.needConfirmation()
               || !state.manyParents.spans.isEmpty();
       for (Key key : refresher.looselyRead()) {
         elsewhere |= !offersLoose || !range.contains(key);

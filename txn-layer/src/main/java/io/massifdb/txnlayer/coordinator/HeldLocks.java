@@ -9,6 +9,7 @@ import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.port.ReclaimedLock;
 import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.TransactionLimits;
 import io.massifdb.txnlayer.footprint.WriteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,7 +26,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /// The row locks of a transaction, each with a step number, so that all locks taken after a step
-/// can be released. Beyond a limit, locks are not listed and stay until the transaction ends.
+/// can be released. Beyond a limit, locks stay until the transaction ends, and most of them are
+/// [UnlistedLocks].
 /// Confined to the transaction's thread, except [#addTo] and [#isOnlyLocked].
 final class HeldLocks {
 
@@ -37,6 +39,8 @@ final class HeldLocks {
 
   /// The keys whose locks are being replaced by intents that are still in flight.
   private final Set<Key> replaced = new HashSet<>();
+
+  private final UnlistedLocks unlisted;
 
   private int grantsSinceSurplus;
 
@@ -64,12 +68,18 @@ final class HeldLocks {
       long step,
       Timestamp since,
       boolean explicit,
-      @Nullable Grant weaker) {}
+      @Nullable Grant weaker) {
+    /// Only FOR SHARE takes this strength, whatever the kind of its statement.
+    boolean wasForShare() {
+      return strength == LockStrength.SHARED || (weaker != null && weaker.wasForShare());
+    }
+  }
 
   private record Asked(KeySpan span, LockStrength strength, long step) {}
 
   HeldLocks(TransactionState state) {
     this.state = state;
+    this.unlisted = new UnlistedLocks(state);
   }
 
   void asked(KeySpan span, LockStrength strength) {
@@ -83,7 +93,8 @@ final class HeldLocks {
     long step = state.nextStep();
     boolean forWrite = strength.isExclusive() && !state.locksExplicitly;
     boolean first = false;
-    if (lists(key, step) && !holds(key, strength)) {
+    boolean listed = lists(key, step) || listsBeyondLimit(key, strength);
+    if (listed && !holds(key, strength)) {
       if (granted.isEmpty()) {
         state.gateway.registry().registerLocks(state.id(), this);
       }
@@ -98,6 +109,8 @@ final class HeldLocks {
               state.locksExplicitly || (weaker != null && weaker.explicit),
               weaker));
       first = weaker == null;
+    } else if (!listed && mustLastUnlisted(key, strength)) {
+      unlisted.add(key);
     }
     if (forWrite && (first || unwritten.contains(key))) {
       changes(key);
@@ -142,10 +155,28 @@ final class HeldLocks {
   }
 
   private boolean lists(Key key, long step) {
-    if (Math.max(granted.size(), asked.size()) >= TransactionState.EXACT_ROWS_MAX) {
+    if (Math.max(granted.size(), asked.size()) >= state.gateway.limits().listedLocksMax()) {
       fullSince = Math.min(fullSince, step);
     }
     return step < fullSince && TransactionState.isOfTable(key);
+  }
+
+  /// Whether the lock is of a kind that [#surplus] soon takes off the list again. A leaseholder
+  /// grants only so many of them, so they must still become intents.
+  private boolean listsBeyondLimit(Key key, LockStrength strength) {
+    TransactionLimits limits = state.gateway.limits();
+    return strength.isExclusive()
+        && state.hasLockIntents
+        && (state.locksExplicitly || state.isolation == IsolationLevel.READ_COMMITTED)
+        && TransactionState.isOfTable(key)
+        && granted.size() < limits.listedLocksMax() + 2 * limits.locksInMemoryMax();
+  }
+
+  private boolean mustLastUnlisted(Key key, LockStrength strength) {
+    return state.confirmsLocks
+        && (strength.isShared() || state.locksExplicitly)
+        && TransactionState.isOfTable(key)
+        && !holds(key, strength);
   }
 
   boolean holds(Key key, LockStrength strength) {
@@ -154,6 +185,7 @@ final class HeldLocks {
   }
 
   void addTo(List<ReclaimedLock> locks, TransactionId id, KeySpan span) {
+    unlisted.reclaimed(span);
     granted
         .subMap(span.start(), span.end())
         .entrySet()
@@ -183,6 +215,7 @@ final class HeldLocks {
   private boolean mustLast(Key key, Grant grant) {
     return state.confirmsLocks
         && (grant.explicit
+            || grant.wasForShare()
             || (grant.strength != LockStrength.KEY_SHARED && isGuardedAtPresent(key)));
   }
 
@@ -201,6 +234,16 @@ final class HeldLocks {
           }
         });
     return requests;
+  }
+
+  /// Whether the commit must confirm locks that no write confirms.
+  boolean needConfirmation() {
+    return !unlisted.isEmpty() || !confirmations().isEmpty();
+  }
+
+  /// Throws if a lock that [#confirmations] leaves out may have been lost.
+  void confirmUnlisted() {
+    unlisted.confirm();
   }
 
   private boolean isBuffered(Key key) {
@@ -274,6 +317,7 @@ final class HeldLocks {
     undone.clear();
     if (fullSince > step) {
       fullSince = Long.MAX_VALUE;
+      unlisted.clear();
     }
     send(releases);
   }

@@ -68,6 +68,7 @@ final class Refresher {
       return false;
     }
     parents.spans.allValidAt(to);
+    state.held.confirmUnlisted();
     return refresh(
         to,
         true,

@@ -56,7 +56,7 @@ final class TransactionState {
   /// Beyond this many parents, foreign key checks take no locks and rely on validation alone.
   private static final int KEY_SHARES_MAX = 1_000;
 
-  /// How many locks, and how many guards, are tracked individually.
+  /// How many guards, and how many checked rows, are tracked individually.
   static final int EXACT_ROWS_MAX = 100_000;
 
   final Gateway gateway;
