@@ -89,6 +89,10 @@ class TableLocksTest {
       ########|t|DROP TABLE c
       ########|c|TRUNCATE t CASCADE
       ########|t|CREATE POLICY p ON t USING (true)
+      ########|d1|LOCK d
+      ########|d|LOCK ONLY d
+      ........|d1|LOCK ONLY d
+      ########|d1|LOCK ONLY (d), d1
       ....####|d1|DELETE FROM d WHERE k = 1
       ........|d2|UPDATE d1 SET k = 1
       ........|d2|INSERT INTO d VALUES (1)
@@ -104,6 +108,34 @@ class TableLocksTest {
           .lines()
           .map(it -> it.split("\\|"))
           .forEach(it -> assertThat(refusedAfter(it[2], it[1])).as(it[2]).isEqualTo(it[0]));
+    });
+  }
+
+  @Test
+  void aLockOnOnlyTheParentKeepsOutAllThatNamesIt() {
+    s.play(() -> {
+      s.a.run(
+          "CREATE TABLE d (k int) PARTITION BY LIST (k)",
+          "CREATE TABLE d1 PARTITION OF d FOR VALUES IN (1)",
+          "CREATE TABLE e (k int)",
+          "BEGIN",
+          "LOCK ONLY d");
+      s.b.run("SET lock_timeout = '1s'", "TABLE d1", "INSERT INTO d1 VALUES (1)");
+      for (String sql :
+          List.of(
+              "TABLE d",
+              "INSERT INTO d VALUES (1)",
+              "DELETE FROM d WHERE k = 1",
+              "DROP TABLE d1",
+              "ALTER TABLE d DETACH PARTITION d1",
+              "ALTER TABLE d ATTACH PARTITION e DEFAULT")) {
+        assertThat(s.b.outcome(sql)).as(sql).startsWith("55P03");
+      }
+      // The holder's own statements still lock the partitions that they reach.
+      s.b.run(BEGIN, "TABLE d1");
+      Supplier<String> truncation = s.a.start("TRUNCATE d");
+      s.b.run("COMMIT");
+      assertThat(truncation.get()).isEqualTo("ok");
     });
   }
 

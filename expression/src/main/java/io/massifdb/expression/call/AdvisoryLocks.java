@@ -13,7 +13,7 @@ public interface AdvisoryLocks {
   /// @return whether it was taken
   boolean lock(Name name, boolean shared, boolean session, boolean wait);
 
-  /// Releases a session-level lock. Returns false if the session does not hold it.
+  /// Releases a session-level lock. Warns and returns false if the session does not hold it.
   boolean unlock(Name name, boolean shared);
 
   void unlockAll();

@@ -5,6 +5,7 @@ import io.massifdb.ddl.lock.LockName;
 import io.massifdb.ddl.lock.LockOwner;
 import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.expression.call.AdvisoryLocks;
+import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlfrontend.tree.RoutineChange.Name;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.util.LinkedHashMap;
@@ -17,12 +18,14 @@ public final class SessionLocks implements AdvisoryLocks {
   private final LockOwner owner;
   private final OlderNodeKeyLocks keyLocks;
   private final long databaseId;
+  private final ResultSink results;
 
   /// How often the session has taken each of its own locks.
   private final Map<LockRequest, Integer> counts = new LinkedHashMap<>();
 
   public SessionLocks(
-      SessionTransaction transaction, TransactionCoordinator coordinator, long databaseId) {
+      SessionTransaction transaction, TransactionCoordinator coordinator, long databaseId, ResultSink results) {
+    this.results = results;
     this.transaction = transaction;
     this.owner = transaction.locks().owner();
     this.databaseId = databaseId;
@@ -84,6 +87,8 @@ public final class SessionLocks implements AdvisoryLocks {
   public boolean unlock(Name name, boolean shared) {
     LockRequest request = request(name, shared);
     if (!counts.containsKey(request)) {
+      String mode = shared ? "ShareLock" : "ExclusiveLock";
+      results.notice("WARNING", "01000", "you don't own a lock of type " + mode);
       return false;
     }
     noteLasting();

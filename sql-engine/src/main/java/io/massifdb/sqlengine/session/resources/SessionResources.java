@@ -95,7 +95,7 @@ public final class SessionResources implements SessionView {
             this::neverRepeat);
     this.snapshots =
         new SnapshotSharing(databaseId, services.catalog(), services.transactions(), transaction);
-    this.locks = new SessionLocks(transaction, services.transactions(), databaseId);
+    this.locks = new SessionLocks(transaction, services.transactions(), databaseId, writer);
     this.largeObjects =
         new SessionLargeObjects(
             transaction,

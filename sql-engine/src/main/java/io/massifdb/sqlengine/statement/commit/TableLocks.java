@@ -20,6 +20,7 @@ import io.massifdb.sqlengine.state.plancache.PlannedStatement;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlfrontend.bind.result.Access;
+import io.massifdb.sqlfrontend.tree.Only;
 import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.Arrays;
 import java.util.List;
@@ -27,7 +28,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.calcite.sql.SqlIdentifier;
 
-/// LOCK TABLE, which also locks the partitions of a table and the relations below a view.
+/// LOCK TABLE, which also locks the relations below a view and, without ONLY, a table's partitions.
 public record TableLocks(
     SessionContext session, SessionTransaction transaction, PlanExecutor executor) {
   void take(Utility.LockTable lock) {
@@ -72,7 +73,9 @@ public record TableLocks(
       Authorizer.checkLock(session.user().rights(), lock, relation);
       // Do not use the query's locks: it also reads the tables that policies name.
       return Each.map(
-          PartitionTree.subtree(transaction.catalog(), relation),
+          name instanceof Only
+              ? List.of(relation)
+              : PartitionTree.subtree(transaction.catalog(), relation),
           it -> LockName.object(it.id()).in(mode));
     }
     for (Access access : read.accesses()) {
