@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -141,6 +142,11 @@ public interface Transaction {
   /// Like [#check], but locks and guards only absent keys. For an existing key it waits for a
   /// transaction that may remove it.
   List<byte @Nullable []> claim(List<Key> keys, WaitPolicy waitPolicy);
+
+  /// For a constraint check that has found a row in its way. Waits for a transaction that is
+  /// changing the row, and returns whether the row is then gone or fails the test. If so, later
+  /// checks see that, or this method throws because the snapshot cannot advance. It leaves no lock.
+  boolean awaitDeparture(Key row, Predicate<byte[]> isInTheWay);
 
   /// Like [#check] with an exclusive lock, for entries that an index backfill may have added above
   /// the read timestamp. Those are no conflict even at REPEATABLE READ.

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The operators' view of a transaction. [TransactionAccess] implements it; tests use a sorted map.
@@ -197,6 +198,11 @@ public interface DataAccess {
     }
 
     default void giveBackUnwritten(List<Key> keys) {}
+  }
+
+  /// See [Transaction#awaitDeparture].
+  default boolean awaitDeparture(Key row, Predicate<byte[]> isInTheWay) {
+    return false;
   }
 
   /// The chunks of a scan's result, fetched on demand.

@@ -26,6 +26,7 @@ import io.massifdb.txnlayer.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Implements [DataAccess] on a transaction.
@@ -129,6 +130,11 @@ public record TransactionAccess(
   @Override
   public void guardRepeatably(Runnable check, int rows, @Nullable Runnable again) {
     transaction.guardRepeatably(check, rows, again);
+  }
+
+  @Override
+  public boolean awaitDeparture(Key row, Predicate<byte[]> isInTheWay) {
+    return transaction.awaitDeparture(row, isInTheWay);
   }
 
   @Override

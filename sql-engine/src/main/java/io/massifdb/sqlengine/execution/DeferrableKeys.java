@@ -9,13 +9,14 @@ import io.massifdb.ddl.Names;
 import io.massifdb.execution.reference.KeyEvents;
 import io.massifdb.execution.write.row.DuplicateKeys;
 import io.massifdb.execution.write.row.ExclusionCheck;
+import io.massifdb.execution.write.row.KeyHolders;
 import io.massifdb.expression.call.EvaluationContext;
-import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.sqlengine.state.authorization.RunAs;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -105,10 +106,13 @@ record DeferrableKeys(InternalExecutor statements, CatalogSnapshot catalog) {
     return TableLayout.of(table, catalog.schema(table.schemaId()).orElseThrow().name());
   }
 
+  private TableLayout layout(TableDescriptor table, IndexDescriptor index) {
+    return table.expressionsOf(index).isEmpty() ? layout(table) : statements.indexedLayout(table);
+  }
+
   private void checkExclusion(
       KeyEvents keys, TableDescriptor table, IndexDescriptor index, EvaluationContext evaluation) {
-    TableLayout layout =
-        table.expressionsOf(index).isEmpty() ? layout(table) : statements.indexedLayout(table);
+    TableLayout layout = layout(table, index);
     ExclusionCheck exclusion =
         new ExclusionCheck(layout, layout.index(index.id()), statements.guardedData(), evaluation);
     keys.spooled()
@@ -122,21 +126,26 @@ record DeferrableKeys(InternalExecutor statements, CatalogSnapshot catalog) {
         });
   }
 
+  /// A duplicate counts only if no other transaction is about to remove it.
   private void requireNone(
       String sql, KeyMatch match, TableDescriptor table, IndexDescriptor index) {
-    var _ =
-        statements.guard(
-            table,
-            sql,
-            match,
-            cursor -> {
-              Batch found = cursor.next();
-              if (found != null) {
-                TableLayout layout = layout(table);
-                throw DuplicateKeys.error(
-                    layout, layout.index(index.id()), found.datums(0), statements.evaluation());
-              }
-              return table;
-            });
+    while (true) {
+      Optional<@Nullable Object[]> duplicate =
+          statements.guard(
+              table, sql, match, cursor -> Optional.ofNullable(cursor.next()).map(it -> it.datums(0)));
+      if (duplicate.isEmpty()) {
+        return;
+      }
+      statements.run(
+          RunAs.forKeyOf(table),
+          evaluation -> {
+            TableLayout layout = layout(table, index);
+            IndexLayout key = layout.index(index.id());
+            if (!new KeyHolders(layout, key, statements.guardedData(), evaluation)
+                .awaitDeparture(duplicate.get())) {
+              throw DuplicateKeys.error(layout, key, duplicate.get(), statements.evaluation());
+            }
+          });
+    }
   }
 }

@@ -42,6 +42,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -276,6 +277,26 @@ final class BufferedTransaction implements Transaction {
   @Override
   public List<byte @Nullable []> claim(List<Key> keys, WaitPolicy waitPolicy) {
     return points.claim(keys, waitPolicy);
+  }
+
+  @Override
+  public boolean awaitDeparture(Key row, Predicate<byte[]> isInTheWay) {
+    // A check that the commit repeats reads at a timestamp that cannot move.
+    if (state.hasFixedSnapshot() || state.buffer.visible(row, Integer.MAX_VALUE) != null) {
+      return false;
+    }
+    Predicate<byte @Nullable []> stays = value -> value != null && isInTheWay.test(value);
+    List<Key> keys = List.of(row);
+    long step = state.step();
+    // A claim waits for the writer, but advances the snapshot only past a deletion. A shared lock
+    // advances it past an update too, so it is taken only if that update matters.
+    boolean leaves =
+        !stays.test(atPresent(() -> claim(keys, WaitPolicy.WAIT)).getFirst())
+            || (!stays.test(getNewest(row, LockStrength.NONE).value())
+                && !stays.test(
+                    atPresent(() -> check(keys, LockStrength.SHARED, WaitPolicy.WAIT)).getFirst()));
+    unlockUnwritten(keys, step);
+    return leaves;
   }
 
   @Override

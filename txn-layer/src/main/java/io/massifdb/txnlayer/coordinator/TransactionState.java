@@ -271,6 +271,10 @@ final class TransactionState {
     return snapshot;
   }
 
+  boolean hasFixedSnapshot() {
+    return fixedSnapshot != null;
+  }
+
   boolean hasSnapshotOverride() {
     return fixedSnapshot != null || keptSnapshot != null;
   }

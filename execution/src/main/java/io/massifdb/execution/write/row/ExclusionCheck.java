@@ -27,7 +27,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
-import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +37,9 @@ import org.jspecify.annotations.Nullable;
 /// A writer of a few rows first locks and deletes their claim keys ([InvertedLayout#claims]). A
 /// transaction that waited for such a lock finds a newer version, continues at a snapshot that
 /// contains the other's row, and so fails with 23P01 rather than 40001.
+///
+/// A conflicting row that another transaction is deleting or updating counts only if it still
+/// conflicts when that transaction has ended.
 public final class ExclusionCheck {
   /// Above this many rows the check skips the locks, which take memory, and the narrow search,
   /// which takes time.
@@ -55,6 +57,9 @@ public final class ExclusionCheck {
   /// An index span that holds the entries of rows that may conflict with `row`.
   @SuppressWarnings("ArrayRecordComponent")
   private record Probe(KeySpan span, @Nullable Object[] row) {}
+
+  @SuppressWarnings("ArrayRecordComponent")
+  private record Pair(@Nullable Object[] row, @Nullable Object[] rival) {}
 
   public ExclusionCheck(
       TableLayout table, IndexLayout index, DataAccess data, EvaluationContext context) {
@@ -95,13 +100,51 @@ public final class ExclusionCheck {
 
   /// @throws SqlException 23P01
   private void checkNoted() {
-    check((row, rival) ->
-        violation(
+    List<@Nullable Object[]> rows = takeNoted();
+    for (Pair pair = firstConflict(rows); pair != null; pair = firstConflict(rows)) {
+      // A deferred check also notes the rows of others, so either row may be the one that leaves.
+      @Nullable Object[] gone =
+          leaves(pair.rival, pair.row) ? pair.rival : leaves(pair.row, pair.rival) ? pair.row : null;
+      if (gone == null) {
+        Pair blamed = laterFirst(pair, rows);
+        throw violation(
                 "conflicting key value violates exclusion constraint",
                 "Key %s conflicts with existing key %s.",
-                row,
-                rival)
-            .showing(table.shown(Each.map(layout.parts(), InvertedLayout.Part::ordinal))));
+                blamed.row,
+                blamed.rival)
+            .showing(table.shown(Each.map(layout.parts(), InvertedLayout.Part::ordinal)));
+      }
+      Key key = table.primary().key(gone);
+      rows.removeIf(row -> table.primary().key(row).equals(key));
+    }
+  }
+
+  private List<@Nullable Object[]> takeNoted() {
+    List<@Nullable Object[]> rows = new ArrayList<>(noted);
+    noted.clear();
+    return rows;
+  }
+
+  private @Nullable Pair firstConflict(List<@Nullable Object[]> rows) {
+    return findCandidate(rows, /* earlier= */ false, this::areInConflict);
+  }
+
+  /// Whether another transaction takes the stored row out of the way of `other`. May wait for it.
+  private boolean leaves(@Nullable Object[] stored, @Nullable Object[] other) {
+    Key key = table.primary().key(stored);
+    return data.awaitDeparture(
+        key,
+        value -> {
+          @Nullable Object[] newest = stored(key, value);
+          return index.includes(newest) && conflict(other, newest);
+        });
+  }
+
+  /// Of two new rows the later one is at fault.
+  private Pair laterFirst(Pair pair, List<@Nullable Object[]> rows) {
+    return rows.indexOf(pair.row) < lastIndexOf(rows, pair.rival)
+        ? new Pair(pair.rival, pair.row)
+        : pair;
   }
 
   /// Like [#checkNoted], but first locks the claim keys, and so may wait.
@@ -145,30 +188,21 @@ public final class ExclusionCheck {
 
   /// Like [#checkNoted], with the error message for rows that predate the constraint.
   public void validateNoted() {
-    check((row, rival) ->
-        violation(
-            "could not create exclusion constraint", "Key %s conflicts with key %s.", rival, row));
-  }
-
-  private void check(BiFunction<@Nullable Object[], @Nullable Object[], SqlException> error) {
-    List<@Nullable Object[]> rows = List.copyOf(noted);
-    noted.clear();
-    forEachCandidate(
-        rows,
-        (row, rival) -> {
-          if (areInConflict(row, rival)) {
-            // Of two new rows the later one is at fault.
-            throw rows.indexOf(row) < lastIndexOf(rows, rival)
-                ? error.apply(rival, row)
-                : error.apply(row, rival);
-          }
-        });
+    List<@Nullable Object[]> rows = takeNoted();
+    Pair pair = firstConflict(rows);
+    if (pair != null) {
+      Pair blamed = laterFirst(pair, rows);
+      throw violation(
+          "could not create exclusion constraint",
+          "Key %s conflicts with key %s.",
+          blamed.rival,
+          blamed.row);
+    }
   }
 
   /// Reports each noted row that has conflicts, with one of the rows that it conflicts with.
   public void findAmongNoted(BiConsumer<@Nullable Object[], @Nullable Object[]> conflicts) {
-    List<@Nullable Object[]> rows = List.copyOf(noted);
-    noted.clear();
+    List<@Nullable Object[]> rows = takeNoted();
     Set<Key> found = new TreeSet<>();
     forEachCandidate(
         rows,
@@ -213,14 +247,29 @@ public final class ExclusionCheck {
 
   /// Whether a row that has not been written conflicts with one that has.
   public boolean forbids(@Nullable Object[] row) {
+    if (!index.includes(row)) {
+      return false;
+    }
+    List<@Nullable Object[]> one = Collections.singletonList(row);
     boolean[] found = {false};
-    if (index.includes(row)) {
-      List<@Nullable Object[]> one = Collections.singletonList(row);
-      var _ = lockClaims(one);
+    boolean[] left = {false};
+    do {
+      DataAccess.Claims sinceStart = data.claims();
+      List<Key> claims = lockClaims(one);
       // A row that is inserted is checked again.
       data.guardRepeatably(
-          () -> forEachCandidate(one, (_, rival) -> found[0] |= conflict(row, rival)), 0, null);
-    }
+          () -> {
+            Pair pair = findCandidate(one, /* earlier= */ false, this::conflict);
+            found[0] = pair != null;
+            if (pair != null) {
+              // The transaction that removes the rival may need these keys to insert another.
+              sinceStart.giveBackUnwritten(claims);
+              left[0] = leaves(pair.rival, row);
+            }
+          },
+          0,
+          null);
+    } while (found[0] && left[0]);
     return found[0];
   }
 
@@ -251,21 +300,35 @@ public final class ExclusionCheck {
     forEachCandidate(rows, /* earlier= */ false, pairs);
   }
 
-  /// Reports each row with each possibly conflicting stored row, by merging the index entries with
-  /// the spans of all rows.
-  ///
-  /// @param earlier whether to read the table without the running statement's writes
   private void forEachCandidate(
       List<@Nullable Object[]> rows,
       boolean earlier,
       BiConsumer<@Nullable Object[], @Nullable Object[]> pairs) {
+    var _ =
+        findCandidate(
+            rows,
+            earlier,
+            (row, rival) -> {
+              pairs.accept(row, rival);
+              return false;
+            });
+  }
+
+  /// Tests each row with each possibly conflicting stored row, by merging the index entries with the
+  /// spans of all rows. Returns the first pair that passes.
+  ///
+  /// @param earlier whether to read the table without the running statement's writes
+  private @Nullable Pair findCandidate(
+      List<@Nullable Object[]> rows,
+      boolean earlier,
+      BiPredicate<@Nullable Object[], @Nullable Object[]> test) {
     List<Probe> probes = new ArrayList<>();
     rows.forEach(row ->
         layout
             .conflictSpans(row, rows.size() <= FEW_MAX, context)
             .forEach(span -> probes.add(new Probe(span, row))));
     if (probes.isEmpty()) {
-      return;
+      return null;
     }
     probes.sort(Comparator.comparing(probe -> probe.span().start()));
     Deque<Probe> ahead = new ArrayDeque<>(probes);
@@ -287,15 +350,19 @@ public final class ExclusionCheck {
           }
           open.removeIf(probe -> !probe.span().contains(entry));
           byte[] value = stored.get(i);
-          if (value != null) {
-            @Nullable Object[] rival = stored(keys.get(i), value);
-            if (index.includes(rival)) {
-              open.forEach(probe -> pairs.accept(probe.row(), rival));
+          @Nullable Object[] rival = value == null ? null : stored(keys.get(i), value);
+          if (rival == null || !index.includes(rival)) {
+            continue;
+          }
+          for (Probe probe : open) {
+            if (test.test(probe.row(), rival)) {
+              return new Pair(probe.row(), rival);
             }
           }
         }
       }
     }
+    return null;
   }
 
   private boolean conflict(@Nullable Object[] row, @Nullable Object[] rival) {
