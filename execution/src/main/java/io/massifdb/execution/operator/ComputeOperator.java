@@ -17,6 +17,9 @@ public final class ComputeOperator implements Operator {
   private final @Nullable CompiledExpression filter;
   private final @Nullable Expressions projections;
 
+  /// The rest of a batch whose projected rows are too wide to be returned at once.
+  private @Nullable WideRows unfinished;
+
   public ComputeOperator(Compute plan, Operator input, EvaluationContext context) {
     this(plan, input, context, PlanParts.NONE);
   }
@@ -42,6 +45,7 @@ public final class ComputeOperator implements Operator {
 
   @Override
   public void open() {
+    unfinished = null;
     input.open();
   }
 
@@ -52,14 +56,27 @@ public final class ComputeOperator implements Operator {
 
   @Override
   public @Nullable Batch next(int wanted) {
+    if (unfinished != null) {
+      context.checkCancelled();
+      return nextPart(unfinished);
+    }
     for (Batch batch = input.next(wanted); batch != null; batch = input.next(wanted)) {
       context.checkCancelled();
       Batch passed = filtered(batch);
       if (passed.size() > 0) {
-        return projected(passed);
+        List<Expression> shown = plan.projections();
+        return shown == null
+            ? passed
+            : nextPart(new WideRows(passed, () -> WideRows.mayWiden(shown), this::projected));
       }
     }
     return null;
+  }
+
+  private Batch nextPart(WideRows rows) {
+    Batch part = rows.next();
+    unfinished = rows.hasNext() ? rows : null;
+    return part;
   }
 
   private Batch filtered(Batch batch) {
@@ -81,6 +98,7 @@ public final class ComputeOperator implements Operator {
 
   @Override
   public void close() {
+    unfinished = null;
     input.close();
   }
 }

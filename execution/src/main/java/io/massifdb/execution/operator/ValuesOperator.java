@@ -53,6 +53,9 @@ public final class ValuesOperator implements Operator {
       for (int c = 0; c < columns.length; c++) {
         columns[c].append(value(row.get(c)));
       }
+      if ((i + 1) % WideRows.SLICE_ROWS == 0 && WideRows.fillPart(columns)) {
+        return new Batch(i + 1, columns);
+      }
     }
     return new Batch(count, columns);
   }

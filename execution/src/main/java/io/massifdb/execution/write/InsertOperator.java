@@ -6,6 +6,7 @@ import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.Operator;
+import io.massifdb.execution.operator.WideRows;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.execution.usage.TableUsage.Change;
 import io.massifdb.execution.write.row.ForeignKeyChecker;
@@ -48,6 +49,10 @@ public final class InsertOperator extends WritingOperator {
   /// False if foreign keys are checked only after the last write. Parents are then not read ahead,
   /// because each flush would make them be read again.
   private boolean checksEachBatch;
+
+  /// The rows whose foreign keys are checked after the last write, since a row may refer to one that
+  /// comes later.
+  private @Nullable RowSpool unchecked;
 
   /// These count the input rows whose BEFORE triggers have begun and finished.
   private int rowsBegun;
@@ -100,25 +105,53 @@ public final class InsertOperator extends WritingOperator {
                 plan, checks, conflict, update, references, changed, triggers, queries, context);
     Consumer<Batch> check = resolver == null ? references::check : references::checkChanged;
     checksEachBatch = !rows.isOnDisk() || !references.hasChecks();
+    try {
+      rows.forEach(batch -> write(batch, resolver, it -> checkOrKeep(it, check)));
+      if (unchecked != null) {
+        unchecked.forEach(check);
+      }
+    } finally {
+      if (unchecked != null) {
+        unchecked.close();
+        unchecked = null;
+      }
+    }
+  }
+
+  private void checkOrKeep(Batch written, Consumer<Batch> check) {
     if (checksEachBatch) {
-      rows.forEach(batch -> check.accept(write(batch, resolver)));
+      check.accept(written);
       return;
     }
-    // A row may refer to one that comes later.
-    try (RowSpool written =
-        new RowSpool(resolver == null ? tableTypes() : pairTypes(), context.workspace())) {
-      rows.forEach(batch -> written.append(write(batch, resolver)));
-      written.forEach(check);
+    if (unchecked == null) {
+      unchecked =
+          new RowSpool(plan.conflict() == null ? tableTypes() : pairTypes(), context.workspace());
     }
+    unchecked.append(written);
   }
 
-  /// Returns the rows that were written, if RETURNING or a foreign key needs them.
-  private Batch write(Batch input, @Nullable ConflictResolver resolver) {
-    Batch rows = newRows(input);
-    return triggers.fireBeforeRows() ? writeOneByOne(rows, resolver) : store(rows, resolver);
+  /// @param done gets the rows that were written, if RETURNING or a foreign key needs them
+  private void write(Batch input, @Nullable ConflictResolver resolver, Consumer<Batch> done) {
+    boolean triggered = triggers.fireBeforeRows();
+    WideRows parts =
+        new WideRows(
+            input,
+            () -> !plan.generated().isEmpty() || WideRows.mayWiden(plan.row()),
+            some -> triggered ? newRows(some) : generated.fill(newRows(some)));
+    do {
+      Batch rows = parts.next();
+      checksEachBatch &= !parts.hasNext() || !references.hasChecks();
+      if (triggered) {
+        writeOneByOne(rows, resolver, done);
+      } else {
+        done.accept(store(rows, resolver));
+      }
+      context.evaluation().checkCancelled();
+    } while (parts.hasNext());
   }
 
-  private Batch writeOneByOne(Batch rows, @Nullable ConflictResolver resolver) {
+  private void writeOneByOne(
+      Batch rows, @Nullable ConflictResolver resolver, Consumer<Batch> done) {
     BatchBuilder written = new BatchBuilder(resolver == null ? tableTypes() : pairTypes());
     for (int i = 0; i < rows.size(); i++) {
       if (i % Batch.CAPACITY == 0) {
@@ -129,13 +162,17 @@ public final class InsertOperator extends WritingOperator {
       }
       rowsBegun++;
       @Nullable Object[] row = triggers.before(Trigger.Event.INSERT, null, rows.datums(i));
-      Batch stored = row == null ? null : store(tableRow(row), resolver);
+      Batch stored = row == null ? null : store(generated.fill(tableRow(row)), resolver);
       if (stored != null && stored.size() > 0) {
         written.append(stored.columns(), stored.row(0));
       }
       rowsDone++;
+      // Triggers may widen rows too. A parent that a later row adds is looked for at the end.
+      if (written.isFullOrLarge()) {
+        done.accept(written.take());
+      }
     }
-    return written.take();
+    done.accept(written.take());
   }
 
   /// After a failure while writing row by row, returns the input index of the failed row.
@@ -151,8 +188,7 @@ public final class InsertOperator extends WritingOperator {
         .toList();
   }
 
-  private Batch store(Batch rows, @Nullable ConflictResolver resolver) {
-    Batch batch = generated.fill(rows);
+  private Batch store(Batch batch, @Nullable ConflictResolver resolver) {
     constraints.test(batch);
     Batch written = resolver == null ? insert(batch) : resolve(batch, resolver);
     returnRows(written);
@@ -160,8 +196,22 @@ public final class InsertOperator extends WritingOperator {
   }
 
   private Batch insert(Batch batch) {
-    Batch rows = indexValues.ofNew(batch);
-    for (int i = 0; i < batch.size(); i++) {
+    WideRows parts = new WideRows(batch, () -> !table.expressions().isEmpty(), indexValues::ofNew);
+    insertIndexed(parts.next());
+    while (parts.hasNext()) {
+      writer.flush();
+      insertIndexed(parts.next());
+    }
+    if (checksEachBatch && !triggers.fireBeforeRows()) {
+      references.readAhead(batch, writer);
+    }
+    writer.flush();
+    count(Change.INSERT, batch.size());
+    return batch;
+  }
+
+  private void insertIndexed(Batch rows) {
+    for (int i = 0; i < rows.size(); i++) {
       @Nullable Object[] inserted = rows.datums(i);
       writer.insert(inserted);
       references.written(null, inserted);
@@ -171,12 +221,6 @@ public final class InsertOperator extends WritingOperator {
       }
       triggers.after(Trigger.Event.INSERT, null, inserted);
     }
-    if (checksEachBatch && !triggers.fireBeforeRows()) {
-      references.readAhead(batch, writer);
-    }
-    writer.flush();
-    count(Change.INSERT, batch.size());
-    return batch;
   }
 
   private List<SqlType> pairTypes() {

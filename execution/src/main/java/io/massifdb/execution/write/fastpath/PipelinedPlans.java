@@ -8,6 +8,7 @@ import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.operator.ValuesOperator;
 import io.massifdb.execution.operator.ValuesRecognizer;
+import io.massifdb.execution.operator.WideRows;
 import io.massifdb.execution.operator.scan.SpanEncoder;
 import io.massifdb.execution.reference.KeyEvents;
 import io.massifdb.execution.reference.ParentKeys;
@@ -38,6 +39,7 @@ import io.massifdb.planner.plan.RowCheck;
 import io.massifdb.txnlayer.KeyRead;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -54,8 +56,25 @@ public final class PipelinedPlans {
     return plan instanceof Insert insert
         && insert.conflict() == null
         && hasGivenRows(insert)
+        && !mayHaveManyWideRows(insert)
         && insert.table().indexes().stream()
             .allMatch(index -> index.state().isPublic() && !index.excludes());
+  }
+
+  /// All rows of a postponed statement stay in memory, so it must have one or only narrow ones.
+  private static boolean mayHaveManyWideRows(Insert insert) {
+    PhysicalPlan input = insert.input();
+    List<Expression> computed = new ArrayList<>(insert.row());
+    Values values = ValuesRecognizer.of(input);
+    for (; values == null; values = ValuesRecognizer.of(input)) {
+      Compute compute = (Compute) input;
+      computed.addAll(Objects.requireNonNullElse(compute.projections(), List.of()));
+      input = compute.input();
+    }
+    insert.generated().forEach(it -> computed.add(it.value()));
+    insert.table().expressions().forEach(it -> computed.add(it.value()));
+    return values.rows().size() > 1
+        && (WideRows.mayWiden(computed) || Each.any(values.rows(), WideRows::mayWiden));
   }
 
   /// Whether the runs of an INSERT that [#mayBePostponed] can share their operators. They then

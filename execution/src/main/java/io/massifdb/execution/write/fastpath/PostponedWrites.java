@@ -4,6 +4,7 @@ import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.access.Journal;
 import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// many such statements can then share a round trip.
 public final class PostponedWrites implements DataAccess {
   private final List<Step> steps = new ArrayList<>(2);
+  private final long bytesMax;
   private final TableUsage usage;
   private final Journal journal;
   private int keys;
@@ -37,6 +39,12 @@ public final class PostponedWrites implements DataAccess {
   private record Run(Runnable work) implements Step {}
 
   public PostponedWrites(TableUsage usage, Journal journal) {
+    this(usage, journal, Long.MAX_VALUE);
+  }
+
+  /// @param bytesMax a write beyond this size fails with 53200
+  public PostponedWrites(TableUsage usage, Journal journal, long bytesMax) {
+    this.bytesMax = bytesMax;
     this.usage = usage;
     this.journal = journal;
   }
@@ -64,9 +72,7 @@ public final class PostponedWrites implements DataAccess {
     other.steps.addAll(steps);
     other.keys += keys;
     other.bytes += bytes;
-    steps.clear();
-    keys = 0;
-    bytes = 0;
+    clear();
   }
 
   /// Adds what [#applyTo] will read.
@@ -99,18 +105,28 @@ public final class PostponedWrites implements DataAccess {
   @Override
   public void put(Key key, byte[] value) {
     steps.add(new Put(key, value));
+    count(key, value);
+  }
+
+  private void count(Key key, byte @Nullable [] value) {
     keys++;
-    bytes += value.length;
+    bytes += key.length() + (value == null ? 0L : value.length);
+    if (bytes > bytesMax) {
+      throw new SqlException(SqlState.OUT_OF_MEMORY, "out of memory");
+    }
+  }
+
+  /// Frees the memory of writes that have been applied.
+  public void clear() {
+    steps.clear();
+    keys = 0;
+    bytes = 0;
   }
 
   @Override
   public void insert(List<KeyValue> entries, Function<Key, SqlException> taken) {
     steps.add(new Insert(entries, taken));
-    keys += entries.size();
-    for (KeyValue entry : entries) {
-      byte[] value = entry.value();
-      bytes += value == null ? 0 : value.length;
-    }
+    entries.forEach(entry -> count(entry.key(), entry.value()));
   }
 
   @Override

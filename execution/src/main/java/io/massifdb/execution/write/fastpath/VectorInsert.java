@@ -1,6 +1,7 @@
 package io.massifdb.execution.write.fastpath;
 
 import io.massifdb.execution.operator.ValuesRecognizer;
+import io.massifdb.execution.operator.WideRows;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
@@ -45,6 +46,7 @@ public final class VectorInsert {
             insert.references(),
             it -> it.partitions() != null || it.parent().tableId() == insert.table().tableId());
     return !mayReferToItself
+            && !WideRows.mayWiden(cells)
             && Each.all(cells, it -> isParameter(it, parameterTypes) || isSameForAllRuns(it))
             && Each.all(insert.checks(), it -> isSameForAllRuns(it.condition()))
         ? new VectorInsert(insert, parameterTypes, cells)

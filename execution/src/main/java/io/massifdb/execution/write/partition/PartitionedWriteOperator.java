@@ -7,6 +7,7 @@ import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.Operator;
+import io.massifdb.execution.operator.WideRows;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.execution.write.ChangedRows;
 import io.massifdb.execution.write.KeyChanges;
@@ -99,10 +100,12 @@ public final class PartitionedWriteOperator extends WritingOperator {
     // A join may name a row twice, and a leaf's operator sees only a part of the rows at a time.
     boolean tracks = plan.moves() || rows.isOnDisk();
     switch (plan.statement()) {
-      case Insert _ ->
+      case Insert insert ->
           rows.forEach(batch -> {
-            if (batch.size() > 0) {
-              inserted(insert(newRows(batch)));
+            WideRows parts =
+                new WideRows(batch, () -> WideRows.mayWiden(insert.row()), this::newRows);
+            while (parts.hasNext()) {
+              inserted(insert(parts.next()));
             }
           });
       case Update update -> rows.forEach(batch -> update(update, batch, tracks));

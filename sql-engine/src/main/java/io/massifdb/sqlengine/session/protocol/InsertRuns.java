@@ -57,10 +57,10 @@ final class InsertRuns {
     recorder.moveTo(writes);
   }
 
-  /// Returns the writes of all the runs, or null if one of them fails. They are not counted in
-  /// table statistics.
-  @Nullable PostponedWrites together(List<List<@Nullable Object>> parameters) {
-    PostponedWrites writes = new PostponedWrites(TableUsage.NONE, executor.journal());
+  /// Returns the writes of all the runs, or null if one of them fails or they exceed `bytesMax`.
+  /// They are not counted in table statistics.
+  @Nullable PostponedWrites together(List<List<@Nullable Object>> parameters, long bytesMax) {
+    PostponedWrites writes = new PostponedWrites(TableUsage.NONE, executor.journal(), bytesMax);
     try {
       executor.recordTogether(plan, requireNonNull(vector).plan(parameters), writes);
       return writes;

@@ -34,10 +34,16 @@ import org.jspecify.annotations.Nullable;
 /// statement.
 ///
 /// Repeats of the last INSERT keep only their parameters, and are computed and applied as one
-/// vector. If that would fail or wait, they are run one by one instead.
+/// vector. If that would fail or wait, they are run one by one instead. Their size is only
+/// estimated until then, so repeats that turn out to be large are computed and applied in portions.
 final class PostponedInserts {
   private static final int KEYS_MAX = 4_096;
   private static final long BYTES_MAX = 1 << 20;
+  private static final long VECTOR_BYTES_MAX = 4 << 20;
+
+  /// Above [#VECTOR_BYTES_MAX], so that repeats which were tried as a vector are one portion.
+  private static final long PORTION_BYTES_MAX = 2 * VECTOR_BYTES_MAX;
+
   private static final int VECTOR_ROWS_MIN = 2;
 
   private final MessageWriter writer;
@@ -52,6 +58,9 @@ final class PostponedInserts {
 
   /// A repeat has failed, so no commit will check the keys of the statements before it.
   private boolean hasFailed;
+
+  /// Some writes were dropped once they were applied, so all keys are checked at once and in order.
+  private boolean inPortions;
 
   private @Nullable InsertRuns last;
 
@@ -101,15 +110,21 @@ final class PostponedInserts {
   /// @param begins whether the statement opened an implicit transaction
   void add(Portal portal, PlannedStatement plan, boolean begins) {
     executor.admitPostponed(plan);
+    InsertRuns runs = last != null && last.continuesWith(plan) ? last : null;
+    boolean repeated = runs != null && runs.formsVectors();
+    if (!repeated) {
+      computeRepeats();
+      if (!repeats.isEmpty()) {
+        settleInStatement();
+      }
+    }
     if (isEmpty()) {
       beganTransaction = begins;
     }
     Place place = new Place(portal.statement().sql(), writer.mark(), statements.get(""));
-    InsertRuns runs = last != null && last.continuesWith(plan) ? last : null;
-    if (runs != null && runs.formsVectors()) {
+    if (repeated) {
       repeat(portal, place);
     } else {
-      computeRepeats();
       compute(portal, plan, place, runs == null ? new InsertRuns(executor, plan) : runs);
     }
     portal.finish();
@@ -156,9 +171,12 @@ final class PostponedInserts {
     return writes;
   }
 
-  /// Computes the repeats one by one. A repeat's error is raised when that repeat is applied.
+  /// Computes the next portion of the repeats one by one. A repeat's error is raised when that repeat
+  /// is applied.
   private void computeRepeats() {
-    for (Repeat repeat : repeats) {
+    long computedBytes = 0;
+    while (!repeats.isEmpty() && computedBytes < PORTION_BYTES_MAX) {
+      Repeat repeat = repeats.removeFirst();
       InsertRuns runs = requireNonNull(last);
       ResultCursor cursor = runs.open(executor.evaluation(repeat.parameters()));
       PostponedWrites writes = enlist(repeat.place(), cursor);
@@ -172,10 +190,12 @@ final class PostponedInserts {
         });
         hasFailed = true;
         last = null;
-        break;
+        repeats.clear();
       }
+      computedBytes += writes.bytes();
     }
-    repeats.clear();
+    bytes = Math.max(bytes, computedBytes);
+    inPortions |= !repeats.isEmpty();
   }
 
   /// Settles between two statements.
@@ -205,7 +225,7 @@ final class PostponedInserts {
         applyAlone(true);
         commit.run();
       } catch (SqlException e) {
-        if (violatesKey(e)) {
+        if (violatesKey(e) && !inPortions) {
           failAtFirstViolation();
         }
         throw e;
@@ -243,19 +263,25 @@ final class PostponedInserts {
   private void apply(boolean checksAtCommit) {
     current = 0;
     PostponedWrites vector =
-        repeats.size() < VECTOR_ROWS_MIN
+        repeats.size() < VECTOR_ROWS_MIN || inPortions
             ? null
-            : requireNonNull(last).together(Each.map(repeats, Repeat::parameters));
+            : requireNonNull(last).together(Each.map(repeats, Repeat::parameters), VECTOR_BYTES_MAX);
     if (vector == null || !applyRest(vector, checksAtCommit)) {
-      computeRepeats();
-      var _ = applyRest(null, checksAtCommit);
+      do {
+        computeRepeats();
+        int first = current;
+        var _ = applyRest(null, checksAtCommit);
+        if (inPortions) {
+          inserts.subList(first, current).forEach(insert -> insert.writes().clear());
+        }
+      } while (!repeats.isEmpty());
     }
   }
 
   /// Applies the computed statements from the current one on. Returns whether the vector was
   /// applied too.
   private boolean applyRest(@Nullable PostponedWrites vector, boolean commitFollows) {
-    boolean checksAtCommit = commitFollows && !hasFailed;
+    boolean checksAtCommit = commitFollows && !hasFailed && !inPortions;
     Transaction open = transaction.open();
     TransactionAccess data = new TransactionAccess(open, checksAtCommit);
     List<KeyRead> reads = new ArrayList<>();
@@ -342,6 +368,7 @@ final class PostponedInserts {
     inserts.forEach(insert -> insert.references().close());
     inserts.clear();
     hasFailed = false;
+    inPortions = false;
     repeats.clear();
     last = null;
     keys = 0;
