@@ -4,8 +4,8 @@ import java.time.Duration;
 
 /// The limits of a transaction at its gateway.
 ///
-/// @param listedLocksMax how many row locks the gateway lists, so that a new leaseholder can reclaim
-///   them
+/// @param listedLocksMax how many row locks the gateway lists, so that a new leaseholder can
+///   reclaim them
 /// @param pageBytesMax the approximate size of a scan page, unless the scan sets one
 /// @param requestBudget how long ranges or the oracle may be unreachable before a call fails
 /// @param recoveryBudget how long the gateway tries to determine the outcome of a commit with lost

@@ -50,8 +50,8 @@ public final class InsertOperator extends WritingOperator {
   /// because each flush would make them be read again.
   private boolean checksEachBatch;
 
-  /// The rows whose foreign keys are checked after the last write, since a row may refer to one that
-  /// comes later.
+  /// The rows whose foreign keys are checked after the last write, since a row may refer to one
+  /// that comes later.
   private @Nullable RowSpool unchecked;
 
   /// These count the input rows whose BEFORE triggers have begun and finished.

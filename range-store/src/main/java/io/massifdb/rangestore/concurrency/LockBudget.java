@@ -5,8 +5,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /// Counts the row locks of a store. When they reach the limit, a transaction that already holds
 /// many shared ones in a range has them replaced by [SpanLocks]. One that holds many exclusive ones
-/// gets no more there. Its reads stay guarded, so a conflict then fails its commit instead of making
-/// the other transaction wait (R12). Thread-safe.
+/// gets no more there. Its reads stay guarded, so a conflict then fails its commit instead of
+/// making the other transaction wait (R12). Thread-safe.
 public final class LockBudget {
   private final AtomicInteger held = new AtomicInteger();
   private final IntentLimits limits;
@@ -19,7 +19,8 @@ public final class LockBudget {
     return held.get();
   }
 
-  /// May a transaction that holds this many shared, or exclusive, locks in a range have another one?
+  /// May a transaction that holds this many shared, or exclusive, locks in a range have another
+  /// one?
   boolean allowsMore(int ownLocks) {
     // A transaction that holds half the limit stops at the limit. Smaller ones may exceed it, so
     // that they can go on until they turn their locks into intents.

@@ -690,7 +690,7 @@ final class LockTable {
   }
 
   /// Replaces the transaction's shared locks by span locks, if an exact count finds too many.
-  private void escalate(TransactionId transaction, TreeSet<Key> held) {
+  private void escalate(TransactionId transaction, Set<Key> held) {
     List<Key> shared = held.stream().filter(key -> isSharedBy(transaction, key)).toList();
     if (budget.allowsMore(shared.size())) {
       sharedGrants.put(transaction, shared.size());

@@ -69,8 +69,8 @@ public final class SpanLocks {
   boolean covers(TransactionId transaction, Key key, LockStrength strength) {
     return !locks.isEmpty()
         && holdersOf(key).stream()
-            .anyMatch(
-                it -> it.transaction().equals(transaction) && it.strength().compareTo(strength) >= 0);
+            .anyMatch(it ->
+                it.transaction().equals(transaction) && it.strength().compareTo(strength) >= 0);
   }
 
   /// Returns the parts of all locks that lie in the span.

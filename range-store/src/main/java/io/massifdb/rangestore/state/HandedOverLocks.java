@@ -110,7 +110,9 @@ public record HandedOverLocks(long term, List<HeldLock> locks) {
   private static List<HeldLock> withSpans(List<HeldLock> entries) {
     List<HeldLock> locks = new ArrayList<>();
     int next = 0;
-    for (; next + 2 < entries.size() && entries.get(next).equals(entries.get(next + 1)); next += 3) {
+    for (;
+        next + 2 < entries.size() && entries.get(next).equals(entries.get(next + 1));
+        next += 3) {
       HeldLock start = entries.get(next);
       KeySpan span = new KeySpan(start.key(), entries.get(next + 2).key());
       locks.add(new HeldLock(start.transaction(), span, start.strength(), start.gateway()));

@@ -36,7 +36,9 @@ final class MutexWorkload implements Workload {
         Stream.of(advised.table, locked.table, gated.table)
             .flatMap(table ->
                 Stream.of(
-                    "CREATE TABLE IF NOT EXISTS " + table + " (id INT PRIMARY KEY, n BIGINT NOT NULL)",
+                    "CREATE TABLE IF NOT EXISTS "
+                        + table
+                        + " (id INT PRIMARY KEY, n BIGINT NOT NULL)",
                     "INSERT INTO " + table + " VALUES (1, 0) ON CONFLICT DO NOTHING"));
     return Stream.concat(gate, counters).toList();
   }

@@ -132,7 +132,10 @@ record DeferrableKeys(InternalExecutor statements, CatalogSnapshot catalog) {
     while (true) {
       Optional<@Nullable Object[]> duplicate =
           statements.guard(
-              table, sql, match, cursor -> Optional.ofNullable(cursor.next()).map(it -> it.datums(0)));
+              table,
+              sql,
+              match,
+              cursor -> Optional.ofNullable(cursor.next()).map(it -> it.datums(0)));
       if (duplicate.isEmpty()) {
         return;
       }

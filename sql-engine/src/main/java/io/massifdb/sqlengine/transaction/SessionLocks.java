@@ -24,7 +24,10 @@ public final class SessionLocks implements AdvisoryLocks {
   private final Map<LockRequest, Integer> counts = new LinkedHashMap<>();
 
   public SessionLocks(
-      SessionTransaction transaction, TransactionCoordinator coordinator, long databaseId, ResultSink results) {
+      SessionTransaction transaction,
+      TransactionCoordinator coordinator,
+      long databaseId,
+      ResultSink results) {
     this.results = results;
     this.transaction = transaction;
     this.owner = transaction.locks().owner();

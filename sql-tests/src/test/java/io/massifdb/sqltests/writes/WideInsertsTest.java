@@ -58,7 +58,10 @@ class WideInsertsTest {
 
   private static Connection create(String columns) throws SQLException {
     Connection connection = CLUSTER.connect(0);
-    run(connection, "DROP TABLE IF EXISTS t", "CREATE TABLE t (id int PRIMARY KEY, " + columns + ")");
+    run(
+        connection,
+        "DROP TABLE IF EXISTS t",
+        "CREATE TABLE t (id int PRIMARY KEY, " + columns + ")");
     return connection;
   }
 

@@ -27,8 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The row locks of a transaction, each with a step number, so that all locks taken after a step
 /// can be released. Beyond a limit, locks stay until the transaction ends, and most of them are
-/// [UnlistedLocks].
-/// Confined to the transaction's thread, except [#addTo] and [#isOnlyLocked].
+/// [UnlistedLocks]. Confined to the transaction's thread, except [#addTo] and [#isOnlyLocked].
 final class HeldLocks {
 
   private final TransactionState state;
@@ -64,11 +63,7 @@ final class HeldLocks {
   ///
   /// @param explicit whether a query took this lock or a weaker one on the same key
   private record Grant(
-      LockStrength strength,
-      long step,
-      Timestamp since,
-      boolean explicit,
-      @Nullable Grant weaker) {
+      LockStrength strength, long step, Timestamp since, boolean explicit, @Nullable Grant weaker) {
     /// Only FOR SHARE takes this strength, whatever the kind of its statement.
     boolean wasForShare() {
       return strength == LockStrength.SHARED || (weaker != null && weaker.wasForShare());

@@ -10,9 +10,9 @@ import io.massifdb.txnlayer.footprint.LossMark;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// The row locks that must last until the commit, but are too many for [HeldLocks] to list. They can
-/// be neither reclaimed nor confirmed one by one, so the commit rules out both ways to lose them
-/// (ADR 0128):
+/// The row locks that must last until the commit, but are too many for [HeldLocks] to list. They
+/// can be neither reclaimed nor confirmed one by one, so the commit rules out both ways to lose
+/// them (ADR 0128):
 ///
 /// - A lease began without a handover, and its leaseholder asked this gateway for the locks there.
 /// - A leaseholder went on without this gateway's answer, and raised its [LossMark] first.

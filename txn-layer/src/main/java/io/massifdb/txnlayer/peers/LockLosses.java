@@ -11,9 +11,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// Raises and caches the [LossMark] of each gateway, for the leaseholders of a node. A gateway is not told of a loss, so it may report the
-/// lock at a later failover or acquire it again. The mark keeps a commit from confirming such a
-/// lock. Thread-safe.
+/// Raises and caches the [LossMark] of each gateway, for the leaseholders of a node. A gateway is
+/// not told of a loss, so it may report the lock at a later failover or acquire it again. The mark
+/// keeps a commit from confirming such a lock. Thread-safe.
 public final class LockLosses {
   private static final Duration BUDGET = Duration.ofSeconds(2);
 

@@ -104,7 +104,9 @@ public final class ExclusionCheck {
     for (Pair pair = firstConflict(rows); pair != null; pair = firstConflict(rows)) {
       // A deferred check also notes the rows of others, so either row may be the one that leaves.
       @Nullable Object[] gone =
-          leaves(pair.rival, pair.row) ? pair.rival : leaves(pair.row, pair.rival) ? pair.row : null;
+          leaves(pair.rival, pair.row)
+              ? pair.rival
+              : leaves(pair.row, pair.rival) ? pair.row : null;
       if (gone == null) {
         Pair blamed = laterFirst(pair, rows);
         throw violation(
@@ -143,7 +145,7 @@ public final class ExclusionCheck {
   /// Of two new rows the later one is at fault.
   private Pair laterFirst(Pair pair, List<@Nullable Object[]> rows) {
     return rows.indexOf(pair.row) < lastIndexOf(rows, pair.rival)
-        ? new Pair(pair.rival, pair.row)
+        ? new Pair(/* row= */ pair.rival, /* rival= */ pair.row)
         : pair;
   }
 
@@ -314,8 +316,8 @@ public final class ExclusionCheck {
             });
   }
 
-  /// Tests each row with each possibly conflicting stored row, by merging the index entries with the
-  /// spans of all rows. Returns the first pair that passes.
+  /// Tests each row with each possibly conflicting stored row, by merging the index entries with
+  /// the spans of all rows. Returns the first pair that passes.
   ///
   /// @param earlier whether to read the table without the running statement's writes
   private @Nullable Pair findCandidate(

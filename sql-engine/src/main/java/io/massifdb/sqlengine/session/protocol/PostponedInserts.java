@@ -171,8 +171,8 @@ final class PostponedInserts {
     return writes;
   }
 
-  /// Computes the next portion of the repeats one by one. A repeat's error is raised when that repeat
-  /// is applied.
+  /// Computes the next portion of the repeats one by one. A repeat's error is raised when that
+  /// repeat is applied.
   private void computeRepeats() {
     long computedBytes = 0;
     while (!repeats.isEmpty() && computedBytes < PORTION_BYTES_MAX) {
@@ -265,7 +265,8 @@ final class PostponedInserts {
     PostponedWrites vector =
         repeats.size() < VECTOR_ROWS_MIN || inPortions
             ? null
-            : requireNonNull(last).together(Each.map(repeats, Repeat::parameters), VECTOR_BYTES_MAX);
+            : requireNonNull(last)
+                .together(Each.map(repeats, Repeat::parameters), VECTOR_BYTES_MAX);
     if (vector == null || !applyRest(vector, checksAtCommit)) {
       do {
         computeRepeats();
