@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.massifdb.sqltests.TestCluster;
+import io.massifdb.sqltests.changefeed.LaunchedDemo;
 import io.massifdb.testkit.ThrowawayPostgres;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /// MassifDB and PostgreSQL 15 end alike as subscribers of one publisher, for generated cases.
 ///
@@ -25,29 +27,36 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// |---|---|
 /// | `massif.fuzz.seed` | the seed of the first case; each further case takes the next number |
 /// | `massif.fuzz.minutes` | how long it begins new cases; without it, it plays one |
-/// | `massif.fuzz.address` | `host:port` of a MassifDB on this machine, to test instead of this build |
+/// | `massif.launcher` | the `massif` script of another build, in place of this build |
+/// | `massif.port` | the port of a MassifDB on this machine, in place of this build |
 @Tag("slow")
 class SubscriberComparisonTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
 
   @Test
   @Timeout(value = 1, unit = TimeUnit.DAYS) // each wait within a case has its own limit
-  void bothSubscribersEndAlike() throws Exception {
+  void bothSubscribersEndAlike(@TempDir Path folder) throws Exception {
     long first = Long.getLong("massif.fuzz.seed", 1);
     double minutes = Double.parseDouble(System.getProperty("massif.fuzz.minutes", "0"));
-    String address =
-        System.getProperty("massif.fuzz.address", "127.0.0.1:" + CLUSTER.running().sqlPort(0));
+    String launcher = System.getProperty("massif.launcher");
     List<String> differences = new ArrayList<>();
-    try (ThrowawayPostgres postgres = ThrowawayPostgres.start().orElse(null)) {
+    try (ThrowawayPostgres postgres = ThrowawayPostgres.start().orElse(null);
+        LaunchedDemo demo =
+            launcher == null ? null : LaunchedDemo.start(launcher, folder.resolve("log"))) {
       assumeTrue(postgres != null, "SKIPPED: needs PostgreSQL 15");
       configure(postgres);
+      int port =
+          demo != null
+              ? demo.port()
+              : Integer.getInteger("massif.port", CLUSTER.running().sqlPort(0));
       long end = System.nanoTime() + (long) (minutes * 60e9);
       long seed = first;
       int stopped = 0;
       do {
         SubscriberCase played = SubscriberGenerator.generate(seed++);
         Optional<String> difference;
-        try (var comparison = new SubscriberComparison(played, address, postgres.port())) {
+        try (var comparison =
+            new SubscriberComparison(played, "127.0.0.1:" + port, postgres.port())) {
           difference = comparison.play();
           stopped += comparison.hasStopped() ? 1 : 0;
         } catch (SQLException | AssertionError e) {

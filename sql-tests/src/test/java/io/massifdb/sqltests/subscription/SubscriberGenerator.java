@@ -17,12 +17,14 @@ final class SubscriberGenerator {
   /// `noted` has what triggers saw. Its rows from the first copy have no `place`.
   private static final List<String> ROUTINES =
       List.of(
-          "CREATE SEQUENCE places",
+          "CREATE SEQUENCE places START 7000000000",
           "CREATE TABLE noted (place bigint, entry text)",
+          "CREATE FUNCTION brief(line text) RETURNS text LANGUAGE sql IMMUTABLE AS"
+              + " $$ SELECT left(regexp_replace(line, '70000[0-9]{5}', 'place'), 150) $$",
           """
           CREATE FUNCTION log() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
             INSERT INTO public.noted (entry) VALUES (concat_ws(' ', TG_TABLE_NAME, TG_NAME, TG_WHEN,
-              TG_OP, left(OLD::text, 150), left(NEW::text, 150)));
+              TG_OP, public.brief(OLD::text), public.brief(NEW::text)));
             IF TG_OP = 'DELETE' THEN RETURN OLD; END IF;
             RETURN NEW;
           END $$\
@@ -62,7 +64,10 @@ final class SubscriberGenerator {
                 : HistoryGenerator.Scope.ROWS,
             EPISODES);
     publisher.addAll(history.schema());
-    publisher.addAll(history.setup());
+    // The history changes `p` and `q`, but nobody reads them.
+    publisher.addAll(
+        history.setup().stream().filter(it -> !it.startsWith("CREATE PUBLICATION")).toList());
+    publisher.addAll(List.of("CREATE PUBLICATION p", "CREATE PUBLICATION q"));
     publisher.add("CREATE SEQUENCE stamps");
     subscriber.addAll(ColumnPair.TYPES);
     subscriber.addAll(ROUTINES);

@@ -9,6 +9,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jspecify.annotations.Nullable;
 
 /// One attempt to run one revision of a subscription. It knows the sessions and connections of its
 /// threads, so that [#stop] can end their waits. Thread-safe.
@@ -65,13 +66,21 @@ final class Attempt {
   /// Lets the transaction commit only while the definition is the same and this node owns the job.
   /// So nothing is applied after an ALTER SUBSCRIPTION, a PAUSE JOB or a takeover has returned.
   void fence(SubscriptionStore store) {
-    Subscription now = store.hold(subscription.id());
-    if (now == null || now.revision() != subscription.revision()) {
-      throw giveUp();
-    }
+    requireSame(store.hold(subscription.id()));
     try {
       run.fence(store.transaction());
     } catch (JobStoppedException _) {
+      throw giveUp();
+    }
+  }
+
+  /// Ends the attempt if its definition has changed. Unlike [#fence], it promises nothing.
+  void requireCurrent(SubscriptionStore store) {
+    requireSame(store.find(subscription.id()));
+  }
+
+  private void requireSame(@Nullable Subscription now) {
+    if (now == null || now.revision() != subscription.revision()) {
       throw giveUp();
     }
   }

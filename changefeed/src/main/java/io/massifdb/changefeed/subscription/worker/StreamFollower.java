@@ -351,6 +351,9 @@ final class StreamFollower implements Applier.Listener {
       // hold.
       session.run("SET CONSTRAINTS ALL DEFERRED");
       open.isOpenLocally = true;
+      // A worker outlives its revision by a moment. It could not commit, but it would use up values
+      // of sequences.
+      session.read(attempt::requireCurrent);
     }
 
     if (!buffer.isEmpty()) {

@@ -90,6 +90,17 @@ final class WorkerSession implements Backend, AutoCloseable {
     session.simpleQuery(sql);
   }
 
+  /// Reads the stored state of subscriptions in the open transaction.
+  void read(Consumer<SubscriptionStore> work) {
+    writes()
+        .statement(
+            "READ SUBSCRIPTION",
+            () -> {
+              writes().transaction().beginStatement();
+              work.accept(new SubscriptionStore(writes().transaction()));
+            });
+  }
+
   /// Writes the worker's own state as the last step of the open transaction, and commits.
   void commit(Consumer<SubscriptionStore> state) {
     writes()

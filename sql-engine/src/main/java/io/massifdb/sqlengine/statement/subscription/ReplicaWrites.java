@@ -279,9 +279,8 @@ public final class ReplicaWrites {
 
   /// Others may write to the table meanwhile, which does not fail this transaction.
   public boolean hasRows(TableDescriptor table) {
-    Transaction open = transaction.open();
-    return open.withoutValidation(() ->
-        Each.any(PartitionTree.leaves(catalog(), table), it -> TableProbe.count(it, open, 1) > 0));
+    String sql = "SELECT 1 FROM " + Names.qualified(table, catalog()) + " LIMIT 1";
+    return asOwnerOf(table, () -> firstRow(sql, List.of(), List.of()) != null);
   }
 
   /// Returns the catalog in which the table has only what applies to a replica's writes. Foreign
