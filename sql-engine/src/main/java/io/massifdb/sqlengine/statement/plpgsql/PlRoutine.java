@@ -23,6 +23,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -81,6 +84,46 @@ public final class PlRoutine implements CompiledRoutine, TriggerFunction {
         var _ = body.type(variable);
       }
     }
+    if (body.runtime.isOn("check_statements", false)) {
+      faults().forEach(fault -> body.runtime.results().notice("WARNING", fault));
+    }
+  }
+
+  /// A trigger function of several tables may have a branch for each, so a statement counts as
+  /// faulty only if it fits none of them.
+  private List<SqlException> faults() {
+    List<Consumer<Frame>> entries =
+        Headings.isTrigger(routine)
+            ? TriggerVariables.declarations(routine, body.runtime.transaction().catalog())
+            : List.of(frame -> enter(frame, new Object[routine.inputs().size()]));
+    Map<Integer, Map<String, SqlException>> everywhere = null;
+    for (Consumer<Frame> entry : entries) {
+      Map<Integer, SqlException> here =
+          language.call(
+              body,
+              NestedStatements.Mode.READ_ONLY,
+              frame -> {
+                entry.accept(frame);
+                return StatementCheck.faults(frame);
+              });
+      if (everywhere == null) {
+        everywhere = new TreeMap<>();
+        for (int id : here.keySet()) {
+          everywhere.put(id, new TreeMap<>());
+        }
+      }
+      everywhere.keySet().retainAll(here.keySet());
+      if (everywhere.isEmpty()) {
+        break;
+      }
+      everywhere.forEach((id, byState) -> {
+        SqlException fault = Objects.requireNonNull(here.get(id));
+        byState.putIfAbsent(fault.state().code(), fault);
+      });
+    }
+    return Objects.requireNonNull(everywhere).values().stream()
+        .flatMap(byState -> byState.values().stream())
+        .toList();
   }
 
   @Override
