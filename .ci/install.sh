@@ -42,6 +42,25 @@ if [ -z "${MASSIF_WEED:-}" ] && ! command -v weed >/dev/null && command -v micro
   fi
 fi
 
+# The other versions of PostgreSQL are sources of the tests of the import, which say so when they go without.
+if [ -z "${MASSIF_POSTGRES:-}" ] && command -v micromamba >/dev/null; then
+  postgres_versions=(14.23 16.14 17.10 18.6)
+  postgres_cache=$cache
+  # Root's tests run the servers as the user postgres, who may not enter root's home.
+  if [ "$(id -u)" = 0 ] && ! runuser -u postgres -- test -x "$cache" 2>/dev/null; then
+    postgres_cache=/var/cache/massif-ci
+  fi
+  MASSIF_POSTGRES=$postgres_cache/postgresql$(printf -- '-%s' "${postgres_versions[@]}")
+  export MASSIF_POSTGRES
+  for postgres_version in "${postgres_versions[@]}"; do
+    postgres_prefix=$MASSIF_POSTGRES/${postgres_version%%.*}
+    [ -x "$postgres_prefix/bin/initdb" ] ||
+      (umask 022 && micromamba create -y -q -p "$postgres_prefix" --override-channels -c conda-forge \
+        "postgresql=$postgres_version" >/dev/null 2>&1) ||
+      echo "SKIPPED: imports from PostgreSQL $postgres_version (its package cannot be installed)"
+  done
+fi
+
 # The linters have fixed versions, so that a new rule fails no old commit. .ci/lint says when it goes without them.
 linters=$cache/shellcheck-0.11.0-biome-2.4.10-actionlint-1.7.12
 if [ ! -x "$linters/bin/biome" ] && command -v micromamba >/dev/null; then

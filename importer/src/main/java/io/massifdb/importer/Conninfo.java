@@ -18,14 +18,17 @@ final class Conninfo {
   /// forms that the target reads back as the same values.
   private static final String SUBSCRIPTION_OPTIONS =
       "-c lc_monetary=C -c bytea_output=hex -c row_security=off -c statement_timeout=0"
-          + " -c lock_timeout=0 -c idle_in_transaction_session_timeout=0";
+          + " -c lock_timeout=0 -c idle_in_transaction_session_timeout=0 -c idle_session_timeout=0";
+
+  /// An older server refuses a connection that names `transaction_timeout`.
+  private static final int TRANSACTION_TIMEOUT_SINCE = 17;
 
   private Conninfo() {}
 
   /// A URI without the password. It is all ASCII, so it passes as an argument in every locale.
   static String forDump(ConnectionTarget source) {
     Map<String, String> keywords = keywords(source);
-    keywords.put("options", "-c standard_conforming_strings=on");
+    keywords.put("options", "-c standard_conforming_strings=on -c idle_session_timeout=0");
     return keywords.entrySet().stream()
         .map(it -> it.getKey() + "=" + URLEncoder.encode(it.getValue(), UTF_8).replace("+", "%20"))
         .collect(Collectors.joining("&", "postgresql:///?", ""));
@@ -34,7 +37,8 @@ final class Conninfo {
   /// Pairs with the password.
   ///
   /// @param overrides what differs when a node connects
-  static String forSubscription(ConnectionTarget source, Map<String, String> overrides) {
+  static String forSubscription(
+      ConnectionTarget source, int majorVersion, Map<String, String> overrides) {
     Map<String, String> keywords = keywords(source);
     String password = source.value("password");
     if (password != null) {
@@ -45,7 +49,10 @@ final class Conninfo {
     if (host.matches("(\\[.*]|[^:]*):\\d+")) {
       putAddress(keywords, host);
     }
-    keywords.merge("options", SUBSCRIPTION_OPTIONS, (given, own) -> given + " " + own);
+    String options =
+        SUBSCRIPTION_OPTIONS
+            + (majorVersion >= TRANSACTION_TIMEOUT_SINCE ? " -c transaction_timeout=0" : "");
+    keywords.merge("options", options, (given, own) -> given + " " + own);
     return keywords.entrySet().stream()
         .map(it -> it.getKey() + "='" + it.getValue().replaceAll("['\\\\]", "\\\\$0") + "'")
         .collect(Collectors.joining(" "));

@@ -33,6 +33,7 @@ final class Globals {
 
   private final Server source;
   private final Map<String, String> serverDefaults;
+  private final boolean fewerRights;
 
   /// @param label names the statement without its password
   /// @param undo empty where a later statement replaces the effect
@@ -47,7 +48,9 @@ final class Globals {
   record Applied(String digest, String undo) {}
 
   /// @param serverDefaults become settings of the database, unless it has its own
-  Globals(Server source, Map<String, String> serverDefaults) {
+  /// @param fewerRights as for a [Report]
+  Globals(Server source, Map<String, String> serverDefaults, boolean fewerRights) {
+    this.fewerRights = fewerRights;
     this.source = source;
     this.serverDefaults = serverDefaults;
   }
@@ -58,11 +61,14 @@ final class Globals {
     Map<String, Applied> known = new HashMap<>();
     List<Applied> before = state.globals();
     before.forEach(applied -> known.put(applied.digest(), applied));
-    List<Change> wanted = changes(target, known.keySet());
+    Report report = new Report(fewerRights);
+    List<Change> wanted = changes(target, known.keySet(), report);
+    report.requireNoBlocker();
     Set<String> digests = wanted.stream().map(Change::digest).collect(Collectors.toSet());
     if (digests.equals(known.keySet())) {
       return;
     }
+    report.warnings().forEach(warnings);
     for (Applied applied : before) {
       if (!digests.contains(applied.digest()) && !applied.undo().isEmpty()) {
         try {
@@ -100,12 +106,21 @@ final class Globals {
   }
 
   /// @param applied the digests of the changes that this import has made
-  List<Change> changes(Server target, Set<String> applied) throws ImportException {
-    Set<String> foreign = new HashSet<>(target.column("SELECT rolname FROM pg_roles"));
-    foreign.removeIf(role -> applied.contains(creation(role).digest()));
+  /// @param report gets what the target cannot express, which the changes leave out
+  List<Change> changes(Server target, Set<String> applied, Report report) throws ImportException {
+    Map<String, Memberships.Existing> foreign = new HashMap<>();
+    for (List<String> role : target.rows("SELECT rolname, rolinherit, rolsuper FROM pg_roles")) {
+      if (!applied.contains(creation(role.get(0)).digest())) {
+        foreign.put(
+            role.get(0),
+            new Memberships.Existing(role.get(1).equals("t"), role.get(2).equals("t")));
+      }
+    }
+    Memberships memberships = new Memberships(source, foreign);
+    NewerRights.check(source, report);
     List<Change> changes = new ArrayList<>();
-    Set<String> created = addRoles(changes, foreign);
-    addMemberships(changes, created);
+    Set<String> created = addRoles(changes, foreign.keySet(), memberships, report);
+    memberships.expressible(created, report).forEach(it -> changes.add(grant(it)));
     addDatabase(changes, Sql.name(target.database()));
     addSettings(changes, created, Sql.name(target.database()));
     return changes;
@@ -119,29 +134,54 @@ final class Globals {
     return new Change(sql, sql, undo, false);
   }
 
-  private Set<String> addRoles(List<Change> changes, Set<String> foreign) throws ImportException {
+  private Set<String> addRoles(
+      List<Change> changes, Set<String> foreign, Memberships memberships, Report report)
+      throws ImportException {
     boolean seesPasswords = seesPasswords(source);
+    boolean limitsCreateRole = source.majorVersion() >= Memberships.OPTIONS_SINCE;
     Set<String> created = new HashSet<>();
     for (List<String> role :
         source.rows(
             """
             SELECT rolname, concat_ws(' ',
-                CASE WHEN rolsuper THEN 'SUPERUSER' ELSE 'NOSUPERUSER' END,
-                CASE WHEN rolinherit THEN 'INHERIT' ELSE 'NOINHERIT' END,
-                CASE WHEN rolcreaterole THEN 'CREATEROLE' ELSE 'NOCREATEROLE' END,
                 CASE WHEN rolcreatedb THEN 'CREATEDB' ELSE 'NOCREATEDB' END,
                 CASE WHEN rolcanlogin THEN 'LOGIN' ELSE 'NOLOGIN' END,
                 CASE WHEN rolreplication THEN 'REPLICATION' ELSE 'NOREPLICATION' END,
                 CASE WHEN rolbypassrls THEN 'BYPASSRLS' ELSE 'NOBYPASSRLS' END,
                 'CONNECTION LIMIT', rolconnlimit, 'VALID UNTIL ' || quote_literal(rolvaliduntil)),
-              quote_nullable(rolpassword), shobj_description(oid, 'pg_authid')
+              quote_nullable(rolpassword), shobj_description(oid, 'pg_authid'),
+              rolsuper, rolinherit, rolcreaterole
             FROM %s WHERE rolname !~ '^pg_' ORDER BY 1\
             """
                 .formatted(seesPasswords ? "pg_authid" : "pg_roles"))) {
       if (!foreign.contains(role.get(0))) {
         created.add(role.get(0));
         changes.add(creation(role.get(0)));
-        String alter = "ALTER ROLE " + Sql.name(role.get(0)) + " " + role.get(1);
+        String name = Sql.name(role.get(0));
+        boolean superuser = role.get(4).equals("t");
+        boolean inherits = memberships.inherits(role.get(0), role.get(5).equals("t"));
+        boolean createsRoles = role.get(6).equals("t");
+        if (inherits != role.get(5).equals("t")) {
+          report.warn(
+              "role %s gets %s, by which the target expresses the INHERIT option of its memberships; this also holds for roles that it is granted later"
+                  .formatted(name, attribute("INHERIT", inherits)));
+        }
+        if (createsRoles && limitsCreateRole && !superuser) {
+          createsRoles = false;
+          report.lose(
+              "role %s has CREATEROLE, with which it could alter and join every role but the superusers at the target"
+                  .formatted(name),
+              "run ALTER ROLE " + name + " NOCREATEROLE");
+        }
+        String alter =
+            String.join(
+                " ",
+                "ALTER ROLE",
+                name,
+                attribute("SUPERUSER", superuser),
+                attribute("INHERIT", inherits),
+                attribute("CREATEROLE", createsRoles),
+                role.get(1));
         changes.add(
             new Change(
                 alter + (seesPasswords ? " PASSWORD " + role.get(2) : ""), alter, "", false));
@@ -149,6 +189,10 @@ final class Globals {
       }
     }
     return created;
+  }
+
+  private static String attribute(String name, boolean held) {
+    return held ? name : "NO" + name;
   }
 
   static boolean seesPasswords(Server source) throws ImportException {
@@ -163,27 +207,14 @@ final class Globals {
     }
   }
 
-  private void addMemberships(List<Change> changes, Set<String> created) throws ImportException {
-    for (List<String> row :
-        source.rows(
-            """
-            SELECT pg_get_userbyid(roleid), pg_get_userbyid(member), bool_or(admin_option)
-            FROM pg_auth_members GROUP BY roleid, member ORDER BY 1, 2\
-            """)) {
-      if (created.contains(row.get(0)) || created.contains(row.get(1))) {
-        String role = Sql.name(row.get(0));
-        String member = Sql.name(row.get(1));
-        String grant =
-            "GRANT "
-                + role
-                + " TO "
-                + member
-                + (row.get(2).equals("t") ? " WITH ADMIN OPTION" : "");
-        // The target lacks some of the predefined roles.
-        boolean optional = row.get(0).startsWith("pg_");
-        changes.add(new Change(grant, grant, "REVOKE " + role + " FROM " + member, optional));
-      }
-    }
+  private static Change grant(Memberships.Membership membership) {
+    String role = Sql.name(membership.role());
+    String member = Sql.name(membership.member());
+    String grant =
+        "GRANT " + role + " TO " + member + (membership.admin() ? " WITH ADMIN OPTION" : "");
+    // The target lacks some of the predefined roles.
+    boolean optional = membership.role().startsWith("pg_");
+    return new Change(grant, grant, "REVOKE " + role + " FROM " + member, optional);
   }
 
   private void addDatabase(List<Change> changes, String database) throws ImportException {

@@ -61,6 +61,8 @@ public final class Import {
 
   @Mixin private final Addresses addresses = new Addresses();
 
+  @Mixin private final Omissions omissions = new Omissions();
+
   @Option(
       names = "--pg-dump",
       paramLabel = "FILE",
@@ -144,7 +146,13 @@ public final class Import {
         !cutOver && surroundings.interactive()
             ? new TerminalDecision(surroundings.terminal(), out)
             : _ -> cutOver;
-    Steps.Plan plan = new Steps.Plan(dumpProgram, addresses.sourceForNodes(), decision);
+    Steps.Plan plan =
+        new Steps.Plan(
+            dumpProgram,
+            addresses.sourceForNodes(),
+            new ImportState.Choices(omissions.scope(), omissions.fewerRights()),
+            omissions.trustedRoutines(),
+            decision);
     Prompter passwords = neverAsk ? Prompter.NOBODY : surroundings.terminal();
     try (Servers servers = Servers.logIn(source, target, abandon, passwords, errors)) {
       Steps steps = new Steps(servers, plan, out);

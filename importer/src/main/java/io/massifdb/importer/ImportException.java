@@ -6,13 +6,19 @@ final class ImportException extends Exception {
 
   private final String sqlState;
   private final boolean passing;
+  private final int position;
 
   ImportException(String message) {
     this(message, "", false);
   }
 
   ImportException(String message, String sqlState, boolean passing) {
+    this(message, sqlState, passing, 0);
+  }
+
+  ImportException(String message, String sqlState, boolean passing, int position) {
     super(message);
+    this.position = position;
     this.sqlState = sqlState;
     this.passing = passing;
   }
@@ -25,6 +31,11 @@ final class ImportException extends Exception {
   /// Whether another attempt may succeed, as after the loss of a node.
   boolean isPassing() {
     return passing;
+  }
+
+  /// The number of the statement's character at which the server found the fault, or 0.
+  int position() {
+    return position;
   }
 
   String text() {

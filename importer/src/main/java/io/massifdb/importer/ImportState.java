@@ -1,8 +1,10 @@
 package io.massifdb.importer;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
@@ -13,6 +15,11 @@ final class ImportState {
 
   /// The setting of the target's database that remains when the schema is gone.
   private static final String COMPLETED = "massif_import.completed_from";
+
+  private static final String FEWER_RIGHTS = "FEWER_RIGHTS";
+
+  /// The [Omissions] of the first command, which hold for the later ones.
+  record Choices(Scope scope, boolean fewerRights) {}
 
   enum Phase {
     /// The target's database is missing, or has no import.
@@ -72,7 +79,8 @@ final class ImportState {
   }
 
   /// Runs before the dump, whose default privileges must not open these tables to others.
-  void create(SchemaFingerprint schema, List<String> atCutOver) throws ImportException {
+  void create(SchemaFingerprint schema, List<String> atCutOver, Choices choices)
+      throws ImportException {
     target.run(
         """
         CREATE SCHEMA massif_import;
@@ -80,6 +88,7 @@ final class ImportState {
         CREATE TABLE massif_import.objects (object text, digest text);
         CREATE TABLE massif_import.at_cut_over (place int PRIMARY KEY, statement text);
         CREATE TABLE massif_import.globals (digest text PRIMARY KEY, place int, undo text);
+        CREATE TABLE massif_import.choices (kind text, home text, name text);
         INSERT INTO massif_import.state VALUES ('%s', %s, %s)\
         """
             .formatted(UUID.randomUUID(), Sql.literal(sourceId), literal(Phase.SCHEMA_CREATED)));
@@ -93,6 +102,31 @@ final class ImportState {
       statements.add(List.of(Integer.toString(statements.size()), statement));
     }
     insert("at_cut_over", statements);
+    insert(
+        "choices",
+        choices.scope().exclusions().stream()
+            .map(it -> List.of(it.kind().name(), it.schema(), it.name()))
+            .toList());
+    if (choices.fewerRights()) {
+      insert("choices", List.of(List.of(FEWER_RIGHTS, "", "")));
+    }
+  }
+
+  Choices choices() throws ImportException {
+    Set<Scope.Exclusion> exclusions = new HashSet<>();
+    boolean fewerRights = false;
+    // An import that release 0.2.0 has begun has no such table.
+    if (target.holds("to_regclass('massif_import.choices') IS NOT NULL")) {
+      for (List<String> row : target.rows("SELECT kind, home, name FROM massif_import.choices")) {
+        if (row.get(0).equals(FEWER_RIGHTS)) {
+          fewerRights = true;
+        } else {
+          exclusions.add(
+              new Scope.Exclusion(Scope.Kind.valueOf(row.get(0)), row.get(1), row.get(2)));
+        }
+      }
+    }
+    return new Choices(new Scope(exclusions), fewerRights);
   }
 
   /// Tells this import from another one of the same source.

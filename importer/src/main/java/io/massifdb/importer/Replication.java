@@ -119,6 +119,7 @@ final class Replication {
 
   /// As [#verifyHealth], but cheap enough to be called all the time.
   void watch() throws ImportException {
+    slot.keepInUse();
     slot.requireUsable();
     Subscription.Status status = subscription.status();
     boolean isNew = !status.error().equals(error);

@@ -7,6 +7,32 @@ import java.util.Set;
 final class Report {
   private final Set<String> blockers = new LinkedHashSet<>();
   private final Set<String> warnings = new LinkedHashSet<>();
+  private final boolean fewerRights;
+
+  /// @param fewerRights whether the user lets roles arrive with fewer rights than they have
+  Report(boolean fewerRights) {
+    this.fewerRights = fewerRights;
+  }
+
+  /// Reports a right that the target cannot express, and that the import would leave out.
+  void lose(String finding, String remedy) {
+    if (fewerRights) {
+      warn("a right is left out: " + finding);
+    } else {
+      block(finding + "; " + remedy + ", or pass " + Omissions.FEWER_RIGHTS);
+    }
+  }
+
+  /// Fails if something blocks an import that has begun.
+  void requireNoBlocker() throws ImportException {
+    if (!blockers.isEmpty()) {
+      throw new ImportException("the import cannot go on: " + String.join(". Also, ", blockers));
+    }
+  }
+
+  Set<String> warnings() {
+    return warnings;
+  }
 
   void block(String finding) {
     blockers.add(finding);

@@ -35,56 +35,62 @@ record SchemaFingerprint(Map<String, String> digests) {
           .map("UNION ALL SELECT tableoid, oid, x::text FROM %s x WHERE oid >= 16384 "::formatted)
           .collect(Collectors.joining());
 
-  private static final String QUERY =
-      """
-      WITH schemas AS (SELECT n.oid FROM pg_namespace n WHERE %s),
-      relations AS (SELECT * FROM pg_class WHERE relnamespace IN (TABLE schemas)),
-      objects (catalog, id, definition) AS (
-        SELECT 'pg_class'::regclass::oid, c.oid, ROW(c.oid, relkind, relpersistence, relowner,
-          coalesce(relacl, acldefault(CASE relkind WHEN 'S' THEN 's' ELSE 'r' END::"char", relowner)),
-          relreplident, relrowsecurity, relforcerowsecurity, relpartbound,
-          CASE relkind WHEN 'v' THEN reloptions END,
-          ARRAY(SELECT inhparent FROM pg_inherits WHERE inhrelid = c.oid ORDER BY 1),
-          (SELECT s FROM pg_sequence s WHERE seqrelid = c.oid),
-          ARRAY(SELECT ROW(refobjid, refobjsubid) FROM pg_depend WHERE relkind = 'S'
-            AND classid = 'pg_class'::regclass AND objid = c.oid AND deptype = 'a'),
-          ARRAY(SELECT ROW(attnum, attname, atttypid, atttypmod, attcollation, attnotnull,
-              attidentity, attgenerated, attacl, adbin)
-            FROM pg_attribute LEFT JOIN pg_attrdef ON adrelid = attrelid AND adnum = attnum
-            WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped ORDER BY attnum))::text
-        FROM relations c WHERE relkind NOT IN ('i', 'I')
-        UNION ALL SELECT 'pg_class'::regclass, indexrelid,
-          (to_jsonb(x) - '{indexrelid,indcheckxmin,indisclustered}'::text[])::text
-        FROM pg_index x WHERE indisvalid AND indrelid IN (SELECT oid FROM relations)
-        UNION ALL SELECT tableoid, oid, (to_jsonb(x) - 'conindid')::text
-        FROM pg_constraint x WHERE connamespace IN (TABLE schemas)
-        UNION ALL SELECT tableoid, oid, x::text
-        FROM pg_trigger x WHERE NOT tgisinternal AND tgrelid IN (SELECT oid FROM relations)
-        UNION ALL SELECT tableoid, oid, x::text
-        FROM pg_policy x WHERE polrelid IN (SELECT oid FROM relations)
-        UNION ALL SELECT tableoid, oid, x::text
-        FROM pg_rewrite x WHERE ev_class IN (SELECT oid FROM relations)
-        UNION ALL SELECT tableoid, oid, x::text FROM pg_proc x WHERE pronamespace IN (TABLE schemas)
-        UNION ALL SELECT tableoid, oid, x::text FROM pg_namespace x WHERE oid IN (TABLE schemas)
-        UNION ALL SELECT tableoid, oid, ROW(x,
-          ARRAY(SELECT enumlabel FROM pg_enum WHERE enumtypid = x.oid ORDER BY enumsortorder))::text
-        FROM pg_type x WHERE typnamespace IN (TABLE schemas) AND typarray <> 0
-          AND typrelid NOT IN (SELECT oid FROM relations WHERE relkind <> 'c')
-        UNION ALL SELECT tableoid, oid, ROW(x, ARRAY(SELECT m FROM pg_ts_config_map m
-          WHERE mapcfg = x.oid ORDER BY maptokentype, mapseqno))::text
-        FROM pg_ts_config x WHERE oid >= 16384
-        %s)
-      SELECT o.type || ' ' || o.identity, encode(sha256(convert_to(ROW(definition,
-        ARRAY(SELECT ROW(objsubid, description) FROM pg_description
-          WHERE classoid = catalog AND objoid = id ORDER BY objsubid))::text,
-        current_setting('server_encoding'))), 'hex')
-      FROM objects, pg_identify_object(catalog, id, 0) o WHERE o.identity !~ '^pg_temp'\
-      """
-          .formatted(Sql.USER_SCHEMA, OTHER_CATALOGS);
+  private static String query(Scope scope) {
+    return """
+    WITH schemas AS (SELECT n.oid FROM pg_namespace n WHERE %1$s),
+    relations AS (SELECT * FROM pg_class WHERE relnamespace IN (TABLE schemas) AND %2$s),
+    objects (catalog, id, definition) AS (
+      SELECT 'pg_class'::regclass::oid, c.oid, ROW(c.oid, relkind, relpersistence, relowner,
+        coalesce(relacl, acldefault(CASE relkind WHEN 'S' THEN 's' ELSE 'r' END::"char", relowner)),
+        relreplident, relrowsecurity, relforcerowsecurity, relpartbound,
+        CASE relkind WHEN 'v' THEN reloptions END,
+        ARRAY(SELECT inhparent FROM pg_inherits WHERE inhrelid = c.oid ORDER BY 1),
+        (SELECT s FROM pg_sequence s WHERE seqrelid = c.oid),
+        ARRAY(SELECT ROW(refobjid, refobjsubid) FROM pg_depend WHERE relkind = 'S'
+          AND classid = 'pg_class'::regclass AND objid = c.oid AND deptype = 'a'),
+        ARRAY(SELECT ROW(attnum, attname, atttypid, atttypmod, attcollation, attnotnull,
+            attidentity, attgenerated, attacl, adbin)
+          FROM pg_attribute LEFT JOIN pg_attrdef ON adrelid = attrelid AND adnum = attnum
+          WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped ORDER BY attnum))::text
+      FROM relations c WHERE relkind NOT IN ('i', 'I')
+      UNION ALL SELECT 'pg_class'::regclass, indexrelid,
+        (to_jsonb(x) - '{indexrelid,indcheckxmin,indisclustered}'::text[])::text
+      FROM pg_index x WHERE indisvalid AND indrelid IN (SELECT oid FROM relations)
+      UNION ALL SELECT tableoid, oid, (to_jsonb(x) - 'conindid')::text
+      FROM pg_constraint x WHERE connamespace IN (TABLE schemas) AND %3$s
+      UNION ALL SELECT tableoid, oid, x::text
+      FROM pg_trigger x WHERE NOT tgisinternal AND tgrelid IN (SELECT oid FROM relations)
+      UNION ALL SELECT tableoid, oid, x::text
+      FROM pg_policy x WHERE polrelid IN (SELECT oid FROM relations)
+      UNION ALL SELECT tableoid, oid, x::text
+      FROM pg_rewrite x WHERE ev_class IN (SELECT oid FROM relations)
+      UNION ALL SELECT tableoid, oid, x::text FROM pg_proc x WHERE pronamespace IN (TABLE schemas)
+      UNION ALL SELECT tableoid, oid, x::text FROM pg_namespace x WHERE oid IN (TABLE schemas)
+      UNION ALL SELECT tableoid, oid, ROW(x,
+        ARRAY(SELECT enumlabel FROM pg_enum WHERE enumtypid = x.oid ORDER BY enumsortorder))::text
+      FROM pg_type x WHERE typnamespace IN (TABLE schemas) AND typarray <> 0
+        AND typrelid NOT IN (SELECT oid FROM relations WHERE relkind <> 'c') AND %5$s
+      UNION ALL SELECT tableoid, oid, ROW(x, ARRAY(SELECT m FROM pg_ts_config_map m
+        WHERE mapcfg = x.oid ORDER BY maptokentype, mapseqno))::text
+      FROM pg_ts_config x WHERE oid >= 16384
+      %4$s)
+    SELECT o.type || ' ' || o.identity, encode(sha256(convert_to(ROW(definition,
+      ARRAY(SELECT ROW(objsubid, description) FROM pg_description
+        WHERE classoid = catalog AND objoid = id ORDER BY objsubid))::text,
+      current_setting('server_encoding'))), 'hex')
+    FROM objects, pg_identify_object(catalog, id, 0) o WHERE o.identity !~ '^pg_temp'\
+    """
+        .formatted(
+            scope.schemas(),
+            scope.keeps("oid"),
+            scope.keeps("conrelid"),
+            OTHER_CATALOGS,
+            scope.keeps("typrelid"));
+  }
 
   static SchemaFingerprint of(Server source) throws ImportException {
     // Compiling the query would take longer than running it.
-    return of(source.rows("SET LOCAL jit = off; " + QUERY));
+    return of(source.rows("SET LOCAL jit = off; " + query(source.scope())));
   }
 
   /// @param rows each an object and its digest
@@ -99,7 +105,7 @@ record SchemaFingerprint(Map<String, String> digests) {
   static String columnVersions(Server source) throws ImportException {
     return source.value(
         "SELECT sum(xmin::text::bigint) FROM pg_attribute WHERE attrelid IN (SELECT c.oid"
-            + Sql.USER_RELATIONS
+            + source.scope().relations()
             + " AND relkind = 'r')");
   }
 

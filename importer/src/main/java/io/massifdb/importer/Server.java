@@ -29,7 +29,9 @@ final class Server implements AutoCloseable {
       SET search_path = ''; SET standard_conforming_strings = on; SET client_min_messages = notice;
       SET check_function_bodies = off; SET xmloption = content; SET datestyle = 'ISO, MDY';
       SET intervalstyle = postgres; SET timezone = 'UTC'; SET extra_float_digits = 3;
-      SET bytea_output = hex; SET lc_monetary = 'C'\
+      SET bytea_output = hex; SET lc_monetary = 'C';
+      SELECT CASE WHEN current_setting('transaction_timeout', true) <> '0'
+        THEN set_config('transaction_timeout', '0', false) END\
       """;
 
   /// Lost connections, conflicts, and a server that is stopping, starting or without its majority.
@@ -38,6 +40,7 @@ final class Server implements AutoCloseable {
   private final String side;
   private final ConnectionTarget address;
   private final String settings;
+  private Scope scope = Scope.EVERYTHING;
   private @Nullable Link link;
 
   /// Takes the bytes of a `COPY`.
@@ -75,7 +78,18 @@ final class Server implements AutoCloseable {
 
   /// A further session with the same database.
   Server another() {
-    return new Server(side, address);
+    Server another = new Server(side, address);
+    another.scope = scope;
+    return another;
+  }
+
+  /// The part of the database that the work is about.
+  Scope scope() {
+    return scope;
+  }
+
+  void limitTo(Scope part) {
+    scope = part;
   }
 
   /// A further session, which keeps the settings that the server gives it.
@@ -128,6 +142,10 @@ final class Server implements AutoCloseable {
 
   boolean isSuperuser() throws ImportException {
     return holds("current_setting('is_superuser') = 'on'");
+  }
+
+  int majorVersion() throws ImportException {
+    return Integer.parseInt(value("SELECT current_setting('server_version_num')::int / 10000"));
   }
 
   /// Zero waits without end.
@@ -199,7 +217,10 @@ final class Server implements AutoCloseable {
     ServerErrorMessage server = ErrorText.serverMessage(e);
     String text = server == null ? String.valueOf(e.getMessage()) : describe(server);
     return new ImportException(
-        "the " + side + " says: " + text, state, lost || state.matches(PASSING_STATES));
+        "the " + side + " says: " + text,
+        state,
+        lost || state.matches(PASSING_STATES),
+        server == null ? 0 : server.getPosition());
   }
 
   static String describe(ServerErrorMessage message) {

@@ -17,7 +17,7 @@ final class ServerDefaults {
       ('default_transaction_isolation', 'timezone', 'datestyle', 'intervalstyle', 'search_path',
        'default_text_search_config', 'bytea_output', 'standard_conforming_strings', 'xmloption',
        'statement_timeout', 'lock_timeout', 'idle_in_transaction_session_timeout',
-       'idle_session_timeout')\
+       'idle_session_timeout', 'transaction_timeout')\
       """;
 
   private static final Set<String> SERVER_LEVEL =

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 final class Slot {
   private static final Duration RELEASE_WAIT_MAX = Duration.ofSeconds(30);
   private static final String IN_USE = "55006";
+  private static final String WRONG_STATE = "55000";
 
   private final Server source;
   private final Server admin;
@@ -48,13 +49,23 @@ final class Slot {
 
   /// The tables are listed by name. Under FOR ALL TABLES, the application's UPDATE of a new table
   /// without a replica identity would fail.
+  ///
+  /// A table may have changed since the report. The publication's locks keep out further changes
+  /// until it commits, so the check in between is final.
   void publish(String id) throws ImportException {
     List<Table> tables = Table.logged(source);
     String list =
         tables.stream().map(table -> "ONLY " + table.name()).collect(Collectors.joining(", "));
-    source.run(
-        "CREATE PUBLICATION %s%s; COMMENT ON PUBLICATION %s IS %s"
-            .formatted(name, tables.isEmpty() ? "" : " FOR TABLE " + list, name, Sql.literal(id)));
+    try (Server session = source.another()) {
+      session.run(
+          "BEGIN; CREATE PUBLICATION %s%s; COMMENT ON PUBLICATION %s IS %s"
+              .formatted(
+                  name, tables.isEmpty() ? "" : " FOR TABLE " + list, name, Sql.literal(id)));
+      Report report = new Report(false);
+      ReplicaIdentities.check(session, report);
+      report.requireNoBlocker();
+      session.run("COMMIT");
+    }
   }
 
   /// Returns a position in the WAL that follows every commit so far. The commit of the message
@@ -76,13 +87,34 @@ final class Slot {
         "SELECT pg_size_pretty(greatest(0, pg_current_wal_lsn() - confirmed_flush_lsn))" + row());
   }
 
+  /// Nobody reads the slot while the tables are copied, and `idle_replication_slot_timeout` would
+  /// invalidate it. Advancing it to where it is counts as a use, and skips no change.
+  void keepInUse() throws ImportException {
+    try {
+      source.run(
+          """
+          SELECT pg_replication_slot_advance(slot_name, confirmed_flush_lsn)
+          FROM (SELECT *, to_jsonb(s) ->> 'inactive_since' AS since FROM pg_replication_slots s) s,
+            CAST(current_setting('idle_replication_slot_timeout', true) AS interval) patience
+          WHERE slot_name = '%s' AND NOT active AND patience > '0' AND wal_status <> 'lost'
+            AND since::timestamptz < now() - patience / 4\
+          """
+              .formatted(name));
+    } catch (ImportException e) {
+      // With either error the subscription has taken the slot, or moved it, in the meantime.
+      if (!e.sqlState().equals(IN_USE) && !e.sqlState().equals(WRONG_STATE)) {
+        throw e;
+      }
+    }
+  }
+
   void requireUsable() throws ImportException {
     if (!source.holds("wal_status IS DISTINCT FROM 'lost'" + row())) {
       throw new ImportException(
           "the source's slot "
               + name
-              + " is gone or has lost its WAL, so changes are missing; start again after"
-              + " --abandon");
+              + " is gone, was idle for too long or has lost its WAL, so changes are missing; start"
+              + " again after --abandon");
     }
   }
 

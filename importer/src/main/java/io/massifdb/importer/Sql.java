@@ -1,6 +1,9 @@
 package io.massifdb.importer;
 
+import io.massifdb.shell.input.SqlToken;
 import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
 
 /// Puts users' text into SQL.
@@ -17,10 +20,19 @@ final class Sql {
 
   private static final int ITEMS_OF_A_STATEMENT = 200;
 
+  private static final Pattern CAPITAL = Pattern.compile("[A-Z]+");
+
   private Sql() {}
 
   static String name(String name) {
     return '"' + name.replace("\"", "\"\"") + '"';
+  }
+
+  /// The name that a token stands for. PostgreSQL folds only ASCII letters.
+  static String value(SqlToken name) {
+    return name.text().startsWith("\"")
+        ? name.value()
+        : CAPITAL.matcher(name.text()).replaceAll(it -> it.group().toLowerCase(Locale.ROOT));
   }
 
   /// Every session of the import has `standard_conforming_strings` on.

@@ -4,6 +4,8 @@ import io.massifdb.importer.ImportState.Phase;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// The steps of an import, in their order. Each run begins at the target's [Phase], so the same
 /// code serves a first run, a repeated command and a retry after the loss of a node.
@@ -24,6 +26,7 @@ final class Steps {
   private final Subscription subscription;
   private final ImportState state;
   private final String databaseOid;
+  private boolean fewerRights;
 
   /// Says when to cut over, once the checksums are equal.
   interface Decision {
@@ -32,7 +35,12 @@ final class Steps {
   }
 
   /// @param sourceForNodes the connection keywords that differ for the target's nodes
-  record Plan(String dumpProgram, Map<String, String> sourceForNodes, Decision decision) {}
+  record Plan(
+      String dumpProgram,
+      Map<String, String> sourceForNodes,
+      ImportState.Choices choices,
+      Set<String> trustedRoutines,
+      Decision decision) {}
 
   /// What the report was made from, and what the target is then given.
   private record Checked(SchemaFingerprint schema, SchemaDump dump, Globals globals) {}
@@ -41,6 +49,8 @@ final class Steps {
     this.servers = servers;
     this.plan = plan;
     this.out = out;
+    fewerRights = plan.choices().fewerRights();
+    servers.source().limitTo(plan.choices().scope());
     Server admin = servers.sourceAdmin();
     String database = servers.source().database();
     List<List<String>> rows =
@@ -86,6 +96,7 @@ final class Steps {
       phase = Phase.SCHEMA_CREATED;
     } else if (phase != Phase.COMPLETE) {
       out.line("Resuming the import into " + Sql.name(servers.target().database()));
+      resumeChoices();
     }
     if (phase == Phase.SCHEMA_CREATED) {
       subscribe();
@@ -115,21 +126,39 @@ final class Steps {
             + gate.opening());
   }
 
+  /// A later command need not repeat the options that leave something out, and cannot change them.
+  private void resumeChoices() throws ImportException {
+    ImportState.Choices first = state.choices();
+    Scope given = plan.choices().scope();
+    if (!given.isEverything() && !given.equals(first.scope())) {
+      throw new ImportException(
+          "this import has begun %s; pass the same or no --exclude options, or start again after --abandon"
+              .formatted(
+                  first.scope().isEverything()
+                      ? "with the whole database"
+                      : first.scope().exclusions().stream()
+                          .map(Scope.Exclusion::toString)
+                          .sorted()
+                          .collect(Collectors.joining(" ", "with ", ""))));
+    }
+    servers.source().limitTo(first.scope());
+    fewerRights |= first.fewerRights();
+  }
+
   private Checked report() throws ImportException {
     Server source = servers.source();
     out.line("Checking " + Sql.name(source.database()));
     requireOpen();
-    if (!source.holds(
-        "current_setting('server_version_num')::int / 10000 >= " + SOURCE_VERSION_MIN)) {
+    if (source.majorVersion() < SOURCE_VERSION_MIN) {
       throw new ImportException(
           "the source must be PostgreSQL " + SOURCE_VERSION_MIN + " or later");
     }
     if (!servers.targetAdmin().isSuperuser()) {
       throw new ImportException("the import needs a superuser at the target; name one with -U");
     }
-    Report report = new Report();
+    Report report = new Report(fewerRights);
     SchemaFingerprint schema = SchemaFingerprint.of(source);
-    Globals globals = new Globals(source, ServerDefaults.of(source, report::warn));
+    Globals globals = new Globals(source, ServerDefaults.of(source, report::warn), fewerRights);
     if (slot.exists() || slot.hasPublication()) {
       report.block("the source has an import into another target; finish it, or run --abandon");
     }
@@ -138,12 +167,20 @@ final class Steps {
     boolean inPlace = TargetChecks.checkEmpty(servers, report) && servers.targetExists();
     SchemaDump dump = new SchemaDump(List.of(), List.of());
     try {
-      dump = SchemaDump.of(source.address(), plan.dumpProgram());
+      dump = SchemaDump.of(source, plan.dumpProgram());
     } catch (ImportException e) {
       report.block(e.text());
     }
     String probe = subscription.probe(conninfo());
-    Trial.run(servers, inPlace, slot.name() + "_trial", globals, dump, probe, report);
+    Trial.run(
+        servers,
+        inPlace,
+        slot.name() + "_trial",
+        globals,
+        dump,
+        probe,
+        plan.trustedRoutines(),
+        report);
     report.conclude(out);
     return new Checked(schema, dump, globals);
   }
@@ -169,7 +206,7 @@ final class Steps {
     }
     out.line("Creating the roles and the schema in " + Sql.name(target.database()));
     target.run("BEGIN");
-    state.create(checked.schema(), checked.dump().atCutOver());
+    state.create(checked.schema(), checked.dump().atCutOver(), plan.choices());
     // The report has named what is left out.
     checked.globals().synchronize(target, state, _ -> {});
     List<String> statements = checked.dump().first();
@@ -178,7 +215,7 @@ final class Steps {
       try {
         target.run(statements.get(i));
       } catch (ImportException e) {
-        throw e.during(SchemaDump.label(statements.get(i)));
+        throw e.during(Excerpt.label(statements.get(i)));
       }
       if (lastProgress.isDue(Output.PROGRESS_INTERVAL)) {
         out.line("  %s of %s".formatted(i + 1, Output.count(statements.size(), "statement")));
@@ -204,8 +241,9 @@ final class Steps {
     state.enter(Phase.SUBSCRIBED);
   }
 
-  private String conninfo() {
-    return Conninfo.forSubscription(servers.source().address(), plan.sourceForNodes());
+  private String conninfo() throws ImportException {
+    Server source = servers.source();
+    return Conninfo.forSubscription(source.address(), source.majorVersion(), plan.sourceForNodes());
   }
 
   private void requireOwnPublication() throws ImportException {
@@ -242,8 +280,12 @@ final class Steps {
     if (!plan.decision().cutOver(replication)) {
       return false;
     }
+    // Roles and the database may change during an import, and no digest covers them.
+    Report report = new Report(fewerRights);
+    UnknownCatalog.check(source, report);
+    report.requireNoBlocker();
     new CutOver(servers, state, replication, gate, out)
-        .run(new Globals(source, ServerDefaults.of(source, _ -> {})), comparedColumns);
+        .run(new Globals(source, ServerDefaults.of(source, _ -> {}), fewerRights), comparedColumns);
     return true;
   }
 

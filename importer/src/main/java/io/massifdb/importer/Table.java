@@ -23,7 +23,7 @@ record Table(String name, String columns, String storedColumns) {
     return source
         .rows(
             "SELECT c.oid::regclass::text, %s), %s AND attgenerated = '') %s AND relkind = 'r' AND relpersistence = '%s' ORDER BY 1"
-                .formatted(columns, columns, Sql.USER_RELATIONS, persistence))
+                .formatted(columns, columns, source.scope().relations(), persistence))
         .stream()
         .map(row -> new Table(row.get(0), row.get(1), row.get(2)))
         .toList();

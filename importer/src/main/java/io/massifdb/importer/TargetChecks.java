@@ -51,7 +51,7 @@ final class TargetChecks {
                   .formatted(role));
         } else {
           report.warn(
-              "role %s exists at the target, and keeps the password, attributes and settings that it has there"
+              "role %s exists at the target, and keeps the password, attributes and settings that it has there, and its memberships in other roles of the target"
                   .formatted(role));
         }
       }

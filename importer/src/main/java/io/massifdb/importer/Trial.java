@@ -38,6 +38,7 @@ final class Trial {
       Globals globals,
       SchemaDump dump,
       String probe,
+      Set<String> trustedRoutines,
       Report report)
       throws ImportException {
     Server admin = servers.targetAdmin();
@@ -50,7 +51,12 @@ final class Trial {
     try (Server target = inPlace ? servers.target().another() : admin.with("dbname", scratch)) {
       Trial trial = new Trial(target, report);
       trial.subscribe(probe);
-      trial.run(globals, dump);
+      Constants constants = new Constants(servers.source(), trial);
+      trial.run(globals, dump, constants);
+      if (!dump.first().isEmpty()) {
+        RoutineBodies.check(servers.source(), trial, constants, trustedRoutines, report);
+      }
+      target.run("ROLLBACK");
     } finally {
       admin.run(drop);
     }
@@ -71,9 +77,9 @@ final class Trial {
     target.run("ROLLBACK");
   }
 
-  private void run(Globals globals, SchemaDump dump) throws ImportException {
+  private void run(Globals globals, SchemaDump dump, Constants constants) throws ImportException {
     target.run("BEGIN");
-    for (Globals.Change change : globals.changes(target, Set.of())) {
+    for (Globals.Change change : globals.changes(target, Set.of(), report)) {
       attempt(
           change.sql(),
           this::note,
@@ -87,45 +93,48 @@ final class Trial {
     }
     for (String statement :
         Stream.concat(dump.first().stream(), dump.atCutOver().stream()).toList()) {
-      attempt(statement, this::note, failure -> refused(statement, failure));
+      if (attempt(statement, this::note, failure -> refused(statement, failure))
+          && !statement.startsWith("COMMENT ")) {
+        for (String refusal : constants.refusedIn(statement)) {
+          report.block(Excerpt.label(statement) + ": " + refusal);
+        }
+      }
     }
     if (consequences > 0) {
       report.block(
           Output.count(consequences, "further statement") + " would fail for lack of those");
     }
-    if (missing.isEmpty()) {
-      checkBodies(dump.first());
-    }
-    target.run("ROLLBACK");
   }
 
-  /// A dump creates routines without checking their bodies, which may name later objects.
-  private void checkBodies(List<String> statements) throws ImportException {
-    target.run("SET LOCAL check_function_bodies = on; SET LOCAL search_path TO DEFAULT");
-    for (String statement : statements) {
-      if (statement.startsWith("CREATE FUNCTION ") || statement.startsWith("CREATE PROCEDURE ")) {
-        attempt(
-            "CREATE OR REPLACE" + statement.substring("CREATE".length()),
-            _ -> {},
-            failure ->
-                report.warn(
-                    "may fail when it is called: "
-                        + failure.during(SchemaDump.label(statement)).text()));
-      }
-    }
+  Server target() {
+    return target;
   }
 
-  private void attempt(String sql, Consumer<SQLWarning> notices, Consumer<ImportException> failures)
+  /// Whether the target has refused to create an object of this name.
+  boolean hasRefused(String name) {
+    return missing.contains(name);
+  }
+
+  /// Whether an error says that such an object is missing.
+  boolean isConsequence(String sqlState, String message) {
+    return UNDEFINED.contains(sqlState)
+        && Stream.of(message.split("[\\s\".(),]+")).anyMatch(missing::contains);
+  }
+
+  /// Runs a statement, and undoes it if it fails. Returns whether it has succeeded.
+  boolean attempt(String sql, Consumer<SQLWarning> notices, Consumer<ImportException> failures)
       throws ImportException {
     target.run("SAVEPOINT trial");
     try {
       target.run(sql + "; RELEASE trial", notices);
+      return true;
     } catch (ImportException e) {
       if (e.isPassing()) {
         throw e;
       }
       target.run("ROLLBACK TO trial; RELEASE trial");
       failures.accept(e);
+      return false;
     }
   }
 
@@ -144,13 +153,13 @@ final class Trial {
     List<SqlToken> tokens = SqlToken.all(statement);
     boolean consequence =
         UNDEFINED.contains(failure.sqlState())
-            ? Stream.of(failure.text().split("[\\s\".(),]+")).anyMatch(missing::contains)
+            ? isConsequence(failure.sqlState(), failure.text())
             : statement.contains(" OWNER TO ")
                 && tokens.stream().map(SqlToken::value).anyMatch(missing::contains);
     if (consequence) {
       consequences++;
     } else {
-      report.block(failure.during(SchemaDump.label(statement)).text());
+      report.block(Excerpt.refusal(statement, failure));
     }
     if (tokens.getFirst().is("CREATE")) {
       // pg_dump writes key words in upper case, so the first other word begins the name.

@@ -28,7 +28,7 @@ final class Unreplicated {
                   AND refclassid = 'pg_class'::regclass)
             SELECT view::regclass FROM reads GROUP BY view ORDER BY count(*), view\
             """
-                .formatted(Sql.USER_RELATIONS));
+                .formatted(source.scope().relations()));
     for (String view : views) {
       out.line("Refreshing " + view);
       try {
@@ -60,7 +60,7 @@ final class Unreplicated {
   /// Returns the number of sequences.
   int setSequences() throws ImportException {
     List<String> sequences =
-        source.column("SELECT c.oid::regclass" + Sql.USER_RELATIONS + " AND relkind = 'S'");
+        source.column("SELECT c.oid::regclass" + source.scope().relations() + " AND relkind = 'S'");
     for (List<String> batch : Sql.batches(sequences)) {
       List<List<String>> positions =
           source.rows(

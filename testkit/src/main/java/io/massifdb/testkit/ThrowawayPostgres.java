@@ -22,23 +22,36 @@ public final class ThrowawayPostgres implements AutoCloseable {
   private static final Path PROGRAMS = Path.of("/usr/lib/postgresql/15/bin");
   private static final String USER = "massif";
 
+  /// Names a folder that has the other versions, each in a folder such as `18/bin`.
+  private static final String OTHER_VERSIONS = "MASSIF_POSTGRES";
+
+  private final Path programs;
   private final Path folder;
   private final int port;
 
-  private ThrowawayPostgres(Path folder, int port) {
+  private ThrowawayPostgres(Path programs, Path folder, int port) {
+    this.programs = programs;
     this.folder = folder;
     this.port = port;
   }
 
   /// Starts a cluster, or says loudly that there is none to start.
   public static Optional<ThrowawayPostgres> start() {
-    if (!Files.isExecutable(PROGRAMS.resolve("initdb"))) {
-      System.err.println("SKIPPED: tests against PostgreSQL 15, which is not in " + PROGRAMS);
+    return start(15);
+  }
+
+  /// As [#start()], for any major version.
+  public static Optional<ThrowawayPostgres> start(int version) {
+    String others = System.getenv().getOrDefault(OTHER_VERSIONS, "$" + OTHER_VERSIONS);
+    Path programs = version == 15 ? PROGRAMS : Path.of(others, Integer.toString(version), "bin");
+    if (!Files.isExecutable(programs.resolve("initdb"))) {
+      System.err.println(
+          "SKIPPED: tests against PostgreSQL " + version + ", which is not in " + programs);
       return Optional.empty();
     }
     try {
       Path folder = Files.createTempDirectory("massif-postgres-");
-      ThrowawayPostgres postgres = new ThrowawayPostgres(folder, freePort());
+      ThrowawayPostgres postgres = new ThrowawayPostgres(programs, folder, freePort());
       postgres.create();
       return Optional.of(postgres);
     } catch (IOException e) {
@@ -54,6 +67,11 @@ public final class ThrowawayPostgres implements AutoCloseable {
       return Optional.empty();
     }
     return Optional.of(program);
+  }
+
+  /// The folder with the programs of its version.
+  public Path programs() {
+    return programs;
   }
 
   /// The port on the loopback address.
@@ -132,7 +150,7 @@ public final class ThrowawayPostgres implements AutoCloseable {
     if (isRoot()) {
       line.addAll(List.of("runuser", "-u", "postgres", "--"));
     }
-    line.add(PROGRAMS.resolve(program).toString());
+    line.add(programs.resolve(program).toString());
     line.addAll(List.of(arguments));
     execute(line);
   }

@@ -28,9 +28,13 @@ final class ImportSource implements AutoCloseable {
   private final Path directory;
 
   ImportSource(Path directory) throws SQLException {
+    this(directory, 15);
+  }
+
+  ImportSource(Path directory, int version) throws SQLException {
     this.directory = directory;
-    postgres = ThrowawayPostgres.start().orElse(null);
-    assumeTrue(postgres != null, "SKIPPED: needs PostgreSQL 15");
+    postgres = ThrowawayPostgres.start(version).orElse(null);
+    assumeTrue(postgres != null, "SKIPPED: needs PostgreSQL " + version);
     sql("massif", "CREATE ROLE mover SUPERUSER LOGIN PASSWORD $$" + PASSWORD + "$$");
     sql("massif", "ALTER SYSTEM SET wal_level = logical");
     sql("massif", "ALTER SYSTEM SET max_prepared_transactions = 2");
@@ -56,6 +60,11 @@ final class ImportSource implements AutoCloseable {
 
   int port() {
     return postgres.port();
+  }
+
+  /// The option that names the `pg_dump` of this version.
+  String dumpOption() {
+    return "--pg-dump=" + postgres.programs().resolve("pg_dump");
   }
 
   String url(String database) {

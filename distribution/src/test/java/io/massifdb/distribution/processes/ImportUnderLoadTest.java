@@ -16,11 +16,12 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// pgbench and an application's schema move under load into three real processes with small heaps,
-/// while a node and the command are killed.
+/// while a node and the command are killed. Afterwards each role may do exactly what it could.
 @Tag("long")
 @Tag("streams")
 @Timeout(3600)
 class ImportUnderLoadTest {
+  private static final int VERSION = Integer.getInteger("massif.postgres", 18);
   private static final int SCALE = Integer.getInteger("massif.scale", 100);
   private static final int RATE = Integer.getInteger("massif.rate", 100);
   private static final Duration PATIENCE = Duration.ofMinutes(40);
@@ -42,10 +43,11 @@ class ImportUnderLoadTest {
 
   @Test
   void nothingIsLostAndTheApplicationGoesOnAtTheTarget() throws Exception {
-    try (ImportSource source = new ImportSource(directory);
+    try (ImportSource source = new ImportSource(directory, VERSION);
         Cluster cluster = Cluster.founded(directory, 3)) {
       source.sql("massif", "CREATE DATABASE shop");
       source.load("shop", "application.sql");
+      source.load("shop", "rights.sql");
       finish(pgbench(source.port(), "-i", "-q", "-s", Integer.toString(SCALE))).succeeded();
       source.sql("shop", "ALTER TABLE pgbench_history REPLICA IDENTITY FULL");
 
@@ -71,6 +73,11 @@ class ImportUnderLoadTest {
         assertThat(ImportSource.sql(port, "shop", query)).isEqualTo(source.sql("shop", query));
       }
 
+      RoleAbilities abilities = new RoleAbilities(source, "shop");
+      Map<String, String> before = abilities.at(source.port());
+      assertThat(RoleAbilities.differences(before, abilities.at(port))).isEmpty();
+      System.out.println(RoleAbilities.summary(before));
+
       assertThat(finish(load(port, "-t", "50")).succeeded()).contains("processed: 200/200");
       assertThat(ImportSource.sql(port, "shop", SUMS)).matches("(-?\\d+)(\\|\\1){3}");
       assertThat(cluster.logs()).doesNotContain("OutOfMemoryError");
@@ -79,7 +86,7 @@ class ImportUnderLoadTest {
 
   private void importWithKills(ImportSource source, Cluster cluster) throws Exception {
     List<String> command = new ArrayList<>(ImportSource.COMMAND);
-    command.addAll(List.of(source.url("shop"), "--cut-over", "-h"));
+    command.addAll(List.of(source.url("shop"), source.dumpOption(), "--cut-over", "-h"));
     command.add(
         Cluster.FOUNDERS.stream()
             .map(node -> Cluster.HOST + ":" + cluster.sqlPort(node))

@@ -101,10 +101,7 @@ final class StatementCheck {
       case Command.ReturnQuery it -> fill(List.of(), row(it.query()));
       case Command.Perform it -> check(it.query());
       case Command.Call it -> check(it.statement());
-      case Command.Reraise _,
-          Command.Diagnostics _,
-          Command.Close _,
-          Command.EndTransaction _ -> {}
+      case Command.Reraise _, Command.Diagnostics _, Command.Close _, Command.EndTransaction _ -> {}
     }
   }
 
@@ -251,7 +248,8 @@ final class StatementCheck {
     try {
       return planning.get();
     } catch (SqlException e) {
-      if (frame.runtime.visible(e) == null || frame.runtime.session().interruption().reason() != null) {
+      if (frame.runtime.visible(e) == null
+          || frame.runtime.session().interruption().reason() != null) {
         throw e;
       }
       faults.putIfAbsent(sql.id(), frame.describe(readsUnknown(sql) ? unchecked() : e));
@@ -261,7 +259,8 @@ final class StatementCheck {
 
   private boolean readsUnknown(Sql sql) {
     for (SqlToken token : Lexer.tokens(sql.text()).tokens()) {
-      Place place = frame.find(sql, List.of(token.image.matches("\\$\\d+") ? token.image : token.value));
+      Place place =
+          frame.find(sql, List.of(token.image.matches("\\$\\d+") ? token.image : token.value));
       if (place != null && isUnknown(frame.get(place.slot()).type())) {
         return true;
       }
@@ -270,6 +269,7 @@ final class StatementCheck {
   }
 
   private static SqlException unchecked() {
-    return new SqlException(new SqlState("01000"), "the statement cannot be checked before it runs");
+    return new SqlException(
+        new SqlState("01000"), "the statement cannot be checked before it runs");
   }
 }

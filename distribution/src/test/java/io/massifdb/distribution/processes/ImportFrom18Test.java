@@ -1,0 +1,140 @@
+package io.massifdb.distribution.processes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// `massif import` and subscriptions beside PostgreSQL 18.
+@Tag("slow")
+class ImportFrom18Test extends ImportFromNewerVersion {
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+  ImportFrom18Test() {
+    super(18);
+  }
+
+  @Test
+  void noTableIsPublishedWhoseWritesWouldThenFail() throws Exception {
+    source.sql("massif", "CREATE DATABASE harm");
+    source.sql(
+        "harm",
+        """
+        CREATE TABLE stored (a int NOT NULL, b int GENERATED ALWAYS AS (a + 1) STORED);
+        CREATE TABLE virtual (a int, b int GENERATED ALWAYS AS (a + 1) VIRTUAL);
+        CREATE TABLE keyless (LIKE stored INCLUDING ALL);
+        CREATE TABLE keyed (LIKE stored INCLUDING ALL, PRIMARY KEY (b));
+        CREATE TABLE covered (LIKE stored INCLUDING ALL, PRIMARY KEY (a) INCLUDE (b));
+        ALTER TABLE stored REPLICA IDENTITY FULL; ALTER TABLE virtual REPLICA IDENTITY FULL;
+        INSERT INTO stored VALUES (1); INSERT INTO covered VALUES (1)\
+        """);
+    assertThat(String.join("\n", blockers(run("harm"))))
+        .contains("public.stored has a generated column", "public.virtual has a generated column")
+        .contains("public.keyless has no replica identity", "public.keyed has a generated column")
+        .doesNotContain("IDENTITY FULL", "covered");
+
+    source.sql(
+        "harm",
+        """
+        DROP TABLE virtual, keyless, keyed; CREATE UNIQUE INDEX by_a ON stored (a);
+        ALTER TABLE stored REPLICA IDENTITY USING INDEX by_a\
+        """);
+    run("harm").succeeded();
+    source.sql("harm", "UPDATE stored SET a = 5; UPDATE covered SET a = 7");
+    run("harm", "--cut-over").succeeded();
+    assertThat(target("harm", "TABLE stored UNION ALL TABLE covered ORDER BY 1"))
+        .isEqualTo("5|6\n7|8");
+  }
+
+  @Test
+  void newerPropertiesAreNamedByTheirColumns() throws Exception {
+    source.sql(
+        "massif",
+        "CREATE DATABASE ruled TEMPLATE template0 LOCALE_PROVIDER icu ICU_LOCALE 'de' ICU_RULES '&z"
+            + " < a'");
+    source.sql(
+        "ruled",
+        """
+        CREATE TABLE t (id int4range, during daterange, PRIMARY KEY (id, during WITHOUT OVERLAPS),
+          CONSTRAINT lax CHECK (id IS NULL) NOT ENFORCED);
+        CREATE COLLATION own (provider = icu, locale = 'de', rules = '&z < a')\
+        """);
+    assertThat(String.join("\n", blockers(run("ruled", "--check"))))
+        .contains("pg_database.daticurules", "pg_collation.collicurules", "pg_constraint.conperiod")
+        .containsOnlyOnce("pg_constraint.conenforced is 'false'")
+        .contains("lax of public.t");
+  }
+
+  /// A lock at the target holds the copy for longer than any of the limits.
+  @Test
+  void theSourcesTimeoutsDoNotEndTheImport() throws Exception {
+    source.sql("massif", "CREATE DATABASE hasty");
+    source.sql("hasty", "CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t VALUES (1)");
+    source.sql("massif", "ALTER DATABASE hasty SET transaction_timeout = '1s'");
+    source.sql("massif", "ALTER ROLE mover IN DATABASE hasty SET idle_session_timeout = '1s'");
+    source.sql("massif", "ALTER SYSTEM SET idle_replication_slot_timeout = '3s'");
+    source.sql("massif", "SELECT pg_reload_conf()");
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    FutureTask<Program.Result> command = new FutureTask<>(() -> run(out, "hasty", "--cut-over"));
+    try (Connection writer = ImportSource.connect(source.port(), "hasty");
+        Statement open = writer.createStatement()) {
+      // The slot is not created before this transaction ends.
+      open.execute("SET transaction_timeout = 0");
+      open.execute("BEGIN; INSERT INTO t VALUES (2)");
+      Thread.ofPlatform().daemon().start(command);
+      await(() -> out.toString(UTF_8).contains("Subscribing") || command.isDone());
+      try (Connection holder = ImportSource.connect(cluster.sqlPort(0), "hasty");
+          Statement lock = holder.createStatement()) {
+        lock.execute("SET transaction_timeout = 0");
+        lock.execute("BEGIN; LOCK t IN SHARE MODE");
+        Thread.sleep(1500);
+        open.execute("COMMIT");
+        Thread.sleep(5000);
+        source.sql("massif", "CHECKPOINT");
+        assertThat(out.toString(UTF_8)).doesNotContain("Copied 1 table");
+      }
+      assertThat(command.get().succeeded())
+          .contains("idle_replication_slot_timeout is 3s", "1 table, 2 rows")
+          .doesNotContain("Trying again", "tries again");
+    } finally {
+      source.sql("massif", "ALTER SYSTEM RESET idle_replication_slot_timeout");
+      source.sql("massif", "SELECT pg_reload_conf()");
+    }
+  }
+
+  @Test
+  void aSubscriptionCopiesPublishedGeneratedColumns() throws Exception {
+    source.sql("massif", "CREATE DATABASE sent");
+    source.sql(
+        "sent",
+        """
+        CREATE TABLE t (a int PRIMARY KEY, b int GENERATED ALWAYS AS (a + 1) STORED); INSERT INTO t VALUES (1);
+        CREATE PUBLICATION p FOR TABLE t WITH (publish_generated_columns = stored)\
+        """);
+    target("massif", "CREATE DATABASE sent");
+    target("sent", "CREATE TABLE t (a int PRIMARY KEY, b int)");
+    target(
+        "sent",
+        "CREATE SUBSCRIPTION s CONNECTION 'host=127.0.0.1 port=%s user=massif dbname=sent' PUBLICATION p"
+            .formatted(source.port()));
+    await(() -> target("sent", "TABLE t").equals("1|2"));
+    source.sql("sent", "UPDATE t SET a = 5");
+    await(() -> target("sent", "TABLE t").equals("5|6"));
+    target("sent", "DROP SUBSCRIPTION s");
+  }
+
+  private static void await(Callable<Boolean> condition) throws Exception {
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    while (!condition.call()) {
+      assertThat(System.nanoTime() - deadline).as("time past the deadline").isNegative();
+      Thread.sleep(20);
+    }
+  }
+}
