@@ -31,14 +31,14 @@ class UpgradedStreamTest {
       // Without a journal, the rows before and after a rewrite are compared.
       admin.execute(
           """
-          CREATE TABLE keyed (id int PRIMARY KEY); CREATE TABLE keyless (id int, v int);
-          INSERT INTO keyed VALUES (1), (2); INSERT INTO keyless VALUES (1, 1), (2, 2)
+          CREATE TABLE rekeyed (id int PRIMARY KEY); CREATE TABLE unkeyed (id int, v int);
+          INSERT INTO rekeyed VALUES (1), (2); INSERT INTO unkeyed VALUES (1, 1), (2, 2)
           """);
-      admin.execute("ALTER PUBLICATION up ADD TABLE keyed, keyless");
-      admin.execute("DELETE FROM keyed WHERE id = 1; ALTER TABLE keyed ALTER id TYPE bigint");
+      admin.execute("ALTER PUBLICATION up ADD TABLE rekeyed, unkeyed");
+      admin.execute("DELETE FROM rekeyed WHERE id = 1; ALTER TABLE rekeyed ALTER id TYPE bigint");
       admin.execute(
           """
-          TRUNCATE keyless; INSERT INTO keyless VALUES (3, 3); ALTER TABLE keyless ALTER v TYPE text
+          TRUNCATE unkeyed; INSERT INTO unkeyed VALUES (3, 3); ALTER TABLE unkeyed ALTER v TYPE text
           """);
       admin.execute(
           """

@@ -186,12 +186,14 @@ public final class Decoder implements AutoCloseable {
           .history()
           .changes()
           .forEach(
-              ChangeQuery.all(JournalPointers.span(databaseId), from, to),
+              ChangeQuery.all(JournalPointers.SPAN, from, to),
               PAGE_BUDGET,
-              pointer ->
-                  journals
-                      .computeIfAbsent(pointer.at(), _ -> new ArrayList<>())
-                      .add(JournalPointers.follow(pointer)));
+              pointer -> {
+                KeySpan journal = JournalPointers.follow(pointer, databaseId);
+                if (journal != null) {
+                  journals.computeIfAbsent(pointer.at(), _ -> new ArrayList<>()).add(journal);
+                }
+              });
       return journals;
     }
 

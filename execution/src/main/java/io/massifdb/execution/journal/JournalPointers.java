@@ -2,6 +2,8 @@ package io.massifdb.execution.journal;
 
 import static java.util.Objects.requireNonNull;
 
+import org.jspecify.annotations.Nullable;
+import java.nio.ByteBuffer;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.kvapi.Change;
 import io.massifdb.kvapi.JournalKeys;
@@ -10,26 +12,30 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.TransactionId;
 
 /// Leads streams to the journal of a table that may have been published only in the middle of a
-/// transaction, so that no committed catalog shows it. The pointers are journal keys under the
-/// database's id, which no table has.
+/// transaction, so that no committed catalog shows it.
 public final class JournalPointers {
+  /// The pointers are journal keys under an id that no object has, so no backup holds them.
+  private static final byte[] PREFIX = KeyCodec.tablePrefix(7);
+
+  public static final KeySpan SPAN = JournalKeys.span(PREFIX);
+
   private JournalPointers() {}
 
-  public static KeySpan span(long databaseId) {
-    return JournalKeys.span(KeyCodec.tablePrefix(databaseId));
-  }
-
   /// @param number tells the pointers of one transaction apart
-  public static Key key(long databaseId, TransactionId transaction, int number) {
-    return JournalKeys.of(KeyCodec.tablePrefix(databaseId), transaction, 0, number);
+  public static Key key(TransactionId transaction, int number) {
+    return JournalKeys.of(PREFIX, transaction, 0, number);
   }
 
-  public static byte[] value(long tableId) {
-    return KeyCodec.tablePrefix(tableId);
+  public static byte[] value(long databaseId, long tableId) {
+    return ByteBuffer.allocate(2 * Long.BYTES).putLong(databaseId).putLong(tableId).array();
   }
 
-  /// Returns the entries that the pointer's transaction wrote for its table.
-  public static KeySpan follow(Change pointer) {
-    return JournalKeys.spanOfTransaction(requireNonNull(pointer.value()), pointer.key());
+  /// Returns the entries that the pointer's transaction wrote for its table, or null if the table is
+  /// in another database.
+  public static @Nullable KeySpan follow(Change pointer, long databaseId) {
+    ByteBuffer value = ByteBuffer.wrap(requireNonNull(pointer.value()));
+    return value.getLong() == databaseId
+        ? JournalKeys.spanOfTransaction(KeyCodec.tablePrefix(value.getLong()), pointer.key())
+        : null;
   }
 }

@@ -5,6 +5,14 @@ import static io.massifdb.sqltests.TestCluster.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.function.BiConsumer;
+import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.execution.journal.RowChange;
+import io.massifdb.execution.journal.JournalStep;
+import io.massifdb.execution.journal.JournalEntry;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.changefeed.slot.Lsn;
 import io.massifdb.changefeed.slot.SlotLease;
 import io.massifdb.changefeed.slot.Slots;
@@ -221,6 +229,41 @@ class ChangeStreamTest {
         admin,
         "BEGIN; UPDATE t SET v = 'c' WHERE id = 2; ALTER TABLE t ALTER id TYPE text; COMMIT");
     assertThat(changes()).containsExactly("U t N[2, c]");
+  }
+
+  @Test
+  void theRewritesThatAnOlderReleaseRecordedAreStillSent() throws Exception {
+    createSlot();
+    long id = Long.parseLong(rows(admin, "SELECT 't'::regclass::oid").getFirst());
+    var services = FeedReading.node(CLUSTER, 0).services();
+    IndexLayout primary =
+        TableLayout.of(services.catalog().latest().table(id).orElseThrow(), "").primary();
+    RowChange converted =
+        new RowChange(
+            primary.entry(new Object[] {1L, "old"}), primary.entry(new Object[] {1L, "new"}), true);
+    Transaction writer = services.transactions().begin(IsolationLevel.SERIALIZABLE, false);
+    BiConsumer<Key, byte[]> put = (key, value) -> writer.put(key, value, null);
+    JournalStep.Rows rewritten =
+        new JournalStep(put, writer.id(), 1)
+            .rows(id, JournalEntry.of(JournalEntry.Kind.REWRITE, List.of()));
+    rewritten.add(converted);
+    rewritten.flush();
+    new JournalStep(put, writer.id(), 2)
+        .write(id, JournalEntry.of(JournalEntry.Kind.RELOAD, List.of()));
+    writer.commit();
+    assertThat(changes()).containsExactly("U t N[1, new]", "T0 t");
+  }
+
+  @Test
+  void aPassingTableIsSentOnlyInItsOwnDatabase() throws Exception {
+    createSlot();
+    String passing = "CREATE TABLE passing AS SELECT current_database(); DROP TABLE passing";
+    run(admin, "CREATE DATABASE other");
+    try (Connection other = CLUSTER.connect(1, "massif", "other?preferQueryMode=simple")) {
+      run(other, "CREATE PUBLICATION p FOR ALL TABLES", passing);
+    }
+    run(admin, "BEGIN; " + passing + "; COMMIT", "DROP DATABASE other WITH (FORCE)");
+    assertThat(changes()).containsExactly("I passing N[massif]");
   }
 
   @Test

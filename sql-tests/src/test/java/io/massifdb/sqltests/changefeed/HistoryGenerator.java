@@ -28,7 +28,7 @@ public final class HistoryGenerator {
     SCHEMA
   }
 
-  /// PostgreSQL 15 keeps what it knows of a partition when only an ancestor changes, until any
+  /// PostgreSQL 15 keeps what it knows of a table when only an ancestor or its schema changes, until any
   /// publication changes. This statement does nothing else.
   private static final String DESCRIBE_AGAIN =
       "CREATE PUBLICATION passing; DROP PUBLICATION passing";
@@ -117,7 +117,7 @@ public final class HistoryGenerator {
         switch (scope) {
           case ROWS -> 4;
           case PUBLICATIONS -> 8;
-          case SCHEMA -> 15;
+          case SCHEMA -> 16;
         };
     switch (random.nextInt(choices)) {
       case 0, 1, 2 -> steps.add(writes.any(table));
@@ -130,6 +130,7 @@ public final class HistoryGenerator {
       case 11 -> replace(or(table, it -> it.is("keyed", "keyless", "s.other")));
       case 12 -> detach(or(table, HistoryTable::isPartition));
       case 13 -> replacePartition(or(table, it -> it.bands == 1));
+      case 14 -> renameParts(table.isPartition() ? table("whole") : table);
       default -> changeKey(or(table, it -> it.is("keyed", "coded", "s.other")));
     }
     write(table);
@@ -300,6 +301,21 @@ public final class HistoryGenerator {
     write(table);
     alter(table, (renames ? "RENAME TO " + bare : "SET SCHEMA " + schema) + after);
     table.name = table.home;
+  }
+
+  /// Renames a column of the table, or its schema, and back.
+  private void renameParts(HistoryTable table) {
+    if (table.is("s.other") && random.nextBoolean()) {
+      add(Kind.SCHEMA, "ALTER SCHEMA s RENAME TO z; " + DESCRIBE_AGAIN);
+      table.name = "z.other";
+      steps.add(writes.any(table));
+      table.name = table.home;
+      add(Kind.SCHEMA, "ALTER SCHEMA z RENAME TO s; " + DESCRIBE_AGAIN);
+    } else {
+      alter(table, "RENAME v TO w");
+      steps.add(writes.merge(table));
+      alter(table, "RENAME w TO v");
+    }
   }
 
   /// A migration that fills a new table and swaps it in, or one that drops its table again.

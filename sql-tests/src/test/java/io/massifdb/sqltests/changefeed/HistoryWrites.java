@@ -99,7 +99,8 @@ final class HistoryWrites {
             .formatted(table.name, known(table), fresh(table)));
   }
 
-  private Step merge(HistoryTable table) {
+  /// Does not name the column `v`.
+  Step merge(HistoryTable table) {
     return new Step(
         Kind.UNORDERED_ROWS,
         ("MERGE INTO %s t USING (VALUES (%d), (%d)) x (id) ON t.id = x.id"

@@ -215,8 +215,8 @@ public final class SessionJournal implements Journal {
           && (use.hadOtherDescriptors
               || after.table(id).isEmpty()
               || !use.descriptors.equals(ownDescriptors(id)))) {
-        Key key = JournalPointers.key(use.databaseId, transaction.open().id(), pointers++);
-        transaction.open().put(key, JournalPointers.value(id), null);
+        Key key = JournalPointers.key(transaction.open().id(), pointers++);
+        transaction.open().put(key, JournalPointers.value(use.databaseId, id), null);
       }
     }
   }
