@@ -31,14 +31,14 @@ class UpgradedStreamTest {
       // Without a journal, the rows before and after a rewrite are compared.
       admin.execute(
           """
-          CREATE TABLE rekeyed (id int PRIMARY KEY); CREATE TABLE unkeyed (id int, v int);
-          INSERT INTO rekeyed VALUES (1), (2); INSERT INTO unkeyed VALUES (1, 1), (2, 2)
+          CREATE TABLE up_key (id int PRIMARY KEY); CREATE TABLE up_none (id int, v int);
+          INSERT INTO up_key VALUES (1), (2); INSERT INTO up_none VALUES (1, 1), (2, 2)
           """);
-      admin.execute("ALTER PUBLICATION up ADD TABLE rekeyed, unkeyed");
-      admin.execute("DELETE FROM rekeyed WHERE id = 1; ALTER TABLE rekeyed ALTER id TYPE bigint");
+      admin.execute("ALTER PUBLICATION up ADD TABLE up_key, up_none");
+      admin.execute("DELETE FROM up_key WHERE id = 1; ALTER TABLE up_key ALTER id TYPE bigint");
       admin.execute(
           """
-          TRUNCATE unkeyed; INSERT INTO unkeyed VALUES (3, 3); ALTER TABLE unkeyed ALTER v TYPE text
+          TRUNCATE up_none; INSERT INTO up_none VALUES (3, 3); ALTER TABLE up_none ALTER v TYPE text
           """);
       admin.execute(
           """

@@ -2,14 +2,14 @@ package io.massifdb.execution.journal;
 
 import static java.util.Objects.requireNonNull;
 
-import org.jspecify.annotations.Nullable;
-import java.nio.ByteBuffer;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.kvapi.Change;
 import io.massifdb.kvapi.JournalKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.TransactionId;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /// Leads streams to the journal of a table that may have been published only in the middle of a
 /// transaction, so that no committed catalog shows it.
@@ -30,8 +30,8 @@ public final class JournalPointers {
     return ByteBuffer.allocate(2 * Long.BYTES).putLong(databaseId).putLong(tableId).array();
   }
 
-  /// Returns the entries that the pointer's transaction wrote for its table, or null if the table is
-  /// in another database.
+  /// Returns the entries that the pointer's transaction wrote for its table, or null if the table
+  /// is in another database.
   public static @Nullable KeySpan follow(Change pointer, long databaseId) {
     ByteBuffer value = ByteBuffer.wrap(requireNonNull(pointer.value()));
     return value.getLong() == databaseId

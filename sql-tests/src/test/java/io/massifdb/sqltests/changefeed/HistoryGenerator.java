@@ -28,8 +28,8 @@ public final class HistoryGenerator {
     SCHEMA
   }
 
-  /// PostgreSQL 15 keeps what it knows of a table when only an ancestor or its schema changes, until any
-  /// publication changes. This statement does nothing else.
+  /// PostgreSQL 15 keeps what it knows of a table when only an ancestor or its schema changes,
+  /// until any publication changes. This statement does nothing else.
   private static final String DESCRIBE_AGAIN =
       "CREATE PUBLICATION passing; DROP PUBLICATION passing";
 
