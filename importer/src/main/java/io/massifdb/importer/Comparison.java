@@ -3,11 +3,6 @@ package io.massifdb.importer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
 
 /// Compares the checksums of all replicated tables while the source is in use.
@@ -32,8 +27,6 @@ final class Comparison {
   private final Servers servers;
   private final Replication replication;
   private final Output out;
-  private final LongAdder rowsRead = new LongAdder();
-  private final Stopwatch lastProgress = new Stopwatch();
 
   Comparison(Servers servers, Replication replication, Output out) {
     this.servers = servers;
@@ -47,8 +40,10 @@ final class Comparison {
     int tables = pending.size();
     out.line("Comparing the checksums of " + Output.count(tables, "table"));
     List<String> differences = new ArrayList<>();
+    long rows;
     try (Server source = servers.source().another();
         Server target = servers.target().another()) {
+      BothSides sides = new BothSides(source, target, out);
       while (!pending.isEmpty()) {
         // Both connect before any writer waits.
         source.run("ROLLBACK");
@@ -61,10 +56,14 @@ final class Comparison {
           Stopwatch.pause(RETRY_PAUSE);
         }
         for (Table table : group) {
-          compare(table, source, target, differences);
+          BothSides.Pair<Checksum> sums = sides.checksums(table.name(), Checksum.query(table));
+          if (!sums.original().equals(sums.copy())) {
+            differences.add(sums.original().difference(table, sums.copy()));
+          }
         }
         pending.removeAll(group);
       }
+      rows = sides.rowsRead();
     }
     if (!differences.isEmpty()) {
       replication.verifyHealth();
@@ -75,7 +74,7 @@ final class Comparison {
     }
     out.line(
         "The checksums are equal: %s, %s"
-            .formatted(Output.count(tables, "table"), Output.count(rowsRead.sum(), "row")));
+            .formatted(Output.count(tables, "table"), Output.count(rows, "row")));
   }
 
   /// Returns the tables that the two new snapshots show at the same point, or none.
@@ -149,50 +148,5 @@ final class Comparison {
       }
     }
     return group;
-  }
-
-  /// Reads both sides at once.
-  private void compare(Table table, Server source, Server target, List<String> differences)
-      throws ImportException {
-    FutureTask<Checksum> ofSource = start(source, table, new LongAdder());
-    FutureTask<Checksum> ofTarget = start(target, table, rowsRead);
-    Checksum expected;
-    Checksum found;
-    try {
-      expected = await(ofSource, table);
-    } finally {
-      // No session is closed under its reader.
-      found = await(ofTarget, table);
-    }
-    if (!expected.equals(found)) {
-      differences.add(expected.difference(table, found));
-    }
-  }
-
-  private static FutureTask<Checksum> start(Server server, Table table, LongAdder progress) {
-    FutureTask<Checksum> task = new FutureTask<>(() -> Checksum.of(server, table, progress));
-    Thread.ofPlatform().daemon().name("massif-checksum").start(task);
-    return task;
-  }
-
-  private Checksum await(FutureTask<Checksum> task, Table table) throws ImportException {
-    while (true) {
-      if (lastProgress.isDue(Output.PROGRESS_INTERVAL)) {
-        out.line("  %s read, now %s".formatted(Output.count(rowsRead.sum(), "row"), table.name()));
-      }
-      try {
-        return task.get(1, TimeUnit.SECONDS);
-      } catch (TimeoutException _) {
-        // It is time to look at the progress again.
-      } catch (InterruptedException _) {
-        Thread.currentThread().interrupt();
-        throw new ImportException("interrupted");
-      } catch (ExecutionException e) {
-        if (e.getCause() instanceof ImportException failure) {
-          throw failure.during("reading " + table.name());
-        }
-        throw new AssertionError(e.getCause());
-      }
-    }
   }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.massifdb.benchmarks.AdditionalLoad;
 import io.massifdb.benchmarks.Workload;
 import io.massifdb.distribution.Demo;
+import io.massifdb.importer.Compare;
 import io.massifdb.importer.Import;
 import io.massifdb.server.Main;
 import io.massifdb.shell.Shell;
@@ -54,6 +55,7 @@ final class CommandReference {
     describe(page, "##", "massif demo", new CommandLine(Demo.class));
     describe(page, "##", "massif sql", new CommandLine(Shell.class));
     describe(page, "##", "massif import", new CommandLine(Import.class));
+    describe(page, "##", "massif compare", new CommandLine(Compare.class));
     Main.commandLine(Map.of())
         .getSubcommands()
         .forEach((word, command) -> describe(page, "##", "massif " + word, command));
