@@ -4,13 +4,13 @@ import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.value.Datums;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.Key;
 import io.massifdb.planner.plan.PhysicalPlan;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -78,7 +78,7 @@ public final class KeyChanges {
       Key key = table.primary().key(row);
       rows.put(old.row(i), key);
       if (moves.test(old.row(i))
-          || Each.any(columns, it -> !Objects.deepEquals(old.get(at, it), updated.get(at, it)))) {
+          || Each.any(columns, it -> !Datums.areIdentical(old.get(at, it), updated.get(at, it)))) {
         leaving.add(key);
       }
     }

@@ -4,12 +4,12 @@ import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.value.Datums;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.RowOutcome;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.ReferencedKey;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +62,7 @@ public final class RemovedKeyLocks {
       }
     }
     for (IndexLayout index : unique) {
-      if (!Each.all(index.keyOrdinals(), i -> Objects.deepEquals(oldRow[i], newRow[i]))) {
+      if (!Each.all(index.keyOrdinals(), i -> Datums.areIdentical(oldRow[i], newRow[i]))) {
         keys.add(primary.key(oldRow));
         if (referenced.contains(index)) {
           addEntry(index, oldRow);
