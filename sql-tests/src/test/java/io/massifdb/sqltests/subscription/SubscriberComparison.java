@@ -9,7 +9,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /// Plays one [SubscriberCase]: MassifDB and PostgreSQL subscribe to one publisher, and must end
 /// with the same rows. If a conflict stops one, it must stop the other at the same transaction.
@@ -22,6 +21,7 @@ final class SubscriberComparison implements AutoCloseable {
   private final Connection publisher;
   private final Connection postgres;
   private final Connection massif;
+  private final List<String> differences = new ArrayList<>();
   private int beats;
   private boolean stopped;
 
@@ -54,13 +54,13 @@ final class SubscriberComparison implements AutoCloseable {
     return connect(address, database);
   }
 
-  /// Whether a conflict has ended the case on both subscribers.
+  /// Whether a conflict has stopped PostgreSQL.
   boolean hasStopped() {
     return stopped;
   }
 
-  /// Returns the first difference.
-  Optional<String> play() throws Exception {
+  /// Returns the differences. It goes on after one, so that a frequent fault hides no other.
+  List<String> play() throws Exception {
     prepare(publisher, played.publisher());
     prepare(postgres, played.subscriber());
     prepare(massif, played.subscriber());
@@ -71,17 +71,17 @@ final class SubscriberComparison implements AutoCloseable {
     await(
         postgres, "NOT EXISTS (SELECT FROM pg_subscription_rel WHERE srsubstate <> 'r')", postgres);
     subscribe(massif, "slot_name = massif");
-    Optional<String> difference = compare("the first copy");
-    if (difference.isEmpty() && !stopped && !played.rejoin().isEmpty()) {
+    compare("the first copy");
+    if (bothRun() && !played.rejoin().isEmpty()) {
       run(massif, "ALTER SUBSCRIPTION compared DROP PUBLICATION again");
       run(publisher, played.rejoin().toArray(String[]::new));
       awaitPostgres();
       awaitMassif();
       run(massif, "ALTER SUBSCRIPTION compared ADD PUBLICATION again");
-      difference = compare("the second copy");
+      compare("the second copy");
     }
-    if (difference.isPresent() || stopped) {
-      return difference;
+    if (!bothRun()) {
+      return differences;
     }
     run(postgres, played.observers().toArray(String[]::new));
     run(massif, played.observers().toArray(String[]::new));
@@ -92,7 +92,12 @@ final class SubscriberComparison implements AutoCloseable {
     if (played.backlog()) {
       run(massif, "ALTER SUBSCRIPTION compared ENABLE");
     }
-    return compare("the history");
+    compare("the history");
+    return differences;
+  }
+
+  private boolean bothRun() throws SQLException {
+    return !stopped && isEnabled(massif);
   }
 
   private static void prepare(Connection side, List<String> statements) throws SQLException {
@@ -108,31 +113,35 @@ final class SubscriberComparison implements AutoCloseable {
             .formatted(postgresPort, played.source(), options));
   }
 
-  /// MassifDB is read as soon as its slot says that it has caught up.
-  private Optional<String> compare(String phase) throws Exception {
+  private void compare(String phase) throws Exception {
     awaitMassif();
+    String copied = "NOT EXISTS (SELECT FROM pg_subscription_rel WHERE srsubstate IN ('i', 'd'))";
+    if (rows(massif, "SELECT 1 WHERE " + copied).isEmpty() && isEnabled(massif)) {
+      differences.add("the slot has caught up before " + phase);
+      await(massif, copied, massif);
+    }
     List<List<String>> ours = contents(massif);
     awaitPostgres();
     stopped = !isEnabled(postgres);
     if (stopped == isEnabled(massif)) {
-      return Optional.of(
+      differences.add(
           stopped
               ? "only PostgreSQL stops in " + phase
               : "only MassifDB stops in %s: %s".formatted(phase, lastError()));
+      return;
     }
     List<List<String>> theirs = contents(postgres);
     for (int i = 0; i < ours.size(); i++) {
       if (!ours.get(i).equals(theirs.get(i))) {
-        return Optional.of(
+        differences.add(
             "the rows differ after %s%s: %s%n%s"
                 .formatted(
                     phase,
-                    stopped ? ", where both stop (" + lastError() + ")" : "",
+                    stopped ? ", where both stop" : "",
                     played.queries().get(i),
                     firstDifference(theirs.get(i), ours.get(i))));
       }
     }
-    return Optional.empty();
   }
 
   private List<List<String>> contents(Connection subscriber) throws SQLException {

@@ -13,7 +13,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,16 +53,16 @@ class SubscriberComparisonTest {
       int stopped = 0;
       do {
         SubscriberCase played = SubscriberGenerator.generate(seed++);
-        Optional<String> difference;
+        List<String> found;
         try (var comparison =
             new SubscriberComparison(played, "127.0.0.1:" + port, postgres.port())) {
-          difference = comparison.play();
+          found = comparison.play();
           stopped += comparison.hasStopped() ? 1 : 0;
         } catch (SQLException | AssertionError e) {
-          difference = Optional.of("the case fails: " + e);
+          found = List.of("the case fails: " + e);
         }
-        if (difference.isPresent()) {
-          differences.add(report(played, difference.get()));
+        if (!found.isEmpty()) {
+          differences.add(report(played, String.join("\n", found)));
         }
       } while (System.nanoTime() - end < 0);
       System.out.printf(
