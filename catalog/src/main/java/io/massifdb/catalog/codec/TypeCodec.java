@@ -37,6 +37,7 @@ final class TypeCodec {
         .setOwner(type.owner().storedName())
         .setOwnerId(type.owner().roleId())
         .setBaseDomainId(type.baseDomainId())
+        .addAllDroppedFields(type.droppedFields())
         .setType(encodeType(type.type()))
         .build();
   }
@@ -55,7 +56,7 @@ final class TypeCodec {
             ? AccessCodec.decodeGrants(type.getUsage().getPrivilegesList())
             : Privilege.USAGE_FOR_ALL,
         type.getBaseDomainId(),
-        DeclarationCodec.comments(stored.getCommentsList()));
+        DeclarationCodec.comments(stored.getCommentsList()), type.getDroppedFieldsList());
   }
 
   static Type encodeType(SqlType type) {

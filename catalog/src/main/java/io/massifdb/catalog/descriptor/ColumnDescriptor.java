@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// One column. Immutable.
 ///
-/// @param id stable within its table, never reused; also PostgreSQL's `attnum`, from 1
+/// @param id stable within its table, never reused, from 1; see [TableDescriptor#columnNumber]
 /// @param defaultSql the default expression as stored SQL text, parsed and bound when a statement
 ///   needs it; of a generated column the expression that gives its value
 /// @param hidden left out of `*` and of INSERT without a column list: the implicit primary key, the
@@ -31,6 +31,9 @@ public record ColumnDescriptor(
     Filling filling,
     @Nullable String missing,
     String codePointCollation) {
+
+  /// Begins the name under which a user's column stays in its table once it is dropped or replaced.
+  public static final String DROPPED = "........dropped.";
 
   /// The source of the column's value in a new row.
   public enum Filling {

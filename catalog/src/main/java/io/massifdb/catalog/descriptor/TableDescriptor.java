@@ -46,7 +46,7 @@ public record TableDescriptor(
     TableProperties properties)
     implements Relation, Commented {
 
-  /// Virtual columns have ids of their own, so that an index uses up no `attnum` of its table.
+  /// Virtual columns have ids of their own, so that an index uses up none of those in the rows.
   private static final int FIRST_VIRTUAL_ID = 1 << 24;
 
   public enum Kind {
@@ -225,22 +225,28 @@ public record TableDescriptor(
             () -> new AssertionError("table " + name + " has no column with id " + columnId));
   }
 
-  /// Returns a visible column's `attnum`. This is its id while ids ascend in column order. A column
-  /// whose type was changed has a new id at its old position; then positions are used instead.
+  /// Returns a column's `attnum`, or 0 for a hidden one.
   public int columnNumber(int columnId) {
-    int place = 0;
-    int highest = 0;
-    boolean growing = true;
-    int found = columnId;
-    for (ColumnDescriptor column : visibleColumns()) {
-      place++;
-      growing &= column.id() > highest;
-      highest = column.id();
-      if (column.id() == columnId) {
-        found = place;
+    return Each.map(numberedColumns(), ColumnDescriptor::id).indexOf(columnId) + 1;
+  }
+
+  /// The columns that PostgreSQL would number, in order: the user's, dropped ones included.
+  ///
+  /// A change of type puts a new column before the old one and drops that. Nothing else makes ids
+  /// descend, so a dropped column with a lower id than the one before it shares that one's number.
+  public List<ColumnDescriptor> numberedColumns() {
+    List<ColumnDescriptor> numbered = new ArrayList<>(columns.size());
+    int previousId = 0;
+    for (ColumnDescriptor column : columns) {
+      if (!column.hidden()
+          || (column.name().startsWith(ColumnDescriptor.DROPPED) && column.id() > previousId)) {
+        numbered.add(column);
+      }
+      if (!column.isVirtual()) {
+        previousId = column.id();
       }
     }
-    return growing ? columnId : found;
+    return numbered;
   }
 
   /// The position of a column in [#columns()], -1 if there is none with this id.

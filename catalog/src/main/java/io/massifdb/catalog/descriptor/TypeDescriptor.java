@@ -18,6 +18,7 @@ import java.util.List;
 /// @param type of the type itself
 /// @param baseDomainId the domain over which this domain was declared, or 0. The type holds copies
 ///   of that domain's constraints
+/// @param droppedFields the numbers that a composite type's dropped fields had, ascending
 public record TypeDescriptor(
     long id,
     long databaseId,
@@ -28,16 +29,23 @@ public record TypeDescriptor(
     Owner owner,
     List<Privilege> privileges,
     long baseDomainId,
-    ObjectComments comments)
+    ObjectComments comments,
+    List<Integer> droppedFields)
     implements Relation, Commented {
 
   public TypeDescriptor {
     requireNonNull(name);
     requireNonNull(owner);
     privileges = List.copyOf(privileges);
+    droppedFields = List.copyOf(droppedFields);
     if (type.catalogOid() != id) {
       throw new IllegalArgumentException("a type of another: " + name);
     }
+  }
+
+  /// A type that has lost no field.
+  public TypeDescriptor(long id, long databaseId, long schemaId, String name, SqlType type, long version, Owner owner, List<Privilege> privileges, long baseDomainId, ObjectComments comments) {
+    this(id, databaseId, schemaId, name, type, version, owner, privileges, baseDomainId, comments, List.of());
   }
 
   /// A type that everybody may use.
@@ -64,18 +72,33 @@ public record TypeDescriptor(
 
   public TypeDescriptor withPrivileges(List<Privilege> changed) {
     return new TypeDescriptor(
-        id, databaseId, schemaId, name, type, version + 1, owner, changed, baseDomainId, comments);
+        id, databaseId, schemaId, name, type, version + 1, owner, changed, baseDomainId, comments, droppedFields);
   }
 
   public TypeDescriptor withBaseDomain(long baseId) {
     return new TypeDescriptor(
-        id, databaseId, schemaId, name, type, version, owner, privileges, baseId, comments);
+        id, databaseId, schemaId, name, type, version, owner, privileges, baseId, comments, droppedFields);
   }
 
   @Override
   public TypeDescriptor withComments(ObjectComments changed) {
     return new TypeDescriptor(
-        id, databaseId, schemaId, name, type, version, owner, privileges, baseDomainId, changed);
+        id, databaseId, schemaId, name, type, version, owner, privileges, baseDomainId, changed, droppedFields);
+  }
+
+  public TypeDescriptor withDroppedFields(List<Integer> numbers) {
+    return new TypeDescriptor(id, databaseId, schemaId, name, type, version, owner, privileges, baseDomainId, comments, numbers.stream().sorted().toList());
+  }
+
+  /// The `attnum` of a composite type's field.
+  ///
+  /// @param place among the present fields, from 0
+  public int fieldNumber(int place) {
+    int number = place + 1;
+    for (int dropped : droppedFields) {
+      number += dropped <= number ? 1 : 0;
+    }
+    return number;
   }
 
   public boolean isDomain() {
@@ -98,7 +121,7 @@ public record TypeDescriptor(
         newOwner,
         privileges,
         baseDomainId,
-        comments);
+        comments, droppedFields);
   }
 
   @Override
@@ -113,7 +136,7 @@ public record TypeDescriptor(
         owner,
         privileges,
         baseDomainId,
-        comments);
+        comments, droppedFields);
   }
 
   public TypeDescriptor withType(SqlType newType) {

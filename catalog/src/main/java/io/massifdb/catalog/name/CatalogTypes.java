@@ -1,5 +1,7 @@
 package io.massifdb.catalog.name;
 
+import io.massifdb.catalog.dependency.StoredText;
+import io.massifdb.expression.type.TypeSpelling;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.Relation;
@@ -68,7 +70,7 @@ public final class CatalogTypes {
       return definedBy(found.get());
     }
     CatalogExtensions extensions = new CatalogExtensions(catalog, databaseId);
-    SqlType added = added(name.parts(), extensions);
+    SqlType added = builtIn(name.parts(), extensions);
     if (added != null) {
       extensions.home(Extension.of(added)).ifPresent(usage);
       return added;
@@ -95,40 +97,66 @@ public final class CatalogTypes {
 
   /// The user's type or table that the name of a type means, unless a built-in type comes first.
   public static Optional<Relation> defined(List<String> name, SearchOrder order) {
-    return order
-        .type(name)
-        .filter(own -> {
-          SqlType builtIn = added(name, new CatalogExtensions(order.catalog(), order.databaseId()));
-          return builtIn == null
-              || hasUpperCase(name.getLast())
-              || hides(own, builtIn, name, order);
-        });
-  }
-
-  /// Whether this built-in type's name is resolved along the search path. The parser itself
-  /// resolves the types that the first release had.
-  public static boolean isLookedUp(SqlType type) {
-    return type.kind().category() != 'V'
-        && (type.isArray() ? type.elementType() : type).kind().isAdded();
-  }
-
-  /// Built-in type names have no upper-case letters.
-  public static boolean hasUpperCase(String name) {
-    return name.chars().anyMatch(Character::isUpperCase);
-  }
-
-  private static boolean hides(
-      Relation own, SqlType builtIn, List<String> name, SearchOrder order) {
-    if (!isLookedUp(builtIn)) {
-      return false;
+    SqlType builtIn = name.size() == 1 ? listed(name.getFirst()) : null;
+    if (builtIn == null) {
+      return order.type(name);
     }
     Extension owner = Extension.of(builtIn);
-    return (owner == null && own instanceof TypeDescriptor)
-        ? order.precedes(
-            own.schemaId(),
-            SystemSchemas.PG_CATALOG,
-            order.schemasForAddedName(name, it -> it.id() == own.id()))
-        : order.hides(own.schemaId(), owner);
+    if (owner != null) {
+      return order.type(name).filter(own -> order.hides(own.schemaId(), owner));
+    }
+    // Any role may create temporary types, and nearly every routine names a basic type.
+    boolean basic = !(builtIn.isArray() ? builtIn.elementType() : builtIn).kind().isAdded();
+    return order.typeBeforeSystem(name.getFirst(), !basic);
+  }
+
+  /// Whether the name of a built-in type means a user's type.
+  public static boolean isHidden(String name, SearchOrder order) {
+    return defined(List.of(name), order).isPresent();
+  }
+
+  /// Whether a parsed type may be one of a user's.
+  public static boolean mayBeDefined(SqlType type, SearchOrder order) {
+    if (type.isArray() && type.user() == null) {
+      return mayBeDefined(type.elementType(), order);
+    }
+    return type.user() instanceof UserType.Name(List<String> name)
+        ? name.size() > 1 || builtIn(name.getFirst()) == null || isHidden(name.getFirst(), order)
+        : type.user() != null;
+  }
+
+  /// The built-in type that a name means if no user's type has it; else null.
+  public static @Nullable SqlType builtIn(String name) {
+    return switch (name) {
+      case "string" -> SqlType.TEXT;
+      case "bytes" -> SqlType.BYTEA;
+      default -> SqlType.fromName(name);
+    };
+  }
+
+  /// The built-in type that has exactly this name in `pg_type`; else null.
+  public static @Nullable SqlType listed(String name) {
+    SqlType type = SqlType.fromName(name);
+    if (type == null) {
+      return null;
+    }
+    String own =
+        type.isArray() ? "_" + type.elementType().kind().catalogName() : type.kind().catalogName();
+    return own.equals(name) ? type : null;
+  }
+
+  /// Returns SQL that means the type under any search path.
+  public static String reference(SqlType type, CatalogSnapshot catalog) {
+    if (type.user() != null) {
+      Relation defined = catalog.relation(type.catalogOid()).orElse(null);
+      if (defined != null) {
+        return StoredText.relation(defined.id());
+      }
+    }
+    if (type.isArray()) {
+      return reference(type.elementWithDomain(), catalog) + "[]";
+    }
+    return type.user() != null ? type.sqlName() : TypeSpelling.reachable(type.sqlName(), _ -> true);
   }
 
   private static SqlType definedBy(Relation relation) {
@@ -138,8 +166,8 @@ public final class CatalogTypes {
   }
 
   /// Looks up a built-in type whose name a user-defined type may also have.
-  private static @Nullable SqlType added(List<String> parts, CatalogExtensions extensions) {
-    SqlType type = SqlType.fromName(parts.getLast());
+  private static @Nullable SqlType builtIn(List<String> parts, CatalogExtensions extensions) {
+    SqlType type = builtIn(parts.getLast());
     String schema = parts.size() > 1 ? parts.get(parts.size() - 2) : null;
     Extension owner = type == null ? null : Extension.of(type);
     return (owner == null ? schema == null : extensions.provides(owner, schema)) ? type : null;

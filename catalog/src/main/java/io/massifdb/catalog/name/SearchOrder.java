@@ -37,12 +37,12 @@ public record SearchOrder(CatalogSnapshot catalog, long databaseId, List<String>
     return Each.filter(schemas(name), it -> name.size() > 1 || !CatalogNames.isTemporary(it));
   }
 
-  /// Returns the schemas to search for a built-in name that was added after users could already
-  /// have taken it. An implicit `pg_catalog` then comes after their permanent schemas, unless the
-  /// user's object has an owner whom other roles need not trust.
-  public List<String> schemasForAddedName(List<String> name, Predicate<Relation> kind) {
+  /// Returns the schemas to search for a system relation that was added after users could already
+  /// have taken its name. An implicit `pg_catalog` then comes after their permanent schemas, unless
+  /// the user's relation has an owner whom other roles need not trust.
+  public List<String> schemasForAddedRelation(List<String> name) {
     if (name.size() > 1
-        || find(name, kind).filter(it -> !mayHideBuiltIn(it)).isPresent()
+        || relation(name).filter(it -> !mayHideBuiltIn(it)).isPresent()
         || path.contains(SystemSchemas.PG_CATALOG)) {
       return schemas(name);
     }
@@ -55,15 +55,9 @@ public record SearchOrder(CatalogSnapshot catalog, long databaseId, List<String>
     return schemas;
   }
 
-  /// Restricted because a view or domain runs its owner's code as the role that uses it. A
-  /// database's owner may still shadow a type, since it can set every session's search path there.
+  /// Restricted because a view runs its owner's code as the role that uses it.
   private boolean mayHideBuiltIn(Relation own) {
-    return own.owner().role(catalog).map(RoleDescriptor::superuser).orElse(true)
-        || (own instanceof TypeDescriptor
-            && catalog
-                .database(databaseId)
-                .filter(it -> it.owner().isSame(own.owner(), catalog))
-                .isPresent());
+    return own.owner().role(catalog).map(RoleDescriptor::superuser).orElse(true);
   }
 
   public static <T> Optional<T> first(List<String> schemas, Function<String, Optional<T>> lookUp) {
@@ -89,7 +83,20 @@ public record SearchOrder(CatalogSnapshot catalog, long databaseId, List<String>
 
   /// The user's type, or the table or view whose row type a name or an id reference means.
   public Optional<Relation> type(List<String> name) {
-    return find(name, it -> it instanceof TypeDescriptor || it instanceof TableDescriptor);
+    return find(name, SearchOrder::isType);
+  }
+
+  private static boolean isType(Relation found) {
+    return found instanceof TypeDescriptor || found instanceof TableDescriptor;
+  }
+
+  /// As [#type], for a name that `pg_catalog` has too: only the schemas before it count.
+  Optional<Relation> typeBeforeSystem(String name, boolean mayBeTemporary) {
+    List<String> all =
+        mayBeTemporary ? schemas(List.of(name)) : schemasWithoutTemporary(List.of(name));
+    return first(
+        all.subList(0, all.indexOf(SystemSchemas.PG_CATALOG)),
+        schema -> catalog.relation(databaseId, schema, name).filter(SearchOrder::isType));
   }
 
   Optional<Relation> find(List<String> name, Predicate<Relation> wanted) {
@@ -111,7 +118,7 @@ public record SearchOrder(CatalogSnapshot catalog, long databaseId, List<String>
     return home == null || precedes(schemaId, home, CatalogNames.withImplicit(path));
   }
 
-  boolean precedes(long schemaId, String other, List<String> schemas) {
+  private boolean precedes(long schemaId, String other, List<String> schemas) {
     int place = schemas.indexOf(other);
     return place < 0 || schemas.indexOf(catalog.schema(schemaId).orElseThrow().name()) <= place;
   }

@@ -1,5 +1,6 @@
 package io.massifdb.catalog.partition;
 
+import io.massifdb.expression.datatype.CanonicalText;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.CatalogSnapshot;
@@ -67,7 +68,7 @@ public final class PartitionConstraint {
       case PartitionBound.Range range ->
           range(range).equals(ANY) ? notNull() : notNull() + " AND " + range(range);
       case PartitionBound.Hash hash ->
-          "pg_catalog.satisfies_hash_partition('%d'::oid, %d, %d, %s)"
+          "pg_catalog.satisfies_hash_partition('%d'::pg_catalog.oid, %d, %d, %s)"
               .formatted(parent.id(), hash.modulus(), hash.remainder(), String.join(", ", keys));
     };
   }
@@ -145,10 +146,10 @@ public final class PartitionConstraint {
     return key + " " + side + (inclusive ? "= " : " ") + value;
   }
 
-  /// The literal is untyped and takes the key's type.
+  /// The literal is untyped and takes the key's type. Beside a `reg*` key it would become an `oid`.
   private String literal(PartitionBound.Value value, int column) {
     SqlType type = types.get(column);
-    return Quoting.literal(
-        TextFormat.format(requireNonNull(value.datum(type)), type, EvaluationContext.NONE));
+    String text = Quoting.literal(CanonicalText.withOids(requireNonNull(value.datum(type)), type));
+    return type.kind().isRegistered() ? text + "::pg_catalog." + type.kind().catalogName() : text;
   }
 }

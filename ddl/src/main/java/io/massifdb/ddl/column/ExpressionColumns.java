@@ -19,6 +19,9 @@ import java.util.function.Predicate;
 /// expressions in partition keys. Those of indexes are virtual. Before format 7 they were stored in
 /// the rows, and they stay stored until DDL rebuilds an index on them.
 public final class ExpressionColumns {
+  /// Begins the name of a former hidden column, which must not count among the dropped ones.
+  private static final String UNUSED = "........unused.";
+
   private ExpressionColumns() {}
 
   /// @param fresh whether the column is new and stored, so that existing rows must be backfilled
@@ -117,7 +120,7 @@ public final class ExpressionColumns {
   /// name.
   public static ColumnDescriptor dropped(ColumnDescriptor column) {
     return column
-        .withName("........dropped." + column.id() + "........")
+        .withName((column.hidden() ? UNUSED : ColumnDescriptor.DROPPED) + column.id() + "........")
         .withNullable(true)
         .withDefault(null)
         .withFilling(ColumnDescriptor.Filling.DEFAULT)

@@ -268,6 +268,7 @@ public final class ColumnTypeChange {
     List<ColumnDescriptor> columns = new ArrayList<>(table.columns());
     int place = columns.indexOf(old);
     columns.set(place, ExpressionColumns.dropped(old));
+    // TableDescriptor.numberedColumns relies on this order.
     columns.add(place, old.withId(newId).withType(type).withMissing(null));
     return reindexed(
         table

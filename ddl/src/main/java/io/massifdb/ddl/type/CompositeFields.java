@@ -32,6 +32,9 @@ public final class CompositeFields {
     List<RowType.Field> fields = new ArrayList<>(row.fields());
     ObjectComments comments = type.comments();
     for (FieldChange change : alter.changes()) {
+      if (change instanceof FieldChange.Drop drop) {
+        type = withoutNumber(type, RowType.of(fields).indexOf(drop.field()));
+      }
       apply(change, fields, type, context);
       if (change instanceof FieldChange.Rename(String field, String newName)) {
         comments = comments.renamed("column", field, newName);
@@ -43,6 +46,18 @@ public final class CompositeFields {
     RowType changed = new RowType(row.oid(), row.arrayOid(), row.name(), fields);
     return TypeUses.respelled(
         type, SqlType.row(changed), context.with(context.catalog().with(type)));
+  }
+
+  /// As in PostgreSQL, no other field gets the number of a dropped one.
+  ///
+  /// @param place negative if the type has no such field
+  private static TypeDescriptor withoutNumber(TypeDescriptor type, int place) {
+    if (place < 0) {
+      return type;
+    }
+    List<Integer> dropped = new ArrayList<>(type.droppedFields());
+    dropped.add(type.fieldNumber(place));
+    return type.withDroppedFields(dropped);
   }
 
   private static void apply(

@@ -224,6 +224,16 @@ public class ScopedEvaluation implements EvaluationContext {
   }
 
   @Override
+  public boolean showsOids() {
+    return session.showsOids();
+  }
+
+  @Override
+  public boolean hidesType(String name) {
+    return session.hidesType(name);
+  }
+
+  @Override
   public CatalogFunctionPort catalog() {
     return session.catalog();
   }

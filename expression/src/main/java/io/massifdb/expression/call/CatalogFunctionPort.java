@@ -31,6 +31,9 @@ public interface CatalogFunctionPort {
   /// `obj_description`, ...), by name; [FunctionLibrary] has already checked the argument types.
   @Nullable Object call(String function, List<@Nullable Object> arguments);
 
+  /// Whether a user's type comes before the built-in type of this name on the search path.
+  boolean hidesType(String name);
+
   /// A text search configuration that a user defined.
   default @Nullable Configuration searchConfiguration(long oid) {
     return null;

@@ -175,6 +175,16 @@ public interface EvaluationContext {
     throw gatewayOnly("catalog functions");
   }
 
+  /// Whether a `reg*` value is written as its oid instead of its name.
+  default boolean showsOids() {
+    return false;
+  }
+
+  /// Whether a user's type comes before the built-in type of this name on the search path.
+  default boolean hidesType(String name) {
+    return false;
+  }
+
   default String version() {
     throw gatewayOnly("version");
   }

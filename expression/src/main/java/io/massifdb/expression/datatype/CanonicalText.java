@@ -35,7 +35,22 @@ public final class CanonicalText {
         }
       };
 
+  /// Knows the name of no object, so that a `reg*` value is written as its oid.
+  private static final EvaluationContext NAMELESS =
+      new EvaluationContext() {
+        @Override
+        public boolean showsOids() {
+          return true;
+        }
+      };
+
   private CanonicalText() {}
+
+  /// The text of a value that is read back alike without a session, and also after a rename: it
+  /// has oids for the names of objects.
+  public static String withOids(Object value, SqlType type) {
+    return TextFormat.format(value, type, NAMELESS);
+  }
 
   /// Returns the canonical text of the value that the session parses from `text`.
   public static String of(String text, SqlType type, EvaluationContext session) {

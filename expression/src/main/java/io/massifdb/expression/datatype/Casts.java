@@ -51,7 +51,7 @@ public final class Casts {
       return context(fromElement, toElement);
     }
     if (toElement != null
-        && (from.kind() == TypeKind.INT2VECTOR || from.kind() == TypeKind.OIDVECTOR)) {
+        && from.isVector()) {
       return context(from.elementType(), toElement);
     }
     if (from.kind() == TypeKind.RECORD && to.kind() == TypeKind.RECORD) {

@@ -1,5 +1,6 @@
 package io.massifdb.expression.registry;
 
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Function;
@@ -43,6 +44,10 @@ public final class FunctionResolver {
     }
     if (candidates.size() > 1) {
       candidates = dropVariadic(candidates);
+    }
+    if (candidates.size() > 1 && actual.size() == 1 && actual.getFirst().isVector()) {
+      // A vector passes for an array and for an element. Collected, as by array_agg, it is one value.
+      candidates = Each.filter(candidates, it -> it.types().getFirst().kind() != TypeKind.ANYARRAY);
     }
     if (candidates.size() != 1) {
       throw ambiguous(functions.getFirst(), actual);

@@ -18,12 +18,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param ranges the range type behind `anyrange` and `anymultirange`
 /// @param compatibleRanges the same for `anycompatiblerange` and `anycompatiblemultirange`
+/// @param vector `int2vector` or `oidvector`, if every typed `anyarray` argument is one
 public record Polymorphism(
     @Nullable SqlType element,
     @Nullable SqlType compatible,
     @Nullable SqlType ranges,
-    @Nullable SqlType compatibleRanges) {
-  private static final Polymorphism NONE = new Polymorphism(null, null, null, null);
+    @Nullable SqlType compatibleRanges, @Nullable SqlType vector) {
+  private static final Polymorphism NONE = new Polymorphism(null, null, null, null, null);
 
   /// Null when the actual types contradict each other.
   public static @Nullable Polymorphism of(List<SqlType> declared, List<SqlType> actual) {
@@ -88,7 +89,21 @@ public record Polymorphism(
             && !common.sameKind(RangeType.required(compatibleRanges).subtype().withCollation(null));
     return unknownEnum || widened || (common == null && !compatible.isEmpty())
         ? null
-        : new Polymorphism(element, common, ranges, compatibleRanges);
+        : new Polymorphism(element, common, ranges, compatibleRanges, vector(declared, actual));
+  }
+
+  private static @Nullable SqlType vector(List<SqlType> declared, List<SqlType> actual) {
+    SqlType vector = null;
+    for (int i = 0; i < actual.size(); i++) {
+      SqlType given = actual.get(i);
+      if (declared.get(i).kind() == TypeKind.ANYARRAY && given.kind() != TypeKind.UNKNOWN) {
+        if (!given.isVector()) {
+          return null;
+        }
+        vector = SqlType.of(given.kind());
+      }
+    }
+    return vector;
   }
 
   private static boolean isRange(TypeKind kind) {
@@ -109,7 +124,7 @@ public record Polymorphism(
     return switch (declared.kind()) {
       case ANY -> actual.kind() == TypeKind.UNKNOWN ? SqlType.TEXT : actual;
       case ANYELEMENT, ANYNONARRAY, ANYENUM -> element == null ? SqlType.TEXT : element;
-      case ANYARRAY -> arrayOf(element, actual);
+      case ANYARRAY -> arrayOf(element, vector == null ? actual : vector);
       case ANYRANGE, ANYMULTIRANGE -> rangeOf(ranges, declared);
       case ANYCOMPATIBLERANGE, ANYCOMPATIBLEMULTIRANGE -> rangeOf(compatibleRanges, declared);
       case ANYCOMPATIBLE -> compatible == null ? SqlType.TEXT : compatible;
@@ -119,7 +134,7 @@ public record Polymorphism(
   }
 
   private static SqlType arrayOf(@Nullable SqlType element, SqlType actual) {
-    if (actual.kind() == TypeKind.INT2VECTOR || actual.kind() == TypeKind.OIDVECTOR) {
+    if (actual.isVector()) {
       return actual;
     }
     return SqlType.array(element == null ? SqlType.TEXT : element);
@@ -131,7 +146,7 @@ public record Polymorphism(
       case ANYELEMENT, ANYNONARRAY, ANYENUM -> element == null ? SqlType.TEXT : element;
       case ANYCOMPATIBLE -> compatible == null ? SqlType.TEXT : compatible;
       case ANYARRAY ->
-          element != null && element.isArray()
+          vector != null ? vector : element != null && element.isArray()
               ? element
               : SqlType.array(element == null ? SqlType.TEXT : element);
       case ANYRANGE, ANYMULTIRANGE -> rangeOf(ranges, declared);

@@ -1,5 +1,6 @@
 package io.massifdb.expression.type;
 
+import java.util.function.Predicate;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collation.Collation;
@@ -155,11 +156,11 @@ public record SqlType(
     return kind == null ? null : of(kind);
   }
 
-  /// As [#fromName], but null where only the catalog can tell: users may own the names of all types
-  /// that came after the first release.
-  public static @Nullable SqlType fromSettledName(String name) {
+  /// As [#fromName], but null where only the catalog can tell: an extension's type may be missing,
+  /// and a user's type may hide a built-in one.
+  public static @Nullable SqlType fromSettledName(String name, Predicate<String> hides) {
     SqlType type = fromName(name);
-    return type == null || type.feature() != FormatFeature.BASE ? null : type;
+    return type == null || type.feature() != FormatFeature.BASE || TypeSpelling.isHidden(name, hides) ? null : type;
   }
 
   public int oid() {
@@ -371,6 +372,11 @@ public record SqlType(
 
   public boolean isArray() {
     return element != null;
+  }
+
+  /// Whether it is `int2vector` or `oidvector`.
+  public boolean isVector() {
+    return kind == TypeKind.INT2VECTOR || kind == TypeKind.OIDVECTOR;
   }
 
   /// The element type of an array or of the vectors of the catalogue.

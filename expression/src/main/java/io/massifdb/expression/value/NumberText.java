@@ -1,5 +1,6 @@
 package io.massifdb.expression.value;
 
+import java.util.function.DoubleFunction;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.memory.LongLoop;
@@ -136,24 +137,23 @@ public final class NumberText {
 
   public static String formatDouble(double value, int extraDigits) {
     return extraDigits > 0
-        ? general(value, Double.toString(value), 15)
+        ? general(value, ShortestDecimal::ofDouble, 15)
         : rounded(value, 15 + extraDigits);
   }
 
   public static String formatFloat(double value, int extraDigits) {
     return extraDigits > 0
-        ? general(value, Float.toString((float) value), 6)
+        ? general(value, it -> ShortestDecimal.ofFloat((float) it), 6)
         : rounded(value, 6 + extraDigits);
   }
 
   private static String rounded(double value, int digits) {
     MathContext precision = new MathContext(Math.max(1, digits), RoundingMode.HALF_EVEN);
-    String text = Double.isFinite(value) ? new BigDecimal(value, precision).toString() : "";
-    return general(value, text, precision.getPrecision());
+    return general(value, it -> new BigDecimal(it, precision), precision.getPrecision());
   }
 
-  /// Rewrites Java's digits as C's %g: exponent form below 1e-4 and from 10^plainDigits on.
-  private static String general(double value, String javaText, int plainDigits) {
+  /// Writes the digits as C's %g does: exponent form below 1e-4 and from 10^plainDigits on.
+  private static String general(double value, DoubleFunction<BigDecimal> digitsOf, int plainDigits) {
     if (Double.isNaN(value)) {
       return "NaN";
     }
@@ -163,7 +163,7 @@ public final class NumberText {
     if (value == 0) {
       return 1 / value < 0 ? "-0" : "0";
     }
-    BigDecimal decimal = new BigDecimal(javaText).stripTrailingZeros();
+    BigDecimal decimal = digitsOf.apply(value).stripTrailingZeros();
     int exponent = decimal.precision() - decimal.scale() - 1;
     if (exponent >= -4 && exponent < plainDigits) {
       return decimal.toPlainString();

@@ -13,8 +13,9 @@ import java.util.List;
 /// @param view whether PostgreSQL shows it as a view rather than a table
 /// @param yields whether a name without schema means a user's relation on the search path rather
 ///   than this one. Tables that a release adds to `pg_catalog` must not hide existing tables.
+/// @param key the names of the columns of its primary key; empty if it has none
 public record SystemRelation(
-    String schema, String name, int oid, boolean view, boolean yields, List<SystemColumn> columns) {
+    String schema, String name, int oid, boolean view, boolean yields, List<SystemColumn> columns, List<String> key) {
   private static final List<SystemColumn> OF_SEQUENCE =
       List.of(
           new SystemColumn("last_value", SqlType.INT8, false),
@@ -24,7 +25,7 @@ public record SystemRelation(
   /// The table of one row that `SELECT ... FROM sequence` sees.
   public static SystemRelation of(SequenceDescriptor sequence, String schema) {
     return new SystemRelation(
-        schema, sequence.name(), (int) sequence.id(), false, false, OF_SEQUENCE);
+        schema, sequence.name(), (int) sequence.id(), false, false, OF_SEQUENCE, List.of());
   }
 
   /// The type that `pg_class.reltype` refers to. Like that of a user's table, it has the table's

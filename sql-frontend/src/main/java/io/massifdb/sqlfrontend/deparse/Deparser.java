@@ -124,11 +124,6 @@ public final class Deparser {
     return show(definition, style, width).text();
   }
 
-  /// A value as the session writes it.
-  public String shown(Object value, SqlType type) {
-    return TextFormat.format(value, type, session);
-  }
-
   /// Prints an index key, in parentheses unless it looks like a call or is a column. Its COLLATE
   /// stands behind them.
   public String indexKey(Definition definition, Style style) {

@@ -1,5 +1,7 @@
 package io.massifdb.sqlfrontend.deparse;
 
+import io.massifdb.catalog.name.CatalogTypes;
+import io.massifdb.expression.type.TypeSpelling;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.SearchObject;
 import io.massifdb.catalog.name.CatalogExtensions;
@@ -54,7 +56,16 @@ final class ExtensionTexts {
       SqlType builtIn = SqlType.fromName(name.parts().getLast());
       return builtIn == null ? type.sqlName() : type(builtIn);
     }
-    return qualifier(Extension.of(type)) + type.sqlName();
+    Extension owner = Extension.of(type);
+    // The parser does not look up the built-in types of a stored text.
+    return owner == null && type.user() == null && !stores
+        ? reachable(type.sqlName())
+        : qualifier(owner) + type.sqlName();
+  }
+
+  /// The name of a built-in type, with `pg_catalog` if a user's type hides it.
+  String reachable(String type) {
+    return TypeSpelling.reachable(type, it -> CatalogTypes.isHidden(it, context.order()));
   }
 
   private static @Nullable Extension owner(String name, Supplier<List<SqlType>> arguments) {

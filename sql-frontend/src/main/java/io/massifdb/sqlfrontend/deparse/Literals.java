@@ -101,6 +101,9 @@ final class Literals {
     if (stores && !literal.stored() && namesSchemaObjects(plain)) {
       text = names.qualified(text, plain);
     }
+    if (!stores && plain.kind() == TypeKind.REGTYPE && SqlType.fromName(text) != null) {
+      text = objects.extensions.reachable(text);
+    }
     return stores ? new Printed(quoted(text) + cast, Shape.CONSTANT) : labelled(text, plain, label);
   }
 

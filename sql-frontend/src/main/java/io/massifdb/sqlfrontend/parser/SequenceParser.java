@@ -69,7 +69,7 @@ final class SequenceParser {
 
   private boolean option() throws ParseException {
     if (in.accept(AS)) {
-      type = requireNoConflict(type, TypeNames.read(in).type());
+      type = requireNoConflict(type, TypeNames.readBuiltIn(in));
     } else if (in.accept("start")) {
       in.accept(WITH);
       start = requireNoConflict(start, statements.integer());

@@ -179,7 +179,7 @@ final class SessionParser {
     String name =
         statements.name().names.stream().map(Quoting::identifier).collect(Collectors.joining("."));
     return SqlParser.parseOne(
-            "SELECT * FROM pg_catalog.massif_ranges_of('%s'::text::regclass)"
+            "SELECT * FROM pg_catalog.massif_ranges_of('%s'::pg_catalog.text::pg_catalog.regclass)"
                 .formatted(name.replace("'", "''")))
         .statement();
   }

@@ -1,5 +1,8 @@
 package io.massifdb.sqlfrontend.parser;
 
+import io.massifdb.expression.type.UserType;
+import java.util.Objects;
+import io.massifdb.expression.type.TypeSpelling;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.expression.SqlException;
@@ -72,8 +75,7 @@ final class TypeNames {
       return new Read(modified(in, SqlType.named(parts)), false);
     }
     if (word.quoted) {
-      return new Read(
-          modified(in, named(in, word, name.equals("char") ? "\"char\"" : name, parts)), false);
+      return new Read(modified(in, named(in, word, name, parts)), false);
     }
     return switch (name) {
       case "serial", "serial4" -> new Read(SqlType.INT4, true);
@@ -88,27 +90,14 @@ final class TypeNames {
       case "time", "timestamp" -> new Read(dateTime(in, name), false);
       case "interval" -> new Read(intervalFields(in, SqlType.INTERVAL), false);
       case "bit" -> new Read(bits(in, qualified), false);
-      case "varbit" -> new Read(withLength(in, SqlType.of(TypeKind.VARBIT)), false);
       default -> new Read(modified(in, named(in, word, name, parts)), false);
     };
   }
 
   /// Returns a built-in type, or an unresolved name to look up in the catalog.
   private static SqlType named(QueryParser in, SqlToken word, String name, List<String> parts) {
-    SqlType type = SqlType.fromName(name);
-    if (type == null) {
-      type = alias(name);
-    }
-    // Users could give these names to types of their own before there were such built-in ones.
-    if (type != null && parts.size() == 1 && !word.stored && CatalogTypes.isLookedUp(type)) {
-      return SqlType.named(parts);
-    }
-    // A quoted name such as "Date" means the built-in type only if no user's type has that
-    // spelling.
-    if (type == null
-        || (parts.size() == 1
-            && CatalogTypes.hasUpperCase(name)
-            && !in.at(MassifGrammarConstants.LPAREN))) {
+    SqlType type = CatalogTypes.builtIn(name);
+    if (type == null || (parts.size() == 1 && mayBeOfUser(in, word, type))) {
       return SqlType.named(parts);
     }
     if (type.kind().isPolymorphic()) {
@@ -118,12 +107,24 @@ final class TypeNames {
     return type;
   }
 
-  private static @Nullable SqlType alias(String name) {
-    return switch (name) {
-      case "string" -> SqlType.TEXT;
-      case "bytes" -> SqlType.BYTEA;
-      default -> null;
-    };
+  /// Whether the search path decides between this built-in type and a user's of the same name. A
+  /// stored text refers to users' types by id, and they take no modifiers.
+  private static boolean mayBeOfUser(QueryParser in, SqlToken word, SqlType builtIn) {
+    if (word.stored
+        || in.at(MassifGrammarConstants.LPAREN)
+        || (!word.quoted && TypeSpelling.isKeyWord(word.value))) {
+      return false;
+    }
+    boolean pseudo = builtIn.kind().category() == 'P' || builtIn.kind() == TypeKind.UNKNOWN;
+    return !pseudo || CatalogTypes.listed(word.value) == null;
+  }
+
+  /// Reads a type where only a built-in one can stand.
+  static SqlType readBuiltIn(QueryParser in) {
+    SqlType type = read(in).type();
+    return type.user() instanceof UserType.Name(List<String> name) && name.size() == 1
+        ? Objects.requireNonNullElse(CatalogTypes.builtIn(name.getFirst()), type)
+        : type;
   }
 
   private static SqlType character(QueryParser in, String name, boolean qualified) {

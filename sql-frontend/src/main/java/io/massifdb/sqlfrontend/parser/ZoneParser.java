@@ -121,11 +121,11 @@ final class ZoneParser {
     in.expect("table");
     String name =
         statements.name().names.stream().map(Quoting::identifier).collect(Collectors.joining("."));
-    return "table_id = " + literal(name) + "::regclass::oid";
+    return "table_id = " + literal(name) + "::pg_catalog.regclass::pg_catalog.oid";
   }
 
   private static String literal(String text) {
-    return "'" + text.replace("'", "''") + "'::text";
+    return "'" + text.replace("'", "''") + "'::pg_catalog.text";
   }
 
   private static Statement query(String sql) {

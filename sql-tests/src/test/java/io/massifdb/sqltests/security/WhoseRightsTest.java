@@ -496,11 +496,11 @@ class WhoseRightsTest {
         "SELECT '1'::money::text || ' ' || count(*) FROM pg_stat_database WHERE datname = 'own'";
     assertThat(rows(admin, query)).containsExactly("$1.00 0");
     administer("ALTER DATABASE @ OWNER TO @");
-    assertThat(rows(admin, query)).containsExactly("1 0");
+    assertThat(rows(admin, query)).containsExactly("$1.00 0");
     administer("ALTER ROLE @ SUPERUSER");
-    assertThat(rows(admin, query)).containsExactly("1 1");
+    assertThat(rows(admin, query)).containsExactly("$1.00 1");
     administer("ALTER ROLE @ NOSUPERUSER");
-    assertThat(rows(admin, query)).containsExactly("1 0");
+    assertThat(rows(admin, query)).containsExactly("$1.00 0");
   }
 
   @Test

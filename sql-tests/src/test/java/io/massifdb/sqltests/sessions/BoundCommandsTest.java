@@ -82,6 +82,20 @@ class BoundCommandsTest {
   }
 
   @Test
+  void binaryCopyCountsRowsWithoutColumns() throws Exception {
+    try (Connection connection = CLUSTER.connect(0)) {
+      run(connection, "CREATE TEMP TABLE bare ()");
+      CopyManager copy = connection.unwrap(PGConnection.class).getCopyAPI();
+      ByteArrayOutputStream out = new ByteArrayOutputStream();
+      copy.copyOut("COPY (SELECT FROM generate_series(1, 3)) TO STDOUT BINARY", out);
+      assertThat(
+              copy.copyIn(
+                  "COPY bare FROM STDIN BINARY", new ByteArrayInputStream(out.toByteArray()), 1))
+          .isEqualTo(3);
+    }
+  }
+
+  @Test
   void damagedBinaryCopyIsRefused() throws Exception {
     try (Connection connection = CLUSTER.connect(0)) {
       CopyManager copy = copyInto(connection);

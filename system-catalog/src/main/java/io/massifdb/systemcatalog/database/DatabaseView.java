@@ -312,7 +312,7 @@ public final class DatabaseView {
     List<Attribute> fields = new ArrayList<>();
     row.fields()
         .forEach(field ->
-            fields.add(new Attribute(fields.size() + 1, field.name(), field.type(), false)));
+            fields.add(new Attribute(type.fieldNumber(fields.size()), field.name(), field.type(), false)));
     return Optional.of(
         new RelationView(
             type.id(),
@@ -381,6 +381,11 @@ public final class DatabaseView {
   /// Resolves an unqualified name to a user-defined type.
   public Optional<TypeDescriptor> visibleType(String name) {
     return CatalogTypes.defined(List.of(name), order()).flatMap(found -> type(found.id()));
+  }
+
+  /// Whether a user's type comes before the built-in type of this name.
+  public boolean hidesType(String name) {
+    return CatalogTypes.isHidden(name, order());
   }
 
   /// The search path with pg_catalog, which comes first unless the path names it.

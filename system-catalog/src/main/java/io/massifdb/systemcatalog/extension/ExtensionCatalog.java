@@ -1,5 +1,6 @@
 package io.massifdb.systemcatalog.extension;
 
+import io.massifdb.expression.type.TypeSpelling;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.SystemSchemas;
@@ -319,7 +320,10 @@ public final class ExtensionCatalog {
 
   /// The name of an extension's type, with the schema unless the search path has it.
   public static String typeName(SqlType type, DatabaseView database) {
-    return qualified(Extension.of(type), type.displayName(), database);
+    Extension owner = Extension.of(type);
+    return owner == null && type.user() == null
+        ? TypeSpelling.reachable(type.displayName(), database::hidesType)
+        : qualified(owner, type.displayName(), database);
   }
 
   /// Puts the extension's schema before the name unless the search path has it.

@@ -94,6 +94,11 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
   }
 
   @Override
+  public boolean hidesType(String name) {
+    return database.hidesType(name);
+  }
+
+  @Override
   public @Nullable Configuration searchConfiguration(long oid) {
     return ExtensionCatalog.names(database).installations().find(oid)
             instanceof DefinedConfiguration it
@@ -346,7 +351,7 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
 
   private @Nullable String expressions(String tree, boolean pretty) {
     if (PartitionTexts.isBound(tree)) {
-      return PartitionTexts.bound(tree, database);
+      return PartitionTexts.bound(tree, database, this);
     }
     List<String> texts =
         NodeTrees.definitions(tree, database).stream()

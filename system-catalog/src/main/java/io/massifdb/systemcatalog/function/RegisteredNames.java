@@ -1,5 +1,6 @@
 package io.massifdb.systemcatalog.function;
 
+import io.massifdb.expression.type.TypeSpelling;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
@@ -174,18 +175,18 @@ final class RegisteredNames {
     }
     String name = matcher.group("name") + matcher.group("rest");
     SqlType type = SqlType.fromName(name.strip());
-    if (type != null && type.kind().feature() != FormatFeature.BASE) {
+    if (type != null && (Extension.of(type) != null || TypeSpelling.isHidden(name, database::hidesType))) {
       // A user's type may have the name, and an extension's may be missing.
       SqlType own = userType(name.strip());
-      if (own != null || Extension.of(type) != null) {
-        return own == null ? null : oid(own, matcher);
-      }
+      return own == null ? null : oid(own, matcher);
     }
     if (type == null && (name.contains(".") || name.contains("\""))) {
       type = qualifiedType(name);
     }
     if (type == null) {
-      type = userType(name.strip());
+      SqlType found = userType(name.strip());
+      // The catalog has no type under a spelling that only a statement takes, such as `string`.
+      type = found == null || (found.user() == null && !found.isArray() && Extension.of(found) == null) ? null : found;
     }
     return type == null ? null : oid(type, matcher);
   }
@@ -199,9 +200,10 @@ final class RegisteredNames {
     return array == 0 ? null : (Long) array;
   }
 
-  private static @Nullable SqlType qualifiedType(String name) {
+  private @Nullable SqlType qualifiedType(String name) {
     List<String> parts = parts(name);
     if (parts.size() > 2
+        || (parts.size() == 1 && database.hidesType(parts.getFirst()))
         || (parts.size() == 2 && !parts.getFirst().equals(SystemSchemas.PG_CATALOG))) {
       return null;
     }

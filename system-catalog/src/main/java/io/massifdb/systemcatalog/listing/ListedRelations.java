@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 /// The system tables as `columns.txt` lists them: oids, table or view, columns. The file was taken
 /// from a PostgreSQL 15, so that clients that read columns by name or by number find them all.
 public final class ListedRelations implements SystemRelations {
+  private static final String KEY = "key:";
+
   public static final ListedRelations ALL = new ListedRelations();
 
   private final Map<List<String>, SystemRelation> byName = new LinkedHashMap<>();
@@ -31,7 +33,7 @@ public final class ListedRelations implements SystemRelations {
               Integer.parseInt(head.get(2)),
               head.get(3).equals("view"),
               head.getLast().equals("yields"),
-              Stream.of(parts[1].split("\\s+", -1)).map(ListedRelations::column).toList()));
+              Stream.of(parts[1].split("\\s+", -1)).map(ListedRelations::column).toList(), key(head)));
     }
   }
 
@@ -42,6 +44,13 @@ public final class ListedRelations implements SystemRelations {
 
   public List<SystemRelation> list() {
     return List.copyOf(byName.values());
+  }
+
+  private static List<String> key(List<String> head) {
+    return head.stream()
+        .filter(it -> it.startsWith(KEY))
+        .flatMap(it -> Stream.of(it.substring(KEY.length()).split(",", -1)))
+        .toList();
   }
 
   private static SystemColumn column(String word) {

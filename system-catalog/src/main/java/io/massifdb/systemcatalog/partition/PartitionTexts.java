@@ -1,5 +1,10 @@
 package io.massifdb.systemcatalog.partition;
 
+import io.massifdb.expression.datatype.TextFormat;
+import io.massifdb.expression.zone.Zone;
+import io.massifdb.expression.call.TextStyle;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.call.CatalogFunctionPort;
 import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.PartitionBound;
@@ -38,7 +43,7 @@ public final class PartitionTexts {
   }
 
   /// `pg_get_expr` of a bound.
-  public static @Nullable String bound(String tree, DatabaseView database) {
+  public static @Nullable String bound(String tree, DatabaseView database, CatalogFunctionPort names) {
     long id = Long.parseLong(tree.substring(BOUND.length(), tree.length() - 1));
     TableDescriptor parent =
         database.table(id).map(it -> PartitionTree.bounding(database.catalog(), it)).orElse(null);
@@ -46,29 +51,48 @@ public final class PartitionTexts {
       return null;
     }
     List<SqlType> types = PartitionScheme.of(parent).types();
+    EvaluationContext session = new Naming(database.state().values(), names);
     return switch (parent.partitioning().boundOf(id)) {
       case PartitionBound.Default _ -> "DEFAULT";
       case PartitionBound.In in ->
-          "FOR VALUES IN " + values(in.values(), _ -> types.getFirst(), database);
+          "FOR VALUES IN " + values(in.values(), _ -> types.getFirst(), session);
       case PartitionBound.Range range ->
           "FOR VALUES FROM "
-              + values(range.from(), types::get, database)
+              + values(range.from(), types::get, session)
               + " TO "
-              + values(range.to(), types::get, database);
+              + values(range.to(), types::get, session);
       case PartitionBound.Hash hash ->
           "FOR VALUES WITH (modulus %d, remainder %d)".formatted(hash.modulus(), hash.remainder());
     };
   }
 
+  /// Writes values in the session's styles, and `reg*` values as its names of their objects.
+  private record Naming(EvaluationContext styles, CatalogFunctionPort catalog) implements EvaluationContext {
+    @Override
+    public Zone timeZone() {
+      return styles.timeZone();
+    }
+
+    @Override
+    public TextStyle textStyle() {
+      return styles.textStyle();
+    }
+
+    @Override
+    public boolean hidesType(String name) {
+      return catalog.hidesType(name);
+    }
+  }
+
   private static String values(
-      List<PartitionBound.Value> values, IntFunction<SqlType> types, DatabaseView database) {
+      List<PartitionBound.Value> values, IntFunction<SqlType> types, EvaluationContext session) {
     return IntStream.range(0, values.size())
-        .mapToObj(i -> value(values.get(i), types.apply(i), database))
+        .mapToObj(i -> value(values.get(i), types.apply(i), session))
         .collect(Collectors.joining(", ", "(", ")"));
   }
 
   /// Without quotes only where the bare constant would be read as a value of the type.
-  private static String value(PartitionBound.Value value, SqlType type, DatabaseView database) {
+  private static String value(PartitionBound.Value value, SqlType type, EvaluationContext session) {
     Object datum = value.datum(type);
     if (datum == null) {
       return value.limit() == PartitionBound.Limit.VALUE ? "NULL" : value.limit().name();
@@ -76,7 +100,7 @@ public final class PartitionTexts {
     if (datum instanceof Boolean truth) {
       return truth.toString();
     }
-    String text = database.deparser().shown(datum, type);
+    String text = TextFormat.format(datum, type, session);
     boolean bare =
         (type.kind() == TypeKind.INT4 && !text.startsWith("-"))
             || (type.kind() == TypeKind.NUMERIC && text.matches("\\d+\\.\\d+"));

@@ -1,5 +1,7 @@
 package io.massifdb.systemcatalog.pgcatalog;
 
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Declarations;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
@@ -34,36 +36,47 @@ public final class PgAttribute extends CatalogTable {
         add(rows, relation, attribute, database);
         next = attribute.number() + 1;
       }
+      for (int last = count(relation); next <= last; next++) {
+        addDropped(rows, relation, next);
+      }
     }
   }
 
   /// The highest number of a column, dropped ones included.
   static int count(RelationView relation) {
-    return relation.attributes().stream().mapToInt(Attribute::number).max().orElse(0);
+    TableDescriptor table = relation.table();
+    if (table != null) {
+      return table.numberedColumns().size();
+    }
+    return relation.attributes().size()
+        + (relation.descriptor() instanceof TypeDescriptor type ? type.droppedFields().size() : 0);
   }
 
-  /// Adds a dropped column, because pg_dump requires column numbers without gaps.
   private static void addDropped(RowSet rows, RelationView relation, int number) {
+    // PostgreSQL keeps how the values were stored. A composite type here does not.
+    TableDescriptor table = relation.table();
+    SqlType former = table == null ? SqlType.INT4 : table.numberedColumns().get(number - 1).type();
+    TypeCatalog.PgType type = TypeCatalog.of(former);
     rows.add()
         .set("attrelid", relation.oid())
         .set("attname", "........pg.dropped." + number + "........")
         .set("atttypid", 0)
         .set("attstattarget", 0)
-        .set("attlen", 0)
+        .set("attlen", type.length())
         .set("attnum", number)
-        .set("attndims", 0)
+        .set("attndims", type.isArray() ? 1 : 0)
         .set("attcacheoff", -1)
-        .set("atttypmod", -1)
-        .set("attbyval", false)
-        .set("attalign", "c")
-        .set("attstorage", "p")
+        .set("atttypmod", former.typmod())
+        .set("attbyval", type.byValue())
+        .set("attalign", type.alignment())
+        .set("attstorage", type.storage())
         .set("attnotnull", false)
         .set("atthasdef", false)
         .set("attidentity", "")
         .set("attgenerated", "")
         .set("attisdropped", true)
         .set("attislocal", true)
-        .set("attcollation", 0);
+        .set("attcollation", type.collation());
   }
 
   private static void add(

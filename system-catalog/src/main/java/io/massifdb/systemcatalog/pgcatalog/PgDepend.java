@@ -93,7 +93,7 @@ public final class PgDepend extends CatalogTable {
       for (Referenced used : DependencyGraph.ofType(row.fields().get(i).type())) {
         Address to = address(used, type.schemaId(), database);
         if (to != null) {
-          add(rows, new Address(PgClass.OID, type.id(), i + 1), to, "n");
+          add(rows, new Address(PgClass.OID, type.id(), type.fieldNumber(i)), to, "n");
         }
       }
     }

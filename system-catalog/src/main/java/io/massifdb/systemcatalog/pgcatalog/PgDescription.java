@@ -208,7 +208,7 @@ public final class PgDescription extends CatalogTable {
     RowType row = type.type().row();
     for (ObjectComments.Comment comment : type.comments().list()) {
       if (row != null && comment.target().kind().equals("column")) {
-        int number = row.indexOf(comment.target().name()) + 1;
+        int number = type.fieldNumber(row.indexOf(comment.target().name()));
         found.add(new Description(type.id(), PgClass.OID, number, comment.text()));
       }
     }

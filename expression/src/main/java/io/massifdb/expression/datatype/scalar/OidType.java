@@ -1,5 +1,7 @@
 package io.massifdb.expression.datatype.scalar;
 
+import io.massifdb.expression.call.Extension;
+import io.massifdb.expression.type.TypeSpelling;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.bytes.ByteReader;
@@ -34,7 +36,7 @@ public final class OidType implements DataType {
       return parseOid(name, SqlType.OID);
     }
     if (type.kind() == TypeKind.REGTYPE) {
-      SqlType named = SqlType.fromSettledName(name);
+      SqlType named = SqlType.fromSettledName(name, context::hidesType);
       if (named != null) {
         return (long) named.oid();
       }
@@ -75,7 +77,7 @@ public final class OidType implements DataType {
 
   @Override
   public String format(Object value, SqlType type, EvaluationContext context) {
-    return type.kind().isRegistered()
+    return type.kind().isRegistered() && !context.showsOids()
         ? formatRegistered((Long) value, type.kind(), context)
         : value.toString();
   }
@@ -87,7 +89,7 @@ public final class OidType implements DataType {
     if (kind == TypeKind.REGTYPE) {
       SqlType type = SqlType.fromOid((int) oid, -1);
       if (type != null) {
-        return type.kind() == TypeKind.CHAR ? "character" : type.displayName();
+        return Extension.of(type) != null ? type.displayName() : TypeSpelling.reachable(type.displayName(), context::hidesType);
       }
     }
     String name = context.catalog().display(kind, oid);

@@ -52,31 +52,37 @@ public final class ArrayFunctions {
     registry.strict("cardinality(anyarray) int4", (a, _) -> (long) array(a, 0).size());
     registry.strict(
         "array_length(anyarray,int4) int4",
-        (a, _) -> {
-          Integer length = dimension(array(a, 0), small(a, 1));
+        (a, site) -> {
+          Integer length = dimension(measured(a, site), small(a, 1));
           return length == null ? null : (Object) length.longValue();
         });
     registry.strict(
         "array_ndims(anyarray) int4",
-        (a, _) -> array(a, 0).isEmpty() ? null : (Object) (long) array(a, 0).dimensions().size());
+        (a, site) -> {
+          long count = measured(a, site).dimensions().size();
+          return count == 0 ? null : (Object) count;
+        });
     registry.strict(
         "array_lower(anyarray,int4) int4",
-        (a, _) ->
-            dimension(array(a, 0), small(a, 1)) == null
-                ? null
-                : (Object) array(a, 0).lowerBounds().get(small(a, 1) - 1).longValue());
+        (a, site) -> {
+          ArrayValue value = measured(a, site);
+          return dimension(value, small(a, 1)) == null
+              ? null
+              : (Object) value.lowerBounds().get(small(a, 1) - 1).longValue();
+        });
     registry.strict(
         "array_upper(anyarray,int4) int4",
-        (a, _) -> {
-          Integer length = dimension(array(a, 0), small(a, 1));
+        (a, site) -> {
+          ArrayValue value = measured(a, site);
+          Integer length = dimension(value, small(a, 1));
           return length == null
               ? null
-              : (Object) (array(a, 0).lowerBounds().get(small(a, 1) - 1) + length - 1L);
+              : (Object) (value.lowerBounds().get(small(a, 1) - 1) + length - 1L);
         });
     registry.strict(
         "array_dims(anyarray) text",
-        (a, _) -> {
-          ArrayValue value = array(a, 0);
+        (a, site) -> {
+          ArrayValue value = measured(a, site);
           StringBuilder out = new StringBuilder();
           for (int i = 0; i < value.dimensions().size(); i++) {
             int low = value.lowerBounds().get(i);
@@ -86,8 +92,16 @@ public final class ArrayFunctions {
                 .append(low + value.dimensions().get(i) - 1)
                 .append(']');
           }
-          return value.isEmpty() ? null : out.toString();
+          return out.isEmpty() ? null : out.toString();
         });
+  }
+
+  /// The first argument. Unlike an empty array, an empty vector has a dimension, from 0 to -1.
+  private static ArrayValue measured(@Nullable Object[] a, CallSite site) {
+    ArrayValue value = array(a, 0);
+    return value.isEmpty() && site.arguments().getFirst().isVector()
+        ? new ArrayValue(value.element(), List.of(), List.of(0), List.of(0))
+        : value;
   }
 
   /// `array_get(a, i, ...)` is `a[i]...`; see also [ArrayElements] and [ArraySlice].

@@ -79,7 +79,7 @@ public final class PartitionHash {
           type.collation() == null || type.collation().deterministic();
       case BYTEA, UUID -> true;
       case DATE, TIME, TIMESTAMP, TIMESTAMPTZ -> true;
-      default -> false;
+      default -> type.kind().isRegistered();
     };
   }
 

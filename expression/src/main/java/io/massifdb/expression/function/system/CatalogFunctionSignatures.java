@@ -1,5 +1,6 @@
 package io.massifdb.expression.function.system;
 
+import io.massifdb.expression.type.TypeSpelling;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.expression.call.EvaluationContext;
@@ -253,7 +254,7 @@ public final class CatalogFunctionSignatures {
         .strict(
             "to_regtype(text) regtype",
             (a, site) -> {
-              SqlType type = SqlType.fromSettledName(Arguments.text(a, 0));
+              SqlType type = SqlType.fromSettledName(Arguments.text(a, 0), site.context()::hidesType);
               return type == null
                   ? site.context().catalog().lookUp(TypeKind.REGTYPE, Arguments.text(a, 0))
                   : (Object) (long) type.oid();
@@ -302,6 +303,6 @@ public final class CatalogFunctionSignatures {
       String name = context.catalog().display(TypeKind.REGTYPE, oid);
       return name == null ? "???" : name;
     }
-    return type.sqlName();
+    return TypeSpelling.reachable(type.sqlName(), context::hidesType);
   }
 }

@@ -123,7 +123,7 @@ public final class PreparedCommands {
         .internal()
         .value(
             RunAs.CALLER,
-            "SELECT CAST((" + argument.sql() + ") AS " + type.sqlName() + ")",
+            "SELECT CAST((" + argument.sql() + ") AS " + CatalogTypes.reference(type, transaction.catalog()) + ")",
             transaction.catalog());
   }
 

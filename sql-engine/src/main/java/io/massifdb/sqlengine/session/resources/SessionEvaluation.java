@@ -270,6 +270,11 @@ public final class SessionEvaluation implements EvaluationContext {
   }
 
   @Override
+  public boolean hidesType(String name) {
+    return catalog().hidesType(name);
+  }
+
+  @Override
   public CatalogFunctionPort catalog() {
     // Cached, because a query calls such a function for each of its rows.
     SystemContext context = resources.systemContext();

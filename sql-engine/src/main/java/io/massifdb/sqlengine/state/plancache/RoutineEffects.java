@@ -1,5 +1,7 @@
 package io.massifdb.sqlengine.state.plancache;
 
+import io.massifdb.catalog.name.SearchOrder;
+import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.RoutineOptions;
@@ -130,7 +132,7 @@ public final class RoutineEffects implements LongFunction<Effect> {
 
   /// A user's type may be a domain, whose checks may call anything.
   private Effect ofVariable(Variable variable) {
-    return variable.type() instanceof Variable.Type.Named(SqlType type) && type.user() == null
+    return variable.type() instanceof Variable.Type.Named(SqlType type) && !mayBeOfUser(type)
         ? ofSql(variable.initial())
         : Effect.TABLES;
   }
@@ -150,7 +152,7 @@ public final class RoutineEffects implements LongFunction<Effect> {
   private Effect ofNode(Node node) {
     return switch (node) {
       case FromItem _, Expr.SubQuery _, Expr.QuantifiedQuery _ -> Effect.TABLES;
-      case Expr.Cast cast when cast.type().user() != null -> Effect.TABLES;
+      case Expr.Cast cast when mayBeOfUser(cast.type()) -> Effect.TABLES;
       case Expr.Operator operator when isRoutine(operator.name()) -> Effect.TABLES;
       case Expr.QuantifiedArray any when isRoutine(List.of(any.symbol())) -> Effect.TABLES;
       case Expr.Call call ->
@@ -159,6 +161,10 @@ public final class RoutineEffects implements LongFunction<Effect> {
               : strongest(FunctionLibrary.functions(call.simpleName()), Effect::ofBuiltIn);
       default -> Effect.NONE;
     };
+  }
+
+  private boolean mayBeOfUser(SqlType type) {
+    return CatalogTypes.mayBeDefined(type, new SearchOrder(catalog, databaseId, searchPath));
   }
 
   private boolean isRoutine(List<String> name) {

@@ -35,7 +35,7 @@ public interface SystemRelations extends SystemRowTypes {
     return relation(SystemSchemas.PG_CATALOG, name.getLast())
             .filter(SystemRelation::yields)
             .isPresent()
-        ? order.schemasForAddedName(name, SearchOrder::isRelation)
+        ? order.schemasForAddedRelation(name)
         : order.schemas(name);
   }
 }

@@ -134,8 +134,9 @@ public final class ArrayValues {
           "cannot subscript type %s because it does not support subscripting"
               .formatted(whole.type().displayName()));
     }
+    // A part of a vector is an array, since it need not count from 0.
     return binding.call(
-        resolved.result(),
+        resolved.result().isVector() && whole.type().isVector() ? SqlType.array(whole.type().elementType()) : resolved.result(),
         true,
         new ResolvedOperator(resolved.function()),
         coercion.implicit(arguments, resolved.arguments()));
@@ -179,7 +180,7 @@ public final class ArrayValues {
       return Value.of(binding.integer(absent, SqlType.INT4));
     }
     Value index = expressions.bind(written);
-    if (!whole.type().isArray()) {
+    if (!whole.type().isArray() && !whole.type().isVector()) {
       return index;
     }
     if (!Coercion.isAssignable(index, SqlType.INT4)) {

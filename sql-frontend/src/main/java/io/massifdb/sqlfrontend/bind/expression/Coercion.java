@@ -170,7 +170,7 @@ public final class Coercion {
       RelDataType type = binding.types().type(to.withoutModifiers(), true);
       return binding.rex().makeDynamicParam(type, parameter.getIndex());
     }
-    if (StoredNames.isQualified(value, to) && !binding.resolutions().areKept()) {
+    if (StoredNames.needsOids(value, to, binding) && !binding.resolutions().areKept()) {
       return StoredNames.oids(value, to, binding);
     }
     // A bare record may also be the result of a routine, whose names are its own.

@@ -59,7 +59,7 @@ public final class Comparisons {
     }
     List<Value> values = List.of(left, right);
     String name = symbol.equals("-") && areLogPositions(left, right) ? "pg_wal_lsn_diff" : symbol;
-    ResolvedFunction resolved = resolve(name, Value.types(values), position);
+    ResolvedFunction resolved = resolve(name, operandTypes(left, right), position);
     binding.resolutions().noteFunction(left.source(), resolved.function());
     requireInstalled(resolved, Value.types(values), position);
     List<RexNode> operands = new Coercion(binding).implicit(values, resolved.arguments());
@@ -73,6 +73,21 @@ public final class Comparisons {
     return known == null
         ? binding.call(resolved.result(), true, new ResolvedOperator(function), operands)
         : binding.call(resolved.result(), known, operands);
+  }
+
+  /// An untyped operand beside a vector is a vector too. Release 0.2.0 read it as an array, so a
+  /// literal in braces still is one.
+  private static List<SqlType> operandTypes(Value left, Value right) {
+    return List.of(operandType(left, right.type()), operandType(right, left.type()));
+  }
+
+  private static SqlType operandType(Value operand, SqlType other) {
+    return other.isVector()
+            && operand.isUnknown()
+            && operand.source() instanceof Expr.Literal literal
+            && literal.text().contains("{")
+        ? SqlType.array(other.elementType())
+        : operand.type();
   }
 
   /// Values of an extension's type bring their operators along; those of pg_trgm take plain text.
@@ -153,7 +168,7 @@ public final class Comparisons {
       return negated ? and(tests) : or(tests);
     }
     List<Value> values = List.of(left, right);
-    List<SqlType> types = resolve("=", Value.types(values), position).arguments();
+    List<SqlType> types = resolve("=", operandTypes(left, right), position).arguments();
     return binding.call(
         SqlType.BOOLEAN,
         false,
@@ -163,8 +178,7 @@ public final class Comparisons {
 
   /// `left symbol ANY (array)`, or ALL.
   public RexNode quantified(String symbol, boolean all, Value left, Value array, int position) {
-    TypeKind kind = array.type().kind();
-    boolean vector = kind == TypeKind.INT2VECTOR || kind == TypeKind.OIDVECTOR;
+    boolean vector = array.type().isVector();
     if (!array.isUnknown() && !array.type().isArray() && !vector) {
       throw Errors.at(
           position, SqlState.WRONG_OBJECT_TYPE, "op ANY/ALL (array) requires array on right side");

@@ -166,12 +166,11 @@ public final class ExpressionBinder {
 
   private Value cast(Expr.Cast cast) {
     SqlType type = scope.resolve(cast.type(), cast.position());
-    boolean vector = type.kind() == TypeKind.INT2VECTOR || type.kind() == TypeKind.OIDVECTOR;
     Value operand =
         switch (cast.operand()) {
           case Expr.ArrayOf array when type.isArray() ->
               new ArrayValues(this).constructor(array, type);
-          case Expr.ArrayOf array when vector -> new ArrayValues(this).vectorText(array, type);
+          case Expr.ArrayOf array when type.isVector() -> new ArrayValues(this).vectorText(array, type);
           default -> bind(cast.operand());
         };
     return Value.of(

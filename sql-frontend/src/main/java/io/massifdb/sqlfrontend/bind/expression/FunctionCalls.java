@@ -1,5 +1,9 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.name.SearchOrder;
+import io.massifdb.catalog.name.CatalogNames;
+import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.name.CatalogExtensions;
 import io.massifdb.expression.SqlState;
@@ -80,6 +84,11 @@ final class FunctionCalls {
     if (range != null) {
       return range;
     }
+    if (isCastToOwnType(call, arguments)) {
+      return bindAs(
+          call,
+          new Expr.Cast(call.arguments().getFirst(), SqlType.named(call.name()), call.position()));
+    }
     String name = name(call, arguments);
     if (call.has(Expr.Call.Flag.WITHIN_GROUP)) {
       return new AggregateCalls(expressions, call).withinGroup(arguments);
@@ -124,6 +133,27 @@ final class FunctionCalls {
             operands,
             call.position())
         : binding.call(result(resolved), true, new ResolvedOperator(function), operands);
+  }
+
+  /// Whether the call has the name of a user's type, and means a cast that needs no function. A
+  /// built-in function of that name comes first, unless the argument is an untyped literal.
+  private boolean isCastToOwnType(Expr.Call call, List<Value> arguments) {
+    if (arguments.size() != 1
+        || call.has(Expr.Call.Flag.BUILT_IN)
+        || !(CatalogTypes.defined(call.name(), binding.context().order()).orElse(null)
+            instanceof TypeDescriptor own)
+        || SearchOrder.isRelation(own)
+        || (call.name().size() == 1 && CatalogNames.isTemporary(own.id(), binding.context().catalog()))) {
+      return false;
+    }
+    Value value = arguments.getFirst();
+    if (!candidates(call).isEmpty()) {
+      return value.isUntypedConstant() && CatalogTypes.listed(call.simpleName()) != null;
+    }
+    return value.isUnknown()
+        || value.type().sameKind(own.type())
+        || value.type().kind().category() == 'S'
+        || own.type().kind().category() == 'S';
   }
 
   private SqlType result(ResolvedFunction resolved) {

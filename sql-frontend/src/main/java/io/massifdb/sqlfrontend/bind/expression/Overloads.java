@@ -73,7 +73,11 @@ final class Overloads {
     matches.removeIf(it -> Each.any(all, other -> hides(other, it, all)));
     List<Function> functions = new ArrayList<>(Each.filter(builtIn, it -> !it.yieldsToRoutines()));
     for (Function function : List.copyOf(functions)) {
-      Predicate<Match> same = it -> CatalogRoutines.areSame(it.types(), function.arguments());
+      // One function with optional arguments stands for several of PostgreSQL's.
+      int declared = function.arguments().size();
+      List<SqlType> passed =
+          function.arguments().subList(0, Math.clamp(actual.size(), declared - function.optional(), declared));
+      Predicate<Match> same = it -> CatalogRoutines.areSame(it.types(), passed);
 
       if (matches.stream()
           .anyMatch(same.and(it -> order.hides(it.routine().schemaId(), Extension.of(function))))) {

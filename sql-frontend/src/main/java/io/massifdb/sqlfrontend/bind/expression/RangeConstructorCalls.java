@@ -1,5 +1,7 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
+import io.massifdb.catalog.name.CatalogRoutines;
+import io.massifdb.expression.registry.ResolvedFunction;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
@@ -43,6 +45,9 @@ final class RangeConstructorCalls {
         return null;
       }
     }
+    if (yieldsToBuiltIn(call, type, wanted, Value.types(arguments), binding.context())) {
+      return null;
+    }
     FunctionCalls.requirePlain(call);
 
     binding.resolutions().noteConstructor(call);
@@ -53,9 +58,23 @@ final class RangeConstructorCalls {
     return binding.call(type.type(), true, new ResolvedOperator(function), operands);
   }
 
+  /// Between this constructor and a built-in function of its name, an exact match of the arguments
+  /// decides, and then the search path.
+  private static boolean yieldsToBuiltIn(
+      Expr.Call call, TypeDescriptor type, List<SqlType> wanted, List<SqlType> given, BindContext context) {
+    ResolvedFunction builtIn =
+        call.name().size() == 1 ? FunctionLibrary.resolve(call.simpleName(), given) : null;
+    if (builtIn == null) {
+      return false;
+    }
+    boolean exact = CatalogRoutines.areSame(wanted, given);
+    return exact == CatalogRoutines.areSame(builtIn.arguments(), given)
+        ? !context.order().hides(type.schemaId(), null)
+        : !exact;
+  }
+
   private static @Nullable TypeDescriptor find(Expr.Call call, BindContext context) {
-    if (call.has(Expr.Call.Flag.BUILT_IN)
-        || (call.name().size() == 1 && !FunctionLibrary.functions(call.simpleName()).isEmpty())) {
+    if (call.has(Expr.Call.Flag.BUILT_IN)) {
       return null;
     }
     SearchOrder order = context.order();
@@ -67,7 +86,7 @@ final class RangeConstructorCalls {
                 .orElse(null)
             instanceof TypeDescriptor type
         ? type
-        : besideItsRange(call, context);
+        : FunctionLibrary.functions(call.simpleName()).isEmpty() || call.name().size() > 1 ? besideItsRange(call, context) : null;
   }
 
   /// A multirange type of another schema: PostgreSQL has its constructor in that of the range type.

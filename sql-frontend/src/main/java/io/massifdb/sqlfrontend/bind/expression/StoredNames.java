@@ -1,5 +1,7 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
+import io.massifdb.catalog.name.CatalogTypes;
+import io.massifdb.expression.type.TypeSpelling;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.datatype.TextFormat;
@@ -28,16 +30,23 @@ final class StoredNames {
 
   private StoredNames() {}
 
-  /// Whether the value is such a constant, and may name a schema.
-  static boolean isQualified(Value value, SqlType to) {
+  /// Whether the value is such a constant, and may name a schema or mean another type to the reader.
+  static boolean needsOids(Value value, SqlType to, Binding binding) {
     return value.isUntypedConstant()
         && value.source() instanceof Expr.Literal literal
         && literal.stored()
-        && literal.text().contains(".")
+        && (literal.text().contains(".") || isHiddenType(literal.text(), to, binding))
         && switch (elementKind(to)) {
           case REGCLASS, REGTYPE, REGPROC, REGPROCEDURE, REGCOLLATION -> true;
           default -> false;
         };
+  }
+
+  /// A stored name without a schema is that of a built-in type.
+  private static boolean isHiddenType(String name, SqlType to, Binding binding) {
+    return to.kind() == TypeKind.REGTYPE
+        && SqlType.fromName(name) != null
+        && TypeSpelling.isHidden(name, it -> CatalogTypes.isHidden(it, binding.context().order()));
   }
 
   /// The constant's text with oids in place of its names, which the caller then casts.
@@ -56,6 +65,10 @@ final class StoredNames {
 
   /// An unknown name stays, so that the cast reports it.
   private static String oid(String name, TypeKind kind, EvaluationContext context) {
+    SqlType builtIn = kind == TypeKind.REGTYPE ? SqlType.fromName(name) : null;
+    if (builtIn != null) {
+      return Integer.toString(builtIn.oid());
+    }
     Long oid = name.contains(".") ? context.catalog().lookUpStored(kind, name.strip()) : null;
     return oid == null ? name : oid.toString();
   }

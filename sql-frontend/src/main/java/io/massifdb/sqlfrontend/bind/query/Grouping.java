@@ -1,5 +1,7 @@
 package io.massifdb.sqlfrontend.bind.query;
 
+import io.massifdb.sqlfrontend.algebra.SystemRelation;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlState;
@@ -98,6 +100,10 @@ final class Grouping {
             ? queries.computeIfAbsent(ComparableForm.of(given, binding), _ -> given)
             : given;
     SortKeys.requireEquality(TypeFactory.sqlType(key.getType()));
+    return number(key);
+  }
+
+  private int number(RexNode key) {
     return numbers.computeIfAbsent(
         key,
         _ -> {
@@ -175,7 +181,8 @@ final class Grouping {
             .findFirst()
             .orElse(null);
     if (entry != null && isGroupedByKey(entry)) {
-      int number = add(column.read());
+      // A group has one value of the column, so its type needs no equality.
+      int number = number(column.read());
       sets = sets.stream().map(set -> set.set(number)).toList();
       return;
     }
@@ -199,19 +206,40 @@ final class Grouping {
 
   private boolean isGroupedByKey(RangeEntry entry) {
     TableDescriptor table = entry.table();
-    IndexDescriptor key = table == null ? null : table.primaryKey().orElse(null);
-    if (table == null || key == null || key.isDeferrableKey()) {
-      return false;
+    if (table == null) {
+      return areGrouped(systemKey(entry));
     }
-    for (int id : key.columnIds()) {
-      Column column = entry.columns().get(table.publicColumns().indexOf(table.column(id)));
-      Integer number = numbers.get(column.read());
-      if (number == null || !sets.stream().allMatch(set -> set.get(number))) {
-        return false;
-      }
+    IndexDescriptor key = table.primaryKey().filter(it -> !it.isDeferrableKey()).orElse(null);
+    if (key == null
+        || !areGrouped(
+            Each.map(
+                key.columnIds(),
+                id -> entry.columns().get(table.publicColumns().indexOf(table.column(id)))))) {
+      return false;
     }
     scope.binding().resolutions().noteRequiredKey(key.oid());
     return true;
+  }
+
+  /// Empty unless the entry is a system table with a primary key.
+  private List<Column> systemKey(RangeEntry entry) {
+    RangeEntry.Stored stored = entry.relation();
+    SystemRelation table = stored == null ? null : stored.system();
+    if (table == null) {
+      return List.of();
+    }
+    return Each.map(table.key(), name -> entry.columns().get(table.rowType().indexOf(name)));
+  }
+
+  /// Whether there are such columns, and every grouping set has them all.
+  private boolean areGrouped(List<Column> key) {
+    return !key.isEmpty()
+        && Each.all(
+            key,
+            column -> {
+              Integer number = numbers.get(column.read());
+              return number != null && Each.all(sets, set -> set.get(number));
+            });
   }
 
   Rows apply(Rows input) {

@@ -145,7 +145,7 @@ public final class Relations {
             item,
             attributes,
             rows.columns(),
-            new RangeEntry.Stored(table.oid(), table.schema(), null, scope.access()));
+            new RangeEntry.Stored(table.oid(), table.schema(), null, table, scope.access()));
     return Source.of(rows, entry.renamed(alias), scope);
   }
 

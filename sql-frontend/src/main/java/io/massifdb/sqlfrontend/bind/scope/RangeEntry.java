@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.bind.scope;
 
+import io.massifdb.sqlfrontend.algebra.SystemRelation;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.dependency.StoredText;
@@ -33,9 +34,14 @@ public record RangeEntry(
   /// The relation behind an entry.
   ///
   /// @param table null for a system table
+  /// @param system null for a user's table or view
   /// @param access in whose name it is read
   public record Stored(
-      long oid, String schema, @Nullable TableDescriptor table, AccessLog access) {}
+      long oid, String schema, @Nullable TableDescriptor table, @Nullable SystemRelation system, AccessLog access) {
+    public Stored(long oid, String schema, TableDescriptor table, AccessLog access) {
+      this(oid, schema, table, null, access);
+    }
+  }
 
   public static RangeEntry of(
       String name,

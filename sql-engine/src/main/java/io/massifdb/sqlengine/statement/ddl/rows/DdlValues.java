@@ -1,5 +1,7 @@
 package io.massifdb.sqlengine.statement.ddl.rows;
 
+import io.massifdb.catalog.name.CatalogTypes;
+import io.massifdb.expression.datatype.CanonicalText;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.dependency.StoredText;
@@ -52,8 +54,8 @@ public record DdlValues(
   private @Nullable String text(RunAs role, String sql, SqlType type) {
     Object value =
         ownStatements.value(
-            role, "SELECT CAST((" + sql + ") AS " + name(type) + ")", transaction.catalog());
-    return value == null ? null : TextFormat.format(value, type, EvaluationContext.NONE);
+            role, "SELECT CAST((" + sql + ") AS " + CatalogTypes.reference(type, transaction.catalog()) + ")", transaction.catalog());
+    return value == null ? null : CanonicalText.withOids(value, type);
   }
 
   /// The checks of a type run as its owner, unless that would add to the caller's rights.
@@ -70,22 +72,6 @@ public record DdlValues(
             && caller.owns(defined.owner())
         ? RunAs.ownerOf(defined, catalog)
         : RunAs.CALLER;
-  }
-
-  /// Returns a name that means this type under any search path.
-  private String name(SqlType type) {
-    CatalogSnapshot catalog = transaction.catalog();
-    if (type.user() != null) {
-      return catalog
-          .relation(type.catalogOid())
-          .map(it -> StoredText.relation(it.id()))
-          .orElse(type.sqlName());
-    }
-    if (type.isArray()) {
-      return name(type.declaredElement()) + "[]";
-    }
-    Extension owner = Extension.of(type);
-    return owner == null ? type.sqlName() : SystemSchemas.PG_CATALOG + "." + type.sqlName();
   }
 
   @Override
