@@ -25,9 +25,7 @@ drop sequence c_id_seq cascade;
 insert into c default values;
 create table v (a varchar(3)[], b char(2)[], n numeric(4,1)[]);
 insert into v values ('{abc}', '{x}', '{1.25,3}');
--- differs: the elements of an array have no length
 select * from v;
--- differs: the elements of an array have no length
 select '{abcd}'::varchar(3)[], array['abcdef']::varchar(2)[], '{1.26}'::numeric(3,1)[];
 SELECT column_name, column_default FROM information_schema.columns WHERE table_name = 'a' ORDER BY ordinal_position;
 DROP TABLE a, b, c;

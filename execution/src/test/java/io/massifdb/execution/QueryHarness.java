@@ -11,6 +11,7 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.execution.bulk.IndexBackfill;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.memory.MemoryBudget;
@@ -277,7 +278,7 @@ public final class QueryHarness {
       boolean nullable = !Boolean.FALSE.equals(column.nullable()) && !keyIds.contains(i + 1);
       Statement.Expression value = column.defaultValue();
       columns.add(
-          ColumnDescriptor.of(i + 1, names.get(i), column.type(), nullable)
+          ColumnDescriptor.of(i + 1, names.get(i), CatalogTypes.asBuiltIn(column.type()), nullable)
               .withDefault(value == null ? null : value.sql()));
     }
     if (keyIds.isEmpty()) {

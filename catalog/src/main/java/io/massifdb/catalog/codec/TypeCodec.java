@@ -56,7 +56,8 @@ final class TypeCodec {
             ? AccessCodec.decodeGrants(type.getUsage().getPrivilegesList())
             : Privilege.USAGE_FOR_ALL,
         type.getBaseDomainId(),
-        DeclarationCodec.comments(stored.getCommentsList()), type.getDroppedFieldsList());
+        DeclarationCodec.comments(stored.getCommentsList()),
+        type.getDroppedFieldsList());
   }
 
   static Type encodeType(SqlType type) {

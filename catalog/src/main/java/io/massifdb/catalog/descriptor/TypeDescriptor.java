@@ -44,8 +44,29 @@ public record TypeDescriptor(
   }
 
   /// A type that has lost no field.
-  public TypeDescriptor(long id, long databaseId, long schemaId, String name, SqlType type, long version, Owner owner, List<Privilege> privileges, long baseDomainId, ObjectComments comments) {
-    this(id, databaseId, schemaId, name, type, version, owner, privileges, baseDomainId, comments, List.of());
+  public TypeDescriptor(
+      long id,
+      long databaseId,
+      long schemaId,
+      String name,
+      SqlType type,
+      long version,
+      Owner owner,
+      List<Privilege> privileges,
+      long baseDomainId,
+      ObjectComments comments) {
+    this(
+        id,
+        databaseId,
+        schemaId,
+        name,
+        type,
+        version,
+        owner,
+        privileges,
+        baseDomainId,
+        comments,
+        List.of());
   }
 
   /// A type that everybody may use.
@@ -72,22 +93,63 @@ public record TypeDescriptor(
 
   public TypeDescriptor withPrivileges(List<Privilege> changed) {
     return new TypeDescriptor(
-        id, databaseId, schemaId, name, type, version + 1, owner, changed, baseDomainId, comments, droppedFields);
+        id,
+        databaseId,
+        schemaId,
+        name,
+        type,
+        version + 1,
+        owner,
+        changed,
+        baseDomainId,
+        comments,
+        droppedFields);
   }
 
   public TypeDescriptor withBaseDomain(long baseId) {
     return new TypeDescriptor(
-        id, databaseId, schemaId, name, type, version, owner, privileges, baseId, comments, droppedFields);
+        id,
+        databaseId,
+        schemaId,
+        name,
+        type,
+        version,
+        owner,
+        privileges,
+        baseId,
+        comments,
+        droppedFields);
   }
 
   @Override
   public TypeDescriptor withComments(ObjectComments changed) {
     return new TypeDescriptor(
-        id, databaseId, schemaId, name, type, version, owner, privileges, baseDomainId, changed, droppedFields);
+        id,
+        databaseId,
+        schemaId,
+        name,
+        type,
+        version,
+        owner,
+        privileges,
+        baseDomainId,
+        changed,
+        droppedFields);
   }
 
   public TypeDescriptor withDroppedFields(List<Integer> numbers) {
-    return new TypeDescriptor(id, databaseId, schemaId, name, type, version, owner, privileges, baseDomainId, comments, numbers.stream().sorted().toList());
+    return new TypeDescriptor(
+        id,
+        databaseId,
+        schemaId,
+        name,
+        type,
+        version,
+        owner,
+        privileges,
+        baseDomainId,
+        comments,
+        numbers.stream().sorted().toList());
   }
 
   /// The `attnum` of a composite type's field.
@@ -121,7 +183,8 @@ public record TypeDescriptor(
         newOwner,
         privileges,
         baseDomainId,
-        comments, droppedFields);
+        comments,
+        droppedFields);
   }
 
   @Override
@@ -136,7 +199,8 @@ public record TypeDescriptor(
         owner,
         privileges,
         baseDomainId,
-        comments, droppedFields);
+        comments,
+        droppedFields);
   }
 
   public TypeDescriptor withType(SqlType newType) {

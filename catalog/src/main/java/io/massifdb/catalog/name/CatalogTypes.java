@@ -1,9 +1,7 @@
 package io.massifdb.catalog.name;
 
-import io.massifdb.catalog.dependency.StoredText;
-import io.massifdb.expression.type.TypeSpelling;
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -19,6 +17,7 @@ import io.massifdb.expression.type.OmittedNames;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.type.TypeSpelling;
 import io.massifdb.expression.type.UserType;
 import java.util.List;
 import java.util.Objects;
@@ -132,6 +131,18 @@ public final class CatalogTypes {
       case "bytes" -> SqlType.BYTEA;
       default -> SqlType.fromName(name);
     };
+  }
+
+  /// Resolves a parsed type where no user's type can stand. Other names stay unresolved.
+  public static SqlType asBuiltIn(SqlType type) {
+    if (type.isArray() && type.elementType().kind() == TypeKind.NAMED) {
+      return SqlType.declaredArray(asBuiltIn(type.elementType()));
+    }
+    SqlType builtIn =
+        type.user() instanceof UserType.Name(List<String> name) && name.size() == 1
+            ? builtIn(name.getFirst())
+            : null;
+    return builtIn == null ? type : builtIn.withCollation(type.statedCollation());
   }
 
   /// The built-in type that has exactly this name in `pg_type`; else null.

@@ -1,6 +1,5 @@
 package io.massifdb.catalog.partition;
 
-import io.massifdb.expression.datatype.CanonicalText;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.CatalogSnapshot;
@@ -9,9 +8,8 @@ import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.PartitionBound;
 import io.massifdb.catalog.descriptor.Partitioning;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.datatype.TextFormat;
+import io.massifdb.expression.datatype.CanonicalText;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;

@@ -46,8 +46,8 @@ public final class CanonicalText {
 
   private CanonicalText() {}
 
-  /// The text of a value that is read back alike without a session, and also after a rename: it
-  /// has oids for the names of objects.
+  /// The text of a value that is read back alike without a session, and also after a rename: it has
+  /// oids for the names of objects.
   public static String withOids(Object value, SqlType type) {
     return TextFormat.format(value, type, NAMELESS);
   }

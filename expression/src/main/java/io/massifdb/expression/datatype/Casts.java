@@ -50,8 +50,7 @@ public final class Casts {
     if (fromElement != null && toElement != null) {
       return context(fromElement, toElement);
     }
-    if (toElement != null
-        && from.isVector()) {
+    if (toElement != null && from.isVector()) {
       return context(from.elementType(), toElement);
     }
     if (from.kind() == TypeKind.RECORD && to.kind() == TypeKind.RECORD) {

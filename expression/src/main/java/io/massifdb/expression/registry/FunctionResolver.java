@@ -1,9 +1,9 @@
 package io.massifdb.expression.registry;
 
-import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Function;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.Casts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -46,7 +46,8 @@ public final class FunctionResolver {
       candidates = dropVariadic(candidates);
     }
     if (candidates.size() > 1 && actual.size() == 1 && actual.getFirst().isVector()) {
-      // A vector passes for an array and for an element. Collected, as by array_agg, it is one value.
+      // A vector passes for an array and for an element. Collected, as by array_agg, it is one
+      // value.
       candidates = Each.filter(candidates, it -> it.types().getFirst().kind() != TypeKind.ANYARRAY);
     }
     if (candidates.size() != 1) {

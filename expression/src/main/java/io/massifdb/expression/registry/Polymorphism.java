@@ -23,7 +23,8 @@ public record Polymorphism(
     @Nullable SqlType element,
     @Nullable SqlType compatible,
     @Nullable SqlType ranges,
-    @Nullable SqlType compatibleRanges, @Nullable SqlType vector) {
+    @Nullable SqlType compatibleRanges,
+    @Nullable SqlType vector) {
   private static final Polymorphism NONE = new Polymorphism(null, null, null, null, null);
 
   /// Null when the actual types contradict each other.
@@ -146,9 +147,11 @@ public record Polymorphism(
       case ANYELEMENT, ANYNONARRAY, ANYENUM -> element == null ? SqlType.TEXT : element;
       case ANYCOMPATIBLE -> compatible == null ? SqlType.TEXT : compatible;
       case ANYARRAY ->
-          vector != null ? vector : element != null && element.isArray()
-              ? element
-              : SqlType.array(element == null ? SqlType.TEXT : element);
+          vector != null
+              ? vector
+              : element != null && element.isArray()
+                  ? element
+                  : SqlType.array(element == null ? SqlType.TEXT : element);
       case ANYRANGE, ANYMULTIRANGE -> rangeOf(ranges, declared);
       case ANYCOMPATIBLERANGE, ANYCOMPATIBLEMULTIRANGE -> rangeOf(compatibleRanges, declared);
       case ARRAY ->

@@ -1,6 +1,5 @@
 package io.massifdb.expression.type;
 
-import java.util.function.Predicate;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collation.Collation;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// A type of a value: its kind, its modifiers, and the element type of an array. Whether a column
@@ -160,7 +160,11 @@ public record SqlType(
   /// and a user's type may hide a built-in one.
   public static @Nullable SqlType fromSettledName(String name, Predicate<String> hides) {
     SqlType type = fromName(name);
-    return type == null || type.feature() != FormatFeature.BASE || TypeSpelling.isHidden(name, hides) ? null : type;
+    return type == null
+            || type.feature() != FormatFeature.BASE
+            || TypeSpelling.isHidden(name, hides)
+        ? null
+        : type;
   }
 
   public int oid() {

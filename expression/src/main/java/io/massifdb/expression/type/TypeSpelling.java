@@ -9,8 +9,23 @@ import java.util.function.Predicate;
 public final class TypeSpelling {
   private static final Set<String> KEY_WORDS =
       Set.of(
-          "bigint", "bit", "boolean", "char", "character", "dec", "decimal", "float", "int",
-          "integer", "interval", "nchar", "numeric", "real", "smallint", "time", "timestamp",
+          "bigint",
+          "bit",
+          "boolean",
+          "char",
+          "character",
+          "dec",
+          "decimal",
+          "float",
+          "int",
+          "integer",
+          "interval",
+          "nchar",
+          "numeric",
+          "real",
+          "smallint",
+          "time",
+          "timestamp",
           "varchar");
 
   private TypeSpelling() {}

@@ -1,6 +1,5 @@
 package io.massifdb.expression.value;
 
-import java.util.function.DoubleFunction;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.memory.LongLoop;
@@ -12,6 +11,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.Locale;
+import java.util.function.DoubleFunction;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -153,7 +153,8 @@ public final class NumberText {
   }
 
   /// Writes the digits as C's %g does: exponent form below 1e-4 and from 10^plainDigits on.
-  private static String general(double value, DoubleFunction<BigDecimal> digitsOf, int plainDigits) {
+  private static String general(
+      double value, DoubleFunction<BigDecimal> digitsOf, int plainDigits) {
     if (Double.isNaN(value)) {
       return "NaN";
     }

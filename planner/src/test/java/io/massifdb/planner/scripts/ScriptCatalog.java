@@ -11,6 +11,7 @@ import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.expression.function.hash.Shards;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.Clusters;
@@ -82,7 +83,7 @@ final class ScriptCatalog {
           ColumnDescriptor.of(
               columns.size() + 1,
               column.name().getSimple(),
-              column.type(),
+              CatalogTypes.asBuiltIn(column.type()),
               !Objects.equals(column.nullable(), false)));
       constraints.addAll(column.constraints());
     }

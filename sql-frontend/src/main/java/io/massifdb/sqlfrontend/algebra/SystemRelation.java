@@ -15,7 +15,13 @@ import java.util.List;
 ///   than this one. Tables that a release adds to `pg_catalog` must not hide existing tables.
 /// @param key the names of the columns of its primary key; empty if it has none
 public record SystemRelation(
-    String schema, String name, int oid, boolean view, boolean yields, List<SystemColumn> columns, List<String> key) {
+    String schema,
+    String name,
+    int oid,
+    boolean view,
+    boolean yields,
+    List<SystemColumn> columns,
+    List<String> key) {
   private static final List<SystemColumn> OF_SEQUENCE =
       List.of(
           new SystemColumn("last_value", SqlType.INT8, false),

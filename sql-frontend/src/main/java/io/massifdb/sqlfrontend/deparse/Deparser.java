@@ -19,7 +19,6 @@ import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.codec.UserValues;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.CanonicalText;
-import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.datatype.UserCasts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.admission.Work;

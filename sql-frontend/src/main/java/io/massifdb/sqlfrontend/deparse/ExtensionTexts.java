@@ -1,10 +1,9 @@
 package io.massifdb.sqlfrontend.deparse;
 
-import io.massifdb.catalog.name.CatalogTypes;
-import io.massifdb.expression.type.TypeSpelling;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.SearchObject;
 import io.massifdb.catalog.name.CatalogExtensions;
+import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -16,6 +15,7 @@ import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.registry.ResolvedFunction;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeSpelling;
 import io.massifdb.expression.type.UserType;
 import io.massifdb.sqlfrontend.bind.context.BindContext;
 import java.util.List;

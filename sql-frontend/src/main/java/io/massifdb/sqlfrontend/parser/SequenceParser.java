@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.parser;
 import static io.massifdb.sqlfrontend.parser.StatementParser.requireNoConflict;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
+import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
@@ -69,7 +70,7 @@ final class SequenceParser {
 
   private boolean option() throws ParseException {
     if (in.accept(AS)) {
-      type = requireNoConflict(type, TypeNames.readBuiltIn(in));
+      type = requireNoConflict(type, CatalogTypes.asBuiltIn(TypeNames.read(in).type()));
     } else if (in.accept("start")) {
       in.accept(WITH);
       start = requireNoConflict(start, statements.integer());

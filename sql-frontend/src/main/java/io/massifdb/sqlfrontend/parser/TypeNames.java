@@ -1,8 +1,5 @@
 package io.massifdb.sqlfrontend.parser;
 
-import io.massifdb.expression.type.UserType;
-import java.util.Objects;
-import io.massifdb.expression.type.TypeSpelling;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.expression.SqlException;
@@ -11,11 +8,11 @@ import io.massifdb.expression.datatype.bit.BitType;
 import io.massifdb.expression.type.IntervalFields;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.type.TypeSpelling;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /// Reads type names, with their schema, modifiers, time zone words and `[]`.
 final class TypeNames {
@@ -117,14 +114,6 @@ final class TypeNames {
     }
     boolean pseudo = builtIn.kind().category() == 'P' || builtIn.kind() == TypeKind.UNKNOWN;
     return !pseudo || CatalogTypes.listed(word.value) == null;
-  }
-
-  /// Reads a type where only a built-in one can stand.
-  static SqlType readBuiltIn(QueryParser in) {
-    SqlType type = read(in).type();
-    return type.user() instanceof UserType.Name(List<String> name) && name.size() == 1
-        ? Objects.requireNonNullElse(CatalogTypes.builtIn(name.getFirst()), type)
-        : type;
   }
 
   private static SqlType character(QueryParser in, String name, boolean qualified) {

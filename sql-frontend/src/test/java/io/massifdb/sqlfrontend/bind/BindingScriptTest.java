@@ -125,7 +125,8 @@ final class BindingScriptTest {
                   Integer.parseInt(words.get(2)),
                   false,
                   false,
-                  Each.map(words.subList(3, words.size()), BindingScriptTest::systemColumn), List.of()))
+                  Each.map(words.subList(3, words.size()), BindingScriptTest::systemColumn),
+                  List.of()))
           .findFirst();
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -161,7 +161,7 @@ final class SqlParserTest {
             SqlType.INT8,
             SqlType.character(1),
             new SqlType(SqlType.INTERVAL.kind(), 2, IntervalFields.of("day", "second"), null),
-            SqlType.INTERNAL_CHAR);
+            SqlType.named(List.of("char")));
     assertThat(table.columns().getFirst().serial()).isTrue();
     assertThat(table.constraints()).hasSize(1);
   }

@@ -312,7 +312,8 @@ public final class DatabaseView {
     List<Attribute> fields = new ArrayList<>();
     row.fields()
         .forEach(field ->
-            fields.add(new Attribute(type.fieldNumber(fields.size()), field.name(), field.type(), false)));
+            fields.add(
+                new Attribute(type.fieldNumber(fields.size()), field.name(), field.type(), false)));
     return Optional.of(
         new RelationView(
             type.id(),

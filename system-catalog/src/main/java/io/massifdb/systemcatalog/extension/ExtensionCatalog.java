@@ -1,6 +1,5 @@
 package io.massifdb.systemcatalog.extension;
 
-import io.massifdb.expression.type.TypeSpelling;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.SystemSchemas;
@@ -17,6 +16,7 @@ import io.massifdb.expression.registry.OperatorClasses;
 import io.massifdb.expression.search.DictionaryTemplate;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.type.TypeSpelling;
 import io.massifdb.systemcatalog.builtin.AccessMethods;
 import io.massifdb.systemcatalog.builtin.FunctionCatalog;
 import io.massifdb.systemcatalog.builtin.OrderedClass;

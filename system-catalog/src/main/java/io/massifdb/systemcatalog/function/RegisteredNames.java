@@ -1,6 +1,5 @@
 package io.massifdb.systemcatalog.function;
 
-import io.massifdb.expression.type.TypeSpelling;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
@@ -18,7 +17,7 @@ import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.OmittedNames;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
-import io.massifdb.kvapi.FormatFeature;
+import io.massifdb.expression.type.TypeSpelling;
 import io.massifdb.systemcatalog.builtin.FunctionCatalog;
 import io.massifdb.systemcatalog.builtin.TypeCatalog;
 import io.massifdb.systemcatalog.database.DatabaseView;
@@ -175,7 +174,8 @@ final class RegisteredNames {
     }
     String name = matcher.group("name") + matcher.group("rest");
     SqlType type = SqlType.fromName(name.strip());
-    if (type != null && (Extension.of(type) != null || TypeSpelling.isHidden(name, database::hidesType))) {
+    if (type != null
+        && (Extension.of(type) != null || TypeSpelling.isHidden(name, database::hidesType))) {
       // A user's type may have the name, and an extension's may be missing.
       SqlType own = userType(name.strip());
       return own == null ? null : oid(own, matcher);
@@ -186,7 +186,10 @@ final class RegisteredNames {
     if (type == null) {
       SqlType found = userType(name.strip());
       // The catalog has no type under a spelling that only a statement takes, such as `string`.
-      type = found == null || (found.user() == null && !found.isArray() && Extension.of(found) == null) ? null : found;
+      type =
+          found == null || (found.user() == null && !found.isArray() && Extension.of(found) == null)
+              ? null
+              : found;
     }
     return type == null ? null : oid(type, matcher);
   }

@@ -33,7 +33,8 @@ public final class ListedRelations implements SystemRelations {
               Integer.parseInt(head.get(2)),
               head.get(3).equals("view"),
               head.getLast().equals("yields"),
-              Stream.of(parts[1].split("\\s+", -1)).map(ListedRelations::column).toList(), key(head)));
+              Stream.of(parts[1].split("\\s+", -1)).map(ListedRelations::column).toList(),
+              key(head)));
     }
   }
 

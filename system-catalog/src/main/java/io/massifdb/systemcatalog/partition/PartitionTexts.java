@@ -1,10 +1,5 @@
 package io.massifdb.systemcatalog.partition;
 
-import io.massifdb.expression.datatype.TextFormat;
-import io.massifdb.expression.zone.Zone;
-import io.massifdb.expression.call.TextStyle;
-import io.massifdb.expression.call.EvaluationContext;
-import io.massifdb.expression.call.CatalogFunctionPort;
 import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.PartitionBound;
@@ -12,9 +7,14 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionConstraint;
 import io.massifdb.catalog.partition.PartitionScheme;
 import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.expression.call.CatalogFunctionPort;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.call.TextStyle;
+import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.zone.Zone;
 import io.massifdb.sqlfrontend.deparse.Style;
 import io.massifdb.systemcatalog.builtin.AccessMethods;
 import io.massifdb.systemcatalog.builtin.OrderedClass;
@@ -43,7 +43,8 @@ public final class PartitionTexts {
   }
 
   /// `pg_get_expr` of a bound.
-  public static @Nullable String bound(String tree, DatabaseView database, CatalogFunctionPort names) {
+  public static @Nullable String bound(
+      String tree, DatabaseView database, CatalogFunctionPort names) {
     long id = Long.parseLong(tree.substring(BOUND.length(), tree.length() - 1));
     TableDescriptor parent =
         database.table(id).map(it -> PartitionTree.bounding(database.catalog(), it)).orElse(null);
@@ -67,7 +68,8 @@ public final class PartitionTexts {
   }
 
   /// Writes values in the session's styles, and `reg*` values as its names of their objects.
-  private record Naming(EvaluationContext styles, CatalogFunctionPort catalog) implements EvaluationContext {
+  private record Naming(EvaluationContext styles, CatalogFunctionPort catalog)
+      implements EvaluationContext {
     @Override
     public Zone timeZone() {
       return styles.timeZone();

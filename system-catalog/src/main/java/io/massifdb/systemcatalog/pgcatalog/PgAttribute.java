@@ -1,12 +1,12 @@
 package io.massifdb.systemcatalog.pgcatalog;
 
-import io.massifdb.expression.type.SqlType;
-import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Declarations;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.collation.BuiltInCollations;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.systemcatalog.builtin.TypeCatalog;
 import io.massifdb.systemcatalog.database.AclItems;

@@ -1,12 +1,11 @@
 package io.massifdb.expression.datatype.scalar;
 
-import io.massifdb.expression.call.Extension;
-import io.massifdb.expression.type.TypeSpelling;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.bytes.ByteReader;
 import io.massifdb.expression.bytes.ByteWriter;
 import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.datatype.DataType;
 import io.massifdb.expression.datatype.search.Configurations;
 import io.massifdb.expression.text.TextEncoding;
@@ -14,6 +13,7 @@ import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.type.OmittedNames;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.type.TypeSpelling;
 import java.util.List;
 
 /// `oid`, `xid`, and the aliases of `oid` whose text is a name in the catalog, such as `regclass`.
@@ -89,7 +89,9 @@ public final class OidType implements DataType {
     if (kind == TypeKind.REGTYPE) {
       SqlType type = SqlType.fromOid((int) oid, -1);
       if (type != null) {
-        return Extension.of(type) != null ? type.displayName() : TypeSpelling.reachable(type.displayName(), context::hidesType);
+        return Extension.of(type) != null
+            ? type.displayName()
+            : TypeSpelling.reachable(type.displayName(), context::hidesType);
       }
     }
     String name = context.catalog().display(kind, oid);

@@ -1,6 +1,5 @@
 package io.massifdb.expression.function.system;
 
-import io.massifdb.expression.type.TypeSpelling;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.expression.call.EvaluationContext;
@@ -10,6 +9,7 @@ import io.massifdb.expression.function.Arguments;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.type.TypeSpelling;
 import io.massifdb.kvapi.FormatFeature;
 import java.util.Arrays;
 import java.util.List;
@@ -254,7 +254,8 @@ public final class CatalogFunctionSignatures {
         .strict(
             "to_regtype(text) regtype",
             (a, site) -> {
-              SqlType type = SqlType.fromSettledName(Arguments.text(a, 0), site.context()::hidesType);
+              SqlType type =
+                  SqlType.fromSettledName(Arguments.text(a, 0), site.context()::hidesType);
               return type == null
                   ? site.context().catalog().lookUp(TypeKind.REGTYPE, Arguments.text(a, 0))
                   : (Object) (long) type.oid();

@@ -123,7 +123,11 @@ public final class PreparedCommands {
         .internal()
         .value(
             RunAs.CALLER,
-            "SELECT CAST((" + argument.sql() + ") AS " + CatalogTypes.reference(type, transaction.catalog()) + ")",
+            "SELECT CAST(("
+                + argument.sql()
+                + ") AS "
+                + CatalogTypes.reference(type, transaction.catalog())
+                + ")",
             transaction.catalog());
   }
 

@@ -1,11 +1,11 @@
 package io.massifdb.sqlengine.state.plancache;
 
-import io.massifdb.catalog.name.SearchOrder;
-import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.RoutineOptions;
 import io.massifdb.catalog.name.CatalogRoutines;
+import io.massifdb.catalog.name.CatalogTypes;
+import io.massifdb.catalog.name.SearchOrder;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.tree.RoutineFunctions;

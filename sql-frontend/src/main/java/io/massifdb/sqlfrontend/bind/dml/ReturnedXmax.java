@@ -57,7 +57,10 @@ enum ReturnedXmax {
     RexNode zero = constants.bind(TableExpressions.parse("'0'::xid")).rex();
     RexNode own =
         constants
-            .bind(TableExpressions.parse("(pg_catalog.txid_current() % 4294967293 + 3)::pg_catalog.text::pg_catalog.xid"))
+            .bind(
+                TableExpressions.parse(
+                    "(pg_catalog.txid_current() % 4294967293 +"
+                        + " 3)::pg_catalog.text::pg_catalog.xid"))
             .rex();
     return switch (this) {
       case NONE, ZERO -> zero;

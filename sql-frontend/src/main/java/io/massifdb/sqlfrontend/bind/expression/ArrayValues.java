@@ -136,7 +136,9 @@ public final class ArrayValues {
     }
     // A part of a vector is an array, since it need not count from 0.
     return binding.call(
-        resolved.result().isVector() && whole.type().isVector() ? SqlType.array(whole.type().elementType()) : resolved.result(),
+        resolved.result().isVector() && whole.type().isVector()
+            ? SqlType.array(whole.type().elementType())
+            : resolved.result(),
         true,
         new ResolvedOperator(resolved.function()),
         coercion.implicit(arguments, resolved.arguments()));

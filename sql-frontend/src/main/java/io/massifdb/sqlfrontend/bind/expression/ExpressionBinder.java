@@ -4,7 +4,6 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.expression.type.TypeKind;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
@@ -170,7 +169,8 @@ public final class ExpressionBinder {
         switch (cast.operand()) {
           case Expr.ArrayOf array when type.isArray() ->
               new ArrayValues(this).constructor(array, type);
-          case Expr.ArrayOf array when type.isVector() -> new ArrayValues(this).vectorText(array, type);
+          case Expr.ArrayOf array when type.isVector() ->
+              new ArrayValues(this).vectorText(array, type);
           default -> bind(cast.operand());
         };
     return Value.of(

@@ -1,11 +1,11 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
+import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
-import io.massifdb.catalog.name.SearchOrder;
+import io.massifdb.catalog.name.CatalogExtensions;
 import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.name.CatalogTypes;
-import io.massifdb.catalog.SystemSchemas;
-import io.massifdb.catalog.name.CatalogExtensions;
+import io.massifdb.catalog.name.SearchOrder;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.AsciiFunctions;
 import io.massifdb.expression.call.Extension;
@@ -143,7 +143,8 @@ final class FunctionCalls {
         || !(CatalogTypes.defined(call.name(), binding.context().order()).orElse(null)
             instanceof TypeDescriptor own)
         || SearchOrder.isRelation(own)
-        || (call.name().size() == 1 && CatalogNames.isTemporary(own.id(), binding.context().catalog()))) {
+        || (call.name().size() == 1
+            && CatalogNames.isTemporary(own.id(), binding.context().catalog()))) {
       return false;
     }
     Value value = arguments.getFirst();

@@ -76,7 +76,9 @@ final class Overloads {
       // One function with optional arguments stands for several of PostgreSQL's.
       int declared = function.arguments().size();
       List<SqlType> passed =
-          function.arguments().subList(0, Math.clamp(actual.size(), declared - function.optional(), declared));
+          function
+              .arguments()
+              .subList(0, Math.clamp(actual.size(), declared - function.optional(), declared));
       Predicate<Match> same = it -> CatalogRoutines.areSame(it.types(), passed);
 
       if (matches.stream()

@@ -1,16 +1,16 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
-import io.massifdb.catalog.name.CatalogRoutines;
-import io.massifdb.expression.registry.ResolvedFunction;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.name.CatalogRoutines;
 import io.massifdb.catalog.name.SearchOrder;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.datatype.Casts;
 import io.massifdb.expression.datatype.range.RangeConstructors;
 import io.massifdb.expression.registry.FunctionLibrary;
+import io.massifdb.expression.registry.ResolvedFunction;
 import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.ResolvedOperator;
@@ -61,7 +61,11 @@ final class RangeConstructorCalls {
   /// Between this constructor and a built-in function of its name, an exact match of the arguments
   /// decides, and then the search path.
   private static boolean yieldsToBuiltIn(
-      Expr.Call call, TypeDescriptor type, List<SqlType> wanted, List<SqlType> given, BindContext context) {
+      Expr.Call call,
+      TypeDescriptor type,
+      List<SqlType> wanted,
+      List<SqlType> given,
+      BindContext context) {
     ResolvedFunction builtIn =
         call.name().size() == 1 ? FunctionLibrary.resolve(call.simpleName(), given) : null;
     if (builtIn == null) {
@@ -86,7 +90,9 @@ final class RangeConstructorCalls {
                 .orElse(null)
             instanceof TypeDescriptor type
         ? type
-        : FunctionLibrary.functions(call.simpleName()).isEmpty() || call.name().size() > 1 ? besideItsRange(call, context) : null;
+        : FunctionLibrary.functions(call.simpleName()).isEmpty() || call.name().size() > 1
+            ? besideItsRange(call, context)
+            : null;
   }
 
   /// A multirange type of another schema: PostgreSQL has its constructor in that of the range type.

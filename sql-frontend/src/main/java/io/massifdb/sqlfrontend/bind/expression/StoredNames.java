@@ -1,13 +1,13 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
 import io.massifdb.catalog.name.CatalogTypes;
-import io.massifdb.expression.type.TypeSpelling;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.type.TypeSpelling;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.sqlfrontend.algebra.ResolvedOperator;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
@@ -30,7 +30,8 @@ final class StoredNames {
 
   private StoredNames() {}
 
-  /// Whether the value is such a constant, and may name a schema or mean another type to the reader.
+  /// Whether the value is such a constant, and may name a schema or mean another type to the
+  /// reader.
   static boolean needsOids(Value value, SqlType to, Binding binding) {
     return value.isUntypedConstant()
         && value.source() instanceof Expr.Literal literal

@@ -1,10 +1,10 @@
 package io.massifdb.sqlfrontend.bind.query;
 
-import io.massifdb.sqlfrontend.algebra.SystemRelation;
-import io.massifdb.expression.collect.Each;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.sqlfrontend.algebra.SystemRelation;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
 import io.massifdb.sqlfrontend.bind.expression.SortKeys;

@@ -1,6 +1,5 @@
 package io.massifdb.sqlfrontend.bind.scope;
 
-import io.massifdb.sqlfrontend.algebra.SystemRelation;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.dependency.StoredText;
@@ -8,6 +7,7 @@ import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.algebra.SystemRelation;
 import io.massifdb.sqlfrontend.bind.result.Heading;
 import io.massifdb.sqlfrontend.tree.FromItem;
 import java.util.ArrayList;
@@ -37,7 +37,11 @@ public record RangeEntry(
   /// @param system null for a user's table or view
   /// @param access in whose name it is read
   public record Stored(
-      long oid, String schema, @Nullable TableDescriptor table, @Nullable SystemRelation system, AccessLog access) {
+      long oid,
+      String schema,
+      @Nullable TableDescriptor table,
+      @Nullable SystemRelation system,
+      AccessLog access) {
     public Stored(long oid, String schema, TableDescriptor table, AccessLog access) {
       this(oid, schema, table, null, access);
     }

@@ -1,19 +1,14 @@
 package io.massifdb.sqlengine.statement.ddl.rows;
 
-import io.massifdb.catalog.name.CatalogTypes;
-import io.massifdb.expression.datatype.CanonicalText;
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.SystemSchemas;
-import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Names;
-import io.massifdb.expression.call.EvaluationContext;
-import io.massifdb.expression.call.Extension;
-import io.massifdb.expression.datatype.TextFormat;
+import io.massifdb.expression.datatype.CanonicalText;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.DomainType;
@@ -54,7 +49,13 @@ public record DdlValues(
   private @Nullable String text(RunAs role, String sql, SqlType type) {
     Object value =
         ownStatements.value(
-            role, "SELECT CAST((" + sql + ") AS " + CatalogTypes.reference(type, transaction.catalog()) + ")", transaction.catalog());
+            role,
+            "SELECT CAST(("
+                + sql
+                + ") AS "
+                + CatalogTypes.reference(type, transaction.catalog())
+                + ")",
+            transaction.catalog());
     return value == null ? null : CanonicalText.withOids(value, type);
   }
 
