@@ -87,6 +87,7 @@ class RestoreReportTest {
               "view \"replaced\"",
               "view \"wholes\"",
               "function \"size\"",
+
               "constraint \"below\" of type \"small\"",
               "the default of column \"n\" of table \"other\"",
               "column \"whole\" of table \"other\"",
@@ -169,6 +170,8 @@ class RestoreReportTest {
         session,
         "ALTER TABLE p DROP CONSTRAINT strict, DROP CONSTRAINT old, ALTER w DROP NOT NULL",
         "ALTER TABLE p ADD CHECK (v > 0), ADD CONSTRAINT old CHECK (w < 99)",
+        "CREATE SCHEMA s; CREATE FUNCTION s.ok(v text) RETURNS bool RETURN v <> 'it''s'",
+        "ALTER TABLE p ADD CONSTRAINT \"an \"\"odd name\" CHECK (s.ok(v::text))",
         "ALTER TABLE p ADD CHECK (v <> 5) NOT VALID",
         "ALTER TABLE p ADD PRIMARY KEY (k, v), ADD FOREIGN KEY (v) REFERENCES kinds",
         "CREATE INDEX ON p ((v + 1)) WHERE w > 0; CREATE UNIQUE INDEX ON p (w, k)",

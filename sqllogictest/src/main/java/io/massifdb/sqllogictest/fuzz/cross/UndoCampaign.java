@@ -35,7 +35,7 @@ public final class UndoCampaign {
   }
 
   /// Plays at least this many cases, and for at least this long. Returns how often each outcome
-  /// occurred; those of failed cases begin with `DIFFERENT`.
+  /// occurred; those of differences begin with `DIFFERENT`.
   ///
   /// @param url the JDBC URL of any MassifDB, with a superuser
   public Map<String, Integer> run(String url, int firstCase, int cases, Duration time)
@@ -63,14 +63,18 @@ public final class UndoCampaign {
         new UndoRun(
             site, pgDump, backups.resolve("case" + number), choices.aside().aside(), this::count);
     try {
-      run.play(new CrossGenerator(choices).stepsBeforeMistakes());
+      run.play(new CrossGenerator(choices).stepsBeforeMistakes(), it -> report(it, number, run));
     } catch (CrossDifference difference) {
-      count("DIFFERENT: " + difference.kind());
-      // A script is long, and the seed and the number give it again.
-      String script = shown.add(difference.kind()) ? run.script() : "";
-      out.printf("---- seed %d case %d: %s%n%s", seed, number, difference.kind(), script);
-      String.valueOf(difference.getMessage()).lines().forEach(line -> out.println("-- " + line));
+      report(difference, number, run);
     }
+  }
+
+  private void report(CrossDifference difference, int number, UndoRun run) {
+    count("DIFFERENT: " + difference.kind());
+    // A script is long, and the seed and the number give it again.
+    String script = shown.add(difference.kind()) ? run.script() : "";
+    out.printf("---- seed %d case %d: %s%n%s", seed, number, difference.kind(), script);
+    String.valueOf(difference.getMessage()).lines().forEach(line -> out.println("-- " + line));
   }
 
   private static void clear(CrossServers.Site site) throws CrossDifference {

@@ -27,7 +27,7 @@ final class UndoRun {
   private static final int MISTAKES = 4;
 
   private static final String VICTIMS =
-      "SELECT relname FROM pg_class WHERE relkind IN ('r', 'p') AND relname ~ '^(t\\d|config)'"
+      "SELECT relname FROM pg_class WHERE relkind IN ('r', 'p') AND relname ~ '%s'"
           + " AND relnamespace = 'public'::regnamespace ORDER BY 1";
 
   /// A refusal that loses nothing, and says what else to name.
@@ -65,7 +65,8 @@ final class UndoRun {
     return script.toString();
   }
 
-  void play(List<Tree> steps) throws CrossDifference {
+  /// @param unnamed gets each difference between two dumps; the case goes on after it
+  void play(List<Tree> steps, Consumer<CrossDifference> unnamed) throws CrossDifference {
     try (server) {
       require(site.admin(), "CREATE DATABASE " + DATABASE);
       run("CREATE ROLE " + String.join("; CREATE ROLE ", CrossDraft.ROLES));
@@ -76,11 +77,16 @@ final class UndoRun {
       run("DISCARD TEMP");
       UndoState state = dump();
       for (int round = 0; round < MISTAKES; round++) {
-        List<String> victims = require(server, VICTIMS);
+        // Only the first mistake sets a sequence back, which needs a whole table.
+        List<String> victims = require(server, VICTIMS.formatted(round == 0 ? "^t\\d$" : "^(t\\d|config)"));
         if (!victims.isEmpty()) {
           List<String> warnings = undoMistake(choices.of(victims), round == 0);
           UndoState restored = dump();
-          state.requireNamed(restored, warnings);
+          try {
+ state.requireNamed(restored, warnings);
+} catch (CrossDifference difference) {
+ unnamed.accept(difference);
+}
           state = restored;
         }
       }
@@ -122,7 +128,7 @@ final class UndoRun {
         drops
             ? "DROP TABLE " + table + " CASCADE"
             : "TRUNCATE " + table + choices.any("", " RESTART IDENTITY") + " CASCADE");
-    if (fresh && table.matches("t\\d") && choices.percent(50)) {
+    if (fresh && choices.percent(50)) {
       run("ALTER SEQUENCE IF EXISTS " + UndoDependents.sequenceOf(table) + " RESTART");
     }
     boolean gains = partition && drops && choices.percent(50);
