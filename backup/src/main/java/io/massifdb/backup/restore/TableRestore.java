@@ -87,6 +87,7 @@ final class TableRestore {
     remarks.addAll(source.sequenceRemarks(selection));
     truncated.forEach(it -> remarks.addAll(lostColumns(it)));
     truncated.forEach(it -> remarks.addAll(movedSince(it)));
+    remarks.addAll(publishing.remarksOnRefills(source.today(), refills.keySet()));
     SessionPublishing session = new SessionPublishing(job.transaction(), statement, selection, ids);
     long id =
         job.run(

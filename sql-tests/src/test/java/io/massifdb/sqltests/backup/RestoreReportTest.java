@@ -256,6 +256,12 @@ class RestoreReportTest {
     assertThat(rows(session, "INSERT INTO p DEFAULT VALUES RETURNING id")).containsExactly("3");
   }
 
+  @Test
+  void rowsThatAPublicationWithholdsAreNamed() throws SQLException {
+    run(session, PARTITIONED, "CREATE PUBLICATION pub FOR TABLE p WITH (publish_via_partition_root)");
+    assertThat(undo("TRUNCATE p2", "p2")).singleElement().asString().contains("\"pub\"", "\"p2\"");
+  }
+
   /// Makes the mistake, restores the tables, and returns the warnings.
   private List<String> undo(String mistake, String tables) throws SQLException {
     String then = moment();
