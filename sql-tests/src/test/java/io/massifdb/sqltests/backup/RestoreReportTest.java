@@ -87,7 +87,6 @@ class RestoreReportTest {
               "view \"replaced\"",
               "view \"wholes\"",
               "function \"size\"",
-
               "constraint \"below\" of type \"small\"",
               "the default of column \"n\" of table \"other\"",
               "column \"whole\" of table \"other\"",
@@ -258,7 +257,10 @@ class RestoreReportTest {
 
   @Test
   void rowsThatAPublicationWithholdsAreNamed() throws SQLException {
-    run(session, PARTITIONED, "CREATE PUBLICATION pub FOR TABLE p WITH (publish_via_partition_root)");
+    run(
+        session,
+        PARTITIONED,
+        "CREATE PUBLICATION pub FOR TABLE p WITH (publish_via_partition_root)");
     assertThat(undo("TRUNCATE p2", "p2")).singleElement().asString().contains("\"pub\"", "\"p2\"");
   }
 

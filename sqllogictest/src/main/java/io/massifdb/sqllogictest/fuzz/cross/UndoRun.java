@@ -26,10 +26,6 @@ import java.util.regex.Pattern;
 final class UndoRun {
   private static final int MISTAKES = 4;
 
-  private static final String VICTIMS =
-      "SELECT relname FROM pg_class WHERE relkind IN ('r', 'p') AND relname ~ '%s'"
-          + " AND relnamespace = 'public'::regnamespace ORDER BY 1";
-
   /// A refusal that loses nothing, and says what else to name.
   private static final Pattern NEEDS =
       Pattern.compile("needs [a-z ]+ \"([\\w.]+)\", which is not restored");
@@ -78,15 +74,15 @@ final class UndoRun {
       UndoState state = dump();
       for (int round = 0; round < MISTAKES; round++) {
         // Only the first mistake sets a sequence back, which needs a whole table.
-        List<String> victims = require(server, VICTIMS.formatted(round == 0 ? "^t\\d$" : "^(t\\d|config)"));
+        List<String> victims = tablesMatching(round == 0 ? "^t\\d$" : "^(t\\d|config)");
         if (!victims.isEmpty()) {
           List<String> warnings = undoMistake(choices.of(victims), round == 0);
           UndoState restored = dump();
           try {
- state.requireNamed(restored, warnings);
-} catch (CrossDifference difference) {
- unnamed.accept(difference);
-}
+            state.requireNamed(restored, warnings);
+          } catch (CrossDifference difference) {
+            unnamed.accept(difference);
+          }
           state = restored;
         }
       }
@@ -106,6 +102,14 @@ final class UndoRun {
     if (step.startsWith("SET ROLE")) {
       run("RESET ROLE");
     }
+  }
+
+  private List<String> tablesMatching(String pattern) throws CrossDifference {
+    return require(
+        server,
+        "SELECT relname FROM pg_class WHERE relkind IN ('r', 'p') AND relname ~ '"
+            + pattern
+            + "' AND relnamespace = 'public'::regnamespace ORDER BY 1");
   }
 
   private UndoState dump() throws CrossDifference {
