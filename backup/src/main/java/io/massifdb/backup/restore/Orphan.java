@@ -1,5 +1,6 @@
 package io.massifdb.backup.restore;
 
+import io.massifdb.expression.datatype.CanonicalText;
 import io.massifdb.backup.restore.catalog.IdMap;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.Definition;
@@ -182,7 +183,7 @@ record Orphan(TableDescriptor old, CatalogSnapshot then) {
       SqlType type = types.get(texts.size());
       Object datum = value.datum(type);
       if (datum != null) {
-        texts.add(Quoting.literal(TextFormat.format(datum, type, EvaluationContext.NONE)));
+        texts.add(Quoting.literal(CanonicalText.withOids(datum, type)));
       } else {
         texts.add(value.limit() == PartitionBound.Limit.VALUE ? "NULL" : value.limit().name());
       }

@@ -262,6 +262,36 @@ class BackupCoverageTest {
         .contains("\"stays\"");
   }
 
+  @Test
+  void rowsStayWithinBoundsThatNameObjects() throws SQLException {
+    run(
+        session,
+        "CREATE TABLE a (); CREATE TABLE b ()",
+        "CREATE TABLE log (origin regclass) PARTITION BY LIST (origin)",
+        "CREATE TABLE log_a PARTITION OF log FOR VALUES IN ('a')",
+        "CREATE TABLE log_b PARTITION OF log FOR VALUES IN ('b')",
+        "CREATE TABLE spans (origin regclass) PARTITION BY RANGE (origin)",
+        "CREATE TABLE low PARTITION OF spans FOR VALUES FROM ('a') TO ('b')",
+        "INSERT INTO log VALUES ('a'), ('b'); INSERT INTO spans VALUES ('a')",
+        "BACKUP DATABASE " + database + " INTO '" + uri + "'");
+    List<String> oids = rows(session, "SELECT origin::oid FROM spans");
+    run(session, "DROP TABLE a, log, spans");
+
+    assertThat(warnings("RESTORE TABLE a, log, spans" + latest))
+        .singleElement()
+        .asString()
+        .contains("\"spans\"");
+    run(session, "INSERT INTO log VALUES ('a')");
+    assertThat(rows(session, "SELECT tableoid::regclass || ' ' || origin FROM log ORDER BY 1"))
+        .containsExactly("log_a a", "log_a a", "log_b b");
+    assertThat(rows(session, "SELECT origin::oid FROM low")).isEqualTo(oids);
+
+    String before = asOfNow();
+    run(session, "DROP TABLE log_b", "RESTORE TABLE log_b" + before);
+    assertThat(rows(session, "SELECT origin FROM log WHERE origin = 'b'::regclass"))
+        .containsExactly("b");
+  }
+
   private List<String> warnings(String sql) throws SQLException {
     List<String> found = new ArrayList<>();
     try (Statement statement = session.createStatement()) {

@@ -51,7 +51,8 @@ final class Renumbering {
           type.owner(),
           Each.map(type.privileges(), it -> it.renumbered(ids)),
           oid(Math.toIntExact(type.baseDomainId())),
-          type.comments());
+          type.comments(),
+          type.droppedFields());
     }
     Descriptor renumbered = DescriptorIdCodec.renumbered(descriptor, ids);
     if (renumbered instanceof RoutineDescriptor routine) {

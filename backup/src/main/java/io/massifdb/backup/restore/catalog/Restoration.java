@@ -49,8 +49,11 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
                     : null);
     List<String> remarks = new ArrayList<>(selection.remarks());
     remarks.addAll(RestoredCollations.remarks(selection));
+    RestoredBounds bounds = new RestoredBounds(selection);
+    remarks.addAll(bounds.remarks());
     if (selection.request().isOfCluster()) {
-      return new Restoration(ClusterRestoration.of(selection, ids, renumbering, target), remarks);
+      CatalogSnapshot cluster = ClusterRestoration.of(selection, ids, renumbering, target);
+      return new Restoration(bounds.renumbered(cluster, ids, renumbering), remarks);
     }
     KnownRoles roles = new KnownRoles(selection, ids, target);
     CatalogSnapshot catalog = roles.addStandIns();
@@ -93,7 +96,7 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
       }
     }
     remarks.addAll(roles.remarks());
-    return new Restoration(catalog, remarks);
+    return new Restoration(bounds.renumbered(catalog, ids, renumbering), remarks);
   }
 
   private static Descriptor adapted(Descriptor descriptor, RestoreRequest request) {

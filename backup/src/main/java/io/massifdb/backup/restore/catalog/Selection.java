@@ -182,7 +182,8 @@ public record Selection(
 
   /// Returns the objects under whose ids data is stored, in key order.
   public List<Descriptor> owners() {
-    List<Descriptor> owners = new ArrayList<>(storedTables());
+    List<Descriptor> owners =
+        new ArrayList<>(Each.map(storedTables(), new RestoredBounds(this)::forRows));
     owners.addAll(wholeDatabases());
     owners.sort(Comparator.comparingLong(Descriptor::id));
     return owners;
