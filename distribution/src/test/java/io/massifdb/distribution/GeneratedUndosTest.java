@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 ///
 /// `-Dmassif.fuzz.seed=N` chooses other cases, `-Dmassif.fuzz.minutes=M` or
 /// `-Dmassif.fuzz.schemas=K` more of them, and `-Dmassif.fuzz.batch=B` the first. They run on an
-/// embedded node, unless `-Dmassif.fuzz.launcher` names the launcher of another build or
+/// embedded node, unless `-Dmassif.launcher` names the launcher of another build or
 /// `-Dmassif.fuzz.url` the JDBC URL of a server on this machine.
 @Tag("slow")
 class GeneratedUndosTest {
@@ -32,7 +32,7 @@ class GeneratedUndosTest {
   void eachDifferenceIsNamed() throws Exception {
     assumeTrue(ThrowawayPostgres.program("pg_dump").isPresent(), "PostgreSQL 15 is not installed");
     String url = System.getProperty("massif.fuzz.url");
-    String launcher = System.getProperty("massif.fuzz.launcher");
+    String launcher = System.getProperty("massif.launcher");
     if (url != null) {
       playOn(url);
     } else if (launcher != null) {

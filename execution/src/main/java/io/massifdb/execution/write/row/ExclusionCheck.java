@@ -142,7 +142,7 @@ public final class ExclusionCheck {
         });
   }
 
-  /// Of two new rows the later one is at fault.
+  /// If both rows are new, the error blames the later one.
   private Pair laterFirst(Pair pair, List<@Nullable Object[]> rows) {
     return rows.indexOf(pair.row) < lastIndexOf(rows, pair.rival)
         ? new Pair(/* row= */ pair.rival, /* rival= */ pair.row)
