@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 ///
 /// libpq's variables describe the source, as they do for `pg_dump`, and `MASSIF_PASSWORD` the
 /// target. So neither server is sent the password of the other.
-final class Addresses {
+public final class Addresses {
   private static final String POSTGRES_PORT = "5432";
   private static final String APPLICATION_NAME = "massif import";
   private static final Set<String> FILES_OF_BOTH = Set.of("PGPASSFILE", "PGSERVICEFILE");
@@ -111,7 +111,7 @@ final class Addresses {
         address.value("dbname") == null ? address.with("dbname", sourceDatabase) : address, system);
   }
 
-  static ConnectionTarget complete(Map<String, String> keywords, Host system)
+  public static ConnectionTarget complete(Map<String, String> keywords, Host system)
       throws ShellException {
     ConnectionTarget address = ConnectionTarget.of(keywords, system, true);
     List<String> hosts = address.addresses();

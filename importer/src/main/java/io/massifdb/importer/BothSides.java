@@ -7,7 +7,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.LongAdder;
 
 /// Reads from a database and from its copy at once, and says now and then how far it is.
-final class BothSides {
+public final class BothSides {
   private final Server original;
   private final Server copy;
   private final Output out;
@@ -15,14 +15,14 @@ final class BothSides {
   private final Stopwatch lastProgress = new Stopwatch();
 
   /// What the two sides have answered.
-  record Pair<T>(T original, T copy) {}
+  public record Pair<T>(T original, T copy) {}
 
   /// Runs in a thread of its own for each side.
-  interface Reading<T> {
+  public interface Reading<T> {
     T from(Server server, LongAdder progress) throws ImportException;
   }
 
-  BothSides(Server original, Server copy, Output out) {
+  public BothSides(Server original, Server copy, Output out) {
     this.original = original;
     this.copy = copy;
     this.out = out;
@@ -33,12 +33,12 @@ final class BothSides {
     return rowsRead.sum();
   }
 
-  Pair<Checksum> checksums(String name, String query) throws ImportException {
+  public Pair<Checksum> checksums(String name, String query) throws ImportException {
     return read(name, (server, progress) -> Checksum.of(server, query, progress));
   }
 
   /// @param name says in messages what is being read
-  <T> Pair<T> read(String name, Reading<T> reading) throws ImportException {
+  public <T> Pair<T> read(String name, Reading<T> reading) throws ImportException {
     FutureTask<T> ofOriginal = start(reading, original, new LongAdder());
     FutureTask<T> ofCopy = start(reading, copy, rowsRead);
     T expected;

@@ -10,9 +10,9 @@ import java.util.concurrent.atomic.LongAdder;
 /// The number of a table's rows and the sum of their hashes, which does not depend on their order.
 ///
 /// The client hashes the text of `COPY`, so the check relies on no function of either server.
-record Checksum(long rows, long high, long low) {
+public record Checksum(long rows, long high, long low) {
   /// Takes a row as a line of `COPY` without its end, and the two halves of its hash.
-  interface Rows {
+  public interface Rows {
     void accept(byte[] line, long high, long low);
   }
 
@@ -32,7 +32,7 @@ record Checksum(long rows, long high, long low) {
   }
 
   /// Hashes the rows of a query, and holds only one at a time.
-  static void read(Server server, String query, LongAdder progress, Rows rows)
+  public static void read(Server server, String query, LongAdder progress, Rows rows)
       throws ImportException {
     MessageDigest digest = sha256();
     ByteArrayOutputStream open = new ByteArrayOutputStream();
@@ -70,7 +70,7 @@ record Checksum(long rows, long high, long low) {
             .formatted(table.name(), Output.count(rows, "row"), Output.count(target.rows, "row"));
   }
 
-  static MessageDigest sha256() {
+  public static MessageDigest sha256() {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {

@@ -128,7 +128,7 @@ public final class Import {
   }
 
   /// picocli repeats an argument that it does not expect.
-  static String withoutPasswords(String message) {
+  public static String withoutPasswords(String message) {
     return message
         .replaceAll("(?s)(://[^:/@]*:).*@", "$1***@")
         .replaceAll("(?s)(password\\s*=).*", "$1***");

@@ -1,14 +1,14 @@
 package io.massifdb.importer;
 
 /// The import cannot go on; the message is for the user.
-final class ImportException extends Exception {
+public final class ImportException extends Exception {
   private static final long serialVersionUID = 1;
 
   private final String sqlState;
   private final boolean passing;
   private final int position;
 
-  ImportException(String message) {
+  public ImportException(String message) {
     this(message, "", false);
   }
 
@@ -38,7 +38,7 @@ final class ImportException extends Exception {
     return position;
   }
 
-  String text() {
+  public String text() {
     return String.valueOf(getMessage());
   }
 

@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Prints whole lines, which read alike on a terminal and in a log.
-final class Output {
+public final class Output {
   /// How often a step that takes long says how far it is.
   static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
 
@@ -19,12 +19,12 @@ final class Output {
 
   private final PrintWriter writer;
 
-  Output(OutputStream stream) {
+  public Output(OutputStream stream) {
     writer = new PrintWriter(new OutputStreamWriter(stream, UTF_8), true);
   }
 
   /// Control characters are spelled out, so that no name can begin a line or steer the terminal.
-  void line(String text) {
+  public void line(String text) {
     writer.println(
         CONTROL
             .matcher(text)
@@ -35,7 +35,7 @@ final class Output {
     return control == '\n' ? "\\n" : String.format(Locale.ROOT, "\\x%02x", (int) control);
   }
 
-  static String count(long number, String noun) {
+  public static String count(long number, String noun) {
     return String.format(Locale.ROOT, "%,d %s%s", number, noun, number == 1 ? "" : "s");
   }
 }

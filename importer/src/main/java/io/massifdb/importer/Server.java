@@ -18,7 +18,7 @@ import org.postgresql.util.ServerErrorMessage;
 
 /// A session with one database of the source or the target. It connects at its first use, and again
 /// at the first use after a failure has ended it.
-final class Server implements AutoCloseable {
+public final class Server implements AutoCloseable {
   /// The settings of roles and databases must not end the import's work, hide rows from it, or
   /// change how values are written.
   private static final String SETTINGS =
@@ -77,7 +77,7 @@ final class Server implements AutoCloseable {
   }
 
   /// A further session with the same database.
-  Server another() {
+  public Server another() {
     Server another = new Server(side, address);
     another.scope = scope;
     return another;
@@ -110,37 +110,37 @@ final class Server implements AutoCloseable {
     return link != null;
   }
 
-  void run(String sql) throws ImportException {
+  public void run(String sql) throws ImportException {
     run(sql, _ -> {});
   }
 
-  void run(String sql, Consumer<SQLWarning> notices) throws ImportException {
+  public void run(String sql, Consumer<SQLWarning> notices) throws ImportException {
     call(open -> open.run(sql, notices));
   }
 
   /// The rows of the last statement, with the empty text for NULL.
-  List<List<String>> rows(String sql) throws ImportException {
+  public List<List<String>> rows(String sql) throws ImportException {
     ResultTable result = call(open -> open.run(sql));
     return result.rows().stream()
         .map(row -> row.stream().map(value -> Objects.requireNonNullElse(value, "")).toList())
         .toList();
   }
 
-  List<String> column(String sql) throws ImportException {
+  public List<String> column(String sql) throws ImportException {
     return rows(sql).stream().map(List::getFirst).toList();
   }
 
   /// The first value, or the empty text if there is no row.
-  String value(String sql) throws ImportException {
+  public String value(String sql) throws ImportException {
     List<String> values = column(sql);
     return values.isEmpty() ? "" : values.getFirst();
   }
 
-  boolean holds(String condition) throws ImportException {
+  public boolean holds(String condition) throws ImportException {
     return value("SELECT " + condition).equals("t");
   }
 
-  boolean isSuperuser() throws ImportException {
+  public boolean isSuperuser() throws ImportException {
     return holds("current_setting('is_superuser') = 'on'");
   }
 

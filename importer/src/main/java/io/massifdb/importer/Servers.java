@@ -12,14 +12,14 @@ import java.util.stream.Stream;
 
 /// The sessions that last as long as the command. Each side has a second one in a maintenance
 /// database, since the source's database may be closed and the target's may not exist yet.
-record Servers(Server source, Server sourceAdmin, Server target, Server targetAdmin)
+public record Servers(Server source, Server sourceAdmin, Server target, Server targetAdmin)
     implements AutoCloseable {
   /// A database that is missing, closed, or not for this user.
   private static final Set<String> TRY_ANOTHER_DATABASE =
       Set.of("3D000", "55000", "42501", "28000");
 
   /// Where to connect, and the environment in which to look for a password.
-  record Address(ConnectionTarget target, Host host) {}
+  public record Address(ConnectionTarget target, Host host) {}
 
   /// Finds the passwords and the maintenance databases.
   ///
@@ -47,7 +47,7 @@ record Servers(Server source, Server sourceAdmin, Server target, Server targetAd
         targetAdmin);
   }
 
-  static Server logIn(
+  public static Server logIn(
       String side, Address address, List<String> databases, Prompter passwords, Output errors)
       throws ImportException {
     Prompter asking = (prompt, secret) -> passwords.ask("(" + side + ") " + prompt, secret);

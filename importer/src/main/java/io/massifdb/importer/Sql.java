@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
 
 /// Puts users' text into SQL.
-final class Sql {
+public final class Sql {
   /// The condition that the schema `n` belongs to the application.
   static final String USER_SCHEMA = "n.nspname !~ '^pg_' AND n.nspname <> 'information_schema'";
 
@@ -36,12 +36,12 @@ final class Sql {
   }
 
   /// Every session of the import has `standard_conforming_strings` on.
-  static String literal(String text) {
+  public static String literal(String text) {
     return "'" + text.replace("'", "''") + "'";
   }
 
   /// Cuts a list into parts that are small enough for one statement.
-  static <T> List<List<T>> batches(List<T> items) {
+  public static <T> List<List<T>> batches(List<T> items) {
     return items.stream().gather(Gatherers.windowFixed(ITEMS_OF_A_STATEMENT)).toList();
   }
 }

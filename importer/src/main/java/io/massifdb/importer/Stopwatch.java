@@ -5,10 +5,10 @@ import java.util.Locale;
 import java.util.concurrent.locks.LockSupport;
 
 /// The time since a start, for deadlines and for what is done now and then.
-final class Stopwatch {
+public final class Stopwatch {
   private long startNanos = System.nanoTime();
 
-  boolean isPast(Duration limit) {
+  public boolean isPast(Duration limit) {
     return System.nanoTime() - startNanos >= limit.toNanos();
   }
 
@@ -25,7 +25,7 @@ final class Stopwatch {
     return String.format(Locale.ROOT, "%.2f s", (System.nanoTime() - startNanos) / 1e9);
   }
 
-  static void pause(Duration time) {
+  public static void pause(Duration time) {
     LockSupport.parkNanos(time.toNanos());
   }
 }

@@ -8,9 +8,6 @@
 /// `ImportState`, from which every later run resumes. A subscription (`Replication`) carries the
 /// rows. `Comparison` compares their `Checksum`s under load. `CutOver` closes the source's `Gate`
 /// and brings over what a subscription does not carry (`Unreplicated`). ADR 0112 gives the reasons.
-///
-/// [io.massifdb.importer.Compare] is the command `massif compare`, which checks a standby cluster
-/// with the same checksums; `StandbyCheck` has the order of its work (ADR 0124).
 @NullMarked
 package io.massifdb.importer;
 

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.changefeed.slot.Lsn;
-import io.massifdb.importer.StreamPosition;
+import io.massifdb.importer.compare.StreamPosition;
 import io.massifdb.kvapi.Timestamp;
 import java.io.InputStream;
 import java.sql.Connection;

@@ -2,8 +2,8 @@ package io.massifdb.distribution.processes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.massifdb.importer.Compare;
 import io.massifdb.importer.Import;
+import io.massifdb.importer.compare.Compare;
 import io.massifdb.server.embedded.EmbeddedCluster;
 import io.massifdb.shell.system.Prompter;
 import java.io.ByteArrayOutputStream;

@@ -1,5 +1,10 @@
-package io.massifdb.importer;
+package io.massifdb.importer.compare;
 
+import io.massifdb.importer.BothSides;
+import io.massifdb.importer.Checksum;
+import io.massifdb.importer.ImportException;
+import io.massifdb.importer.Output;
+import io.massifdb.importer.Server;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.massifdb.importer;
+package io.massifdb.importer.compare;
 
 import java.util.List;
 import java.util.Set;

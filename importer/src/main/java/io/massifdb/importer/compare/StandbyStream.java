@@ -1,5 +1,9 @@
-package io.massifdb.importer;
+package io.massifdb.importer.compare;
 
+import io.massifdb.importer.ImportException;
+import io.massifdb.importer.Server;
+import io.massifdb.importer.Sql;
+import io.massifdb.importer.Stopwatch;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

@@ -1,5 +1,6 @@
-package io.massifdb.importer;
+package io.massifdb.importer.compare;
 
+import io.massifdb.importer.Output;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;

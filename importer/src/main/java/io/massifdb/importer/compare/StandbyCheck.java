@@ -1,5 +1,9 @@
-package io.massifdb.importer;
+package io.massifdb.importer.compare;
 
+import io.massifdb.importer.BothSides;
+import io.massifdb.importer.ImportException;
+import io.massifdb.importer.Output;
+import io.massifdb.importer.Server;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,13 @@
-package io.massifdb.importer;
+package io.massifdb.importer.compare;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.massifdb.importer.Addresses;
+import io.massifdb.importer.Import;
+import io.massifdb.importer.ImportException;
+import io.massifdb.importer.Output;
+import io.massifdb.importer.Server;
+import io.massifdb.importer.Servers;
 import io.massifdb.shell.connection.ConnectionString;
 import io.massifdb.shell.connection.ConnectionTarget;
 import io.massifdb.shell.system.ControllingTerminal;

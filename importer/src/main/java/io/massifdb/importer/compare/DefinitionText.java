@@ -1,4 +1,4 @@
-package io.massifdb.importer;
+package io.massifdb.importer.compare;
 
 import io.massifdb.shell.input.SqlToken;
 import java.util.ArrayList;

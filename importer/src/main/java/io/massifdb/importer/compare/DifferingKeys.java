@@ -1,7 +1,12 @@
-package io.massifdb.importer;
+package io.massifdb.importer.compare;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.massifdb.importer.BothSides;
+import io.massifdb.importer.Checksum;
+import io.massifdb.importer.ImportException;
+import io.massifdb.importer.Output;
+import io.massifdb.importer.Server;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.ArrayList;

@@ -1,5 +1,8 @@
-package io.massifdb.importer;
+package io.massifdb.importer.compare;
 
+import io.massifdb.importer.ImportException;
+import io.massifdb.importer.Server;
+import io.massifdb.importer.Sql;
 import java.math.BigInteger;
 import java.util.HashSet;
 import java.util.List;
