@@ -71,11 +71,6 @@ final class TinyLimits {
       long bytes = 300L + intents.nextInt(2_000);
       settings = settings.withTransactions(settings.transactions().withBuffer(bytes));
     }
-    SeededRandom locks = random.split("locks");
-    if (locks.chance(0.3)) {
-      int listed = 2 + locks.nextInt(20);
-      settings = settings.withTransactions(settings.transactions().withListedLocks(listed));
-    }
     SeededRandom history = random.split("history");
     if (history.chance(0.7) || wanted.contains(TinyLimit.VERSIONS)) {
       settings = settings.withMvcc(settings.mvcc().withHistory(history(history)));
@@ -127,6 +122,10 @@ final class TinyLimits {
     }
     if (random.chance(0.5)) {
       tiny = tiny.withPages(20L << random.nextInt(5));
+    }
+    SeededRandom locks = random.split("locks");
+    if (locks.chance(0.7)) {
+      tiny = tiny.withListedLocks(2 + locks.nextInt(20));
     }
     return random.chance(0.5) ? tiny.withReadSpans(1 + random.nextInt(4)) : tiny;
   }
