@@ -196,6 +196,9 @@ final class RoutineBodies {
       report.warn(text);
     } else {
       report.block(text);
+      report.warn(
+          "change each routine that would fail, or pass --trust-routine if its faulty statement"
+              + " never runs");
     }
   }
 

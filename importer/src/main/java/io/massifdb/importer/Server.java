@@ -72,7 +72,7 @@ public final class Server implements AutoCloseable {
     return address;
   }
 
-  String database() {
+  public String database() {
     return address.database();
   }
 

@@ -17,6 +17,7 @@ final class Trial {
   private static final Set<String> UNDEFINED = Set.of("42P01", "42883", "3F000", "42704");
 
   private final Server target;
+  private final boolean leavesOut;
   private final Report report;
 
   /// The names in the heads of the statements that failed.
@@ -24,7 +25,8 @@ final class Trial {
 
   private int consequences;
 
-  private Trial(Server target, Report report) {
+  private Trial(Server target, boolean leavesOut, Report report) {
+    this.leavesOut = leavesOut;
     this.target = target;
     this.report = report;
   }
@@ -49,7 +51,7 @@ final class Trial {
       admin.run("CREATE DATABASE " + Sql.name(scratch));
     }
     try (Server target = inPlace ? servers.target().another() : admin.with("dbname", scratch)) {
-      Trial trial = new Trial(target, report);
+      Trial trial = new Trial(target, !servers.source().scope().isEverything(), report);
       trial.subscribe(probe);
       Constants constants = new Constants(servers.source(), trial);
       trial.run(globals, dump, constants);
@@ -159,7 +161,10 @@ final class Trial {
     if (consequence) {
       consequences++;
     } else {
-      report.block(Excerpt.refusal(statement, failure));
+      boolean mayBeLeftOut = leavesOut && UNDEFINED.contains(failure.sqlState());
+      report.block(
+          Excerpt.refusal(statement, failure)
+              + (mayBeLeftOut ? "; if it needs what is left out, leave it out too" : ""));
     }
     if (tokens.getFirst().is("CREATE")) {
       // pg_dump writes key words in upper case, so the first other word begins the name.

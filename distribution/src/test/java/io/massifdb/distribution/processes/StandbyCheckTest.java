@@ -183,7 +183,8 @@ class StandbyCheckTest {
     assertThat(
             compare("keys", "--ignore", "rows of *e*", "--ignore=rows of public.many").succeeded())
         .contains("Not compared: rows of public.heap, because of --ignore");
-    assertThat(compare("keys", "--no-rows").succeeded()).contains("Not compared: rows and large");
+    assertThat(compare("keys", "--no-rows", "--ignore", "typo").succeeded())
+        .contains("Not compared: rows and large", "Unused: --ignore 'typo'");
   }
 
   @Test
@@ -310,7 +311,7 @@ class StandbyCheckTest {
   @Test
   void aStandbyThatDoesNotFollowFailsWithTheReason() throws Exception {
     create("stuck", "CREATE TABLE t (id int PRIMARY KEY)");
-    assertThat(compare("stuck").failed(1)).contains("has no subscription");
+    assertThat(compare("stuck").failed(1)).contains("database stuck has no subscription");
     subscribe("stuck", EVERYTHING);
     compare("stuck", "--no-rows").succeeded();
     assertThat(

@@ -144,6 +144,15 @@ class StandbyTest {
               """,
               "> exit code 1"),
           new Step(
+              "a subscription that is stuck",
+              """
+              standby -c 'DELETE FROM events_2026'
+              primary -c 'ALTER TABLE events_2026 REPLICA IDENTITY FULL' -c 'UPDATE events_2026 SET what = what'
+              catch_up || echo '> stuck'
+              @Copy a table again
+              """,
+              "> stuck"),
+          new Step(
               "RESTORE after DROP",
               """
               moment=$(primary -c 'SELECT massif_cluster_time()')

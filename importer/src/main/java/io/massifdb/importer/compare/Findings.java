@@ -2,13 +2,18 @@ package io.massifdb.importer.compare;
 
 import io.massifdb.importer.Output;
 import java.util.Arrays;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// Prints what a check of a standby finds, as it is found, and counts the differences.
 final class Findings {
-  private final List<Pattern> ignored;
+  private final Map<String, Pattern> ignored = new LinkedHashMap<>();
+  private final Set<String> used = new HashSet<>();
   private final boolean switchover;
   private final Output out;
   private int differences;
@@ -16,7 +21,7 @@ final class Findings {
 
   /// @param ignored names of objects, in which `*` stands for any text
   Findings(List<String> ignored, boolean switchover, Output out) {
-    this.ignored = ignored.stream().map(Findings::pattern).toList();
+    ignored.forEach(name -> this.ignored.put(name, pattern(name)));
     this.switchover = switchover;
     this.out = out;
   }
@@ -28,7 +33,13 @@ final class Findings {
   }
 
   boolean ignores(String object) {
-    return ignored.stream().anyMatch(it -> it.matcher(object).matches());
+    List<String> matching =
+        ignored.entrySet().stream()
+            .filter(it -> it.getValue().matcher(object).matches())
+            .map(Map.Entry::getKey)
+            .toList();
+    used.addAll(matching);
+    return !matching.isEmpty();
   }
 
   void differs(String object, String how) {
@@ -61,6 +72,9 @@ final class Findings {
 
   /// Prints the verdict, and returns whether nothing differs.
   boolean conclude(String compared) {
+    ignored.keySet().stream()
+        .filter(name -> !used.contains(name))
+        .forEach(name -> out.line("Unused: --ignore '" + name + "' has matched nothing"));
     if (differences > 0) {
       out.line("The standby differs from the primary: " + Output.count(differences, "difference"));
     } else if (pending > 0) {

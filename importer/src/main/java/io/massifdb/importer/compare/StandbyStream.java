@@ -54,9 +54,12 @@ final class StandbyStream {
                 + (wanted == null ? "" : " AND subname = " + Sql.literal(wanted)));
     if (found.isEmpty()) {
       throw new ImportException(
-          wanted == null
-              ? "the standby's database has no subscription; name the primary first"
-              : "the standby's database has no subscription " + wanted);
+          "the standby's database %s has no subscription%s"
+              .formatted(
+                  standby.database(),
+                  wanted == null
+                      ? "; name the database in both addresses, and the primary first"
+                      : " " + wanted));
     }
     if (found.size() > 1) {
       throw new ImportException(
@@ -78,9 +81,13 @@ final class StandbyStream {
         return point;
       }
       if (waiting.isPast(patience)) {
+        String error = lastError();
         throw new ImportException(
-            "the standby has not caught up within %s s, which --wait can raise%s%s"
-                .formatted(patience.toSeconds(), awaitedCopies(), lastError()));
+            "the standby has not caught up within %s s%s%s"
+                .formatted(
+                    patience.toSeconds(),
+                    awaitedCopies(),
+                    error.isEmpty() ? "; --wait allows more" : error));
       }
     }
   }
@@ -145,7 +152,11 @@ final class StandbyStream {
 
   private String lastError() throws ImportException {
     String error = standby.value("SELECT last_error FROM pg_stat_subscription WHERE subid = " + id);
-    return error.isEmpty() ? "" : "; its last error is: " + error;
+    // The hint offers to skip the transaction, after which a standby would differ.
+    return error.isEmpty()
+        ? ""
+        : "; remove the cause of its last error, or copy the table again: "
+            + error.lines().filter(it -> !it.startsWith("HINT:")).collect(Collectors.joining(" "));
   }
 
   /// Reports the tables whose next changes would not arrive, even if their rows are equal now.
