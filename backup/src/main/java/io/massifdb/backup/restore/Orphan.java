@@ -1,6 +1,5 @@
 package io.massifdb.backup.restore;
 
-import io.massifdb.expression.datatype.CanonicalText;
 import io.massifdb.backup.restore.catalog.IdMap;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.Definition;
@@ -18,9 +17,8 @@ import io.massifdb.ddl.definition.Definitions;
 import io.massifdb.ddl.partition.PartitionUpkeep;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.datatype.TextFormat;
+import io.massifdb.expression.datatype.CanonicalText;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlengine.statement.job.JobTransaction;

@@ -102,8 +102,11 @@ final class RestoredBounds {
       partitioning =
           partitioning
               .withPartitions(
-                  Each.map(partitioning.partitions(), it -> renumbered(it, key.type(), type, renumbering)))
-              .withLeaving(leaving == null ? null : renumbered(leaving, key.type(), type, renumbering));
+                  Each.map(
+                      partitioning.partitions(),
+                      it -> renumbered(it, key.type(), type, renumbering)))
+              .withLeaving(
+                  leaving == null ? null : renumbered(leaving, key.type(), type, renumbering));
       List<Partitioning.Partition> ordered =
           PartitionScheme.of(table.withPartitioning(partitioning)).reordered();
       result = result.with(table.withPartitioning(partitioning.withPartitions(ordered)));
