@@ -80,11 +80,20 @@ final class SynchronousGroup implements ReplicaGroup {
   }
 
   void holdBack(boolean holds) {
-    holdsBack = holds;
-    if (!holds) {
-      List<Runnable> all = new ArrayList<>(heldBack);
-      heldBack.clear();
-      all.forEach(Runnable::run);
+    if (holds) {
+      holdsBack = true;
+      return;
+    }
+    for (Runnable next = nextHeldBack(); next != null; next = nextHeldBack()) {
+      next.run();
+    }
+  }
+
+  /// Later proposals queue until the earlier ones are applied, since a log keeps their order.
+  private @Nullable Runnable nextHeldBack() {
+    synchronized (heldBack) {
+      holdsBack = !heldBack.isEmpty();
+      return heldBack.isEmpty() ? null : heldBack.removeFirst();
     }
   }
 
@@ -119,11 +128,13 @@ final class SynchronousGroup implements ReplicaGroup {
           ApplyResult application = applyEntry(proposedTerm, command);
           outcome.complete(new ProposalOutcome.Applied(index, application.result()));
         };
-    if (holdsBack) {
-      heldBack.add(commit);
-    } else {
-      commit.run();
+    synchronized (heldBack) {
+      if (holdsBack) {
+        heldBack.add(commit);
+        return outcome;
+      }
     }
+    commit.run();
     return outcome;
   }
 
