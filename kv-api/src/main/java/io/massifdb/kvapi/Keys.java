@@ -86,7 +86,20 @@ public final class Keys {
 
   /// The two ids with which all keys of an index start.
   public static Key indexPrefix(Key key) {
-    return new Key(Arrays.copyOf(key.bytes(), endOfId(key, endOfId(key, 0))));
+    return new Key(Arrays.copyOf(key.bytes(), indexPrefixLength(key)));
+  }
+
+  /// Returns the length of the key's [#indexPrefix].
+  public static int indexPrefixLength(Key key) {
+    return endOfId(key, endOfId(key, 0));
+  }
+
+  /// Whether all keys of the span have the same [#indexPrefix].
+  public static boolean isWithinOneIndex(KeySpan span) {
+    Key prefix = indexPrefix(span.start());
+    // A start that ends before its second id does is followed by keys with longer prefixes.
+    return indexPrefixLength(prefix.next()) == prefix.length()
+        && span.end().compareTo(prefix.prefixEnd()) <= 0;
   }
 
   private static int endOfId(Key key, int start) {

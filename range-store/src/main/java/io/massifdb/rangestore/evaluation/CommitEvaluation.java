@@ -114,11 +114,12 @@ final class CommitEvaluation {
     boolean readsElsewhere =
         form.readsElsewhere()
             || !form.reads().stream().allMatch(evaluation.state().span()::contains);
-    if (readsElsewhere || !fitOnePage(form.reads(), at)) {
+    List<RefreshPage> pages = readsElsewhere ? null : inOnePage(form.reads(), at);
+    if (pages == null) {
       return push(fresh);
     }
-    for (KeySpan span : form.reads()) {
-      Answer refused = ReadEvaluation.validate(evaluation, span, at, fresh);
+    for (RefreshPage page : pages) {
+      Answer refused = page.validate(fresh);
       if (refused != null || evaluation.conflict() != null) {
         return refused;
       }
@@ -127,11 +128,18 @@ final class CommitEvaluation {
     return commitInPlace(fresh);
   }
 
-  /// Larger reads are left to the gateway, which refreshes them page by page.
-  private boolean fitOnePage(List<KeySpan> reads, Timestamp from) {
-    return reads.stream()
-        .allMatch(
-            span -> span.equals(evaluation.page.spendOnRefresh(evaluation.reader, span, from)));
+  /// Returns null for larger reads. They are left to the gateway, which refreshes them page by
+  /// page.
+  private @Nullable List<RefreshPage> inOnePage(List<KeySpan> reads, Timestamp from) {
+    List<RefreshPage> pages = new ArrayList<>();
+    for (KeySpan span : reads) {
+      RefreshPage page = RefreshPage.leading(evaluation, span, from);
+      if (page == null || !page.span().equals(span)) {
+        return null;
+      }
+      pages.add(page);
+    }
+    return pages;
   }
 
   private Answer commitInPlace(Timestamp at) {

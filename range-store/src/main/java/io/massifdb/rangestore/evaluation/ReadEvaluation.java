@@ -1,7 +1,6 @@
 package io.massifdb.rangestore.evaluation;
 
 import io.massifdb.kvapi.Answer;
-import io.massifdb.kvapi.Contention;
 import io.massifdb.kvapi.DepartedRow;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
@@ -21,7 +20,6 @@ import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.rangestore.mvcc.BlockLoads;
 import io.massifdb.rangestore.mvcc.CachedScan;
 import io.massifdb.rangestore.mvcc.Intent;
-import io.massifdb.rangestore.mvcc.IntentCursor;
 import io.massifdb.rangestore.mvcc.MvccReader;
 import io.massifdb.rangestore.mvcc.MvccScan;
 import io.massifdb.rangestore.mvcc.RowCache;
@@ -456,7 +454,7 @@ public final class ReadEvaluation {
     return newest != null && newest.value() == null;
   }
 
-  private static Answer tooOld(BatchEvaluation evaluation, Timestamp at) {
+  static Answer tooOld(BatchEvaluation evaluation, Timestamp at) {
     return evaluation.refuse(
         Answer.Reason.TOO_OLD, "timestamp " + at + " is below the garbage collection threshold");
   }
@@ -467,11 +465,11 @@ public final class ReadEvaluation {
       return Objects.requireNonNullElse(evaluation.refuseLostLock(refresh), new Answer.Done());
     }
     KeySpan span = refresh.span();
-    KeySpan page = evaluation.page.spendOnRefresh(evaluation.reader, span, refresh.from());
+    RefreshPage page = RefreshPage.leading(evaluation, span, refresh.from());
     if (page == null) {
       return new Answer.Partial(span.start());
     }
-    Answer refused = validate(evaluation, page, refresh.from(), refresh.to());
+    Answer refused = page.validate(refresh.to());
     BatchEvaluation.Conflict met = evaluation.conflict();
     if (met != null && refresh.patient()) {
       return evaluation.conflict(
@@ -480,56 +478,8 @@ public final class ReadEvaluation {
     if (refused != null || evaluation.conflict() != null) {
       return refused;
     }
-    evaluation.lease.cache().add(page, refresh.to(), evaluation.own());
-    return page.equals(span) ? new Answer.Done() : new Answer.Partial(page.end());
-  }
-
-  /// Returns a refusal if a read of the span at `from` is not valid at `to`. Returns null if it is
-  /// valid, or if a conflict was recorded.
-  static @Nullable Answer validate(
-      BatchEvaluation evaluation, KeySpan span, Timestamp from, Timestamp to) {
-    Map<Key, Intent> foreign = foreignIntents(evaluation, span, from, to);
-    boolean changed =
-        foreign.size() == 1
-            && evaluation.attempt.committedAt(foreign.values().iterator().next()) != null;
-    if (!changed && !foreign.isEmpty()) {
-      return evaluation.conflict(BatchEvaluation.Conflict.ofRefresh(foreign, to));
-    }
-    changed = changed || evaluation.reader.hasForeignVersion(span, from, to, evaluation.own());
-    if (evaluation.isBelowGcThreshold(from)) {
-      return tooOld(evaluation, from);
-    }
-    if (!changed) {
-      return null;
-    }
-    if (foreign.isEmpty()) {
-      return evaluation.refuseChanged(
-          evaluation.reader.firstChange(span, from, to, evaluation.own()));
-    }
-    Map.Entry<Key, Intent> committed = foreign.entrySet().iterator().next();
-    return evaluation.refuseChanged(
-        Contention.changed(committed.getKey(), committed.getValue().transaction()));
-  }
-
-  /// Returns one intent that is committed in `(from, to]`, or else the first few that may still
-  /// commit at or below `to`, even if they were written below `from` (scenario F26).
-  private static Map<Key, Intent> foreignIntents(
-      BatchEvaluation evaluation, KeySpan span, Timestamp from, Timestamp to) {
-    Map<Key, Intent> found = new LinkedHashMap<>();
-    try (IntentCursor cursor = evaluation.reader.intentsIn(span)) {
-      while (found.size() <= evaluation.reader.intents().limits().many() && cursor.advance()) {
-        Intent intent = cursor.intent();
-        if (evaluation.attempt.hides(intent, to, evaluation.own())) {
-          found.put(cursor.key(), intent);
-          continue;
-        }
-        Timestamp committed = evaluation.attempt.committedAt(intent);
-        if (committed != null && committed.isAfter(from) && !committed.isAfter(to)) {
-          return Map.of(cursor.key(), intent);
-        }
-      }
-    }
-    return found;
+    evaluation.lease.cache().add(page.span(), refresh.to(), evaluation.own());
+    return page.span().equals(span) ? new Answer.Done() : new Answer.Partial(page.span().end());
   }
 
   Answer queryIntent(BatchEvaluation evaluation, Request.QueryIntent query) {

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /// An upper bound for the newest version of each key, kept in memory. Most rows that a transaction
 /// writes were not written since it began. Then the engine need not be searched for a newer version
-/// (R4) or for one of its own (R9).
+/// (R4) or for one of its own (R9). A second bound for each index spares a refresh its walk over
+/// the rows (R5).
 ///
 /// Keys share slots, so a bound may be too high, which costs a lookup. This is the cache of the
 /// lease, so the applier reports each version before the engine holds it. Thread-safe.
@@ -26,6 +27,7 @@ public final class RecentWrites implements VersionCache {
 
   private final AtomicLongArray newest = new AtomicLongArray(PLACES);
 
+  private final IndexBounds indexes = new IndexBounds();
   private final AtomicReference<@Nullable ChangeLog> log = new AtomicReference<>();
   private final ReentrantLock opening = new ReentrantLock();
 
@@ -34,7 +36,7 @@ public final class RecentWrites implements VersionCache {
   /// @param before an upper bound for all versions at the start of the lease
   public RecentWrites(Timestamp before, @Nullable CacheCheck check) {
     this.check = check;
-    raiseAll(before);
+    raiseAll(KeySpan.ALL, before);
   }
 
   @Override
@@ -44,10 +46,11 @@ public final class RecentWrites implements VersionCache {
 
   @Override
   public void replaced(KeySpan span, Timestamp newest) {
-    raiseAll(newest);
+    raiseAll(span, newest);
   }
 
-  private void raiseAll(Timestamp to) {
+  private void raiseAll(KeySpan span, Timestamp to) {
+    indexes.raiseSpan(span, to);
     for (int i = 0; i < PLACES; i++) {
       newest.accumulateAndGet(i, to.value(), Math::max);
     }
@@ -63,6 +66,7 @@ public final class RecentWrites implements VersionCache {
     for (VersionChange change : changes) {
       if (change.adds()) {
         newest.accumulateAndGet(place(change.key()), change.at().value(), Math::max);
+        indexes.raise(change.key(), change.at());
         highest = Timestamp.max(highest, change.at());
       }
     }
@@ -118,6 +122,15 @@ public final class RecentWrites implements VersionCache {
     boolean isUnwritten = isBelow(key, at);
     if (isUnwritten && check != null && check.isOn()) {
       check.unwritten(key, at, () -> isBelow(key, at));
+    }
+    return isUnwritten;
+  }
+
+  /// Whether the span certainly has no version above `at`.
+  public boolean isUnwrittenAfter(KeySpan span, Timestamp at) {
+    boolean isUnwritten = indexes.isAtOrBelow(span, at);
+    if (isUnwritten && check != null && check.isOn()) {
+      check.unwrittenAfter(span, at, () -> indexes.isAtOrBelow(span, at));
     }
     return isUnwritten;
   }

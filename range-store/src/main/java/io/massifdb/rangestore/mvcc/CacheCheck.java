@@ -85,6 +85,14 @@ public final class CacheCheck {
     });
   }
 
+  /// Checks the claim that the span has no version above `at`.
+  public void unwrittenAfter(KeySpan span, Timestamp at, BooleanSupplier isClaimed) {
+    verify(() ->
+        reader().hasForeignVersion(span, at, Timestamp.MAX, null) && isClaimed.getAsBoolean()
+            ? span + " counts as unwritten after " + at + ", but has a newer version"
+            : null);
+  }
+
   /// Checks that the span has no live row, and no version above `since`.
   void deadSpan(KeySpan span, Timestamp since, BooleanSupplier isCached) {
     verify(() -> {

@@ -38,6 +38,14 @@ public final class PageBudget {
     return isSpent() ? null : leadingIntents(reader, leadingRows(reader, span, from));
   }
 
+  /// Like [#spendOnRefresh], for a span whose rows the refresh need not look at.
+  public @Nullable KeySpan spendOnIntents(MvccReader reader, KeySpan span) {
+    if (span.isPoint()) {
+      return span;
+    }
+    return isSpent() ? null : leadingIntents(reader, span);
+  }
+
   /// Walks the span as the refresh will, so that rows which it need not look at cost nothing: those
   /// in known dead spans, and those that have moved to HISTORY.
   private KeySpan leadingRows(MvccReader reader, KeySpan span, Timestamp from) {

@@ -155,12 +155,15 @@ class LargeTransactionTest {
     loader.onePhase(forAllRows(i -> loader.put(row(i), "old")));
     assertThat(commitAboveAReader(new KeySpan(SPAN.start(), key(row(PAGE)))))
         .isInstanceOf(Answer.Committed.class);
-    assertThat(commitAboveAReader(SPAN)).isInstanceOf(Answer.Pushed.class);
+    assertThat(commitAboveAReader(new KeySpan(SPAN.start(), key(row(ROWS)))))
+        .isInstanceOf(Answer.Pushed.class);
   }
 
   private Answer commitAboveAReader(KeySpan read) {
     Client writer = harness.begin();
     harness.begin().read("a");
+    // A refresh walks the rows only if their index was written, here outside of the span.
+    harness.write("bz", "new");
     return writer.onePhase(List.of(read), false, writer.put("a", "1"));
   }
 

@@ -254,6 +254,9 @@ public enum PlantedBug {
   RECENT_WRITE_FORGOTTEN(
       "a version does not raise the lease's bound for its key",
       without("rangestore.lease.RecentWrites", "changed", "accumulateAndGet", false)),
+  INDEX_WRITE_FORGOTTEN(
+      "a version does not raise the lease's bound for its index",
+      without("rangestore.lease.RecentWrites", "changed", "raise", false)),
   CHANGE_NOT_LOGGED(
       "a version does not reach the log of written keys",
       without("rangestore.lease.RecentWrites", "changed", "add", false)),
@@ -267,7 +270,7 @@ public enum PlantedBug {
       no("rangestore.mvcc.MvccReader", "hasForeignVersion")),
   REFRESH_SEES_NO_INTENTS(
       "a refresh overlooks intents of others",
-      no("rangestore.evaluation.ReadEvaluation", "foreignIntents")),
+      no("rangestore.evaluation.RefreshPage", "foreignIntents")),
   READ_SPANS_LOST("a transaction forgets what it read", no("txnlayer.footprint.ReadSpans", "add")),
   PARENT_NOT_LOOKED_FOR(
       "a commit that moves takes the rows that it refers to for present",
