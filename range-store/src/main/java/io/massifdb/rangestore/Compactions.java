@@ -6,7 +6,7 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.Scheduler;
-import io.massifdb.rangestore.mvcc.TombstoneStretches.Stretch;
+import io.massifdb.rangestore.versions.TombstoneStretches.Stretch;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;

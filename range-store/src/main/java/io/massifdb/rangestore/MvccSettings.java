@@ -1,6 +1,6 @@
 package io.massifdb.rangestore;
 
-import io.massifdb.rangestore.mvcc.IntentLimits;
+import io.massifdb.rangestore.intents.IntentLimits;
 import java.time.Duration;
 
 /// How long old versions are kept, and how far closed timestamps lag.

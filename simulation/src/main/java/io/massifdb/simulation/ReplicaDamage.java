@@ -4,7 +4,7 @@ import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.rangestore.ReplicaStatus;
-import io.massifdb.rangestore.mvcc.LocalKeys;
+import io.massifdb.rangestore.encoding.LocalKeys;
 import io.massifdb.testkit.SeededRandom;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

@@ -5,7 +5,7 @@ import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.kvapi.seam.EngineReader;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
-import io.massifdb.rangestore.mvcc.IntentRun;
+import io.massifdb.rangestore.intents.IntentRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

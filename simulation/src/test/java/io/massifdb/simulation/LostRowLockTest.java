@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.massifdb.expression.SqlException;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Keys;
-import io.massifdb.rangestore.mvcc.IntentLimits;
+import io.massifdb.rangestore.intents.IntentLimits;
 import io.massifdb.server.node.NodeSettings;
 import java.time.Duration;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
-import io.massifdb.rangestore.mvcc.Intent;
+import io.massifdb.rangestore.intents.Intent;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

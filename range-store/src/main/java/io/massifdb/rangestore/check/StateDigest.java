@@ -6,7 +6,7 @@ import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.kvapi.seam.EngineReader;
-import io.massifdb.rangestore.mvcc.LocalKeys;
+import io.massifdb.rangestore.encoding.LocalKeys;
 import io.massifdb.rangestore.replication.EngineSpan;
 import io.massifdb.rangestore.state.StatePin;
 import io.massifdb.rangestore.state.StoredRange;

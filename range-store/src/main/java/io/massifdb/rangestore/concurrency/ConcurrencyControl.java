@@ -9,7 +9,7 @@ import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.port.KeyLock;
 import io.massifdb.kvapi.seam.Clock;
-import io.massifdb.rangestore.mvcc.Intent;
+import io.massifdb.rangestore.intents.Intent;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package io.massifdb.rangestore.concurrency;
 
-import io.massifdb.rangestore.mvcc.IntentLimits;
+import io.massifdb.rangestore.intents.IntentLimits;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// Counts the row locks of a store. When they reach the limit, a transaction that already holds

@@ -7,7 +7,7 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.port.KeyLock;
-import io.massifdb.rangestore.mvcc.Intent;
+import io.massifdb.rangestore.intents.Intent;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;

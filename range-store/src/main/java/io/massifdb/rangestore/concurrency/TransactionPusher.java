@@ -10,7 +10,7 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.port.KvSender;
 import io.massifdb.rangestore.concurrency.FinishedTransactions.Outcome;
-import io.massifdb.rangestore.mvcc.Intent;
+import io.massifdb.rangestore.intents.Intent;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

@@ -7,7 +7,7 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.StagedWrite;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
-import io.massifdb.rangestore.mvcc.LocalKeys;
+import io.massifdb.rangestore.encoding.LocalKeys;
 import io.massifdb.rangestore.mvcc.TransactionRecord;
 import java.util.ArrayList;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.port.ScanEvaluator;
 import io.massifdb.kvapi.seam.Clock;
-import io.massifdb.rangestore.mvcc.Intent;
+import io.massifdb.rangestore.intents.Intent;
 import io.massifdb.rangestore.mvcc.RowCache;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -5,12 +5,12 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Request;
 import io.massifdb.rangestore.concurrency.FinishedTransactions.Outcome;
-import io.massifdb.rangestore.mvcc.Intent;
-import io.massifdb.rangestore.mvcc.IntentCursor;
-import io.massifdb.rangestore.mvcc.IntentLimits;
-import io.massifdb.rangestore.mvcc.RunDirectory;
+import io.massifdb.rangestore.intents.Intent;
+import io.massifdb.rangestore.intents.IntentCursor;
+import io.massifdb.rangestore.intents.IntentLimits;
+import io.massifdb.rangestore.intents.RunDirectory;
 import io.massifdb.rangestore.mvcc.TransactionRecord;
-import io.massifdb.rangestore.mvcc.Version;
+import io.massifdb.rangestore.versions.Version;
 import org.jspecify.annotations.Nullable;
 
 /// Resolves and trims the intents of a span. One batch does one page, and answers [Answer.Partial]

@@ -3,7 +3,7 @@ package io.massifdb.rangestore.evaluation;
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Timestamp;
-import io.massifdb.rangestore.mvcc.Intent;
+import io.massifdb.rangestore.intents.Intent;
 import org.jspecify.annotations.Nullable;
 
 /// A write of the batch and its placement, decided before anything is written.

@@ -4,8 +4,8 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.rangestore.concurrency.LatchSpan;
-import io.massifdb.rangestore.mvcc.IntentIndex;
-import io.massifdb.rangestore.mvcc.RunDirectory;
+import io.massifdb.rangestore.intents.IntentIndex;
+import io.massifdb.rangestore.intents.RunDirectory;
 import java.util.List;
 
 /// The latches that runs of intents need. A command makes, rewrites or resolves a run only under a

@@ -1,5 +1,9 @@
 package io.massifdb.rangestore.mvcc;
 
+import io.massifdb.rangestore.encoding.ByteSource;
+import io.massifdb.rangestore.intents.IntentIndex;
+import io.massifdb.rangestore.encoding.ByteSink;
+
 import io.massifdb.kvapi.seam.EngineReader;
 import io.massifdb.kvapi.seam.WriteBatch;
 

@@ -1,5 +1,19 @@
 package io.massifdb.rangestore.mvcc;
 
+import io.massifdb.rangestore.versions.AllVersions;
+import io.massifdb.rangestore.versions.VersionCursor;
+import io.massifdb.rangestore.intents.IntentCursor;
+import io.massifdb.rangestore.versions.Version;
+import io.massifdb.rangestore.versions.RangeHistory;
+import io.massifdb.rangestore.versions.VersionProbe;
+import io.massifdb.rangestore.versions.ReverseCursor;
+import io.massifdb.rangestore.intents.IntentReader;
+import io.massifdb.rangestore.encoding.LocalKeys;
+import io.massifdb.rangestore.intents.IntentIndex;
+import io.massifdb.rangestore.versions.ForwardCursor;
+import io.massifdb.rangestore.intents.Intent;
+import io.massifdb.rangestore.versions.VersionKey;
+
 import io.massifdb.kvapi.Contention;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
@@ -211,7 +225,7 @@ public final class MvccReader {
     return intentsIn(span, false);
   }
 
-  IntentCursor intentsIn(KeySpan span, boolean reverse) {
+  public IntentCursor intentsIn(KeySpan span, boolean reverse) {
     return intentReader.all(span, reverse);
   }
 

@@ -1,5 +1,11 @@
 package io.massifdb.rangestore.mvcc;
 
+import io.massifdb.rangestore.versions.Version;
+import io.massifdb.rangestore.encoding.LocalKeys;
+import io.massifdb.rangestore.intents.Intent;
+import io.massifdb.rangestore.intents.IntentRun;
+import io.massifdb.rangestore.versions.VersionKey;
+
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.RangeStatistics;

@@ -1,5 +1,16 @@
 package io.massifdb.rangestore.mvcc;
 
+import io.massifdb.rangestore.intents.IntentCursor;
+import io.massifdb.rangestore.versions.Version;
+import io.massifdb.rangestore.encoding.ByteSource;
+import io.massifdb.rangestore.intents.IntentReader;
+import io.massifdb.rangestore.intents.IntentIndex;
+import io.massifdb.rangestore.intents.RunDirectory;
+import io.massifdb.rangestore.encoding.ByteSink;
+import io.massifdb.rangestore.intents.Intent;
+import io.massifdb.rangestore.intents.IntentRun;
+import io.massifdb.rangestore.versions.VersionKey;
+
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;

@@ -1,5 +1,9 @@
 package io.massifdb.rangestore.mvcc;
 
+import io.massifdb.rangestore.intents.IntentReader;
+import io.massifdb.rangestore.intents.RunDirectory;
+import io.massifdb.rangestore.intents.IntentRun;
+
 import io.massifdb.kvapi.Key;
 import java.util.List;
 

@@ -1,5 +1,8 @@
 package io.massifdb.rangestore.mvcc;
 
+import io.massifdb.rangestore.versions.Version;
+import io.massifdb.rangestore.intents.Intent;
+
 import io.massifdb.kvapi.JournalKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.RangeStatistics;

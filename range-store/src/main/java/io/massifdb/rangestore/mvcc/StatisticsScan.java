@@ -1,5 +1,11 @@
 package io.massifdb.rangestore.mvcc;
 
+import io.massifdb.rangestore.versions.AllVersions;
+import io.massifdb.rangestore.versions.Version;
+import io.massifdb.rangestore.intents.StoredIntents;
+import io.massifdb.rangestore.intents.IntentRun;
+import io.massifdb.rangestore.versions.VersionKey;
+
 import io.massifdb.kvapi.JournalKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;

@@ -1,5 +1,8 @@
 package io.massifdb.rangestore.mvcc;
 
+import io.massifdb.rangestore.encoding.ByteSource;
+import io.massifdb.rangestore.encoding.ByteSink;
+
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.StagedWrite;
@@ -15,7 +18,7 @@ import java.util.List;
 /// - Abort or silence turns an absent or PENDING record into ABORTED. Only the coordinator or
 ///   recovery aborts a STAGING one.
 ///
-/// It is stored in family META at [LocalKeys#record]: a status byte, and an 8-byte timestamp unless
+/// It is stored in family META at `LocalKeys.record`: a status byte, and an 8-byte timestamp unless
 /// ABORTED. STAGING adds its writes (key, 4-byte sequence) and flushed spans, and COMMITTED the
 /// spans to resolve. Each list starts with a varint count.
 public sealed interface TransactionRecord {

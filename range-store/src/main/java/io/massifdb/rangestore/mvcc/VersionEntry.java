@@ -1,5 +1,7 @@
 package io.massifdb.rangestore.mvcc;
 
+import io.massifdb.rangestore.versions.Version;
+
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Timestamp;
 import java.nio.ByteBuffer;

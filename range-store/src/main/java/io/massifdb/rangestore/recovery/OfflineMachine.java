@@ -10,7 +10,7 @@ import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.rangestore.loop.RaftLoop;
 import io.massifdb.rangestore.loop.StoredGroups;
-import io.massifdb.rangestore.mvcc.IntentLimits;
+import io.massifdb.rangestore.intents.IntentLimits;
 import io.massifdb.rangestore.mvcc.StoreCaches;
 import io.massifdb.rangestore.replication.RangeStateMachine;
 import io.massifdb.rangestore.state.Applier;

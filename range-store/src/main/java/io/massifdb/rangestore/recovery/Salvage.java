@@ -10,7 +10,7 @@ import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.rangestore.engine.EngineFailure;
 import io.massifdb.rangestore.loop.StoredGroups;
-import io.massifdb.rangestore.mvcc.LocalKeys;
+import io.massifdb.rangestore.encoding.LocalKeys;
 import io.massifdb.rangestore.replication.EngineSpan;
 import io.massifdb.rangestore.state.FirstState;
 import io.massifdb.rangestore.state.StoredRange;

@@ -32,7 +32,7 @@ import io.massifdb.rangestore.evaluation.LatchSpans;
 import io.massifdb.rangestore.evaluation.WriteEvaluation;
 import io.massifdb.rangestore.lease.ClosingTracker;
 import io.massifdb.rangestore.lease.LeaseState;
-import io.massifdb.rangestore.mvcc.Intent;
+import io.massifdb.rangestore.intents.Intent;
 import io.massifdb.rangestore.replication.ProposalOutcome;
 import io.massifdb.rangestore.state.Command;
 import java.time.Duration;

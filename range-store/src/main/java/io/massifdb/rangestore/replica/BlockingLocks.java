@@ -12,7 +12,7 @@ import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.rangestore.evaluation.KnownTransactions;
 import io.massifdb.rangestore.evaluation.ReadEvaluation;
 import io.massifdb.rangestore.mvcc.MvccReader;
-import io.massifdb.rangestore.mvcc.Version;
+import io.massifdb.rangestore.versions.Version;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -16,7 +16,7 @@ import io.massifdb.rangestore.changes.ChangeLog;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
 import io.massifdb.rangestore.concurrency.LatchSpan;
 import io.massifdb.rangestore.lease.LeaseState;
-import io.massifdb.rangestore.mvcc.ChangeScan;
+import io.massifdb.rangestore.versions.ChangeScan;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

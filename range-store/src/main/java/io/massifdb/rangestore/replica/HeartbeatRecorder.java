@@ -4,8 +4,8 @@ import io.massifdb.kvapi.CoordinatorStatus;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Request;
 import io.massifdb.rangestore.lease.LeaseState;
-import io.massifdb.rangestore.mvcc.Intent;
-import io.massifdb.rangestore.mvcc.LocalKeys;
+import io.massifdb.rangestore.intents.Intent;
+import io.massifdb.rangestore.encoding.LocalKeys;
 
 /// Keeps a running transaction from being declared dead. It runs before a request waits for
 /// latches, and can only prolong a record's life, which is always safe.

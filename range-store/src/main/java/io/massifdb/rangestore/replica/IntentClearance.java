@@ -13,7 +13,7 @@ import io.massifdb.rangestore.changes.IntentWalk.Found;
 import io.massifdb.rangestore.changes.QuietIntents;
 import io.massifdb.rangestore.concurrency.FinishedTransactions.Outcome;
 import io.massifdb.rangestore.concurrency.TransactionPusher;
-import io.massifdb.rangestore.mvcc.Intent;
+import io.massifdb.rangestore.intents.Intent;
 import io.massifdb.rangestore.services.StoreServices;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.rangestore.evaluation.BatchEvaluation;
-import io.massifdb.rangestore.mvcc.Intent;
+import io.massifdb.rangestore.intents.Intent;
 import java.util.Map;
 
 /// The lock or the intents that a request waits for after it has released its latches.

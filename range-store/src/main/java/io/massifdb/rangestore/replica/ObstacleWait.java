@@ -22,7 +22,7 @@ import io.massifdb.rangestore.concurrency.SpeculativeWait;
 import io.massifdb.rangestore.concurrency.TransactionPusher;
 import io.massifdb.rangestore.evaluation.BatchEvaluation;
 import io.massifdb.rangestore.evaluation.KnownTransactions;
-import io.massifdb.rangestore.mvcc.Intent;
+import io.massifdb.rangestore.intents.Intent;
 import io.massifdb.rangestore.services.ReplicaSettings;
 import io.massifdb.rangestore.services.StoreServices;
 import java.time.Duration;

@@ -13,7 +13,7 @@ import io.massifdb.rangestore.concurrency.LatchSpan;
 import io.massifdb.rangestore.evaluation.BatchEvaluation;
 import io.massifdb.rangestore.evaluation.IntentEvaluation;
 import io.massifdb.rangestore.evaluation.RecordEvaluation;
-import io.massifdb.rangestore.mvcc.LocalKeys;
+import io.massifdb.rangestore.encoding.LocalKeys;
 import io.massifdb.rangestore.replication.ProposalOutcome;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.admission.Pace;
-import io.massifdb.rangestore.mvcc.IntentIndex;
+import io.massifdb.rangestore.intents.IntentIndex;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -6,7 +6,7 @@ import io.massifdb.kvapi.RowOutcome;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.rangestore.mvcc.MvccReader;
-import io.massifdb.rangestore.mvcc.Version;
+import io.massifdb.rangestore.versions.Version;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;

@@ -2,7 +2,7 @@ package io.massifdb.rangestore.services;
 
 import io.massifdb.rangestore.concurrency.FinishedTransactions;
 import io.massifdb.rangestore.concurrency.LockBudget;
-import io.massifdb.rangestore.mvcc.IntentLimits;
+import io.massifdb.rangestore.intents.IntentLimits;
 
 /// The state that a store's replicas share to bound the cost of large transactions.
 ///

@@ -4,7 +4,7 @@ import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.seam.EngineReader;
 import io.massifdb.kvapi.seam.WriteBatch;
-import io.massifdb.rangestore.mvcc.LocalKeys;
+import io.massifdb.rangestore.encoding.LocalKeys;
 import io.massifdb.rangestore.replication.EngineSpan;
 
 /// Creates and deletes a range's state in the engine, apart from its Raft state.

@@ -6,8 +6,8 @@ import io.massifdb.kvapi.RangeEpoch;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.codec.DescriptorCodec;
-import io.massifdb.rangestore.mvcc.ByteSink;
-import io.massifdb.rangestore.mvcc.ByteSource;
+import io.massifdb.rangestore.encoding.ByteSink;
+import io.massifdb.rangestore.encoding.ByteSource;
 import org.jspecify.annotations.Nullable;
 
 /// A step of a merge as a replicated command. It defines one transition of [MergeState] in a

@@ -2,8 +2,8 @@ package io.massifdb.rangestore.state;
 
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.Timestamp;
-import io.massifdb.rangestore.mvcc.ByteSink;
-import io.massifdb.rangestore.mvcc.ByteSource;
+import io.massifdb.rangestore.encoding.ByteSink;
+import io.massifdb.rangestore.encoding.ByteSource;
 
 /// A range's state in a merge (R11), identical on every replica after the same command. A
 /// [MergeChange] makes the transitions:

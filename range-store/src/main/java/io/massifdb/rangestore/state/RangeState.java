@@ -9,9 +9,9 @@ import io.massifdb.kvapi.codec.DescriptorCodec;
 import io.massifdb.kvapi.seam.EngineReader;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
-import io.massifdb.rangestore.mvcc.ByteSink;
-import io.massifdb.rangestore.mvcc.ByteSource;
-import io.massifdb.rangestore.mvcc.LocalKeys;
+import io.massifdb.rangestore.encoding.ByteSink;
+import io.massifdb.rangestore.encoding.ByteSource;
+import io.massifdb.rangestore.encoding.LocalKeys;
 import org.jspecify.annotations.Nullable;
 
 /// A range's replicated metadata. It is immutable, and each applied command produces the next one,

@@ -1,8 +1,8 @@
 package io.massifdb.rangestore.state;
 
 import io.massifdb.kvapi.RangeStatistics;
-import io.massifdb.rangestore.mvcc.ByteSink;
-import io.massifdb.rangestore.mvcc.ByteSource;
+import io.massifdb.rangestore.encoding.ByteSink;
+import io.massifdb.rangestore.encoding.ByteSource;
 
 /// [RangeStatistics] in commands and in a range's state: seven zigzag varints.
 final class StatisticsCodec {

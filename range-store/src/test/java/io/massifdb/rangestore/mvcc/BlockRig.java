@@ -1,5 +1,8 @@
 package io.massifdb.rangestore.mvcc;
 
+import io.massifdb.rangestore.versions.GarbageScan;
+import io.massifdb.rangestore.intents.IntentIndex;
+
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;

@@ -1,5 +1,9 @@
 package io.massifdb.rangestore.mvcc;
 
+import io.massifdb.rangestore.versions.VersionCursor;
+import io.massifdb.rangestore.versions.RangeHistory;
+import io.massifdb.rangestore.intents.IntentIndex;
+
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;

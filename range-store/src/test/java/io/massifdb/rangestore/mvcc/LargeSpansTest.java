@@ -1,5 +1,7 @@
 package io.massifdb.rangestore.mvcc;
 
+import io.massifdb.rangestore.versions.SpanCuts;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.Key;

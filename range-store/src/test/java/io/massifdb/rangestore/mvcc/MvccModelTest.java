@@ -1,5 +1,9 @@
 package io.massifdb.rangestore.mvcc;
 
+import io.massifdb.rangestore.versions.Version;
+import io.massifdb.rangestore.versions.GarbageScan;
+import io.massifdb.rangestore.intents.IntentIndex;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.Key;

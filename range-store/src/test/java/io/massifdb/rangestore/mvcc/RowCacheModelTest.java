@@ -1,5 +1,8 @@
 package io.massifdb.rangestore.mvcc;
 
+import io.massifdb.rangestore.versions.Version;
+import io.massifdb.rangestore.intents.IntentIndex;
+
 import static io.massifdb.rangestore.mvcc.BlockRig.bytes;
 import static io.massifdb.rangestore.mvcc.BlockRig.key;
 import static org.assertj.core.api.Assertions.assertThat;

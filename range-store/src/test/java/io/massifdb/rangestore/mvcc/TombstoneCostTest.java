@@ -1,5 +1,13 @@
 package io.massifdb.rangestore.mvcc;
 
+import io.massifdb.rangestore.versions.SpanCuts;
+import io.massifdb.rangestore.versions.VersionCursor;
+import io.massifdb.rangestore.versions.Version;
+import io.massifdb.rangestore.versions.RangeHistory;
+import io.massifdb.rangestore.intents.IntentLimits;
+import io.massifdb.rangestore.intents.IntentIndex;
+import io.massifdb.rangestore.versions.VersionKey;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.Key;

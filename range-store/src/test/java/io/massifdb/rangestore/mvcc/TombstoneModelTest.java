@@ -1,5 +1,11 @@
 package io.massifdb.rangestore.mvcc;
 
+import io.massifdb.rangestore.versions.AllVersions;
+import io.massifdb.rangestore.versions.Version;
+import io.massifdb.rangestore.versions.RangeHistory;
+import io.massifdb.rangestore.intents.IntentIndex;
+import io.massifdb.rangestore.versions.VersionKey;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.Key;

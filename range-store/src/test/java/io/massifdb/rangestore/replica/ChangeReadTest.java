@@ -16,7 +16,7 @@ import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.SortedEntries;
 import io.massifdb.kvapi.Timestamp;
-import io.massifdb.rangestore.mvcc.IntentLimits;
+import io.massifdb.rangestore.intents.IntentLimits;
 import io.massifdb.rangestore.replica.ReplicaHarness.Client;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -11,7 +11,7 @@ import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
-import io.massifdb.rangestore.mvcc.Intent;
+import io.massifdb.rangestore.intents.Intent;
 import io.massifdb.rangestore.mvcc.StatisticsScan;
 import io.massifdb.rangestore.replica.ReplicaHarness.Client;
 import io.massifdb.rangestore.state.Command;

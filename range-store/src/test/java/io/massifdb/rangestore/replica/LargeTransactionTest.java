@@ -13,7 +13,7 @@ import io.massifdb.kvapi.RecordState;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.WaitPolicy;
-import io.massifdb.rangestore.mvcc.IntentLimits;
+import io.massifdb.rangestore.intents.IntentLimits;
 import io.massifdb.rangestore.replica.ReplicaHarness.Client;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -31,7 +31,7 @@ import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.rangestore.ThreadTask;
 import io.massifdb.rangestore.changes.StoreHistory;
 import io.massifdb.rangestore.lease.LeaseState;
-import io.massifdb.rangestore.mvcc.IntentLimits;
+import io.massifdb.rangestore.intents.IntentLimits;
 import io.massifdb.rangestore.mvcc.MvccWriter;
 import io.massifdb.rangestore.mvcc.RowCacheSettings;
 import io.massifdb.rangestore.mvcc.StoreCaches;

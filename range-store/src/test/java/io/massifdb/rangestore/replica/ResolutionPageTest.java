@@ -15,7 +15,7 @@ import io.massifdb.kvapi.admission.AdmissionSettings;
 import io.massifdb.kvapi.admission.Priority;
 import io.massifdb.kvapi.admission.StopSignal;
 import io.massifdb.kvapi.admission.Work;
-import io.massifdb.rangestore.mvcc.IntentLimits;
+import io.massifdb.rangestore.intents.IntentLimits;
 import io.massifdb.rangestore.replica.ReplicaHarness.Client;
 import java.time.Duration;
 import java.util.List;

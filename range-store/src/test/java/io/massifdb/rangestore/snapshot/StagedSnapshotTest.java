@@ -12,7 +12,7 @@ import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.raft.ConfigurationState;
 import io.massifdb.rangestore.log.Steps;
-import io.massifdb.rangestore.mvcc.LocalKeys;
+import io.massifdb.rangestore.encoding.LocalKeys;
 import io.massifdb.rangestore.replication.AppliedState;
 import io.massifdb.rangestore.replication.EngineSpan;
 import io.massifdb.testkit.MemoryEngine;

@@ -32,7 +32,7 @@ import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.seam.Transport.Channel;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.pgwire.auth.Authentication;
-import io.massifdb.rangestore.mvcc.SpanCuts;
+import io.massifdb.rangestore.versions.SpanCuts;
 import io.massifdb.sqlengine.session.Session;
 import io.massifdb.sqlengine.session.services.SqlServices;
 import io.massifdb.sqlengine.state.history.History;

@@ -4,7 +4,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.port.LeaseView;
-import io.massifdb.rangestore.mvcc.RunDirectory;
+import io.massifdb.rangestore.intents.RunDirectory;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;

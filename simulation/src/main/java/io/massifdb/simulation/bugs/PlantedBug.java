@@ -140,12 +140,12 @@ public enum PlantedBug {
 
   // ---- runs of intents
   LOOKUP_MISSES_RUNS(
-      "a lookup of one key does not look into runs", no("rangestore.mvcc.IntentRun", "find")),
+      "a lookup of one key does not look into runs", no("rangestore.intents.IntentRun", "find")),
   SCAN_MISSES_RUNS(
-      "a walk over intents leaves out the runs", no("rangestore.mvcc.RunCursor", "advance")),
+      "a walk over intents leaves out the runs", no("rangestore.intents.RunCursor", "advance")),
   SHADOWED_INTENT_READ(
       "a scan takes a run's intent although a single one shadows it",
-      new Redirects("io.massifdb.rangestore.mvcc.IntentCursor", "compare", "compareTo")),
+      new Redirects("io.massifdb.rangestore.intents.IntentCursor", "compare", "compareTo")),
   WRITE_BENEATH_SHADOW(
       "a write goes into a run although a single intent shadows its key",
       without("rangestore.mvcc.RunEditor", "add", "hasSingle", false)),
@@ -166,12 +166,12 @@ public enum PlantedBug {
   RUN_NOT_CUT("a split leaves a run across its boundary", no("rangestore.mvcc.RunCut", "at")),
   RUNS_FORGOTTEN(
       "a restart, a snapshot and a merge do not list the stored runs",
-      without("rangestore.mvcc.IntentIndex", "read", "put", false)),
+      without("rangestore.intents.IntentIndex", "read", "put", false)),
   RUN_NOT_TRIMMED(
       "a rollback to a savepoint keeps the values in runs",
       without("rangestore.mvcc.BulkResolver", "trim", "putRun", false)),
   RESENT_RUN_REPEATED(
-      "a resent write does not find itself in its intent", no("rangestore.mvcc.Intent", "isPast")),
+      "a resent write does not find itself in its intent", no("rangestore.intents.Intent", "isPast")),
   PUSH_OF_RUN_UNTOLD(
       "the answer to a run of writes omits their highest timestamp",
       no("rangestore.replica.PackedBatch", "isPlacedHigher")),
@@ -207,10 +207,10 @@ public enum PlantedBug {
       without("rangestore.state.Applier", "needsEarlierWrites", "hasDerivedWrites", false)),
   MOVE_NOT_DURABLE(
       "an ingested file can outlive the history moves before it",
-      no("rangestore.mvcc.RangeHistory", "flushMoves")),
+      no("rangestore.versions.RangeHistory", "flushMoves")),
   TOMBSTONES_END_A_READ(
       "an iterator that gave up counts as having reached its end",
-      no("rangestore.mvcc.BothFamilies", "gaveUp")),
+      no("rangestore.versions.BothFamilies", "gaveUp")),
 
   // ---- caches
   CACHED_ROWS_STAY(

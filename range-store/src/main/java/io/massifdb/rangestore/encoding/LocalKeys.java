@@ -1,0 +1,106 @@
+package io.massifdb.rangestore.encoding;
+
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.Keys;
+import io.massifdb.kvapi.RangeDescriptor;
+import io.massifdb.kvapi.RangeId;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.seam.Family;
+import io.massifdb.rangestore.replication.EngineSpan;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/// The range-local keys of family META. They sort above all user keys, and ids and timestamps take
+/// 8 bytes.
+///
+/// - `0xF8, anchor, B`: a transaction record, which follows its anchor in a split
+/// - `0xF9, range id`: the range's descriptor and thresholds
+/// - `0xFA, range id`: the term and sequence of the last applied command
+/// - `0xFB, range id`: the locks that a lease handed over to the next one
+/// - `0xFC, range id`: the history threshold, absent until versions are moved
+public final class LocalKeys {
+  private static final Key RECORDS = Key.of(0xF8);
+
+  private static final int RANGE_STATE = 0xF9;
+  private static final int LAST_COMMAND = 0xFA;
+  private static final int LEFT_LOCKS = 0xFB;
+  private static final int HISTORY_THRESHOLD = 0xFC;
+
+  private LocalKeys() {}
+
+  public static Key rangeState(RangeId range) {
+    return local(RANGE_STATE, range);
+  }
+
+  public static Key lastCommand(RangeId range) {
+    return local(LAST_COMMAND, range);
+  }
+
+  public static Key leftLocks(RangeId range) {
+    return local(LEFT_LOCKS, range);
+  }
+
+  /// Returns the key of the timestamp below which readers need the family HISTORY.
+  public static Key historyThreshold(RangeId range) {
+    return local(HISTORY_THRESHOLD, range);
+  }
+
+  /// Returns the spans of all replicated state of a range.
+  public static List<EngineSpan> spansOf(RangeDescriptor range) {
+    KeySpan keys = range.span();
+    List<EngineSpan> spans = new ArrayList<>();
+    spans.add(span(Family.DATA, keys));
+    spans.add(span(Family.HISTORY, keys));
+    spans.add(span(Family.INTENT, keys));
+    // Only the system area and the directory have unversioned entries.
+    KeySpan unversioned = keys.intersect(new KeySpan(Key.MIN, Keys.CATALOG_START));
+    if (unversioned != null) {
+      spans.add(span(Family.META, unversioned));
+    }
+    spans.add(span(Family.META, records(keys)));
+    spans.add(span(Family.META, KeySpan.of(rangeState(range.id()))));
+    spans.add(span(Family.META, KeySpan.of(lastCommand(range.id()))));
+    spans.add(span(Family.META, KeySpan.of(leftLocks(range.id()))));
+    spans.add(span(Family.META, KeySpan.of(historyThreshold(range.id()))));
+    return spans;
+  }
+
+  private static EngineSpan span(Family family, KeySpan keys) {
+    return new EngineSpan(family, keys.start().bytes(), keys.end().bytes());
+  }
+
+  private static Key local(int area, RangeId range) {
+    return new Key(ByteBuffer.allocate(9).put((byte) area).putLong(range.value()).array());
+  }
+
+  /// Returns the key of a transaction's record. Its latch and its floor in the timestamp cache use
+  /// the same key.
+  public static Key record(Key anchor, TransactionId transaction) {
+    byte[] anchorBytes = anchor.bytes();
+    return new Key(
+        ByteBuffer.allocate(1 + anchorBytes.length + 8)
+            .put(RECORDS.bytes())
+            .put(anchorBytes)
+            .putLong(transaction.begin().value())
+            .array());
+  }
+
+  public static Key anchorOf(byte[] record) {
+    return new Key(Arrays.copyOfRange(record, 1, record.length - 8));
+  }
+
+  public static TransactionId transactionOf(byte[] record) {
+    long begin = ByteBuffer.wrap(record, record.length - 8, 8).getLong();
+    return new TransactionId(new Timestamp(begin));
+  }
+
+  /// All records whose anchors lie in the span.
+  public static KeySpan records(KeySpan anchors) {
+    Key start = Keys.append(RECORDS, anchors.start().bytes());
+    return new KeySpan(start, Keys.append(RECORDS, anchors.end().bytes()));
+  }
+}

@@ -1,0 +1,80 @@
+package io.massifdb.rangestore.versions;
+
+import io.massifdb.kvapi.seam.Family;
+import io.massifdb.kvapi.seam.WriteBatch;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.ReentrantLock;
+
+/// Tracks where a range's large commands have left tombstones in the engine, so that the store can
+/// compact them away. Thread-safe.
+public final class TombstoneStretches {
+  /// The deletions of smaller commands are scattered, and would only widen a stretch.
+  private static final int COMMAND_TOMBSTONES_MIN = 100;
+
+  private final ReentrantLock lock = new ReentrantLock();
+  private final Map<Family, Stretch> growing = new EnumMap<>(Family.class);
+  private final Map<Family, Stretch> atLastLook = new EnumMap<>(Family.class);
+
+  /// The engine keys from `first` to `last`, inclusive, hold this many tombstones.
+  public record Stretch(Family family, byte[] first, byte[] last, long tombstones) {
+    private Stretch plus(Stretch other) {
+      return new Stretch(
+          family,
+          Arrays.compareUnsigned(first, other.first) <= 0 ? first : other.first,
+          Arrays.compareUnsigned(last, other.last) >= 0 ? last : other.last,
+          tombstones + other.tombstones);
+    }
+  }
+
+  void follow(WriteBatch writes) {
+    if (writes.count() < COMMAND_TOMBSTONES_MIN) {
+      return;
+    }
+    Map<Family, Stretch> added = new EnumMap<>(Family.class);
+    writes.forEachEntry((family, key, value) -> {
+      if (value == null && family != Family.META) {
+        byte[] deleted = bytesOf(key);
+        added.merge(family, new Stretch(family, deleted, deleted, 1), Stretch::plus);
+      }
+    });
+    lock.lock();
+    try {
+      for (Stretch stretch : added.values()) {
+        if (stretch.tombstones >= COMMAND_TOMBSTONES_MIN) {
+          growing.merge(stretch.family, stretch, Stretch::plus);
+        }
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private static byte[] bytesOf(ByteBuffer view) {
+    byte[] bytes = new byte[view.remaining()];
+    view.get(view.position(), bytes);
+    return bytes;
+  }
+
+  /// Removes and returns the stretches that have not grown since the last call.
+  public List<Stretch> takeSettled() {
+    lock.lock();
+    try {
+      List<Stretch> settled = new ArrayList<>();
+      for (Stretch stretch : atLastLook.values()) {
+        if (growing.remove(stretch.family, stretch)) {
+          settled.add(stretch);
+        }
+      }
+      atLastLook.clear();
+      atLastLook.putAll(growing);
+      return settled;
+    } finally {
+      lock.unlock();
+    }
+  }
+}
