@@ -32,6 +32,15 @@ import io.massifdb.testkit.SimulatedScheduler;
 import io.massifdb.testkit.Timeline;
 import java.io.IOException;
 import java.time.Duration;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.RangeEpoch;
+import io.massifdb.rangestore.intents.IntentCursor;
+import io.massifdb.rangestore.intents.IntentIndex;
+import io.massifdb.rangestore.mvcc.MvccReader;
+import io.massifdb.rangestore.recovery.RangePlan;
+import java.util.ArrayList;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -117,6 +126,49 @@ class OfflineRecoveryTest {
 
     assertThat(store.survey()).extracting(SurveyedReplica::descriptor).containsExactly(range("a"));
     assertThat(values(store)).containsExactly("kept");
+  }
+
+  /// Another survivor knows of a split inside a run, and has only the left side.
+  @Test
+  void aStaleReplicaKeepsTheIntentsOfARunThatLieInItsPart() throws IOException {
+    Client client = h.begin();
+    client.batch(new CommitForm.Prepare(), client.put("a", "anchor"));
+    List<Key> keys = IntStream.range(100, 200).mapToObj(row -> key("x" + row)).toList();
+    client.send(
+        new Request.WriteRun(
+            keys.stream()
+                .<Request.Write>map(key -> new Request.Put(key, new byte[1], ++client.sequence, null))
+                .toList()));
+    assertThat(h.at(key("x")).intentIndex().runs().size()).isOne();
+    StoppedStore store = open(stopped(), log());
+    List<SurveyedReplica> replicas = new ArrayList<>(store.survey());
+    replicas.add(leftSideOnNode2(replicas.getLast(), keys.get(40)));
+
+    store.rewrite(RangePlan.of(replicas, new TreeSet<>(List.of(new NodeId(1), new NodeId(2)))));
+
+    KeySpan all = new KeySpan(key("m"), Key.MAX);
+    IntentIndex index = new IntentIndex();
+    index.rebuild(h.engine, all);
+    List<Key> kept = new ArrayList<>();
+    try (IntentCursor cursor = new MvccReader(h.engine, index).intentsIn(all)) {
+      while (cursor.advance()) {
+        kept.add(cursor.key());
+      }
+    }
+    assertThat(kept).isEqualTo(keys.subList(40, 100));
+  }
+
+  private static SurveyedReplica leftSideOnNode2(SurveyedReplica stale, Key end) {
+    RangeDescriptor old = stale.descriptor();
+    RangeDescriptor left =
+        new RangeDescriptor(
+            old.id(),
+            new KeySpan(old.span().start(), end),
+            old.replicas(),
+            old.nextReplicaId(),
+            new RangeEpoch(old.epoch().configuration(), old.epoch().span() + 1));
+    return new SurveyedReplica(
+        new NodeId(2), left, 2, stale.members(), stale.tail(), false, stale.closed(), List.of());
   }
 
   @Test

@@ -279,6 +279,31 @@ class RangeSenderTest {
   }
 
   @Test
+  void aRunThatIsTooLargeIsHalved() {
+    List<Request.Write> applied = new ArrayList<>();
+    RangeSender sender =
+        sender((_, batch, _) -> {
+          Request.WriteRun run = (Request.WriteRun) batch.requests().getFirst();
+          if (run.writes().size() > 2) {
+            return BatchResult.refused(Answer.Reason.TOO_LARGE, "too large");
+          }
+          applied.addAll(run.writes());
+          return done(batch);
+        });
+    TransactionHeader header =
+        new TransactionHeader(new TransactionId(Timestamp.MAX), KEY, new NodeId(1), Timestamp.MAX);
+    List<Request.Write> writes = new ArrayList<>();
+    for (int i = 1; i <= 7; i++) {
+      writes.add(new Request.Put(Key.of(4, i), new byte[1], i, null));
+    }
+    List<Request> run = List.of(new Request.WriteRun(writes));
+    assertThat(sender.sendAcross(header, run, Duration.ofSeconds(1), null))
+        .extracting(RoutedAnswer::answer)
+        .containsOnly(new Answer.Done());
+    assertThat(applied).isEqualTo(writes);
+  }
+
+  @Test
   void aBatchThatIsTooLargeIsHalvedUnlessItCommitsInOnePhase() {
     List<Request> applied = new ArrayList<>();
     Answer tooLarge = new Answer.Refused(Answer.Reason.TOO_LARGE, "too large");
