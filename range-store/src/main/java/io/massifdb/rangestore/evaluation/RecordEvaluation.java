@@ -8,8 +8,8 @@ import io.massifdb.kvapi.RecordState;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
-import io.massifdb.rangestore.lease.TimestampCache;
 import io.massifdb.rangestore.encoding.LocalKeys;
+import io.massifdb.rangestore.lease.TimestampCache;
 import io.massifdb.rangestore.mvcc.TransactionRecord;
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,11 @@
 package io.massifdb.rangestore.intents;
 
-import io.massifdb.rangestore.encoding.ByteSource;
-import io.massifdb.rangestore.encoding.ByteSink;
-
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
+import io.massifdb.rangestore.encoding.ByteSink;
+import io.massifdb.rangestore.encoding.ByteSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,8 +1,5 @@
 package io.massifdb.rangestore.intents;
 
-import io.massifdb.rangestore.encoding.ByteSource;
-import io.massifdb.rangestore.encoding.ByteSink;
-
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeId;
@@ -11,6 +8,8 @@ import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.seam.EngineReader;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
+import io.massifdb.rangestore.encoding.ByteSink;
+import io.massifdb.rangestore.encoding.ByteSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,12 +1,11 @@
 package io.massifdb.rangestore.mvcc;
 
-import io.massifdb.rangestore.versions.VersionKey;
-
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.rangestore.caches.VersionChange;
+import io.massifdb.rangestore.versions.VersionKey;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

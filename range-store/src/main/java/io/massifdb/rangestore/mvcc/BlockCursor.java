@@ -1,12 +1,11 @@
 package io.massifdb.rangestore.mvcc;
 
-import io.massifdb.rangestore.versions.VersionCursor;
-
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.port.RowBlock;
+import io.massifdb.rangestore.versions.VersionCursor;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

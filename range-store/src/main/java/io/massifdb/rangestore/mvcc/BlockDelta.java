@@ -1,10 +1,9 @@
 package io.massifdb.rangestore.mvcc;
 
-import io.massifdb.rangestore.versions.Version;
-
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.rangestore.caches.VersionChange;
+import io.massifdb.rangestore.versions.Version;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,11 +1,10 @@
 package io.massifdb.rangestore.mvcc;
 
-import io.massifdb.rangestore.versions.ForwardCursor;
-
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.port.PackedBytes;
 import io.massifdb.kvapi.port.RowBlock;
+import io.massifdb.rangestore.versions.ForwardCursor;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,15 +1,14 @@
 package io.massifdb.rangestore.mvcc;
 
-import io.massifdb.rangestore.intents.IntentCursor;
-import io.massifdb.rangestore.intents.IntentLimits;
-import io.massifdb.rangestore.intents.RunDirectory;
-import io.massifdb.rangestore.intents.Intent;
-import io.massifdb.rangestore.intents.IntentRun;
-
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
+import io.massifdb.rangestore.intents.Intent;
+import io.massifdb.rangestore.intents.IntentCursor;
+import io.massifdb.rangestore.intents.IntentLimits;
+import io.massifdb.rangestore.intents.IntentRun;
+import io.massifdb.rangestore.intents.RunDirectory;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

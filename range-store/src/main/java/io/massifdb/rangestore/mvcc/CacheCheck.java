@@ -1,14 +1,13 @@
 package io.massifdb.rangestore.mvcc;
 
-import io.massifdb.rangestore.versions.Version;
-import io.massifdb.rangestore.intents.IntentIndex;
-import io.massifdb.rangestore.versions.ForwardCursor;
-
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.seam.EngineReader;
+import io.massifdb.rangestore.intents.IntentIndex;
+import io.massifdb.rangestore.versions.ForwardCursor;
+import io.massifdb.rangestore.versions.Version;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,14 +1,13 @@
 package io.massifdb.rangestore.mvcc;
 
-import io.massifdb.rangestore.versions.VersionCursor;
-import io.massifdb.rangestore.versions.ForwardCursor;
-
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.port.RowBlock;
+import io.massifdb.rangestore.versions.ForwardCursor;
+import io.massifdb.rangestore.versions.VersionCursor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,10 @@
 package io.massifdb.rangestore.mvcc;
 
-import io.massifdb.rangestore.encoding.ByteSource;
-import io.massifdb.rangestore.intents.IntentIndex;
-import io.massifdb.rangestore.encoding.ByteSink;
-
 import io.massifdb.kvapi.seam.EngineReader;
 import io.massifdb.kvapi.seam.WriteBatch;
+import io.massifdb.rangestore.encoding.ByteSink;
+import io.massifdb.rangestore.encoding.ByteSource;
+import io.massifdb.rangestore.intents.IntentIndex;
 
 /// Writes that a command only describes, because they repeat what every replica holds already. Each
 /// replica computes them from its engine as it is before the command, so they must depend on

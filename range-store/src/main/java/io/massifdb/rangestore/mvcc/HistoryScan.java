@@ -1,14 +1,13 @@
 package io.massifdb.rangestore.mvcc;
 
-import io.massifdb.rangestore.versions.DeadVersions;
-import io.massifdb.rangestore.versions.VersionKey;
-
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.kvapi.seam.Family;
+import io.massifdb.rangestore.versions.DeadVersions;
+import io.massifdb.rangestore.versions.VersionKey;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

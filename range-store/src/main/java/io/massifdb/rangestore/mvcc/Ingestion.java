@@ -1,9 +1,5 @@
 package io.massifdb.rangestore.mvcc;
 
-import io.massifdb.rangestore.versions.AllVersions;
-import io.massifdb.rangestore.versions.Version;
-import io.massifdb.rangestore.versions.VersionKey;
-
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeyValue;
@@ -12,6 +8,9 @@ import io.massifdb.kvapi.SortedEntries;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.seam.Engine;
+import io.massifdb.rangestore.versions.AllVersions;
+import io.massifdb.rangestore.versions.Version;
+import io.massifdb.rangestore.versions.VersionKey;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

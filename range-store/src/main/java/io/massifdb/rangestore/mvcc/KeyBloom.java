@@ -1,12 +1,11 @@
 package io.massifdb.rangestore.mvcc;
 
-import io.massifdb.rangestore.versions.AllVersions;
-import io.massifdb.rangestore.versions.VersionCursor;
-import io.massifdb.rangestore.versions.VersionKey;
-
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.seam.EngineReader;
+import io.massifdb.rangestore.versions.AllVersions;
+import io.massifdb.rangestore.versions.VersionCursor;
+import io.massifdb.rangestore.versions.VersionKey;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 

@@ -1,10 +1,5 @@
 package io.massifdb.rangestore.mvcc;
 
-import io.massifdb.rangestore.intents.IntentCursor;
-import io.massifdb.rangestore.versions.Version;
-import io.massifdb.rangestore.intents.IntentLimits;
-import io.massifdb.rangestore.intents.Intent;
-
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
@@ -12,6 +7,10 @@ import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.port.RowBlock;
+import io.massifdb.rangestore.intents.Intent;
+import io.massifdb.rangestore.intents.IntentCursor;
+import io.massifdb.rangestore.intents.IntentLimits;
+import io.massifdb.rangestore.versions.Version;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,5 @@
 package io.massifdb.rangestore.mvcc;
 
-import io.massifdb.rangestore.versions.Version;
-import io.massifdb.rangestore.encoding.LocalKeys;
-import io.massifdb.rangestore.intents.Intent;
-import io.massifdb.rangestore.intents.IntentRun;
-import io.massifdb.rangestore.versions.VersionKey;
-
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.RangeStatistics;
@@ -13,6 +7,11 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
+import io.massifdb.rangestore.encoding.LocalKeys;
+import io.massifdb.rangestore.intents.Intent;
+import io.massifdb.rangestore.intents.IntentRun;
+import io.massifdb.rangestore.versions.Version;
+import io.massifdb.rangestore.versions.VersionKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;

@@ -1,12 +1,11 @@
 package io.massifdb.rangestore.mvcc;
 
-import io.massifdb.rangestore.versions.Version;
-
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.rangestore.caches.VersionCache;
 import io.massifdb.rangestore.caches.VersionChange;
+import io.massifdb.rangestore.versions.Version;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,13 +1,12 @@
 package io.massifdb.rangestore.mvcc;
 
-import io.massifdb.rangestore.intents.IntentCursor;
-import io.massifdb.rangestore.intents.IntentLimits;
-import io.massifdb.rangestore.versions.ForwardCursor;
-
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.rangestore.intents.IntentCursor;
+import io.massifdb.rangestore.intents.IntentLimits;
+import io.massifdb.rangestore.versions.ForwardCursor;
 import org.jspecify.annotations.Nullable;
 
 /// The work that one evaluation may spend on spans that it resolves, trims or refreshes. This

@@ -1,16 +1,5 @@
 package io.massifdb.rangestore.mvcc;
 
-import io.massifdb.rangestore.intents.IntentCursor;
-import io.massifdb.rangestore.versions.Version;
-import io.massifdb.rangestore.encoding.ByteSource;
-import io.massifdb.rangestore.intents.IntentReader;
-import io.massifdb.rangestore.intents.IntentIndex;
-import io.massifdb.rangestore.intents.RunDirectory;
-import io.massifdb.rangestore.encoding.ByteSink;
-import io.massifdb.rangestore.intents.Intent;
-import io.massifdb.rangestore.intents.IntentRun;
-import io.massifdb.rangestore.versions.VersionKey;
-
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
@@ -18,6 +7,16 @@ import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.seam.EngineReader;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
+import io.massifdb.rangestore.encoding.ByteSink;
+import io.massifdb.rangestore.encoding.ByteSource;
+import io.massifdb.rangestore.intents.Intent;
+import io.massifdb.rangestore.intents.IntentCursor;
+import io.massifdb.rangestore.intents.IntentIndex;
+import io.massifdb.rangestore.intents.IntentReader;
+import io.massifdb.rangestore.intents.IntentRun;
+import io.massifdb.rangestore.intents.RunDirectory;
+import io.massifdb.rangestore.versions.Version;
+import io.massifdb.rangestore.versions.VersionKey;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 

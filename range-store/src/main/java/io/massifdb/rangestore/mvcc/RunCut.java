@@ -1,10 +1,9 @@
 package io.massifdb.rangestore.mvcc;
 
-import io.massifdb.rangestore.intents.IntentReader;
-import io.massifdb.rangestore.intents.RunDirectory;
-import io.massifdb.rangestore.intents.IntentRun;
-
 import io.massifdb.kvapi.Key;
+import io.massifdb.rangestore.intents.IntentReader;
+import io.massifdb.rangestore.intents.IntentRun;
+import io.massifdb.rangestore.intents.RunDirectory;
 import java.util.List;
 
 /// Cuts the run that lies across a new boundary between ranges, so that each run stays in one

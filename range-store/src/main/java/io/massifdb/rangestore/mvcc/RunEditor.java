@@ -1,13 +1,12 @@
 package io.massifdb.rangestore.mvcc;
 
-import io.massifdb.rangestore.intents.IntentReader;
-import io.massifdb.rangestore.intents.RunLimits;
-import io.massifdb.rangestore.intents.RunDirectory;
-import io.massifdb.rangestore.intents.Intent;
-import io.massifdb.rangestore.intents.IntentRun;
-
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.rangestore.intents.Intent;
+import io.massifdb.rangestore.intents.IntentReader;
+import io.massifdb.rangestore.intents.IntentRun;
+import io.massifdb.rangestore.intents.RunDirectory;
+import io.massifdb.rangestore.intents.RunLimits;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

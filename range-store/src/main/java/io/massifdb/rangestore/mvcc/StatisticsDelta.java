@@ -1,11 +1,10 @@
 package io.massifdb.rangestore.mvcc;
 
-import io.massifdb.rangestore.versions.Version;
-import io.massifdb.rangestore.intents.Intent;
-
 import io.massifdb.kvapi.JournalKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.RangeStatistics;
+import io.massifdb.rangestore.intents.Intent;
+import io.massifdb.rangestore.versions.Version;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,17 +1,16 @@
 package io.massifdb.rangestore.mvcc;
 
-import io.massifdb.rangestore.versions.AllVersions;
-import io.massifdb.rangestore.versions.Version;
-import io.massifdb.rangestore.intents.StoredIntents;
-import io.massifdb.rangestore.intents.IntentRun;
-import io.massifdb.rangestore.versions.VersionKey;
-
 import io.massifdb.kvapi.JournalKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.RangeStatistics;
 import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.kvapi.seam.EngineReader;
+import io.massifdb.rangestore.intents.IntentRun;
+import io.massifdb.rangestore.intents.StoredIntents;
+import io.massifdb.rangestore.versions.AllVersions;
+import io.massifdb.rangestore.versions.Version;
+import io.massifdb.rangestore.versions.VersionKey;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

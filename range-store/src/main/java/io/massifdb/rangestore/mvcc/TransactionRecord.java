@@ -1,12 +1,11 @@
 package io.massifdb.rangestore.mvcc;
 
-import io.massifdb.rangestore.encoding.ByteSource;
-import io.massifdb.rangestore.encoding.ByteSink;
-
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.StagedWrite;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.rangestore.encoding.ByteSink;
+import io.massifdb.rangestore.encoding.ByteSource;
 import java.util.ArrayList;
 import java.util.List;
 

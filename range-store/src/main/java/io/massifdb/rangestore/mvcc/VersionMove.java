@@ -1,11 +1,5 @@
 package io.massifdb.rangestore.mvcc;
 
-import io.massifdb.rangestore.encoding.ByteSource;
-import io.massifdb.rangestore.intents.IntentIndex;
-import io.massifdb.rangestore.versions.DeadVersions;
-import io.massifdb.rangestore.encoding.ByteSink;
-import io.massifdb.rangestore.versions.VersionKey;
-
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
@@ -13,6 +7,11 @@ import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.kvapi.seam.EngineReader;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
+import io.massifdb.rangestore.encoding.ByteSink;
+import io.massifdb.rangestore.encoding.ByteSource;
+import io.massifdb.rangestore.intents.IntentIndex;
+import io.massifdb.rangestore.versions.DeadVersions;
+import io.massifdb.rangestore.versions.VersionKey;
 import java.util.List;
 import java.util.Objects;
 

@@ -1,9 +1,8 @@
 package io.massifdb.rangestore.mvcc;
 
-import io.massifdb.rangestore.versions.Version;
-
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.rangestore.versions.Version;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;

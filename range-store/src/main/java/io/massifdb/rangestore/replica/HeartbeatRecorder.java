@@ -3,9 +3,9 @@ package io.massifdb.rangestore.replica;
 import io.massifdb.kvapi.CoordinatorStatus;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Request;
-import io.massifdb.rangestore.lease.LeaseState;
-import io.massifdb.rangestore.intents.Intent;
 import io.massifdb.rangestore.encoding.LocalKeys;
+import io.massifdb.rangestore.intents.Intent;
+import io.massifdb.rangestore.lease.LeaseState;
 
 /// Keeps a running transaction from being declared dead. It runs before a request waits for
 /// latches, and can only prolong a record's life, which is always safe.

@@ -1,9 +1,5 @@
 package io.massifdb.rangestore.versions;
 
-import io.massifdb.rangestore.encoding.ByteSource;
-import io.massifdb.rangestore.encoding.LocalKeys;
-import io.massifdb.rangestore.encoding.ByteSink;
-
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.seam.Engine;
@@ -11,6 +7,9 @@ import io.massifdb.kvapi.seam.EngineReader;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.rangestore.deadspans.DeadSpanCache;
+import io.massifdb.rangestore.encoding.ByteSink;
+import io.massifdb.rangestore.encoding.ByteSource;
+import io.massifdb.rangestore.encoding.LocalKeys;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;

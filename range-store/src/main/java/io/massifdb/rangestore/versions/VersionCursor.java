@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// Walks the live rows of spans as of one timestamp. It steps over a few entries that it does not
 /// want, and seeks over many and over known dead spans. It reads the family HISTORY only below the
 /// range's history threshold. Confined to one thread.
-public abstract sealed class VersionCursor implements AutoCloseable permits ForwardCursor, ReverseCursor {
+public abstract sealed class VersionCursor implements AutoCloseable
+    permits ForwardCursor, ReverseCursor {
   /// After this many steps over versions, a seek is cheaper.
   public static final int STEPS_MAX = 4;
 

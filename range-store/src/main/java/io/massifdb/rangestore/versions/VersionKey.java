@@ -114,7 +114,8 @@ public final class VersionKey {
 
   /// Returns the key's newest version at or below `at` in one family. The tight bounds keep the
   /// seek out of other keys' tombstones.
-  public static @Nullable Version newestIn(EngineReader engine, Family family, Key key, Timestamp at) {
+  public static @Nullable Version newestIn(
+      EngineReader engine, Family family, Key key, Timestamp at) {
     try (EngineIterator iterator =
         engine.iterator(family, encode(key, at), afterAllVersions(key))) {
       iterator.seekToFirst();

@@ -1,10 +1,5 @@
 package io.massifdb.rangestore.intents;
 
-import io.massifdb.rangestore.versions.Version;
-import io.massifdb.rangestore.mvcc.MvccScan;
-import io.massifdb.rangestore.mvcc.MvccReader;
-import io.massifdb.rangestore.mvcc.MvccWriter;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.Key;
@@ -15,6 +10,10 @@ import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.kvapi.seam.EngineReader;
 import io.massifdb.kvapi.seam.Family;
+import io.massifdb.rangestore.mvcc.MvccReader;
+import io.massifdb.rangestore.mvcc.MvccScan;
+import io.massifdb.rangestore.mvcc.MvccWriter;
+import io.massifdb.rangestore.versions.Version;
 import io.massifdb.testkit.MemoryEngine;
 import java.util.ArrayList;
 import java.util.List;

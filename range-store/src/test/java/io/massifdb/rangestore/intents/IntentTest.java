@@ -1,10 +1,5 @@
 package io.massifdb.rangestore.intents;
 
-import io.massifdb.rangestore.mvcc.TransactionRecord;
-import io.massifdb.rangestore.mvcc.MvccScan;
-import io.massifdb.rangestore.mvcc.MvccReader;
-import io.massifdb.rangestore.mvcc.MvccWriter;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,6 +10,10 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.StagedWrite;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
+import io.massifdb.rangestore.mvcc.MvccReader;
+import io.massifdb.rangestore.mvcc.MvccScan;
+import io.massifdb.rangestore.mvcc.MvccWriter;
+import io.massifdb.rangestore.mvcc.TransactionRecord;
 import io.massifdb.testkit.MemoryEngine;
 import java.util.ArrayList;
 import java.util.List;

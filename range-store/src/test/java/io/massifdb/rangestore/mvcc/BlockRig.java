@@ -1,8 +1,5 @@
 package io.massifdb.rangestore.mvcc;
 
-import io.massifdb.rangestore.versions.GarbageScan;
-import io.massifdb.rangestore.intents.IntentIndex;
-
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
@@ -12,6 +9,8 @@ import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.port.RowBlock;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.WriteBatch;
+import io.massifdb.rangestore.intents.IntentIndex;
+import io.massifdb.rangestore.versions.GarbageScan;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

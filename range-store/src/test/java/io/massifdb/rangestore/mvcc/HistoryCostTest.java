@@ -1,8 +1,5 @@
 package io.massifdb.rangestore.mvcc;
 
-import io.massifdb.rangestore.versions.VersionCursor;
-import io.massifdb.rangestore.intents.IntentLimits;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.Key;
@@ -10,6 +7,8 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
+import io.massifdb.rangestore.intents.IntentLimits;
+import io.massifdb.rangestore.versions.VersionCursor;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.IntUnaryOperator;

@@ -1,8 +1,5 @@
 package io.massifdb.rangestore.mvcc;
 
-import io.massifdb.rangestore.versions.Version;
-import io.massifdb.rangestore.versions.GarbageScan;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.Key;
@@ -14,6 +11,8 @@ import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.port.RowBlock;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.WriteBatch;
+import io.massifdb.rangestore.versions.GarbageScan;
+import io.massifdb.rangestore.versions.Version;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;

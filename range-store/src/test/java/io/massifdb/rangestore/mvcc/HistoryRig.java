@@ -1,9 +1,5 @@
 package io.massifdb.rangestore.mvcc;
 
-import io.massifdb.rangestore.versions.VersionCursor;
-import io.massifdb.rangestore.versions.RangeHistory;
-import io.massifdb.rangestore.intents.IntentIndex;
-
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
@@ -15,6 +11,9 @@ import io.massifdb.kvapi.seam.EngineReader;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.rangestore.deadspans.DeadSpanCache;
+import io.massifdb.rangestore.intents.IntentIndex;
+import io.massifdb.rangestore.versions.RangeHistory;
+import io.massifdb.rangestore.versions.VersionCursor;
 import io.massifdb.testkit.MemoryEngine;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.SimulatedScheduler;

@@ -1,7 +1,5 @@
 package io.massifdb.rangestore.mvcc;
 
-import io.massifdb.rangestore.versions.SpanCuts;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.Key;
@@ -13,6 +11,7 @@ import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.rangestore.engine.RocksEngine;
 import io.massifdb.rangestore.engine.RocksSettings;
+import io.massifdb.rangestore.versions.SpanCuts;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.SimulatedScheduler;
 import io.massifdb.testkit.Timeline;

@@ -1,9 +1,5 @@
 package io.massifdb.rangestore.mvcc;
 
-import io.massifdb.rangestore.versions.Version;
-import io.massifdb.rangestore.versions.GarbageScan;
-import io.massifdb.rangestore.intents.IntentIndex;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.Key;
@@ -13,6 +9,9 @@ import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.seam.WriteBatch;
+import io.massifdb.rangestore.intents.IntentIndex;
+import io.massifdb.rangestore.versions.GarbageScan;
+import io.massifdb.rangestore.versions.Version;
 import io.massifdb.testkit.MemoryEngine;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

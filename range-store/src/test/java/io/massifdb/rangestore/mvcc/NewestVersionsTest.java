@@ -1,13 +1,12 @@
 package io.massifdb.rangestore.mvcc;
 
-import io.massifdb.rangestore.versions.Version;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
+import io.massifdb.rangestore.versions.Version;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,8 +1,5 @@
 package io.massifdb.rangestore.mvcc;
 
-import io.massifdb.rangestore.versions.Version;
-import io.massifdb.rangestore.intents.IntentIndex;
-
 import static io.massifdb.rangestore.mvcc.BlockRig.bytes;
 import static io.massifdb.rangestore.mvcc.BlockRig.key;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,6 +11,8 @@ import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
+import io.massifdb.rangestore.intents.IntentIndex;
+import io.massifdb.rangestore.versions.Version;
 import io.massifdb.testkit.SeededRandom;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,11 +1,5 @@
 package io.massifdb.rangestore.mvcc;
 
-import io.massifdb.rangestore.versions.AllVersions;
-import io.massifdb.rangestore.versions.Version;
-import io.massifdb.rangestore.versions.RangeHistory;
-import io.massifdb.rangestore.intents.IntentIndex;
-import io.massifdb.rangestore.versions.VersionKey;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.Key;
@@ -20,6 +14,11 @@ import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.rangestore.engine.RocksEngine;
 import io.massifdb.rangestore.engine.RocksSettings;
+import io.massifdb.rangestore.intents.IntentIndex;
+import io.massifdb.rangestore.versions.AllVersions;
+import io.massifdb.rangestore.versions.RangeHistory;
+import io.massifdb.rangestore.versions.Version;
+import io.massifdb.rangestore.versions.VersionKey;
 import io.massifdb.testkit.MemoryEngine;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

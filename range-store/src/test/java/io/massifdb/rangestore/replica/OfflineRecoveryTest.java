@@ -5,19 +5,25 @@ import static io.massifdb.rangestore.replica.ReplicaHarness.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.CommitForm;
+import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
+import io.massifdb.kvapi.RangeEpoch;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.rangestore.engine.DamagedEngine;
+import io.massifdb.rangestore.intents.IntentCursor;
+import io.massifdb.rangestore.intents.IntentIndex;
 import io.massifdb.rangestore.log.LogSettings;
 import io.massifdb.rangestore.log.RaftLogStore;
 import io.massifdb.rangestore.loop.RaftLoop;
 import io.massifdb.rangestore.loop.StoredGroups;
+import io.massifdb.rangestore.mvcc.MvccReader;
 import io.massifdb.rangestore.mvcc.MvccWriter;
+import io.massifdb.rangestore.recovery.RangePlan;
 import io.massifdb.rangestore.recovery.Salvage;
 import io.massifdb.rangestore.recovery.StoppedStore;
 import io.massifdb.rangestore.recovery.SurveyedReplica;
@@ -32,17 +38,11 @@ import io.massifdb.testkit.SimulatedScheduler;
 import io.massifdb.testkit.Timeline;
 import java.io.IOException;
 import java.time.Duration;
-import io.massifdb.kvapi.Key;
-import io.massifdb.kvapi.RangeEpoch;
-import io.massifdb.rangestore.intents.IntentCursor;
-import io.massifdb.rangestore.intents.IntentIndex;
-import io.massifdb.rangestore.mvcc.MvccReader;
-import io.massifdb.rangestore.recovery.RangePlan;
 import java.util.ArrayList;
-import java.util.TreeSet;
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Objects;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -137,7 +137,8 @@ class OfflineRecoveryTest {
     client.send(
         new Request.WriteRun(
             keys.stream()
-                .<Request.Write>map(key -> new Request.Put(key, new byte[1], ++client.sequence, null))
+                .<Request.Write>map(
+                    key -> new Request.Put(key, new byte[1], ++client.sequence, null))
                 .toList()));
     assertThat(h.at(key("x")).intentIndex().runs().size()).isOne();
     StoppedStore store = open(stopped(), log());

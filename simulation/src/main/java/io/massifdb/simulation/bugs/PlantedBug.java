@@ -171,7 +171,8 @@ public enum PlantedBug {
       "a rollback to a savepoint keeps the values in runs",
       without("rangestore.mvcc.BulkResolver", "trim", "putRun", false)),
   RESENT_RUN_REPEATED(
-      "a resent write does not find itself in its intent", no("rangestore.intents.Intent", "isPast")),
+      "a resent write does not find itself in its intent",
+      no("rangestore.intents.Intent", "isPast")),
   PUSH_OF_RUN_UNTOLD(
       "the answer to a run of writes omits their highest timestamp",
       no("rangestore.replica.PackedBatch", "isPlacedHigher")),
