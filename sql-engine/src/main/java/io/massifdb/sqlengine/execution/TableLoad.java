@@ -6,14 +6,17 @@ import io.massifdb.execution.RejectedRows;
 import io.massifdb.execution.bulk.BulkLoad;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.reference.ReferenceEvents;
+import io.massifdb.execution.spill.Workspace;
 import io.massifdb.execution.write.LargeWrites;
 import io.massifdb.execution.write.row.WaitingEntries;
+import io.massifdb.execution.write.row.WaitingEntries.UniqueKeys;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.execution.bulk.EmptyTableLoad;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
+import io.massifdb.txnlayer.ConditionFailedException;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +33,7 @@ public final class TableLoad implements AutoCloseable {
   private final ReferenceEvents unchecked;
 
   private @Nullable WaitingEntries waiting;
+  private @Nullable Workspace workspaceOfLateChecks;
   private boolean begun;
   private long rows;
 
@@ -73,6 +77,8 @@ public final class TableLoad implements AutoCloseable {
       events.checkAtEnd(inserter.plan().table().tableId());
       rows += inserter.insert(batch, context);
       unchecked.takeFrom(events);
+    } catch (ConditionFailedException failed) {
+      throw errorFor(failed);
     } catch (SqlException e) {
       if (locate == null) {
         throw e;
@@ -94,14 +100,26 @@ public final class TableLoad implements AutoCloseable {
     if (!begun) {
       // The size of a load is not known ahead, and its first entries must be in order too.
       begun = true;
-      waiting =
-          WaitingEntries.begin(
+      // A flush at the end is cheaper than a read of each key only for a load that looks large.
+      UniqueKeys uniqueKeys =
+          LargeWrites.uniqueKeys(
+              (PhysicalPlan.Mutation) statement.plan(),
               context.data(),
-              context.workspace(),
-              LargeWrites.uniqueKeys(
-                  (PhysicalPlan.Mutation) statement.plan(), context.data(), /* mayFlush= */ false));
+              /* mayFlush= */ batchRows >= Batch.CAPACITY);
+      waiting = WaitingEntries.begin(context.data(), context.workspace(), uniqueKeys);
+      workspaceOfLateChecks =
+          waiting != null && uniqueKeys == UniqueKeys.WAIT_WITH_CHECKS ? context.workspace() : null;
     }
     return existing == null ? context : existing.forBatch(context, batchRows);
+  }
+
+  private RuntimeException errorFor(ConditionFailedException failed) {
+    return waiting == null ? failed : waiting.errorFor(failed);
+  }
+
+  /// Returns null unless the load is in a block and checks its keys only when they are flushed.
+  public @Nullable Workspace workspaceOfLateChecks() {
+    return workspaceOfLateChecks;
   }
 
   /// Whether the error is a data exception or a constraint violation.
@@ -123,7 +141,11 @@ public final class TableLoad implements AutoCloseable {
       load.finish();
     }
     if (waiting != null) {
-      waiting.finish();
+      try {
+        waiting.finish();
+      } catch (ConditionFailedException failed) {
+        throw errorFor(failed);
+      }
     }
     if (existing != null) {
       existing.finish(() -> executor.beginInsert(statement));

@@ -211,6 +211,41 @@ final class StreamedWritesTest {
     }
   }
 
+  /// The duplicate lies in an early batch, and only a later flush finds it.
+  @ParameterizedTest
+  @ValueSource(strings = {"serializable", "repeatable read", "read committed"})
+  void copyInABlockChecksLateAndStillNamesTheLine(String level) throws SQLException, IOException {
+    String setting = "SET default_transaction_isolation = '" + level + "'";
+    try (Connection connection = connect(level.replace(' ', '_') + "_copy", setting)) {
+      run(
+          connection,
+          "CREATE TABLE t (u text UNIQUE, n int, s text, id int PRIMARY KEY)",
+          "INSERT INTO t VALUES ('taken', 0, '', -1)");
+      for (String duplicate :
+          List.of("-1\ts\tfree\n", "0\ts\ttaken\n", "7\ts\tfree\n", "0\ts\tu7\n")) {
+        run(connection, "BEGIN");
+        assertThatThrownBy(() -> copy(connection, 40_000, i -> i == 35_000 ? duplicate : line(i)))
+            .isInstanceOfSatisfying(
+                SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("23505"))
+            .satisfies(e -> assertThat(e.getMessage()).containsOnlyOnce("COPY t, line 35000"));
+        run(connection, "ROLLBACK");
+      }
+      run(connection, "BEGIN");
+      copy(connection, 5_000, StreamedWritesTest::line);
+      assertThat(rows(connection, "SELECT id FROM t WHERE u = 'u4321'")).containsExactly("4321");
+      // A check at once would have locked each key, and its flush comes only with the commit.
+      assertThat(rows(connection, "SELECT count(*) FROM pg_locks WHERE locktype = 'tuple'"))
+          .containsExactly("0");
+      run(connection, "COMMIT");
+      assertThat(rows(connection, "SELECT count(*) FROM t")).containsExactly("5001");
+      assertIntact(connection, "t");
+    }
+  }
+
+  private static String line(int id) {
+    return id + "\ts\tu" + id + "\n";
+  }
+
   private static void copy(Connection connection, int rows, IntFunction<String> line)
       throws SQLException, IOException {
     String text = IntStream.rangeClosed(1, rows).mapToObj(line).collect(Collectors.joining());

@@ -13,6 +13,7 @@ import io.massifdb.sqlengine.execution.TableLoad;
 import io.massifdb.sqlengine.state.activity.StatementProgress;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /// A running COPY FROM STDIN. It turns records into batches of values for a [TableLoad].
@@ -26,6 +27,7 @@ public final class CopyIn implements CopyReader.Sink, AutoCloseable {
   private final ResultSink results;
   private final StatementProgress progress;
   private final CopyReader records;
+  private final KeyLines keyLines;
 
   /// The input line of each row in the batch, for constraint errors.
   private final long[] lines = new long[Batch.CAPACITY];
@@ -33,8 +35,7 @@ public final class CopyIn implements CopyReader.Sink, AutoCloseable {
   private final @Nullable String[] texts = new @Nullable String[Batch.CAPACITY];
   private Vector[] batch;
 
-  /// The batch that [#lines] describes, once it has been written.
-  private @Nullable Batch lastWritten;
+  private boolean hasNamedLine;
 
   private int batchRows;
   private long batchBytes;
@@ -49,6 +50,7 @@ public final class CopyIn implements CopyReader.Sink, AutoCloseable {
     this.load = load;
     this.columns = target.columns();
     this.types = target.types().stream().map(SqlType::withoutModifiers).toList();
+    this.keyLines = new KeyLines(load.table(), columns);
     this.results = results;
     this.progress = progress;
     this.batch = Batch.vectors(types, 16);
@@ -77,7 +79,9 @@ public final class CopyIn implements CopyReader.Sink, AutoCloseable {
 
   @Override
   public void close() {
-    load.close();
+    try (keyLines) {
+      load.close();
+    }
   }
 
   @Override
@@ -87,7 +91,6 @@ public final class CopyIn implements CopyReader.Sink, AutoCloseable {
 
   @Override
   public void row(List<@Nullable Object> values, long line, @Nullable String text) {
-    lastWritten = null;
     lines[batchRows] = line;
     texts[batchRows] = text;
     Work.checkpoint();
@@ -104,8 +107,8 @@ public final class CopyIn implements CopyReader.Sink, AutoCloseable {
       return;
     }
     Batch rows = new Batch(batchRows, batch);
+    keyLines.add(rows, lines, load.workspaceOfLateChecks());
     load.add(rows, this::locate);
-    lastWritten = rows;
     Arrays.fill(texts, 0, batchRows, null);
     progress.addTuples(batchRows);
     batch = Batch.vectors(types, batchRows);
@@ -113,17 +116,14 @@ public final class CopyIn implements CopyReader.Sink, AutoCloseable {
     batchBytes = 0;
   }
 
-  /// Adds the line to a duplicate key error that was raised after its batch was written, if the key
-  /// is in the last batch.
+  /// Adds the line to a duplicate key error that names none, if its key is still known.
   public SqlException locateDuplicate(SqlException error) {
-    RejectedRows.Place place =
-        lastWritten == null
-            ? null
-            : RejectedRows.withKey(load.table(), columns, lastWritten, error);
-    return place == null ? error : locate(error, place);
+    OptionalLong line = hasNamedLine ? OptionalLong.empty() : keyLines.lineOf(error);
+    return line.isEmpty() ? error : records.locate(error, line.getAsLong(), null, -1);
   }
 
   private SqlException locate(SqlException error, RejectedRows.Place place) {
+    hasNamedLine = true;
     // PostgreSQL does not show the line of a duplicate key.
     String text = error.state().equals(SqlState.UNIQUE_VIOLATION) ? null : texts[place.row()];
     String column = place.column();
