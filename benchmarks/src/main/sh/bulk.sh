@@ -2,16 +2,18 @@
 # Large writes on PostgreSQL 15 with two synchronous standbys, and then on three MassifDB nodes. Each statement's line
 # goes to the standard error when its rest has ended, and Markdown tables go to the standard output at the end.
 #
-#   bulk.sh [--rows 1000000] [--rest 60] [--until STEP] [--peer postgres|none|LAUNCHER] [--memory SIZE]
+#   bulk.sh [--rows 1000000] [--rest 60] [--idle SECONDS] [--until STEP] [--peer postgres|none|LAUNCHER] [--memory SIZE]
 #
-# --rest is the seconds after each scan. --until names the last step: index, insert, update, delete, gap, copy or undo.
+# --rest is the seconds after each scan; with --idle it ends early once the servers were nearly idle for that long.
+# --until names the last step: index, insert, update, delete, gap, copy or undo.
 # --peer LAUNCHER compares with another build of MassifDB. --memory is the budget of each node.
 set -euo pipefail
 # shellcheck source=servers.sh
 . "$(dirname "${BASH_SOURCE[0]}")/servers.sh"
-usage() { sed -n '2,8s/^# \{0,1\}//p' "$0" >&2; exit 2; }
+usage() { sed -n '2,9s/^# \{0,1\}//p' "$0" >&2; exit 2; }
 rows=1000000
 rest=60
+idle=
 last=undo
 peer=postgres
 memory=
@@ -20,6 +22,7 @@ while [ $# -gt 0 ]; do
   case $1 in
     --rows) rows=$2 ;;
     --rest) rest=$2 ;;
+    --idle) idle=$2 ;;
     --until) last=$2 ;;
     --peer) peer=$2 ;;
     --memory) memory=$2 ;;
@@ -27,16 +30,18 @@ while [ $# -gt 0 ]; do
   esac
   shift 2
 done
-[[ $rows =~ ^[1-9][0-9]{2,}$ && $rest =~ ^[0-9]+$ && $last =~ ^(index|insert|update|delete|gap|copy|undo)$ ]] || usage
+[[ $rows =~ ^[1-9][0-9]{2,}$ && $rest =~ ^[0-9]+$ && $idle =~ ^[0-9]*$ && $last =~ ^(index|insert|update|delete|gap|copy|undo)$ ]] || usage
 [[ $peer == postgres || $peer == none || -x $peer ]] || usage
 start_options=${memory:+--memory $memory}
+# The output names no path of this machine.
+case $peer in postgres) other='' ;; none) other=none ;; *) other=LAUNCHER ;; esac
 status=0
 
 # The client is always that of this checkout, since an older build may lack the command.
 measure() { # NAME URL PIDS LAST-STEP
   echo "== $1, after $SECONDS s" >&2
-  "$root/massif" workload bulk --url "$2" --pids "$3" --until "$4" --rows "$rows" --rest "$rest" --out "$work/$1.tsv" >&2 ||
-    status=1
+  "$root/massif" workload bulk --url "$2" --pids "$3" --until "$4" --rows "$rows" --rest "$rest" --idle "${idle:-0}" \
+    --out "$work/$1.tsv" >&2 || status=1
 }
 
 # Sets 'build' to what has run.
@@ -69,9 +74,9 @@ esac
 sync --file-system "$work"
 measure_massif ours
 
-echo "Made by \`benchmarks/src/main/sh/bulk.sh --rows $rows --rest $rest --until $last${memory:+ --memory $memory}\` on $(date -u +%F)."
+echo "Made by \`benchmarks/src/main/sh/bulk.sh --rows $rows --rest $rest${idle:+ --idle $idle} --until $last${other:+ --peer $other}${memory:+ --memory $memory}\` on $(date -u +%F)."
 echo "Three nodes of $build${memory:+ and $memory of memory each}$beside; $(machine)."
-echo "One run without warm-up, with rests of $rest s."
+echo "One run without warm-up, with rests of $rest s${idle:+ at most}."
 LC_ALL=C awk -F'\t' -v peer="$title" -f "$root/benchmarks/src/main/sh/bulk-tables.awk" "$work/peer.tsv" "$work/ours.tsv" || status=1
 [ "$status" = 0 ] || printf '\n**The run failed.**\n'
 exit "$status"

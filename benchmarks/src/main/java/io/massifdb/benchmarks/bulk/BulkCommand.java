@@ -34,6 +34,7 @@ public final class BulkCommand implements Callable<Integer> {
   private static final String UNKNOWN = "-";
   private static final int ROWS_MIN = 100;
   private static final int ROWS_MAX = 1_000_000_000;
+  private static final double IDLE_CORES_MAX = 0.25;
   private static final int REST_AFTER_INGESTION_MAX = 10;
 
   @Option(names = "--url", required = true, paramLabel = "JDBC-URL", description = "the server")
@@ -53,6 +54,12 @@ public final class BulkCommand implements Callable<Integer> {
       paramLabel = "S",
       description = "seconds between a scan and the next statement (default ${DEFAULT-VALUE})")
   private int rest = 60;
+
+  @Option(
+      names = "--idle",
+      paramLabel = "S",
+      description = "ends a rest early once the servers of --pids were nearly idle for S seconds")
+  private int idle;
 
   @Option(
       names = "--until",
@@ -80,6 +87,10 @@ public final class BulkCommand implements Callable<Integer> {
     if (rows < ROWS_MIN || rows > ROWS_MAX || rest < 0) {
       System.err.println(
           "massif workload: --rows takes " + ROWS_MIN + " to " + ROWS_MAX + ", --rest 0 or more");
+      return 2;
+    }
+    if (idle < 0 || (idle > 0 && processes.isEmpty())) {
+      System.err.println("massif workload: --idle takes 0 or more, and needs --pids");
       return 2;
     }
     Endpoint endpoint = Endpoint.of(url, user, List.of());
@@ -134,9 +145,7 @@ public final class BulkCommand implements Callable<Integer> {
     String answer = table.scan();
     long scanned = System.nanoTime();
     table.checkScan(step, answer);
-    Thread.sleep(
-        Duration.ofSeconds(
-            step.name().isIngested() ? Math.min(rest, REST_AFTER_INGESTION_MAX) : rest));
+    rest(step.name().isIngested() ? Math.min(rest, REST_AFTER_INGESTION_MAX) : rest, meter);
     long rested = System.nanoTime();
     double usedWhenRested = meter.processorSeconds();
     // This check comes last, so that it does not help with the clean-up that is being measured.
@@ -157,6 +166,19 @@ public final class BulkCommand implements Callable<Integer> {
             number("%.0f", meter.peakMebibytes()),
             answer,
             step.label()));
+  }
+
+  private void rest(int seconds, Meter meter) throws IOException, InterruptedException {
+    List<Double> used = new ArrayList<>();
+    for (int second = 0; second < seconds; second++) {
+      if (idle > 0) {
+        used.add(meter.processorSeconds());
+        if (second >= idle && used.getLast() - used.get(second - idle) < IDLE_CORES_MAX * idle) {
+          return;
+        }
+      }
+      Thread.sleep(Duration.ofSeconds(1));
+    }
   }
 
   private static String latencies(Histogram micros) {
