@@ -21,7 +21,11 @@ final class FamilyOptions {
 
   /// Until the last level is this large, every compaction of level 0 rewrites all of it. RocksDB's
   /// default of 256 MiB can hold tens of millions of compressed versions.
-  private static final int DATA_BASE_LEVEL_BYTES = 32 << 20;
+  private static final int BASE_LEVEL_BYTES = 32 << 20;
+
+  /// Moves go through a table in key order, so their files hardly overlap. Each compaction of level 0
+  /// rewrites the older versions of its rows, and should therefore wait for a good part of a move.
+  private static final int HISTORY_LEVEL0_FILES = 12;
 
   /// The limit is high, because a stall stops all ranges, and each flush adds a file to every
   /// family.
@@ -38,13 +42,16 @@ final class FamilyOptions {
           options(compactingTombstones(), cache, DATA_BLOCK_BYTES)
               .setWriteBufferSize(writeBufferBytes / 2)
               .setTargetFileSizeBase(DATA_FILE_BYTES)
-              .setMaxBytesForLevelBase(DATA_BASE_LEVEL_BYTES)
+              .setMaxBytesForLevelBase(BASE_LEVEL_BYTES)
               .setLevel0SlowdownWritesTrigger(DATA_LEVEL0_FILES_MAX / 2)
               .setLevel0StopWritesTrigger(DATA_LEVEL0_FILES_MAX)
               .setBottommostCompressionType(CompressionType.ZSTD_COMPRESSION);
       case HISTORY ->
           options(new ColumnFamilyOptions(), cache, DATA_BLOCK_BYTES)
               .setWriteBufferSize(writeBufferBytes / 4)
+              .setTargetFileSizeBase(DATA_FILE_BYTES)
+              .setMaxBytesForLevelBase(BASE_LEVEL_BYTES)
+              .setLevel0FileNumCompactionTrigger(HISTORY_LEVEL0_FILES)
               .setBottommostCompressionType(CompressionType.ZSTD_COMPRESSION);
       case INTENT, META ->
           options(new ColumnFamilyOptions(), cache, SMALL_BLOCK_BYTES)

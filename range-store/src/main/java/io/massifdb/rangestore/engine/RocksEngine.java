@@ -141,6 +141,7 @@ public final class RocksEngine implements Engine {
     } catch (IOException e) {
       throw new EngineFailure("cannot create the store's directory " + directory, e);
     }
+    CompactionThreads.start(settings.backgroundJobs());
     List<AutoCloseable> natives = new ArrayList<>();
     EncryptedEnv encrypted = prepareEncryption(directory, ring, damaged, natives);
     Cache cache = keep(natives, new LRUCache(settings.cacheBytes()));
