@@ -23,8 +23,9 @@ final class FamilyOptions {
   /// default of 256 MiB can hold tens of millions of compressed versions.
   private static final int BASE_LEVEL_BYTES = 32 << 20;
 
-  /// Moves go through a table in key order, so their files hardly overlap. Each compaction of level 0
-  /// rewrites the older versions of its rows, and should therefore wait for a good part of a move.
+  /// Moves go through a table in key order, so their files hardly overlap. Each compaction of level
+  /// 0 rewrites the older versions of its rows, and should therefore wait for a good part of a
+  /// move.
   private static final int HISTORY_LEVEL0_FILES = 12;
 
   /// The limit is high, because a stall stops all ranges, and each flush adds a file to every

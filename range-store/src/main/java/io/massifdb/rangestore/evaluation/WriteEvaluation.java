@@ -87,8 +87,10 @@ public final class WriteEvaluation {
     if (intent != null && intent.isPast(sequence)) {
       placement = new Placement.There(intent.timestamp());
     } else {
-      if (newest == null && (onlyIfAbsent || !isUnwritten(evaluation, key, readAt))) {
-        newest = evaluation.reader.newest(key);
+      Timestamp since = conflictsSince(evaluation, readAt);
+      if (newest == null
+          && (onlyIfAbsent || !evaluation.lease.written().isUnwrittenSince(key, since))) {
+        newest = evaluation.reader.newestSince(key, since);
         evaluation.writer.foundNewest(key, newest);
       }
       Answer refusal = refusal(evaluation, key, newest, readAt);
@@ -124,13 +126,11 @@ public final class WriteEvaluation {
     return found;
   }
 
-  /// Whether the key certainly has no version from B or the read timestamp on, so that no lookup is
-  /// needed.
-  private static boolean isUnwritten(
-      BatchEvaluation evaluation, Key key, @Nullable Timestamp readAt) {
+  /// Returns the timestamp below which only a live version matters to a write: the earlier of B and
+  /// the timestamp at which the key was read.
+  private static Timestamp conflictsSince(BatchEvaluation evaluation, @Nullable Timestamp readAt) {
     Timestamp begin = evaluation.own().begin();
-    Timestamp since = readAt == null ? begin : Timestamp.min(begin, readAt);
-    return evaluation.lease.written().isUnwrittenSince(key, since);
+    return readAt == null ? begin : Timestamp.min(begin, readAt);
   }
 
   /// Returns the answer that rules out the write, or null. The checks are in order of precedence.

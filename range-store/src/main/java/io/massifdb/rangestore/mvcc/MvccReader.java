@@ -34,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 /// point read without an intent costs one engine lookup, or none if [NewestVersions] has the key.
 /// Confined to one thread.
 public final class MvccReader {
+  /// So many keys of a write are looked up in full, because the caches learn only from that.
+  private static final int SMALL_WRITE_KEYS_MAX = 128;
+
   private final VersionCursor.Source source;
   private final EngineReader engine;
   private final IntentIndex intents;
@@ -41,6 +44,7 @@ public final class MvccReader {
   private final @Nullable NewestVersions remembered;
   private final long begun;
   private int seeks;
+  private int writtenKeys;
   private @Nullable VersionProbe probe;
 
   /// A reader that knows nothing of its range, and so always looks at both families.
@@ -119,6 +123,32 @@ public final class MvccReader {
       remembered.absent().missed(engine);
     }
     return newest;
+  }
+
+  /// Like [#newest], but may return null in place of a deletion below `since`. A row's newest
+  /// version leaves DATA only if it is a deletion, so the many keys of a large write need not
+  /// search HISTORY.
+  public @Nullable Version newestSince(Key key, Timestamp since) {
+    boolean isLarge = ++writtenKeys > SMALL_WRITE_KEYS_MAX;
+    VersionProbe data =
+        isLarge && probe != null && hasOnlyHistoryBelow(since) ? probe.ofData() : null;
+    if (data == null || !data.reaches(key) || isCached(key)) {
+      return newest(key);
+    }
+    Version newest = data.newest(key);
+    // A move takes no latches, and may have raised the threshold meanwhile.
+    return newest != null || hasOnlyHistoryBelow(since) ? newest : newest(key);
+  }
+
+  /// Returns false if the range has no history, since the caches then learn from every lookup.
+  private boolean hasOnlyHistoryBelow(Timestamp since) {
+    Timestamp threshold = source.history().threshold();
+    return threshold.isAfter(Timestamp.ZERO) && threshold.isBefore(since);
+  }
+
+  private boolean isCached(Key key) {
+    return remembered != null
+        && (remembered.find(key) != null || remembered.absent().isAbsent(key));
   }
 
   private @Nullable Version stored(Key key) {

@@ -3,6 +3,7 @@ package io.massifdb.rangestore.mvcc;
 import io.massifdb.kvapi.JournalKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.RangeStatistics;
+import io.massifdb.kvapi.Timestamp;
 import io.massifdb.rangestore.intents.Intent;
 import io.massifdb.rangestore.versions.Version;
 import java.util.HashMap;
@@ -55,7 +56,10 @@ final class StatisticsDelta {
     long bytes = RangeStatistics.bytesOf(key, value);
     long live = value == null || JournalKeys.contains(key) ? 0 : bytes;
     Long known = liveSizes.put(key, live);
-    long before = known != null ? known : reader == null ? 0 : liveBytesOf(key, reader.newest(key));
+    long before =
+        known != null
+            ? known
+            : reader == null ? 0 : liveBytesOf(key, reader.newestSince(key, Timestamp.MAX));
     int keys = Long.signum(live) - Long.signum(before);
     add(new RangeStatistics(live - before, keys, bytes, 1, 0, 0, estimates(known)));
   }

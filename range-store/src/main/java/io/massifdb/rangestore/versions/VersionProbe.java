@@ -2,6 +2,7 @@ package io.massifdb.rangestore.versions;
 
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.kvapi.seam.EngineReader;
@@ -20,6 +21,8 @@ public final class VersionProbe implements AutoCloseable {
   /// An evaluation may pass over its keys more than once.
   private static final int REWINDS_MAX = 2;
 
+  private static final RangeHistory NO_HISTORY = new RangeHistory(RangeId.SYSTEM, null);
+
   private final EngineReader engine;
   private final RangeHistory history;
   private final KeySpan span;
@@ -29,6 +32,7 @@ public final class VersionProbe implements AutoCloseable {
   /// The iterator's key, or null at its end.
   private byte @Nullable [] current;
 
+  private @Nullable VersionProbe ofData;
   private Key last;
   private int rewinds;
   private int seeks;
@@ -44,6 +48,17 @@ public final class VersionProbe implements AutoCloseable {
   /// of order.
   public boolean reaches(Key key) {
     return span.contains(key) && (key.compareTo(last) >= 0 || rewinds < REWINDS_MAX);
+  }
+
+  /// Returns a probe of the same span that leaves HISTORY out, and is closed with this one.
+  public VersionProbe ofData() {
+    if (ofData == null) {
+      ofData = new VersionProbe(engine, NO_HISTORY, span);
+      if (last.equals(span.end())) {
+        ofData.close();
+      }
+    }
+    return ofData;
   }
 
   public int seeks() {
@@ -109,6 +124,9 @@ public final class VersionProbe implements AutoCloseable {
 
   @Override
   public void close() {
+    if (ofData != null) {
+      ofData.close();
+    }
     closeIterator();
     last = span.end();
     rewinds = REWINDS_MAX;

@@ -12,6 +12,7 @@ import io.massifdb.rangestore.versions.VersionCursor;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -108,6 +109,29 @@ class HistoryCostTest {
     Runnable refresh =
         () -> assertThat(page.spendOnRefresh(rig.reader(), TABLE, now())).isEqualTo(TABLE);
     assertThat(rig.movesOf(refresh)).isLessThan(3);
+  }
+
+  @Test
+  void aLargeWritePassesNoHistoryThatIsOlderThanItsTransaction() {
+    Timestamp early = now();
+    fillAndDelete(0, ROWS, 0);
+    rig.moveAll(now());
+    write(ROWS / 2, VALUE);
+    rig.restart();
+    Timestamp late = now();
+    // Only the first keys are looked up in full.
+    assertThat(rig.movesOf(() -> assertThat(keysWithVersions(late)).isEqualTo(128 + 1)))
+        .isLessThan(ROWS / 20);
+    assertThat(keysWithVersions(early)).isEqualTo(ROWS);
+  }
+
+  private long keysWithVersions(Timestamp since) {
+    MvccReader reader = rig.reader();
+    try (var _ = reader.probe(TABLE)) {
+      return IntStream.range(0, ROWS)
+          .filter(id -> reader.newestSince(key(id), since) != null)
+          .count();
+    }
   }
 
   @Test
