@@ -219,21 +219,27 @@ class DocumentsTest {
     assertThat(ratios.reversed()).as("the ratios from the last row up").isSorted();
   }
 
-  /// The two systems' figures stand side by side, or in two rows. Those of TPC-H are times.
+  /// The two systems' figures stand side by side, or in two rows. Those of TPC-H are times, and so
+  /// are those of a large statement, which follow its count of rows.
   private static double speedRatio(String page, String load) {
     String name = Pattern.quote(load);
     String figure = " \\| ([\\d,.]+)";
-    String sideBySide = name + figure + figure;
+    boolean isLargeStatement = load.matches("(COPY|UPDATE) .*");
+    String otherFigure = " \\| [\\d,.]+";
+    String sideBySide =
+        isLargeStatement
+            ? name + otherFigure + figure + figure + otherFigure.repeat(4)
+            : name + figure + figure;
     String inTwoRows = name + " \\| PostgreSQL" + figure + ".*\n\\|  \\| MassifDB[^|]*?" + figure;
     List<MatchResult> rows =
-        Stream.of(sideBySide, inTwoRows)
+        (isLargeStatement ? Stream.of(sideBySide) : Stream.of(sideBySide, inTwoRows))
             .map(row -> Pattern.compile("(?m)^\\| " + row + " \\|"))
             .flatMap(row -> row.matcher(page.replace("**", "")).results())
             .toList();
     assertThat(rows).as("rows of '%s' in docs/performance.md", load).hasSize(1);
     double theirs = Double.parseDouble(rows.getFirst().group(1).replace(",", ""));
     double ours = Double.parseDouble(rows.getFirst().group(2).replace(",", ""));
-    return load.startsWith("TPC-H") ? theirs / ours : ours / theirs;
+    return isLargeStatement || load.startsWith("TPC-H") ? theirs / ours : ours / theirs;
   }
 
   /// As GitHub derives them from the headings.
