@@ -55,7 +55,9 @@ public record VersionMove(KeySpan rows, Timestamp horizon, int versionsPerRow)
         Key row = VersionKey.keyOf(newest);
         List<DeadVersions.Entry> dead = DeadVersions.read(data, row, newest, horizon).oldestFirst();
         int moved = rows.contains(row) ? Math.min(dead.size(), versionsPerRow) : 0;
-        for (DeadVersions.Entry entry : dead.subList(0, moved)) {
+        // Newest first is the order of the engine's keys, in which its memtable inserts much
+        // faster.
+        for (DeadVersions.Entry entry : dead.subList(0, moved).reversed()) {
           byte[] value =
               entry.value() != null ? entry.value() : engine.get(Family.DATA, entry.key());
           into.put(Family.HISTORY, entry.key(), Objects.requireNonNull(value));
