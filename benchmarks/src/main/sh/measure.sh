@@ -2,6 +2,7 @@
 # Measures the figures of the manual, and writes them into docs/performance.md and README.md. Needs an idle machine.
 #
 #   measure.sh [--smoke] [sql] [tpch] [bulk] [backup] [encryption] [start-up] [embedded]     (all, in this order)
+#   measure.sh bulk-large     the large writes on ten million rows, which take most of an hour
 #   measure.sh --from FILE PART     takes the figures of one part from a script's earlier output, and measures nothing
 #   measure.sh readme     only computes the README's ratios from docs/performance.md, as every run does at its end
 #
@@ -17,7 +18,8 @@ loads=read,index,scan,update,hot-row,bank,tpcc,pgbench,pgbench-split,group,jdbc-
 declare -A commands=(
   [sql]="compare.sh --loads $loads --warehouses 4"
   [tpch]='tpch.sh --scale 1 --runs 1 --systems cluster --timeout 60'
-  [bulk]='bulk.sh --rows 1000000 --rest 60'
+  [bulk]='bulk.sh --rest 300 --idle 13 --memory 2GiB'
+  [bulk-large]='bulk.sh --rows 10000000 --rest 1500 --idle 13 --until gap --peer none --memory 2GiB'
   [backup]='backup.sh 10 5'
   [encryption]='encryption.sh 3000000 4 7'
   [start-up]='start-up.sh 3'
@@ -29,6 +31,7 @@ if [ "${1:-}" = --smoke ]; then
     [sql]='compare.sh --loads read,hot-row --shrink 100 --windows 1 --window-millis 200 --warm-up-millis 0 --settle-millis 0'
     [tpch]='tpch.sh --scale 0.01 --runs 1 --systems cluster'
     [bulk]='bulk.sh --rows 1000 --rest 0'
+    [bulk-large]='bulk.sh --rows 1000 --rest 0 --until gap --peer none'
     [backup]='backup.sh 1 1'
     [encryption]='encryption.sh 1000 1 1'
     [start-up]='start-up.sh 1'
@@ -50,7 +53,7 @@ page=$manual/docs/performance.md
 read -ra parts <<<"${*:-sql tpch bulk backup encryption start-up embedded}"
 [ "${parts[*]}" != readme ] || parts=()
 for part in "${parts[@]}"; do
-  [ -n "${commands[$part]:-}" ] || { sed -n '2,9s/^# \{0,1\}//p' "$0" >&2; exit 2; }
+  [ -n "${commands[$part]:-}" ] || { sed -n '2,10s/^# \{0,1\}//p' "$0" >&2; exit 2; }
 done
 mkdir -p "$results"
 
@@ -84,7 +87,7 @@ measure() { # PART
   read -ra arguments <<<"$arguments"
   case $1 in
     sql | tpch) "$scripts/$script" "${arguments[@]}" --out "$figures" ;;
-    bulk) "$scripts/$script" "${arguments[@]}" | tee "$figures" ;;
+    bulk | bulk-large) "$scripts/$script" "${arguments[@]}" | tee "$figures" ;;
     *)
       printf "Made by \`benchmarks/src/main/sh/%s\` on %s.\n" "${commands[$1]}" "$(date -u +%F)" >"$figures"
       "$scripts/$script" "${arguments[@]}" | tee -a "$figures"
