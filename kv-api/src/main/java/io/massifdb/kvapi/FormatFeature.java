@@ -122,7 +122,13 @@ public enum FormatFeature {
   INTENT_RUNS(15),
 
   /// Each replica moves old versions to the history from its own copy, so Raft carries no values.
-  LOCAL_HISTORY_MOVES(15);
+  LOCAL_HISTORY_MOVES(15),
+
+  /// A node passes on the messages between two others whose link has failed.
+  MESSAGE_RELAY(15),
+
+  /// The timestamp oracle ends the catalog lease of a silent gateway early.
+  GATEWAY_EVICTION(15);
 
   private final int version;
 
