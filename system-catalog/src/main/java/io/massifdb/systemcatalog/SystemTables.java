@@ -13,6 +13,7 @@ import io.massifdb.systemcatalog.activity.PgStatProgressCopy;
 import io.massifdb.systemcatalog.activity.PgStatProgressCreateIndex;
 import io.massifdb.systemcatalog.activity.PgStatSsl;
 import io.massifdb.systemcatalog.cluster.MassifClusterSettings;
+import io.massifdb.systemcatalog.cluster.MassifDetours;
 import io.massifdb.systemcatalog.cluster.MassifHistoryHolds;
 import io.massifdb.systemcatalog.cluster.MassifHotRanges;
 import io.massifdb.systemcatalog.cluster.MassifMetrics;
@@ -268,6 +269,7 @@ public final class SystemTables implements SystemRelations {
         new MassifPlacementViolations(),
         new MassifClusterSettings(),
         new MassifMetrics(),
+        new MassifDetours(),
         new MassifNodes(),
         new MassifRanges());
   }

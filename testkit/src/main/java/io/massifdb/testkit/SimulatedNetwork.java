@@ -38,6 +38,7 @@ public final class SimulatedNetwork {
   private final Map<String, NodeId> listeners = new HashMap<>();
   private final Map<Direction, Link> links = new LinkedHashMap<>();
   private final Set<Direction> cut = new HashSet<>();
+  private final Map<Direction, List<Runnable>> stalled = new LinkedHashMap<>();
   private final Map<NodeId, Channel> silenced = new HashMap<>();
   private final Set<NodeId> held = new HashSet<>();
   private final List<Runnable> late = new ArrayList<>();
@@ -90,6 +91,20 @@ public final class SimulatedNetwork {
     cut.add(new Direction(from, to));
   }
 
+  /// Holds back everything from one node to another until [#resume]. TCP makes a short outage look
+  /// like this.
+  public void stall(NodeId from, NodeId to) {
+    stalled.putIfAbsent(new Direction(from, to), new ArrayList<>());
+  }
+
+  /// Delivers what [#stall] has held back, in its order.
+  public void resume(NodeId from, NodeId to) {
+    List<Runnable> waiting = stalled.remove(new Direction(from, to));
+    for (int i = 0; waiting != null && i < waiting.size(); i++) {
+      var _ = timeline.schedule(timeline.nowNanos() + i, "network", waiting.get(i));
+    }
+  }
+
   /// Cuts a node off in both directions.
   public void isolate(NodeId node) {
     for (NodeId other : nodes.keySet()) {
@@ -116,6 +131,7 @@ public final class SimulatedNetwork {
     links.clear();
     silenced.clear();
     held.clear();
+    List.copyOf(stalled.keySet()).forEach(direction -> resume(direction.from, direction.to));
     List<Runnable> arriving = List.copyOf(late);
     late.clear();
     arriving.forEach(Runnable::run);
@@ -146,7 +162,10 @@ public final class SimulatedNetwork {
             at,
             "network",
             () -> {
-              if (held.contains(direction.from)) {
+              List<Runnable> waiting = stalled.get(direction);
+              if (waiting != null) {
+                waiting.add(() -> arrive(direction, arrival));
+              } else if (held.contains(direction.from)) {
                 late.add(() -> arrive(direction, arrival));
               } else {
                 arrive(direction, arrival);

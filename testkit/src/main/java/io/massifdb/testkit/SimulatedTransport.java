@@ -2,12 +2,16 @@ package io.massifdb.testkit;
 
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.Connections;
 import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.seam.TransportException;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -20,6 +24,7 @@ public final class SimulatedTransport implements Transport {
   private final SimulatedScheduler scheduler;
   private final VirtualClock clock;
   private final Map<Channel, Handler> handlers = new EnumMap<>(Channel.class);
+  private final Set<Call> pending = new LinkedHashSet<>();
   private Predicate<NodeId> knowsAddress = _ -> true;
   private boolean closed;
 
@@ -92,8 +97,10 @@ public final class SimulatedTransport implements Transport {
             () ->
                 answer.completeExceptionally(
                     new TransportException("no answer from " + to + " in time", true)));
+    pending.add(call);
     var _ =
         answer.whenComplete((_, _) -> {
+          pending.remove(call);
           if (answer.isCancelled()) {
             call.timer.cancel();
           }
@@ -117,6 +124,20 @@ public final class SimulatedTransport implements Transport {
         handler.handle(from, payload, reply);
       }
     });
+  }
+
+  /// Messages that are under way still arrive, as they may on a real network.
+  @Override
+  public Connections connections() {
+    return (member, lane) -> {
+      for (Call call : List.copyOf(pending)) {
+        if (call.to.equals(member) && call.channel.lane() == lane) {
+          call.timer.cancel();
+          call.answer.completeExceptionally(
+              new TransportException("the connection to " + member + " was given up", true));
+        }
+      }
+    };
   }
 
   @Override

@@ -72,6 +72,21 @@ public final class Scrape {
     }
   }
 
+  /// A gauge for each list of values that the labels have; nothing if there is none.
+  public void labelledGauges(
+      String name, String help, List<String> labels, Map<List<String>, Double> values) {
+    if (includes(name) && !values.isEmpty()) {
+      GaugeSnapshot.Builder gauge = GaugeSnapshot.builder().name(name).help(help);
+      values.forEach((texts, value) ->
+          gauge.dataPoint(
+              GaugeDataPointSnapshot.builder()
+                  .labels(Labels.of(labels, texts))
+                  .value(value)
+                  .build()));
+      add(gauge.build());
+    }
+  }
+
   /// Adds an info metric: the constant 1, with the information in a label.
   public void info(String name, String help, String label, String value) {
     if (includes(name)) {

@@ -28,5 +28,10 @@ public interface CallerPolicy {
   non-sealed interface Granted extends Decision {
     /// Passes the message on to the handler, or answers with an error.
     void dispatch(Channel channel, Handler handler, NodeId from, byte[] payload, Reply reply);
+
+    /// False for a caller that may only give administrators' commands.
+    default boolean isNode() {
+      return true;
+    }
   }
 }

@@ -97,7 +97,8 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
     }
     Reply reply = new ConnectionReply(Handshake.GREETING_ID);
     InetSocketAddress address = (InetSocketAddress) context.channel().remoteAddress();
-    switch (transport.configuration().callers().decide(certificates(context), address)) {
+    List<X509Certificate> chain = certificates(context);
+    switch (transport.configuration().callers().decide(chain, address)) {
       case CallerPolicy.Refused(String reason) -> refuse(context, reply, reason);
       case CallerPolicy.Granted access -> {
         judgedAs = transport.handshake().node();
@@ -107,6 +108,11 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
           peer = new Caller(new NodeId(greeting.node()), access, greeting);
           PendingSockets.loggedIn(context.channel());
           reply.ok(new byte[0]);
+          if (access.isNode() && greeting.node() != 0 && greeting.called() != 0) {
+            transport
+                .members()
+                .add(context.channel(), output, new Introduction(greeting, address, chain));
+          }
         } else {
           refuse(context, reply, reason);
         }

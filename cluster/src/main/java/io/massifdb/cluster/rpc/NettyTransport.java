@@ -3,6 +3,7 @@ package io.massifdb.cluster.rpc;
 import io.massifdb.cluster.version.VersionRange;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.Connections;
 import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.seam.TransportException;
 import io.netty.bootstrap.ServerBootstrap;
@@ -17,6 +18,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -54,6 +56,7 @@ public final class NettyTransport implements Transport {
 
   private final io.netty.channel.@Nullable Channel listener;
   private final Handshake handshake;
+  private final MemberConnections members;
   private final SelfCalls selfCalls = new SelfCalls();
   private volatile boolean closed;
 
@@ -87,13 +90,16 @@ public final class NettyTransport implements Transport {
     this.clock = clock;
     this.addresses = addresses;
     this.handshake = new Handshake(VersionRange.THIS_BUILD, addresses);
+    this.members = new MemberConnections(handshake, configuration.callers(), clock);
     this.eventLoops = eventLoops;
     this.ownsLoops = ownsLoops;
-    for (Lane lane : Lane.values()) {
+    for (Lane lane : List.of(Lane.RAFT, Lane.KV, Lane.BULK)) {
       // One loop per lane, so that a send to several peers, as Raft does constantly, wakes one
       // thread.
       loops.put(lane, eventLoops.group().next());
     }
+    // Probes are rare, so they take no loop's turn from the connections that are busy.
+    loops.put(Lane.PROBE, loop(Lane.BULK));
     this.listener = configuration.listen().isEmpty() ? null : bind();
   }
 
@@ -225,6 +231,40 @@ public final class NettyTransport implements Transport {
     }
   }
 
+  @Override
+  public Connections connections() {
+    return new Connections() {
+      @Override
+      public void drop(NodeId member, Lane lane) {
+        Peer peer = closed ? null : peers.remove(new ToMember(member.value(), lane));
+        if (peer != null) {
+          peer.abandon();
+        }
+      }
+
+      @Override
+      public byte @Nullable [] credentials(NodeId member) {
+        return members.credentials(member);
+      }
+
+      @Override
+      public @Nullable String refusal(NodeId member, byte[] credentials) {
+        return members.refusal(member, credentials);
+      }
+    };
+  }
+
+  /// Whether any connection to the member has received something since then.
+  boolean hasHeard(int member, long sinceNanos) {
+    for (Lane lane : Lane.values()) {
+      Peer peer = peers.get(new ToMember(member, lane));
+      if (peer != null && peer.hasHeard(sinceNanos)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   private boolean isSelfWithoutListener(NodeId node) {
     return listener == null && node.value() != 0 && node.value() == handshake.node();
   }
@@ -268,6 +308,10 @@ public final class NettyTransport implements Transport {
 
   @Nullable Handler handler(Channel channel) {
     return handlers.get(channel);
+  }
+
+  MemberConnections members() {
+    return members;
   }
 
   Handshake handshake() {

@@ -34,7 +34,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// States: idle -> connecting -> open -> idle. While connecting, frames wait in a bounded queue.
 /// After a failed attempt nothing is tried for `RETRY`: calls fail at once and sends are dropped,
-/// so that a dead peer costs its callers nothing.
+/// so that a dead peer costs its callers nothing. A connection that is half open is replaced
+/// ([HalfOpenCheck]).
 @SuppressWarnings(
     "FutureReturnValueIgnored") // Netty's futures end in listeners or in channel closing
 final class Peer {
@@ -43,6 +44,10 @@ final class Peer {
   private static final int WAITING_FRAMES_MAX = 4096;
   private static final int SEND_BUFFER_BYTES_MAX = 32 << 20;
   private static final int UNANSWERED_GREETINGS_BEFORE_WARNING = 3;
+
+  /// Relayed calls above this size are refused while the send buffer is full. A third node takes
+  /// them as fast as their origin sends, and its own link to the target may be slower.
+  private static final int RELAYED_BULK_BYTES = 64 << 10;
 
   private final NettyTransport transport;
   private final String address;
@@ -54,7 +59,7 @@ final class Peer {
   private final AtomicBoolean sweeping = new AtomicBoolean();
 
   /// Counts frames queued on the event loop. Later frames queue behind them, to keep the order.
-  private final AtomicInteger onDetour = new AtomicInteger();
+  private final AtomicInteger queuedOnLoop = new AtomicInteger();
 
   private final Queue<Frame> waiting = new ArrayDeque<>();
   private volatile @Nullable Connection connection;
@@ -67,6 +72,12 @@ final class Peer {
 
   /// The reason why the last attempt to connect failed, if known.
   private @Nullable String diagnosis;
+
+  /// Whether that attempt reached the other side, and one of the two did not accept the other.
+  private volatile boolean refused;
+
+  private final HalfOpenCheck halfOpen = new HalfOpenCheck();
+  private volatile long heardNanos;
 
   /// Announces a new active version before any later frame. The receiver marks its data directory
   /// before reading on, or closes the connection if its release is older. So neither stores data
@@ -90,6 +101,20 @@ final class Peer {
       }
       output.write(frame);
     }
+
+    long unsentBytes() {
+      return channel.isWritable()
+          ? SEND_BUFFER_BYTES_MAX - channel.bytesBeforeUnwritable()
+          : SEND_BUFFER_BYTES_MAX / 2 + channel.bytesBeforeWritable();
+    }
+
+    /// Closes below TLS and discards unsent data, which must not arrive when the link is back.
+    void abort() {
+      if (channel.isOpen()) {
+        channel.config().setOption(ChannelOption.SO_LINGER, 0);
+        channel.pipeline().firstContext().close();
+      }
+    }
   }
 
   private record Pending(CompletableFuture<byte[]> answer, long deadlineNanos) {}
@@ -103,6 +128,7 @@ final class Peer {
     this.address = address;
     this.loop = loop;
     this.retryAtNanos = transport.clock().monotonicNanos();
+    this.heardNanos = retryAtNanos;
   }
 
   String address() {
@@ -111,7 +137,7 @@ final class Peer {
 
   CompletableFuture<byte[]> call(Channel channel, byte[] payload, Duration timeout) {
     // The peer would close the connection, and so fail all other calls on it.
-    if (payload.length > Transport.PAYLOAD_BYTES_MAX) {
+    if (payload.length > channel.payloadBytesMax()) {
       return CompletableFuture.failedFuture(
           new TransportException(Transport.tooLarge(payload), false));
     }
@@ -121,8 +147,12 @@ final class Peer {
     Frame.Call frame = new Frame.Call(id, channel, payload);
     Connection open = direct();
     if (open == null) {
-      detour(() -> startCall(frame, new Pending(answer, deadline)));
+      onLoop(() -> startCall(frame, new Pending(answer, deadline)));
       return answer;
+    }
+    if (channel.isOfRelay() && payload.length > RELAYED_BULK_BYTES && !open.channel.isWritable()) {
+      return CompletableFuture.failedFuture(
+          new TransportException("the connection to " + address + " is congested", false));
     }
     pending.put(id, new Pending(answer, deadline));
     open.write(frame);
@@ -135,14 +165,14 @@ final class Peer {
   }
 
   void send(Channel channel, byte[] payload) {
-    if (payload.length > Transport.PAYLOAD_BYTES_MAX) {
+    if (payload.length > channel.payloadBytesMax()) {
       transport.handshake().warnOnce("dropped on " + channel + ": " + Transport.tooLarge(payload));
       return;
     }
     Frame frame = new Frame.Send(channel, payload);
     Connection open = direct();
     if (open == null) {
-      detour(() -> transmit(frame));
+      onLoop(() -> transmit(frame));
     } else if (open.channel.isWritable()) {
       open.write(frame);
     }
@@ -150,16 +180,16 @@ final class Peer {
 
   private @Nullable Connection direct() {
     Connection open = connection;
-    return onDetour.get() == 0 ? open : null;
+    return queuedOnLoop.get() == 0 ? open : null;
   }
 
-  private void detour(Runnable step) {
-    onDetour.incrementAndGet();
+  private void onLoop(Runnable step) {
+    queuedOnLoop.incrementAndGet();
     loop.execute(() -> {
       try {
         step.run();
       } finally {
-        onDetour.decrementAndGet();
+        queuedOnLoop.decrementAndGet();
       }
     });
   }
@@ -174,6 +204,22 @@ final class Peer {
       closeConnection();
       failAll("transport is closed", true);
     });
+  }
+
+  /// As [#close], for a link that has failed.
+  void abandon() {
+    loop.execute(() -> {
+      closed = true;
+      Connection open = connection;
+      if (open != null) {
+        open.abort();
+      }
+      failAll("the connection to " + address + " was given up", true);
+    });
+  }
+
+  boolean hasHeard(long sinceNanos) {
+    return heardNanos - sinceNanos > 0;
   }
 
   private void closeConnection() {
@@ -202,6 +248,13 @@ final class Peer {
     }
   }
 
+  private void noteRefusal(@Nullable String finding) {
+    diagnose(finding);
+    if (finding != null) {
+      refused = true;
+    }
+  }
+
   /// False when the frame was dropped: nothing of it was sent.
   private boolean transmit(Frame frame) {
     Connection open = connection;
@@ -226,6 +279,7 @@ final class Peer {
     }
     connecting = true;
     diagnosis = null;
+    refused = false;
     HostAndPort target = HostAndPort.parse(address);
     transport
         .lookupOf(target, turn)
@@ -263,10 +317,10 @@ final class Peer {
                 FramePipeline.install(channel, configuration.clientTls(), target);
                 ChannelPipeline pipeline = channel.pipeline();
                 ChannelHandlerContext tls = pipeline.context(SslHandler.class);
-                pipeline.addFirst(new PortMismatchDetector(tls != null, Peer.this::diagnose));
+                pipeline.addFirst(new PortMismatchDetector(tls != null, Peer.this::noteRefusal));
                 if (tls != null) {
                   pipeline.addAfter(
-                      tls.name(), null, new PortMismatchDetector(false, Peer.this::diagnose));
+                      tls.name(), null, new PortMismatchDetector(false, Peer.this::noteRefusal));
                 }
                 pipeline.addLast(new Answers());
               }
@@ -334,7 +388,7 @@ final class Peer {
   private void fail(long id, String message, boolean sent) {
     Pending call = pending.remove(id);
     if (call != null) {
-      call.answer.completeExceptionally(new TransportException(message, sent));
+      call.answer.completeExceptionally(new TransportException(message, sent, refused));
     }
   }
 
@@ -356,7 +410,26 @@ final class Peer {
     });
     if (!pending.isEmpty()) {
       scheduleSweep();
+      Connection open = connection;
+      if (open != null && called != 0 && halfOpen.isDue(now, heardNanos)) {
+        ping(open, now);
+      }
     }
+  }
+
+  /// A node answers a ping on whichever connection brings it.
+  private void ping(Connection open, long now) {
+    call(Channel.WALL_CLOCK, new byte[0], halfOpen.begin(open.unsentBytes()))
+        .whenCompleteAsync(
+            (_, _) -> {
+              boolean onlyElsewhere =
+                  open.equals(connection) && !hasHeard(now) && transport.hasHeard(called, now);
+              if (halfOpen.end(onlyElsewhere)) {
+                transport.handshake().warnOnce("replacing a half-open connection to " + address);
+                open.abort();
+              }
+            },
+            loop);
   }
 
   private final class Answers extends SimpleChannelInboundHandler<ByteBuf> {
@@ -367,7 +440,7 @@ final class Peer {
       switch (frame) {
         case Frame.Failure(long id, String error) when id == Handshake.GREETING_ID -> {
           String message = address + " refuses the connection: " + error;
-          diagnose(error);
+          noteRefusal(error);
           transport.handshake().warnOnce(message);
           failAll(message, true);
         }
@@ -382,6 +455,13 @@ final class Peer {
       }
     }
 
+    /// Also runs for a part of a large answer.
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+      heardNanos = transport.clock().monotonicNanos();
+      context.fireChannelReadComplete();
+    }
+
     @Override
     public void channelInactive(ChannelHandlerContext context) {
       disconnected();
@@ -389,7 +469,7 @@ final class Peer {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-      diagnose(ConnectionFailures.ofTls(cause));
+      noteRefusal(ConnectionFailures.ofTls(cause));
       context.close();
     }
   }

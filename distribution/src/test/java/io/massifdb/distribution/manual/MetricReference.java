@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.cluster.metrics.MetricValues;
 import io.massifdb.cluster.metrics.Metrics;
+import io.massifdb.cluster.relay.Detour;
+import io.massifdb.kvapi.NodeId;
 import io.massifdb.server.embedded.EmbeddedCluster;
 import io.massifdb.server.metrics.BackupMetrics;
 import io.massifdb.server.metrics.CertificateMetrics;
+import io.massifdb.server.metrics.DetourMetrics;
 import io.massifdb.server.node.Node;
 import java.time.Instant;
 import java.util.List;
@@ -18,6 +21,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The page of metrics, from what a running node exposes.
 final class MetricReference {
@@ -26,7 +30,7 @@ final class MetricReference {
 
   /// Their values depend on what has happened, or are many.
   private static final Set<String> OPEN_LABELS =
-      Set.of("channel", "node", "policy", "sqlstate", "task", "version");
+      Set.of("channel", "node", "policy", "sqlstate", "task", "to", "version", "via");
 
   /// A metric is in the first section that its name fits.
   private static final List<Section> SECTIONS =
@@ -39,7 +43,7 @@ final class MetricReference {
           new Section("Ranges", "range|replica|leases|follower_"),
           new Section("Raft and snapshots", "raft_|snapshots_"),
           new Section("Disk and RocksDB", "disk_|rocksdb_"),
-          new Section("Calls between nodes", "rpc_|node_"),
+          new Section("Calls between nodes", "rpc_|node_|detour|route_|relayed_"),
           new Section("Background tasks and retries", "task_|retries_"),
           new Section("Process", ""));
 
@@ -94,6 +98,12 @@ final class MetricReference {
       metrics.source(
           new CertificateMetrics(Instant.EPOCH, false, false, 0, 1)); // as a secure node has
       metrics.source(new BackupMetrics.LastBackup(0)); // as one has after a backup
+      // The causes are those that a node may report while its links have failed.
+      List<Detour> detours =
+          Stream.of(Detour.Cause.values())
+              .map(cause -> new Detour(new NodeId(2), new NodeId(3), 0, cause))
+              .toList();
+      metrics.source(scrape -> DetourMetrics.reportEach(scrape, detours));
       return metrics.text();
     }
   }

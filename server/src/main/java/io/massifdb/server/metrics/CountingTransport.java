@@ -4,6 +4,7 @@ import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.cluster.metrics.Scrape;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.Connections;
 import io.massifdb.kvapi.seam.Transport;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -67,7 +68,10 @@ public final class CountingTransport implements Transport {
             timed.stream().map(CountingTransport::label).toList());
     for (Channel channel : Channel.values()) {
       int at = timed.indexOf(channel);
-      channels.put(channel, new Traffic(at < 0 ? null : times.get(at)));
+      // Messages are counted before they get an envelope.
+      if (!channel.isOfRelay()) {
+        channels.put(channel, new Traffic(at < 0 ? null : times.get(at)));
+      }
     }
     metrics.source(this::report);
   }
@@ -150,6 +154,11 @@ public final class CountingTransport implements Transport {
     Map<String, Long> values = new TreeMap<>();
     channels.forEach((channel, traffic) -> values.put(label(channel), value.applyAsLong(traffic)));
     return values;
+  }
+
+  @Override
+  public Connections connections() {
+    return transport.connections();
   }
 
   @Override

@@ -12,6 +12,7 @@ import io.massifdb.kvapi.placement.Placement;
 import io.massifdb.rangestore.Store;
 import io.massifdb.server.metrics.AdmissionMetrics;
 import io.massifdb.server.metrics.BackupMetrics;
+import io.massifdb.server.metrics.DetourMetrics;
 import io.massifdb.server.metrics.EngineMetrics;
 import io.massifdb.server.metrics.HealthMetrics;
 import io.massifdb.server.metrics.JobMetrics;
@@ -96,6 +97,7 @@ final class HealthPart {
                     placements.currentOrDefault(),
                     storage.addresses.all(),
                     storage.registry.standings())));
+    metrics.source(new DetourMetrics(storage.relay));
     metrics.source(new ReplicaMetrics(store));
     metrics.source(new RaftMetrics(store, metrics));
     metrics.source(new EngineMetrics(seams.engine()));

@@ -14,6 +14,7 @@ import io.massifdb.cluster.membership.NodeCondition;
 import io.massifdb.cluster.membership.NodeDirectory;
 import io.massifdb.cluster.membership.NodeStanding;
 import io.massifdb.cluster.metrics.Metrics;
+import io.massifdb.cluster.relay.Detour;
 import io.massifdb.cluster.repair.Repairs;
 import io.massifdb.cluster.settings.StoredSettings;
 import io.massifdb.cluster.version.ClusterVersion;
@@ -234,6 +235,11 @@ public final class Node implements ClusterService, AutoCloseable {
 
   public NodeDirectory directory() {
     return storage.directory;
+  }
+
+  /// The members that this node reaches through a third one.
+  public List<Detour> detours() {
+    return storage.relay.detours();
   }
 
   /// The standings of the members as this node read them last.

@@ -67,6 +67,11 @@ public record NodeSeams(
         clock, random, scheduler, transport, disk, engine, tracer, destinations, sources);
   }
 
+  NodeSeams through(Transport other) {
+    return new NodeSeams(
+        clock, random, scheduler, other, disk, engine, tracer, destinations, publishers);
+  }
+
   /// The same seams, with waits and background jobs known to the admission control, and messages
   /// and syncs measured.
   NodeSeams under(Admission admission, Metrics metrics) {

@@ -9,9 +9,11 @@ import io.massifdb.cluster.membership.KnownClusterFile;
 import io.massifdb.cluster.membership.NodeAddresses;
 import io.massifdb.cluster.membership.NodeCondition;
 import io.massifdb.cluster.membership.NodeDirectory;
+import io.massifdb.cluster.membership.NodeStanding;
 import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.cluster.rangecall.RangeCallServer;
 import io.massifdb.cluster.rangecall.TransportRangeClient;
+import io.massifdb.cluster.relay.RelayingTransport;
 import io.massifdb.cluster.settings.MemberSettings;
 import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.cluster.version.VersionRange;
@@ -58,6 +60,7 @@ import io.massifdb.txnlayer.snapshots.SnapshotServer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -68,6 +71,7 @@ final class StoragePart {
   final ClusterSettings clusterSettings = new ClusterSettings(KnownSettings.all());
   final NodeCondition condition = new NodeCondition();
   final NodeSeams seams;
+  final RelayingTransport relay;
   final Admission admission;
   final Identity identity;
   final NodeAddresses addresses;
@@ -106,7 +110,14 @@ final class StoragePart {
       StoreFailure failure)
       throws IOException {
     this.admission = new Admission(settings.admission(), given.clock(), given.scheduler());
-    this.seams = given.under(admission, metrics);
+    this.relay =
+        new RelayingTransport(
+            given.transport(),
+            given.clock(),
+            given.random().split("relay"),
+            this::presentMembers,
+            () -> clusterSettings.isActive(FormatFeature.MESSAGE_RELAY));
+    this.seams = given.through(relay).under(admission, metrics);
     this.identity = identity;
     this.addresses = addresses;
     Clock clock = seams.clock();
@@ -279,6 +290,14 @@ final class StoragePart {
         clusterSettings);
   }
 
+  private List<NodeId> presentMembers() {
+    Map<NodeId, NodeStanding> standings = registry.standings();
+    return addresses.all().stream()
+        .map(NodeDescriptor::id)
+        .filter(node -> standings.get(node) != NodeStanding.RETIRED)
+        .toList();
+  }
+
   private ClusterVersion version() {
     return version;
   }
@@ -304,6 +323,7 @@ final class StoragePart {
     transport.register(Channel.PROTECTED_SNAPSHOTS, snapshotServer.handler(systemLeader));
     transport.register(Channel.TRANSACTION_STATUS, liveTransactions.handler());
     transport.register(Channel.STATUS, status.handler(directory));
+    relay.serve();
   }
 
   private @Nullable NodeId systemLeaderElsewhere() {
@@ -337,5 +357,6 @@ final class StoragePart {
     dropped.close();
     catalog.close();
     store.close();
+    relay.stop();
   }
 }

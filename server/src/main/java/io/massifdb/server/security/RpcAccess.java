@@ -118,6 +118,11 @@ public final class RpcAccess implements CallerPolicy {
       }
     }
 
+    @Override
+    public boolean isNode() {
+      return role == Role.NODE;
+    }
+
     Refused refuse(String reason) {
       deny(reason);
       return new Refused(reason);

@@ -2,6 +2,7 @@ package io.massifdb.server.embedded.network;
 
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.Connections;
 import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.seam.TransportException;
 import java.time.Duration;
@@ -63,13 +64,13 @@ final class InProcessTransport implements Transport {
   public CompletableFuture<byte[]> call(
       NodeId to, Channel channel, byte[] payload, Duration timeout) {
     InProcessTransport peer = network.find(to);
-    if (payload.length > PAYLOAD_BYTES_MAX) {
+    if (payload.length > channel.payloadBytesMax()) {
       return refused(Transport.tooLarge(payload));
     }
     if (closed || peer == null) {
       return refused(to + " cannot be reached");
     }
-    Call call = new Call(peer);
+    Call call = new Call(peer, channel.lane());
     Clock.Timer timer;
     try {
       timer = clock.schedule(timeout, () -> call.fail("no answer from " + to + " in time"));
@@ -99,7 +100,7 @@ final class InProcessTransport implements Transport {
   @Override
   public void send(NodeId to, Channel channel, byte[] payload) {
     InProcessTransport peer = network.find(to);
-    if (peer != null && payload.length <= PAYLOAD_BYTES_MAX) {
+    if (peer != null && payload.length <= channel.payloadBytesMax()) {
       Runnable arrival = () -> peer.handle(self, channel, payload, NO_REPLY);
       network.carry(new InProcessNetwork.Message(this, peer, arrival), true);
     }
@@ -134,6 +135,14 @@ final class InProcessTransport implements Transport {
   }
 
   @Override
+  public Connections connections() {
+    return (member, lane) ->
+        pending.stream()
+            .filter(call -> call.peer.self.equals(member) && call.lane == lane)
+            .forEach(Call::lose);
+  }
+
+  @Override
   public void close() {
     closed = true;
     network.detach(this);
@@ -144,10 +153,12 @@ final class InProcessTransport implements Transport {
   /// A call of this node; the peer answers through it.
   private final class Call implements Reply {
     final InProcessTransport peer;
+    final Lane lane;
     final CompletableFuture<byte[]> answer = new CompletableFuture<>();
 
-    Call(InProcessTransport peer) {
+    Call(InProcessTransport peer, Lane lane) {
       this.peer = peer;
+      this.lane = lane;
     }
 
     @Override

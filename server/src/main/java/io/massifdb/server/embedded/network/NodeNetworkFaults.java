@@ -1,6 +1,7 @@
 package io.massifdb.server.embedded.network;
 
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.seam.Connections;
 import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.seam.TransportException;
 import java.time.Duration;
@@ -129,6 +130,11 @@ public final class NodeNetworkFaults {
       } else {
         pass(() -> real.send(to, channel, payload));
       }
+    }
+
+    @Override
+    public Connections connections() {
+      return real.connections();
     }
 
     @Override
