@@ -67,6 +67,7 @@ final class SimulatedMachine {
   private boolean diskFails;
   private final List<Repairs> repairs = new ArrayList<>();
   private final Probes probes = new Probes();
+  private Metrics metrics = new Metrics();
   private @Nullable KeyRing ring;
   private int lives;
   private @Nullable Life life;
@@ -277,6 +278,11 @@ final class SimulatedMachine {
     return node == null ? List.of() : node.store().replicas();
   }
 
+  /// Returns the metrics of the latest life.
+  Metrics metrics() {
+    return metrics;
+  }
+
   /// Returns the tracer, which outlives restarts.
   RecordingTracer tracer() {
     return tracer;
@@ -414,13 +420,14 @@ final class SimulatedMachine {
 
   private Node open(NodeSeams seams, NodeDescriptor self, NodeAddresses addresses)
       throws IOException {
+    metrics = new Metrics();
     return new Node(
         seams,
         identity,
         self,
         addresses,
         settings,
-        new Metrics(),
+        metrics,
         (message, cause) ->
             brokenBecause =
                 "the store of " + descriptor.id() + " stops: " + message + Failures.text(cause));

@@ -45,6 +45,7 @@ public final class SimulatedNetwork {
   private final Map<Order, Long> lastArrival = new HashMap<>();
   private Link usual = Link.LAN;
   private Listener listener = (_, _, _) -> {};
+  private Tap tap = (_, _, _) -> {};
 
   public SimulatedNetwork(Timeline timeline, SeededRandom random) {
     this.timeline = timeline;
@@ -75,6 +76,11 @@ public final class SimulatedNetwork {
   /// Is told of each message that a node receives.
   public void setListener(Listener receiver) {
     listener = receiver;
+  }
+
+  /// Is told of each message, call and answer that a node sends, also if it is then lost.
+  public void setTap(Tap observer) {
+    tap = observer;
   }
 
   /// How links behave that have no setting of their own.
@@ -139,6 +145,7 @@ public final class SimulatedNetwork {
 
   /// Delivers (or loses) a message: `arrival` runs at the receiver.
   void carry(NodeId from, NodeId to, Channel channel, boolean mayDuplicate, Arrival arrival) {
+    tap.sent(from, to, channel);
     Direction direction = new Direction(from, to);
     Link link = links.getOrDefault(direction, usual);
     boolean silent = silenced.get(from) == channel || silenced.get(to) == channel;
@@ -192,6 +199,11 @@ public final class SimulatedNetwork {
   /// Is told what nodes receive.
   public interface Listener {
     void received(NodeId from, Channel channel, byte[] payload);
+  }
+
+  /// Is told what nodes send.
+  public interface Tap {
+    void sent(NodeId from, NodeId to, Channel channel);
   }
 
   /// The delivery of a message to its receiver.
