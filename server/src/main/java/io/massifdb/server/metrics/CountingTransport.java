@@ -11,6 +11,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -21,7 +22,7 @@ import java.util.function.LongConsumer;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/// Counts what a node sends to others, by channel. Thread-safe.
+/// Counts what a node sends to others and receives from them, by channel. Thread-safe.
 public final class CountingTransport implements Transport {
   /// Timing every call would cost a read by key several objects. A prime, so that the sample does
   /// not fall in step with the calls of a transaction.
@@ -39,6 +40,8 @@ public final class CountingTransport implements Transport {
     final LongAdder failures = new LongAdder();
     final LongAdder sentBytes = new LongAdder();
     final LongAdder answerBytes = new LongAdder();
+    final LongAdder receivedBytes = new LongAdder();
+    final LongAdder repliedBytes = new LongAdder();
     final @Nullable LongConsumer times;
 
     Traffic(@Nullable LongConsumer times) {
@@ -52,6 +55,19 @@ public final class CountingTransport implements Transport {
       } else if (!(failure instanceof CancellationException)) {
         failures.increment();
       }
+    }
+  }
+
+  private record CountedReply(Reply reply, LongAdder bytes) implements Reply {
+    @Override
+    public void ok(byte[] payload) {
+      bytes.add(payload.length);
+      reply.ok(payload);
+    }
+
+    @Override
+    public void error(String message) {
+      reply.error(message);
     }
   }
 
@@ -87,7 +103,17 @@ public final class CountingTransport implements Transport {
 
   @Override
   public void register(Channel channel, Handler handler) {
-    transport.register(channel, handler);
+    Traffic traffic = Objects.requireNonNull(channels.get(channel));
+    transport.register(
+        channel,
+        (from, payload, reply) -> {
+          if (from.equals(self())) {
+            handler.handle(from, payload, reply);
+          } else {
+            traffic.receivedBytes.add(payload.length);
+            handler.handle(from, payload, new CountedReply(reply, traffic.repliedBytes));
+          }
+        });
   }
 
   @Override
@@ -148,6 +174,16 @@ public final class CountingTransport implements Transport {
         "Size of the answers to this node's calls",
         "channel",
         byChannel(it -> it.answerBytes.sum()));
+    scrape.counters(
+        "massif_rpc_received_bytes_total",
+        "Size of the calls and messages from other nodes",
+        "channel",
+        byChannel(it -> it.receivedBytes.sum()));
+    scrape.counters(
+        "massif_rpc_replied_bytes_total",
+        "Size of this node's answers to the calls of others",
+        "channel",
+        byChannel(it -> it.repliedBytes.sum()));
   }
 
   private Map<String, Long> byChannel(ToLongFunction<Traffic> value) {
