@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /// Breaks the cluster as the plan says, each thing repaired after a while, sometimes before the
@@ -169,7 +170,7 @@ final class Nemesis {
         cluster.network().silence(victim.id(), Channel.RAFT);
         repairLater(next, cluster.network()::heal);
       }
-      case ISOLATION, HALVES, BRIDGE, ONE_WAY_CUT, DEAF, MUTE, SLOW_LINK -> {
+      case ISOLATION, HALVES, BRIDGE, ONE_WAY_CUT, DEAF, MUTE, SLOW_LINK, FLAPPING_LINK -> {
         cut(next, victim.id());
         repairLater(next, cluster.network()::heal);
       }
@@ -224,6 +225,11 @@ final class Nemesis {
       case SLOW_LINK -> {
         network.set(victim, other, SLOW);
         network.set(other, victim, SLOW);
+      }
+      case FLAPPING_LINK -> {
+        long end = timeline.nowNanos() + next.repair().toNanos();
+        BooleanSupplier goesOn = () -> !over && timeline.nowNanos() < end;
+        new Flapping(network, victim, other, clock, next.choice(), goesOn).start();
       }
       case CRASH,
           POWER_FAILURE,

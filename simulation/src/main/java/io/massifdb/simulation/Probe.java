@@ -21,6 +21,7 @@ public enum Probe {
   HEARTBEAT("a coordinator sent a heartbeat"),
   WAIT("a wait was reported to the deadlock detector"),
   STATUS_INQUIRY("the gateway of a lock's holder was asked"),
+  RELAYED_CALL("the lane of requests took a detour through a third node"),
   LEASE_TRANSFER("a lease was handed over on request"),
   RUN_WRITTEN("a replica stored a new run of intents"),
   RUN_SHADOWED("a single intent was written over a key of a run"),

@@ -56,6 +56,8 @@ final class Probes {
       }
     } else if (channel == Channel.SNAPSHOT) {
       count(Probe.SNAPSHOT, 1);
+    } else if (channel == Channel.RELAY_KV) {
+      count(Probe.RELAYED_CALL, 1);
     } else if (channel == Channel.WAITS) {
       count(Probe.WAIT, 1);
     } else if (channel == Channel.TRANSACTION_STATUS) {

@@ -2,6 +2,9 @@ package io.massifdb.simulation;
 
 import io.massifdb.cluster.repair.CheckOutcome;
 import io.massifdb.cluster.repair.Repairs;
+import io.massifdb.kvapi.Locality;
+import io.massifdb.kvapi.admission.AdmissionSettings;
+import io.massifdb.server.node.NodeSettings;
 import io.massifdb.simulation.fault.Fault;
 import io.massifdb.simulation.fault.FaultPlan;
 import io.massifdb.simulation.fault.Focus;
@@ -12,11 +15,13 @@ import io.massifdb.testkit.SimulatedScheduler;
 import io.massifdb.testkit.Timeline;
 import io.massifdb.testkit.VirtualClock;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// One run:
@@ -45,6 +50,7 @@ public final class Simulation {
   private final SimulatedCluster cluster;
   private final Nemesis nemesis;
   private final ZoneFaults zoneFaults;
+  private final StallTrial stalls;
   private final SimulatedScheduler scheduler;
   private final Crew crew;
   private final Probes probes = new Probes();
@@ -67,16 +73,28 @@ public final class Simulation {
       focus = focus.with(Focus.TinyLimit.VERSIONS);
       focus = random.split("buffer").chance(0.5) ? focus.with(Focus.TinyLimit.WRITE_BUFFER) : focus;
     }
-    cluster =
-        hasZones()
-            ? new SimulatedCluster(
-                timeline,
-                random.split("cluster"),
-                ZoneFaults.localities(),
-                ZoneFaults.sensitiveToLoad(
-                    TinyLimits.draw(random.split("limits"), focus.with(Focus.TinyLimit.ALLOCATOR))),
-                settings.bug())
-            : new SimulatedCluster(timeline, random.split("cluster"), plan, settings.bug(), focus);
+    StallTrial.Kind single = StallTrial.drawKind(random.split("single fault"));
+    if (boundsStalls()) {
+      cluster =
+          new SimulatedCluster(
+              timeline,
+              random.split("cluster"),
+              Collections.nCopies(StallTrial.drawSize(single, random.split("size")), Locality.NONE),
+              NodeSettings.DEFAULT.withAdmission(AdmissionSettings.forProcessors(2)),
+              settings.bug());
+    } else if (hasZones()) {
+      cluster =
+          new SimulatedCluster(
+              timeline,
+              random.split("cluster"),
+              ZoneFaults.localities(),
+              ZoneFaults.sensitiveToLoad(
+                  TinyLimits.draw(random.split("limits"), focus.with(Focus.TinyLimit.ALLOCATOR))),
+              settings.bug());
+    } else {
+      cluster =
+          new SimulatedCluster(timeline, random.split("cluster"), plan, settings.bug(), focus);
+    }
     // Encryption adds syncs, which would move the seeds that are known to find planted bugs.
     if (settings.bug() == InjectedBug.NONE && random.split("encryption").chance(0.2)) {
       cluster.encrypt();
@@ -96,6 +114,7 @@ public final class Simulation {
             settings.workload().draw(random.split("workload"), isHealthy()),
             settings.focus());
     zoneFaults = new ZoneFaults(cluster, clock, random.split("zones"));
+    stalls = new StallTrial(single, cluster, timeline, scheduler, clock, random.split("stalls"));
     nemesis =
         new Nemesis(
             cluster, crew, plan, settings.skipped(), clock, random.split("nemesis"), timeline);
@@ -124,8 +143,16 @@ public final class Simulation {
     until(cluster::isServing, BOOT_LIMIT, "the cluster does not start");
     crew.prepare();
     until(crew::isReady, BOOT_LIMIT, "the tables cannot be created");
+    if (boundsStalls()) {
+      stalls.prepare();
+      until(stalls::isReady, BOOT_LIMIT, "the table of the timed clients cannot be created");
+    }
     crew.start();
-    scheduler.spawn("nemesis", nemesis::run);
+    if (boundsStalls()) {
+      stalls.start();
+    } else {
+      scheduler.spawn("nemesis", nemesis::run);
+    }
     if (hasZones() && !isHealthy()) {
       scheduler.spawn("zone faults", zoneFaults::run);
     }
@@ -134,6 +161,10 @@ public final class Simulation {
     nemesis.stop();
     timeline.note("nemesis", "everything heals", 0);
     cluster.heal();
+    if (boundsStalls()) {
+      stalls.stop();
+      until(stalls::hasEnded, END_LIMIT, "a detour outlasts the fault, or a timed client hangs");
+    }
     List<Integer> before = crew.progress();
     if (!timeline.runUntil(() -> isBroken() || hasProgressed(before), THINKING_LIMIT)) {
       crew.stopThinking();
@@ -175,6 +206,11 @@ public final class Simulation {
   private int ofAllChecks(ToLongFunction<Repairs> count) {
     return (int)
         cluster.machines().stream().flatMap(it -> it.repairs().stream()).mapToLong(count).sum();
+  }
+
+  /// With a focus, the workload is the bank under the nemesis.
+  private boolean boundsStalls() {
+    return settings.workload() == WorkloadKind.STALLS && settings.focus().equals(Focus.NONE);
   }
 
   private boolean hasZones() {
@@ -253,7 +289,7 @@ public final class Simulation {
             crew.aborted(),
             crew.unknown()),
         probes.counts(),
-        nemesis.inflicted(),
+        Stream.concat(nemesis.inflicted().stream(), stalls.inflicted().stream()).toList(),
         nemesis.numbers());
   }
 }

@@ -95,15 +95,15 @@ final class MetricReference {
       node.backupMetrics().schedules().read();
       node.slotCounts().read();
       Metrics metrics = node.services().metrics();
-      metrics.source(
-          new CertificateMetrics(Instant.EPOCH, false, false, 0, 1)); // as a secure node has
-      metrics.source(new BackupMetrics.LastBackup(0)); // as one has after a backup
       // The causes are those that a node may report while its links have failed.
       List<Detour> detours =
           Stream.of(Detour.Cause.values())
               .map(cause -> new Detour(new NodeId(2), new NodeId(3), 0, cause))
               .toList();
       metrics.source(scrape -> DetourMetrics.reportEach(scrape, detours));
+      metrics.source(
+          new CertificateMetrics(Instant.EPOCH, false, false, 0, 1)); // as a secure node has
+      metrics.source(new BackupMetrics.LastBackup(0)); // as one has after a backup
       return metrics.text();
     }
   }

@@ -368,6 +368,22 @@ public enum PlantedBug {
       "a collector acts on the holds that it read before a new one was granted",
       yes("rangestore.changes.HoldFence", "admits")),
 
+  // ---- detours
+  NO_DETOUR("nobody doubts a link that has failed", no("cluster.relay.LinkWatch", "doubt")),
+  CALLS_STAY_ON_OLD_ROUTE(
+      "calls on a failed link wait for their timeouts although the route has changed",
+      without("cluster.relay.Link", "flee", "forEach", false)),
+  OLD_DIRECT_MESSAGE_TAKEN(
+      "a late direct message is delivered behind relayed ones",
+      yes("cluster.relay.Arrivals", "takesDirect")),
+  OLD_RELAYED_MESSAGE_TAKEN(
+      "a late relayed message is delivered behind direct ones",
+      yes("cluster.relay.Arrivals", "takesRelayed")),
+  ORIGIN_NOT_CHECKED(
+      "an envelope is opened although its origin was not admitted",
+      yes("cluster.relay.Arrivals", "isAdmitted")),
+  COMMAND_RELAYED("an envelope may hold any channel", yes("cluster.relay.Envelope", "fits")),
+
   // ---- subscriptions
   RESUMES_AT_SLOT(
       "a subscription resumes at its slot, not at the position that it stored with the rows",
@@ -421,6 +437,7 @@ public enum PlantedBug {
               HOLD_NOT_FENCED ->
               List.of(WorkloadKind.CHANGES);
           case RESUMES_AT_SLOT, COPY_WITHOUT_POSITION -> List.of(WorkloadKind.SUBSCRIPTIONS);
+          case NO_DETOUR, CALLS_STAY_ON_OLD_ROUTE -> List.of(WorkloadKind.STALLS);
           case VOTERS_NEVER_EXCHANGED -> List.of(WorkloadKind.PLACEMENT);
           case PARENT_NOT_LOOKED_FOR -> List.of(WorkloadKind.REFERENCES);
           case PLAN_OF_OLD_TABLE -> List.of(DDL, DDL_COLUMNS, TRUNCATE);
@@ -525,6 +542,12 @@ public enum PlantedBug {
               + "#f5APushedParallelCommitRefreshesThenCommitsAtTheLargest";
       case REFRESH_SEES_NOTHING ->
           rules + "r5RefreshFailsOnAForeignVersionAndRaisesTheCacheOtherwise";
+      case NO_DETOUR, CALLS_STAY_ON_OLD_ROUTE ->
+          "simulation.RelayTest#aCallOnTheCutLinkFailsAsPossiblySent";
+      case OLD_DIRECT_MESSAGE_TAKEN, OLD_RELAYED_MESSAGE_TAKEN ->
+          "simulation.RelayTest#aLaneKeepsItsOrderWhenTheRouteChanges";
+      case ORIGIN_NOT_CHECKED -> "simulation.RelayTest#anEnvelopeNeedsAnAdmittedOrigin";
+      case COMMAND_RELAYED -> "simulation.RelayTest#commandsOfAdministratorsAreNotRelayed";
       case VOTE_FOR_SHORTER_LOG -> "raft.PaperTest#noVoteForAShorterOrOlderLog";
       case NO_CHECK_QUORUM -> "raft.ChecklistTest#item4ALeaderWithoutQuorumStepsDown";
       case NEW_VOTERS_ALONE -> "raft.ThesisTest#aJointConfigurationNeedsBothMajorities";

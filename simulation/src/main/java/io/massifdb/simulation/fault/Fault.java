@@ -27,6 +27,8 @@ public enum Fault {
   OUT_OF_CONSENSUS,
   /// One link is very slow.
   SLOW_LINK,
+  /// One link goes down and up again and again.
+  FLAPPING_LINK,
   /// One process gets no processor.
   PAUSE,
   /// The wall clock of one machine jumps.

@@ -61,7 +61,10 @@ public record FaultPlan(
     Map<Fault, Integer> weights = new EnumMap<>(Fault.class);
     for (Fault fault : Fault.values()) {
       // A stream of its own keeps the seeds without this fault that are known to find planted bugs.
-      SeededRandom draws = fault == Fault.NEW_ADDRESSES ? random.split("addresses") : random;
+      SeededRandom draws =
+          fault == Fault.NEW_ADDRESSES
+              ? random.split("addresses")
+              : fault == Fault.FLAPPING_LINK ? random.split("flapping") : random;
       weights.put(
           fault, fault == Fault.DAMAGE || draws.chance(zero) ? 0 : 1 + draws.nextInt(WEIGHT_MAX));
     }

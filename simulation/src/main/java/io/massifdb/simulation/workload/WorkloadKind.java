@@ -64,7 +64,9 @@ public enum WorkloadKind {
   /// Large statements on a table with indexes, beside small writers, readers and change streams.
   BULK,
   /// The same, with backups and restores to chosen moments.
-  BULK_BACKUP;
+  BULK_BACKUP,
+  /// The bank under a single fault, beside clients whose waits are bounded.
+  STALLS;
 
   /// A workload with the details drawn.
   public Workload draw(SeededRandom random, boolean readCommitted) {
@@ -79,7 +81,7 @@ public enum WorkloadKind {
       case RANGES ->
           new ListWorkload(new RowLists(random.chance(0.5), oneSnapshot), isolation, random);
       case REGISTER -> new RegisterWorkload(isolation, random);
-      case BANK -> new BankWorkload(Banks.ONE_TABLE, isolation, random);
+      case BANK, STALLS -> new BankWorkload(Banks.ONE_TABLE, isolation, random);
       case BANK_TABLES -> new BankWorkload(Banks.TABLE_EACH, isolation, random);
       case BANK_INDEX -> new BankWorkload(Banks.BY_INDEX, isolation, random);
       case COMMENTS -> new InsertWorkload(Reading.COMMENTS, isolation, random);
