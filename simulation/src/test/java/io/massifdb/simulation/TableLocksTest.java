@@ -2,6 +2,7 @@ package io.massifdb.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.kvapi.seam.Transport.Channel;
 import io.massifdb.server.node.NodeSettings;
 import java.time.Duration;
 import java.util.List;
@@ -351,7 +352,8 @@ class TableLocksTest {
       s.world.sleep(Duration.ofSeconds(5));
       switch (fault) {
         case "pause" -> failed.pause();
-        case "link" -> s.world.cluster().network().cut(machines.get(1).id(), failed.id());
+        // A cut link would be bypassed. This node hears of no change, but renews its lease.
+        case "link" -> s.world.cluster().network().silence(failed.id(), Channel.CATALOG);
         default -> failed.crash();
       }
       if (fault.equals("restart")) {
