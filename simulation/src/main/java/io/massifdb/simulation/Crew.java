@@ -93,10 +93,11 @@ final class Crew implements World {
     return isReady;
   }
 
-  void start() {
+  /// @param leisure multiplies the clients' pauses between their transactions
+  void start(int leisure) {
     for (Actor client : clients) {
       running++;
-      Duration pause = Duration.ofMillis(5L + random.nextInt(95));
+      Duration pause = Duration.ofMillis(5L + random.nextInt(95)).multipliedBy(leisure);
       SeededRandom pauses = random.split("pauses of " + client.name());
       scheduler.spawn(
           client.name(),

@@ -45,6 +45,9 @@ public final class Simulation {
   private static final Duration SETTLE_LIMIT = Duration.ofMinutes(1);
   private static final Duration LOOK = Duration.ofMillis(250);
 
+  /// A run with bounded stalls lasts until its detours end, and a busy bank would make it costly.
+  private static final int STALLS_LEISURE = 15;
+
   private final SimulationSettings settings;
   private final Timeline timeline;
   private final SimulatedCluster cluster;
@@ -147,7 +150,7 @@ public final class Simulation {
       stalls.prepare();
       until(stalls::isReady, BOOT_LIMIT, "the table of the timed clients cannot be created");
     }
-    crew.start();
+    crew.start(boundsStalls() ? STALLS_LEISURE : 1);
     if (boundsStalls()) {
       stalls.start();
     } else {

@@ -18,8 +18,8 @@ final class TimedClient {
           "ALTER TABLE timed SPLIT AT VALUES (1), (3)");
 
   private static final Duration RETRY = Duration.ofMillis(20);
-  private static final int PAUSE_MILLIS_MAX = 200;
-  private static final double ALTER_CHANCE = 0.02;
+  private static final int PAUSE_MILLIS_MAX = 400;
+  private static final double ALTER_CHANCE = 0.03;
 
   final SimulatedMachine machine;
   private final SimulatedClient connection;
