@@ -84,7 +84,7 @@ final class LinkWatch {
   /// Starts the rounds, or prolongs them.
   ///
   /// @param own false if only the peer has its doubts. Those are not sent back, or two nodes would
-  ///     keep each other probing for ever
+  ///   keep each other probing for ever
   void doubt(boolean own) {
     if (!node.mayProbe().getAsBoolean()) {
       return;

@@ -36,8 +36,8 @@ final class RouteChoice {
   /// A longer time between two good probes shows that the direct link still fails.
   private static final long GOOD_GAP = Duration.ofMillis(350).toNanos();
 
-  /// How long the direct link must be good before a detour ends. The time doubles whenever the
-  /// link fails again within `HOLD_MAX`.
+  /// How long the direct link must be good before a detour ends. The time doubles whenever the link
+  /// fails again within `HOLD_MAX`.
   private static final long HOLD_MIN = Duration.ofSeconds(5).toNanos();
 
   private static final long HOLD_MAX = Duration.ofMinutes(1).toNanos();

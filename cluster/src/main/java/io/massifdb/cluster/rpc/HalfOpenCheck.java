@@ -2,10 +2,10 @@ package io.massifdb.cluster.rpc;
 
 import java.time.Duration;
 
-/// Decides when a connection is half open: a firewall has forgotten it, or its packets take a broken
-/// path. TCP would retransmit for a quarter of an hour. The sign is that the member answers on other
-/// connections but misses two pings on this one, which a paused node or a cut link never shows.
-/// Confined to the connection's event loop.
+/// Decides when a connection is half open: a firewall has forgotten it, or its packets take a
+/// broken path. TCP would retransmit for a quarter of an hour. The sign is that the member answers
+/// on other connections but misses two pings on this one, which a paused node or a cut link never
+/// shows. Confined to the connection's event loop.
 final class HalfOpenCheck {
   private static final long QUIET_NANOS = Duration.ofSeconds(1).toNanos();
   private static final Duration TIMEOUT = Duration.ofMillis(1_500);
