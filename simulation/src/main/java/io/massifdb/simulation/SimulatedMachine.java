@@ -20,6 +20,7 @@ import io.massifdb.kvapi.encryption.KeyRing;
 import io.massifdb.kvapi.seam.Transport.Channel;
 import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.rangestore.ReplicaStatus;
+import io.massifdb.server.lifecycle.Readiness;
 import io.massifdb.server.node.Node;
 import io.massifdb.server.node.NodeSeams;
 import io.massifdb.server.node.NodeSettings;
@@ -369,6 +370,7 @@ final class SimulatedMachine {
       Life started, NodeSeams seams, SimulatedTransport transport, boolean initialise) {
     try {
       Node node = join.isEmpty() ? open(seams) : openWithExchange(seams, transport);
+      Readiness readiness = new Readiness(node, () -> false, seams.clock(), lives > 1);
       node.start();
       if (node.settings().source(RepairSettings.CHECK_INTERVAL) != ClusterSettings.Source.DEFAULT) {
         repairs.add(node.repairs());
@@ -380,6 +382,9 @@ final class SimulatedMachine {
       node.awaitReady();
       node.awaitSettings();
       started.sql.serve(node);
+      if (lives > 1) {
+        readiness.catchUp(() -> {});
+      }
     } catch (IOException e) {
       brokenBecause = descriptor.id() + " cannot open its store: " + Failures.text(e);
     } catch (InterruptedException _) {

@@ -7,6 +7,7 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.rangestore.ReplicaStatus;
 import io.massifdb.server.node.NodeSettings;
+import io.massifdb.testkit.SeededRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -134,6 +135,99 @@ class HomeNodeTest {
           clientsAt(5, 5);
           sleep(90);
           assertRestAt(new NodeId(5));
+        });
+  }
+
+  /// Few long transactions make the rate of each gateway swing, and their sum is near the threshold.
+  @Test
+  @Tag("long")
+  @Tag("zones")
+  void aLightLoadInBurstsComesToRest() {
+    play(
+        5,
+        () -> {
+          int own = ++generation;
+          for (int node = 1; node <= 4; node++) {
+            SeededRandom random = new SeededRandom(node);
+            SimulatedClient client = world.connect(machine(node), "client");
+            world.spawn(
+                "client",
+                () -> {
+                  while (generation == own) {
+                    for (int i = 0; i < 20; i++) {
+                      client.query("SELECT v FROM t WHERE id = $1", random.nextInt(RANGES));
+                    }
+                    world.sleep(Duration.ofMillis(random.nextInt(3_000)));
+                  }
+                });
+          }
+          sleep(130);
+          PlacementCheck check = new PlacementCheck(world.cluster());
+          String layout = check.layout();
+          for (int second = 0; second < 120; second++) {
+            sleep(1);
+            assertThat(check.layout()).as("after %s s", second).isEqualTo(layout);
+          }
+        });
+  }
+
+  /// Scans three ranges in turn, each for four seconds.
+  private void report(int seconds) {
+    for (int second = 0; second < seconds; second++) {
+      for (int i = 0; i < 50; i++) {
+        admin.query(
+            "SELECT sum(v) FROM t WHERE id BETWEEN $1 AND $1 + 4999", 9 + second / 4 % 3 * 5_000);
+      }
+      sleep(1);
+    }
+  }
+
+  private void addLargeRanges() {
+    admin.query("ALTER TABLE t SPLIT AT VALUES (5009), (10009)");
+    admin.query("INSERT INTO t SELECT generate_series(9, 15008), 1");
+    sleep(20);
+  }
+
+  @Test
+  void smallTransactionsBesideLargeScansMoveNoLease() {
+    play(
+        3,
+        () -> {
+          addLargeRanges();
+          report(5);
+          PlacementCheck check = new PlacementCheck(world.cluster());
+          List<NodeId> before = tableLeases(check);
+          rangesInUse = 1; // so that its requests would also draw its lease to their gateway
+          int gateway = before.getFirst().value() % 3 + 1;
+          clientsAt(gateway, gateway, gateway);
+          report(30);
+          assertThat(tableLeases(check)).isEqualTo(before);
+          assertThat(homes()).containsOnlyNulls();
+        });
+  }
+
+  private static List<NodeId> tableLeases(PlacementCheck check) {
+    return check.leases().stream()
+        .map(ReplicaStatus::leader)
+        .toList()
+        .subList(check.leases().size() - RANGES - 2, check.leases().size());
+  }
+
+  @Test
+  void aDatabaseGetsItsHomeRightAfterAScanAndKeepsItThroughAReport() {
+    play(
+        3,
+        () -> {
+          addLargeRanges();
+          admin.query("CREATE INDEX ON t (v)");
+          admin.query("ANALYZE t");
+          clientsAt(1, 2, 3, 1, 2, 3);
+          sleep(10);
+          NodeId home = world.cluster().oracle().id();
+          assertThat(homes()).containsOnly(home);
+          sleep(5); // The allocator has moved there too, and must first find the home itself.
+          report(15);
+          assertThat(homes()).containsOnly(home);
         });
   }
 

@@ -182,12 +182,15 @@ final class AllocationDraft {
     return leaseRank(node, range) <= leaseRank(Objects.requireNonNull(range.leaseholder()), range);
   }
 
-  /// The voters with one exchanged for the sake of balance; empty if they would fit worse.
+  /// The voters with one exchanged for the sake of balance; empty if they would fit worse. It waits
+  /// for cold nodes, because a leaseholder that leaves may hand its lease to any voter.
   Optional<Set<NodeId>> exchanged(Range range, NodeId leaver, NodeId newcomer) {
     Placement placement = range.placement();
     if (range.isOn(newcomer)
         || range.voters().size() == 1
         || !mayGetMore(newcomer)
+        || view.isCold(newcomer)
+        || range.voters().stream().anyMatch(view::isCold)
         || !placement.admits(view.locality(newcomer))
         || range.voters().stream()
             .map(view::health)

@@ -5,7 +5,6 @@ import io.massifdb.cluster.membership.NodeStanding;
 import io.massifdb.cluster.meta.LeaderTask;
 import io.massifdb.cluster.settings.MemberSettings;
 import io.massifdb.kvapi.Answer;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeId;
@@ -20,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 /// Keeps replicas and leases where they should be, on the node that leads the system range:
 ///
 /// ```
-/// ask all nodes -> ClusterView -> Allocation -> ChangeVoters, TransferLease, Split
+/// ask all nodes -> Decider -> ChangeVoters, TransferLease, Split
 /// ```
 ///
 /// Two nodes may do so at once while that lease moves: a change names the voters it was decided
@@ -51,13 +51,14 @@ public final class Allocator implements AutoCloseable {
   private final Supplier<Map<NodeId, NodeStanding>> standings;
   private final Supplier<IssuedTimestamps> issued;
   private final AllocatorInputs surroundings;
-  private final Survey survey;
+  private final LeaseView lease;
   private final OracleDemand demand = new OracleDemand();
-  private final Homes homes = new Homes();
   private final Duration quietPause;
   private final Map<Long, Move> underWay = new ConcurrentSkipListMap<>();
   private Map<NodeId, NodeStanding> lookedAtStandings = Map.of();
   private SpanPlacements lookedAtPlacements = SpanPlacements.DEFAULT;
+  private Decider decider;
+  private OptionalLong deciderTerm = OptionalLong.empty();
   private boolean quiet;
   private long lookedNanos;
   private volatile Published published = new Published(Map.of(), 0);
@@ -82,7 +83,8 @@ public final class Allocator implements AutoCloseable {
     this.standings = standings;
     this.issued = issued;
     this.surroundings = surroundings;
-    this.survey = new Survey(surroundings);
+    this.lease = lease;
+    this.decider = new Decider(settings, surroundings);
     this.sender = sender;
     this.clock = clock;
     this.scheduler = scheduler;
@@ -103,7 +105,7 @@ public final class Allocator implements AutoCloseable {
     rounds.close();
   }
 
-  /// Returns the home node of each database that has one, by name. The result stays valid for a few
+  /// Returns the home node of each unit that has one, by name. The result stays valid for a few
   /// rounds after this node loses the lease, until the next allocator takes over. Thread-safe.
   public Map<String, NodeId> homes() {
     Published last = published;
@@ -119,6 +121,12 @@ public final class Allocator implements AutoCloseable {
     if (placements == null) {
       return;
     }
+    OptionalLong term = lease.leaseTerm(RangeId.SYSTEM);
+    if (!term.equals(deciderTerm)) {
+      decider = new Decider(settings, surroundings);
+      deciderTerm = term;
+      quiet = false;
+    }
     Duration deadAfter = surroundings.settings().get(MemberSettings.DEAD_AFTER);
     long pauseNanos = Math.min(quietPause.toNanos(), deadAfter.toNanos() / LOOKS_PER_DEATH);
     if (quiet
@@ -129,40 +137,24 @@ public final class Allocator implements AutoCloseable {
         && standings.get().equals(lookedAtStandings)) {
       return;
     }
-    if (now - lookedNanos > settings.interval().multipliedBy(LOOKS_LEFT_OUT).toNanos()) {
-      survey.memory().forgetOverloads();
-      homes.forgetChoices();
-    }
     lookedAtPlacements = placements;
     lookedAtStandings = standings.get();
     StatusReport report = status.get();
     lookedNanos = clock.monotonicNanos();
     List<NodeId> members = report.members().stream().map(NodeDescriptor::id).toList();
     silences.round(lookedNanos, members, report.unreachable());
-    ClusterView view =
-        survey.view(
+    Decider.Outcome outcome =
+        decider.round(
             report,
             placements,
             node ->
                 surroundings.settings().isLoaded() && silences.of(node).compareTo(deadAfter) > 0,
-            oracleTarget,
+            demand,
+            underWay,
             lookedNanos);
-    double homeLoad =
-        Thresholds.homeLoad(
-            surroundings.settings(), surroundings.hosts().getAsInt(), surroundings.processors());
-    Map<String, DatabaseLoad> uses =
-        surroundings.isActive().test(FormatFeature.HOME_NODES)
-            ? survey.uses(report, view)
-            : Map.of();
-    Homes.Decision decision = homes.round(view, uses, homeLoad, lookedNanos);
-    published = new Published(decision.ofDatabases(), lookedNanos);
-    List<Move> moves = Allocation.decide(view.withHomes(decision.ofRanges()), settings, underWay);
-    quiet =
-        moves.isEmpty()
-            && underWay.isEmpty()
-            && !survey.memory().isWatching()
-            && !homes.isWatching();
-    for (Move move : moves) {
+    published = new Published(outcome.homes(), lookedNanos);
+    quiet = outcome.moves().isEmpty() && underWay.isEmpty() && !outcome.isWatching();
+    for (Move move : outcome.moves()) {
       if (!rounds.isClosed() && underWay.putIfAbsent(move.range(), move) == null) {
         scheduler.spawn("allocator move", () -> carryOut(move));
       }

@@ -15,11 +15,12 @@ import org.jspecify.annotations.Nullable;
 /// @param placements null until the node has read the catalog
 /// @param hosts how many machines the members run on
 /// @param processors of this node; the others are taken to have as many
-/// @param databaseOf the name of the database that a key belongs to; null if there is none
+/// @param unitOf the name of the unit that a key belongs to, or null if there is none. A unit is
+///   data that is used together and may get a home node, such as a database
 public record AllocatorInputs(
     Supplier<@Nullable SpanPlacements> placements,
     ClusterSettings settings,
     IntSupplier hosts,
     int processors,
-    Function<Key, @Nullable String> databaseOf,
+    Function<Key, @Nullable String> unitOf,
     Predicate<FormatFeature> isActive) {}

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Evens out replica counts while no node is silent or stalled. A replica moves from a fuller node
 /// to an emptier one as long as they differ by more than the slack. A move never reverses the
-/// difference, so balancing converges. It never undoes a move made for placement, load or disk use.
+/// difference, so balancing converges. It never undoes a move made for another reason.
 final class Balance {
   /// How many nodes to try per locality; the others could only take the same ranges.
   private static final int TAKERS_PER_LOCALITY = 3;
@@ -52,8 +52,12 @@ final class Balance {
     // Prefer ranges whose lease can stay, and high ids: every request needs the first ranges.
     List<Range> ranges =
         draft.freeOn(giver).stream()
-            .filter(range -> !giver.equals(range.leaseholder()) || !draft.loads().isWarm(range))
-            .filter(range -> !draft.view().isHome(giver, range))
+            .filter(range -> !giver.equals(draft.view().nearest(range)))
+            .filter(range ->
+                !giver.equals(range.leaseholder())
+                    || (draft.view().isLoose(range)
+                        && !draft.view().scanned().contains(range.id())
+                        && !draft.loads().isWarm(range)))
             .sorted(
                 Comparator.comparing((Range range) -> giver.equals(range.leaseholder()))
                     .thenComparingLong(range -> -range.id()))

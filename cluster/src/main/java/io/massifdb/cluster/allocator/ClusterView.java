@@ -8,7 +8,6 @@ import io.massifdb.kvapi.placement.Placement;
 import io.massifdb.kvapi.seam.Disk;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -17,9 +16,11 @@ import org.jspecify.annotations.Nullable;
 /// The cluster as the allocator sees it in one round. The view may be stale, so each change is
 /// validated again where it is applied.
 ///
-/// @param oracleTarget the node that needs timestamps much more often than the oracle's node
+/// @param oracleTarget the node that the oracle should move to
 /// @param overloaded nodes that have been overloaded long enough to act on
 /// @param homes home nodes by range id
+/// @param resting the ranges that short transactions use, and those not watched long enough to tell
+/// @param scanned the ranges that large scans read, whose rows their leaseholders have cached
 record ClusterView(
     Map<NodeId, Health> nodes,
     Map<NodeId, Site> sites,
@@ -27,9 +28,12 @@ record ClusterView(
     @Nullable NodeId oracleTarget,
     Set<NodeId> overloaded,
     Thresholds thresholds,
-    Map<Long, Homes.Home> homes) {
+    Map<Long, Homes.Home> homes,
+    Set<Long> resting,
+    Set<Long> scanned) {
   /// @param disk null if unknown
-  record Site(Locality locality, Disk.@Nullable Space disk) {}
+  /// @param isCold whether the node has just restarted, and would serve more slowly than the others
+  record Site(Locality locality, Disk.@Nullable Space disk, boolean isCold) {}
 
   enum Health {
     /// Answers, and may get replicas and leases.
@@ -64,7 +68,7 @@ record ClusterView(
   /// @param leaseholder null if unknown, in which case the range cannot be changed
   /// @param wantedBy the gateway that sends nearly all requests of a busy range
   /// @param boundaries placement boundaries inside the range; `placement` applies at its start
-  /// @param load requests per second
+  /// @param load requests per second, weighted by their cost
   /// @param splitKey divides the load; null if no key does, or the range is not hot
   record Range(
       long id,
@@ -103,33 +107,59 @@ record ClusterView(
     return site == null ? Locality.NONE : site.locality();
   }
 
+  boolean isCold(NodeId node) {
+    Site site = sites.get(node);
+    return site != null && site.isCold();
+  }
+
+  /// Whether the node may get a lease that could as well stay where it is.
+  boolean takesLeases(NodeId node) {
+    return health(node) == Health.LIVE && !isCold(node);
+  }
+
   ClusterView withOverloaded(Set<NodeId> lasting) {
-    return new ClusterView(nodes, sites, ranges, oracleTarget, lasting, thresholds, homes);
+    return new ClusterView(nodes, sites, ranges, oracleTarget, lasting, thresholds, homes, resting, scanned);
   }
 
-  ClusterView withHomes(Map<Long, Homes.Home> decided) {
-    return new ClusterView(nodes, sites, ranges, oracleTarget, overloaded, thresholds, decided);
+  ClusterView withAims(Map<Long, Homes.Home> decided, @Nullable NodeId oracle, Set<Long> inUse) {
+    return new ClusterView(nodes, sites, ranges, oracle, overloaded, thresholds, decided, inUse, scanned);
   }
 
-  boolean isHome(NodeId node, Range range) {
-    return homes.containsKey(range.id) && node.equals(nearest(range));
-  }
-
-  /// Returns the node where the range's requests cost the fewest messages; null if any will do.
+  /// Returns the node where the range's requests cost the fewest messages; null if any will do. A
+  /// range has only one, and neither load nor counts move its lease or that node's replica.
   @Nullable NodeId nearest(Range range) {
     Homes.Home home = homes.get(range.id);
     if (home != null) {
       return home.node();
     }
-    return range.id == RangeId.SYSTEM.value() ? oracleTarget : range.wantedBy;
+    return range.id == RangeId.SYSTEM.value() ? oracleTarget : followedGateway(range);
+  }
+
+  /// The range's main gateway if that can hold the lease. [Homes] gives such a range no other home.
+  @Nullable NodeId followedGateway(Range range) {
+    NodeId gateway = range.wantedBy;
+    return gateway != null
+            && range.voters.contains(gateway)
+            && health(gateway) == Health.LIVE
+            && suits(gateway, range)
+        ? gateway
+        : null;
+  }
+
+  /// Whether the lease may move just to even out counts.
+  boolean isLoose(Range range) {
+    return range.id != RangeId.SYSTEM.value()
+        && nearest(range) == null
+        && !resting.contains(range.id);
   }
 
   /// Whether the range's zone configuration ranks the node at least as high as the leaseholder.
   boolean suits(NodeId node, Range range) {
     Placement placement = range.placement;
+    NodeId holder = range.leaseholder;
     return placement.admits(locality(node))
-        && placement.leaseRank(locality(node))
-            <= placement.leaseRank(locality(Objects.requireNonNull(range.leaseholder)));
+        && (holder == null
+            || placement.leaseRank(locality(node)) <= placement.leaseRank(locality(holder)));
   }
 
   /// Sorted by node id.

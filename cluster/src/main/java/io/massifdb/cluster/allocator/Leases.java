@@ -3,8 +3,8 @@ package io.massifdb.cluster.allocator;
 import io.massifdb.cluster.allocator.ClusterView.Health;
 import io.massifdb.cluster.allocator.ClusterView.Range;
 import io.massifdb.kvapi.NodeId;
-import io.massifdb.kvapi.RangeId;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -15,11 +15,11 @@ import java.util.function.Predicate;
 ///
 /// - off nodes that are leaving or draining;
 /// - to the best lease preference;
-/// - to the gateway that sends nearly all requests, or else to the database's home ([Homes]);
+/// - to the node nearest to its requests ([ClusterView#nearest]);
 /// - after [LoadBalance], to nodes with fewer leases while counts differ by more than the slack.
+///   Only leases that no other rule cares for move that way ([ClusterView#isLoose]).
 ///
-/// The system range's lease carries the oracle. It follows a home that has nearly all load, or else
-/// the demand for timestamps.
+/// Only the first rule gives a lease to a cold node, and only if no other voter can take it.
 final class Leases {
   private Leases() {}
 
@@ -32,7 +32,10 @@ final class Leases {
         leaseTarget(
                 draft,
                 range,
-                node -> leaves || draft.leaseRank(node, range) < draft.leaseRank(holder, range))
+                node ->
+                    leaves
+                        || (draft.view().takesLeases(node)
+                            && draft.leaseRank(node, range) < draft.leaseRank(holder, range)))
             .ifPresent(target ->
                 transfer(
                     draft,
@@ -47,14 +50,14 @@ final class Leases {
       NodeId nearest = draft.view().nearest(range);
       if (nearest != null
           && !nearest.equals(range.leaseholder())
-          && draft.view().health(nearest) == Health.LIVE
+          && draft.view().takesLeases(nearest)
           && draft.mayLead(nearest, range)) {
         bring(draft, range, nearest);
       }
     }
   }
 
-  /// A database's leases move in one round, because moving only some of them gains little.
+  /// A unit's leases move in one round, because moving only some of them gains little.
   private static void bring(AllocationDraft draft, Range range, NodeId to) {
     Homes.Home home = draft.view().homes().get(range.id());
     if (home == null ? !draft.mayTransfer() : !draft.mayTransferUrgently()) {
@@ -72,7 +75,7 @@ final class Leases {
     }
   }
 
-  /// Picks another live voter: by lease preference, then by fewest leases.
+  /// Picks another live voter: a warm one, then by lease preference, then by fewest leases.
   private static Optional<NodeId> leaseTarget(
       AllocationDraft draft, Range range, Predicate<NodeId> fits) {
     return range.voters().stream()
@@ -80,30 +83,54 @@ final class Leases {
             node -> !node.equals(range.leaseholder()) && draft.view().health(node) == Health.LIVE)
         .filter(fits)
         .min(
-            Comparator.comparingInt((NodeId node) -> draft.leaseRank(node, range))
+            Comparator.comparing((NodeId node) -> draft.view().isCold(node))
+                .thenComparingInt(node -> draft.leaseRank(node, range))
                 .thenComparingInt(node -> draft.leases().getOrDefault(node, 0))
                 .thenComparing(Comparator.naturalOrder()));
   }
 
+  /// A scanned range would leave its cached rows behind. So it moves only if that also evens out
+  /// the numbers of scanned ranges.
   static void balance(AllocationDraft draft) {
+    ClusterView view = draft.view();
     Map<NodeId, Integer> counts = draft.leases();
     int sum = counts.values().stream().mapToInt(Integer::intValue).sum();
     int slack = Math.max(draft.settings().leaseSlack(), sum / Math.max(1, counts.size()) / 10);
-    for (Range range : draft.free()) {
-      NodeId holder = Objects.requireNonNull(range.leaseholder());
-      if (draft.mayTransfer()
-          && range.id() != RangeId.SYSTEM.value()
-          && !holder.equals(draft.view().nearest(range))) {
-        leaseTarget(
-                draft,
-                range,
-                node -> draft.mayLead(node, range) && draft.loads().hasRoom(node, range))
-            .filter(
-                target -> counts.getOrDefault(holder, 0) - counts.getOrDefault(target, 0) > slack)
-            .ifPresent(target ->
-                transfer(draft, range, target, holder + " has more leases than " + target));
+    Map<NodeId, Integer> scanned = new HashMap<>();
+    for (Range range : view.ranges()) {
+      NodeId holder = range.leaseholder();
+      if (holder != null && view.scanned().contains(range.id())) {
+        scanned.merge(holder, 1, Integer::sum);
       }
     }
+    for (Range range : draft.free()) {
+      if (!draft.mayTransfer() || !view.isLoose(range)) {
+        continue;
+      }
+      NodeId holder = Objects.requireNonNull(range.leaseholder());
+      boolean isScanned = view.scanned().contains(range.id());
+      NodeId target =
+          leaseTarget(
+                  draft,
+                  range,
+                  node ->
+                      view.takesLeases(node)
+                          && draft.mayLead(node, range)
+                          && draft.loads().hasRoom(node, range)
+                          && (!isScanned || lead(scanned, holder, node) > 1))
+              .orElse(null);
+      if (target != null && lead(counts, holder, target) > slack) {
+        transfer(draft, range, target, holder + " has more leases than " + target);
+        if (isScanned) {
+          scanned.merge(holder, -1, Integer::sum);
+          scanned.merge(target, 1, Integer::sum);
+        }
+      }
+    }
+  }
+
+  private static int lead(Map<NodeId, Integer> counts, NodeId node, NodeId over) {
+    return counts.getOrDefault(node, 0) - counts.getOrDefault(over, 0);
   }
 
   private static void transfer(AllocationDraft draft, Range range, NodeId to, String why) {

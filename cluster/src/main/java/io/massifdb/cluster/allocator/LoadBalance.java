@@ -81,7 +81,7 @@ final class LoadBalance {
 
   private boolean move(boolean toVoter) {
     for (Range range : free()) {
-      Move move = giver.equals(range.wantedBy()) ? null : moveOf(range, range.load(), toVoter);
+      Move move = draft.view().nearest(range) != null ? null : moveOf(range, range.load(), toVoter);
       if (move != null) {
         draft.add(move);
         return true;
@@ -95,6 +95,7 @@ final class LoadBalance {
     List<NodeId> takers =
         draft.live().stream()
             .filter(node -> range.voters().contains(node) == toVoter)
+            .filter(draft.view()::takesLeases)
             .filter(node -> loads.relieves(giver, node, load) && draft.mayLead(node, range))
             .sorted(Comparator.comparingDouble(loads::of))
             .toList();

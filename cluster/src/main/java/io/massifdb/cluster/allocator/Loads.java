@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The requests per second that the leases of each node serve, while a round is decided.
+/// The load that the leases of each node serve, while a round is decided.
 final class Loads {
-  /// A range with fewer requests per second is cold: its lease can go anywhere.
+  /// A range with less load adds nothing to a node, so its lease can go anywhere.
   private static final double WARM = 1;
 
   private final Thresholds thresholds;

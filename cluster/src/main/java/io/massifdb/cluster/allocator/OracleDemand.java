@@ -22,6 +22,9 @@ final class OracleDemand {
 
   private static final double TIMES_MORE = 1.25;
 
+  /// Counts that differ from those thresholds by this factor leave no doubt.
+  private static final double FAR = 2;
+
   /// An idle cluster's background work allocates at most this many timestamps per second.
   private static final long IN_USE_PER_SECOND = 10;
 
@@ -29,6 +32,8 @@ final class OracleDemand {
   private IssuedTimestamps before = new IssuedTimestamps(0, Map.of());
   private long beforeNanos;
   private @Nullable NodeId seen;
+  private @Nullable NodeId target;
+  private boolean isClear;
 
   /// Returns the node that the oracle should move to, or null if it should stay.
   ///
@@ -55,7 +60,20 @@ final class OracleDemand {
     before = issued;
     beforeNanos = nowNanos;
     seen = most;
-    return again ? most : null;
+    target = again ? most : null;
+    long highest = counts.values().stream().mapToLong(Long::longValue).max().orElse(0);
+    isClear = again ? highest > enough * FAR : highest < enough / FAR;
+    return target;
+  }
+
+  /// What the last [#sample] returned.
+  @Nullable NodeId target() {
+    return target;
+  }
+
+  /// Whether the last sample lay far from the thresholds.
+  boolean isClear() {
+    return isClear;
   }
 
   /// Whether the last sample showed client activity.

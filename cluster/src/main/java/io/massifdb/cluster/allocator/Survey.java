@@ -1,10 +1,13 @@
 package io.massifdb.cluster.allocator;
 
+import static java.util.stream.Collectors.toSet;
+
 import io.massifdb.cluster.allocator.ClusterView.Health;
 import io.massifdb.cluster.allocator.ClusterView.Range;
 import io.massifdb.cluster.membership.ClusterReply.RangeReport;
 import io.massifdb.cluster.membership.ClusterReply.StatusReport;
 import io.massifdb.cluster.membership.NodeReport;
+import io.massifdb.cluster.membership.NodeReport.Start;
 import io.massifdb.cluster.membership.NodeStanding;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
@@ -13,41 +16,32 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.placement.SpanPlacements;
 import io.massifdb.rangestore.load.RangeLoad;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /// Makes the [ClusterView] of a round from what the nodes report and what earlier rounds have seen.
 /// Confined to the allocator's thread.
 final class Survey {
   private final AllocatorInputs surroundings;
-  private final LoadMemory memory = new LoadMemory();
+  private final Map<Long, RangeMemory> memories = new TreeMap<>();
+  private final SteadyLoads loads = new SteadyLoads();
+  private final Overloads overloads = new Overloads();
 
   Survey(AllocatorInputs surroundings) {
     this.surroundings = surroundings;
   }
 
-  LoadMemory memory() {
-    return memory;
-  }
-
   /// @param isDead whether a node has been silent for too long
   ClusterView view(
-      StatusReport report,
-      SpanPlacements placements,
-      Predicate<NodeId> isDead,
-      @Nullable NodeId oracleTarget,
-      long nowNanos) {
+      StatusReport report, SpanPlacements placements, Predicate<NodeId> isDead, long nowNanos) {
     Map<NodeId, Health> nodes = new TreeMap<>();
-    Map<NodeId, ClusterView.Site> sites = new TreeMap<>();
     for (NodeDescriptor member : report.members()) {
-      NodeReport said = report.nodes().getOrDefault(member.id(), NodeReport.WELL);
-      nodes.put(member.id(), health(member.id(), said, report, isDead));
-      sites.put(member.id(), new ClusterView.Site(member.locality(), said.disk()));
+      nodes.put(member.id(), health(member.id(), said(member.id(), report), report, isDead));
     }
     report
         .standings()
@@ -56,33 +50,107 @@ final class Survey {
             nodes.put(node, Health.DEAD);
           }
         });
+    remember(report, nowNanos);
     ClusterView view =
         new ClusterView(
             nodes,
-            sites,
-            report.ranges().stream().map(range -> range(range, placements, nowNanos)).toList(),
-            oracleTarget,
+            sites(report, nodes),
+            report.ranges().stream().map(range -> range(range, placements)).toList(),
+            null,
             Set.of(),
             Thresholds.of(surroundings.settings(), surroundings.hosts().getAsInt()),
-            Map.of());
+            Map.of(),
+            Set.of(),
+            scanned());
     Duration patience = surroundings.settings().get(Thresholds.LOAD_PATIENCE);
-    return view.withOverloaded(memory.round(new Loads(view).overloaded(), patience, nowNanos));
+    return view.withOverloaded(overloads.round(new Loads(view).overloaded(), patience, nowNanos));
   }
 
-  /// By database name. A range counts for the database that gets most of its requests.
-  Map<String, DatabaseLoad> uses(StatusReport report, ClusterView view) {
-    Map<String, DatabaseLoad> uses = new TreeMap<>();
-    for (int i = 0; i < view.ranges().size(); i++) {
-      Range range = view.ranges().get(i);
-      RangeLoad load = Objects.requireNonNullElse(report.ranges().get(i).load(), RangeLoad.NONE);
-      Key key = load.medianKey();
-      String database =
-          key == null || load.gateways().isEmpty() ? null : surroundings.databaseOf().apply(key);
-      if (database != null && range.leaseholder() != null) {
-        uses.computeIfAbsent(database, _ -> new DatabaseLoad()).add(range, load.gateways());
+  private void remember(StatusReport report, long nowNanos) {
+    memories.keySet().retainAll(report.ranges().stream().map(RangeReport::id).collect(toSet()));
+    for (RangeReport range : report.ranges()) {
+      memories
+          .computeIfAbsent(range.id(), _ -> new RangeMemory(nowNanos))
+          .round(range, surroundings.unitOf(), nowNanos);
+    }
+    Map<String, Double> scans = new HashMap<>();
+    for (RangeMemory memory : memories.values()) {
+      String unit = memory.unit();
+      if (unit != null) {
+        scans.merge(unit, memory.scans().recent(), Double::sum);
       }
     }
-    return uses;
+    for (RangeReport range : report.ranges()) {
+      RangeMemory memory = memory(range.id());
+      memory.weighGateway(range.wantedBy(), scans.getOrDefault(memory.unit(), 0.0), nowNanos);
+    }
+    loads.round(memories, nowNanos);
+  }
+
+  private RangeMemory memory(long range) {
+    return Objects.requireNonNull(memories.get(range));
+  }
+
+  private static NodeReport said(NodeId node, StatusReport report) {
+    return report.nodes().getOrDefault(node, NodeReport.WELL);
+  }
+
+  /// After a restart of the whole cluster, a node that is warming up is no worse than the others.
+  private static Map<NodeId, ClusterView.Site> sites(
+      StatusReport report, Map<NodeId, Health> nodes) {
+    boolean isAnyWarm =
+        nodes.entrySet().stream()
+            .anyMatch(it ->
+                it.getValue() == Health.LIVE && said(it.getKey(), report).start() == Start.DONE);
+    Map<NodeId, ClusterView.Site> sites = new TreeMap<>();
+    for (NodeDescriptor member : report.members()) {
+      NodeReport said = said(member.id(), report);
+      boolean isCold =
+          said.start() == Start.CATCHING_UP || (said.start() == Start.WARMING_UP && isAnyWarm);
+      sites.put(member.id(), new ClusterView.Site(member.locality(), said.disk(), isCold));
+    }
+    return sites;
+  }
+
+  /// The units that short transactions use, by name. A range counts for the unit that gets most of its requests.
+  Map<String, UnitLoad> units(ClusterView view) {
+    Map<String, UnitLoad> units = new TreeMap<>();
+    for (Range range : view.ranges()) {
+      RangeMemory memory = memory(range.id());
+      String unit = memory.unit();
+      if (unit != null && (memory.isUsed() || memory.load().shortRequests() > 0)) {
+        units
+            .computeIfAbsent(unit, _ -> new UnitLoad())
+            .add(range, memory.load().gateways(), memory.isUsed());
+      }
+    }
+    for (RangeMemory memory : memories.values()) {
+      String unit = memory.unit();
+      UnitLoad use = unit == null ? null : units.get(unit);
+      if (use != null) {
+        use.addScans(memory.scans());
+      }
+    }
+    return units;
+  }
+
+  /// The ranges that large scans have read lately.
+  private Set<Long> scanned() {
+    return memories.keySet().stream()
+        .filter(range -> memory(range).scans().isScanned())
+        .collect(toSet());
+  }
+
+  /// The ranges that this allocator has seen for less than the given time.
+  Set<Long> newerThan(Duration time, long nowNanos) {
+    return memories.keySet().stream()
+        .filter(range -> memory(range).isNewerThan(time, nowNanos))
+        .collect(toSet());
+  }
+
+  /// Whether the next round may decide otherwise although the load stays the same.
+  boolean isWatching(ClusterView view) {
+    return overloads.isWatching() || view.live().stream().anyMatch(view::isCold);
   }
 
   private static Health health(
@@ -104,7 +172,7 @@ final class Survey {
     return said.full() ? Health.FULL : Health.LIVE;
   }
 
-  private Range range(RangeReport report, SpanPlacements placements, long nowNanos) {
+  private Range range(RangeReport report, SpanPlacements placements) {
     Set<NodeId> voters = new TreeSet<>(report.replicas());
     report.learners().forEach(voters::remove);
     KeySpan span = new KeySpan(report.start(), report.end());
@@ -116,11 +184,11 @@ final class Survey {
         voters,
         new TreeSet<>(report.learners()),
         report.leaseholder(),
-        memory.wantedBy(report, nowNanos),
+        memory(report.id()).mainGateway(),
         report.sizeBytes(),
         placements.at(report.start()),
         placements.boundariesIn(span),
-        load.requests(),
+        loads.of(report.id()),
         splitKey != null && span.contains(splitKey) && !splitKey.equals(span.start())
             ? splitKey
             : null);

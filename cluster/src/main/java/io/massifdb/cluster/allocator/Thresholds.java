@@ -36,8 +36,8 @@ public record Thresholds(
           1_000,
           10,
           1_000_000_000,
-          "requests per second below which a node is not overloaded; range.split_load counts if it"
-              + " is less");
+          "requests per second, weighted by their cost, below which a node is not overloaded;"
+              + " range.split_load counts if it is less");
 
   public static final ClusterSetting<Double> LOAD_TOLERANCE =
       ClusterSetting.decimal(

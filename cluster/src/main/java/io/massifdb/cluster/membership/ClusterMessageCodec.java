@@ -339,6 +339,8 @@ public final class ClusterMessageCodec {
         .setWritesPerSecond(load.writes())
         .setMedianKey(median == null ? ByteString.EMPTY : ByteString.copyFrom(median.bytes()))
         .setMostlyOneKey(load.mostlyOneKey())
+        .setScansPerSecond(load.scans())
+        .setLargeWritesPerSecond(load.largeWrites())
         .setSplitKey(split == null ? ByteString.EMPTY : ByteString.copyFrom(split.bytes()))
         .build();
   }
@@ -352,7 +354,9 @@ public final class ClusterMessageCodec {
         load.getMedianKey().isEmpty() ? null : new Key(load.getMedianKey().toByteArray()),
         load.getMostlyOneKey(),
         load.getSplitKey().isEmpty() ? null : new Key(load.getSplitKey().toByteArray()),
-        gateways);
+        gateways,
+        load.getScansPerSecond(),
+        load.getLargeWritesPerSecond());
   }
 
   private static ClusterReply status(StatusReply reply) {
@@ -399,6 +403,8 @@ public final class ClusterMessageCodec {
         .setPlainBytes(encryption == null ? 0 : encryption.plainBytes())
         .setDiskCapacityBytes(disk == null ? 0 : disk.capacityBytes())
         .setDiskAvailableBytes(disk == null ? 0 : disk.availableBytes())
+        .setCatchingUp(report.start() == NodeReport.Start.CATCHING_UP)
+        .setWarmingUp(report.start() == NodeReport.Start.WARMING_UP)
         .build();
   }
 
@@ -412,7 +418,15 @@ public final class ClusterMessageCodec {
         capacity == 0 ? null : new Disk.Space(capacity, node.getDiskAvailableBytes()),
         node.getStoreKey().isEmpty()
             ? null
-            : new NodeEncryption(node.getStoreKey(), node.getPlainBytes()));
+            : new NodeEncryption(node.getStoreKey(), node.getPlainBytes()),
+        start(node));
+  }
+
+  private static NodeReport.Start start(StatusReply.Node node) {
+    if (node.getCatchingUp()) {
+      return NodeReport.Start.CATCHING_UP;
+    }
+    return node.getWarmingUp() ? NodeReport.Start.WARMING_UP : NodeReport.Start.DONE;
   }
 
   private static Bootstrap bootstrap(String clusterId, List<NodeDescriptor> founders) {

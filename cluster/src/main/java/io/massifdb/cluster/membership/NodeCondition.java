@@ -10,6 +10,7 @@ public final class NodeCondition {
   private volatile boolean full;
   private volatile boolean damaged;
   private volatile boolean rebuilding;
+  private volatile NodeReport.Start start = NodeReport.Start.DONE;
   private volatile Supplier<@Nullable NodeEncryption> encryption = () -> null;
 
   /// The node gets nothing new and loses its leases. It keeps its replicas.
@@ -32,12 +33,17 @@ public final class NodeCondition {
     rebuilding = now;
   }
 
+  /// Until its start is done, the node gets no lease that can stay where it is.
+  public void setStart(NodeReport.Start now) {
+    start = now;
+  }
+
   /// Sets where reports get the state of encryption, which only informs the operator.
   public void setEncryption(Supplier<@Nullable NodeEncryption> state) {
     encryption = state;
   }
 
   public NodeReport report(Disk.@Nullable Space disk) {
-    return new NodeReport(draining, full, damaged, rebuilding, disk, encryption.get());
+    return new NodeReport(draining, full, damaged, rebuilding, disk, encryption.get(), start);
   }
 }

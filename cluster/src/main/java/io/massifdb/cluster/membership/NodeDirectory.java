@@ -44,12 +44,14 @@ public final class NodeDirectory {
   private final Supplier<Map<NodeId, NodeStanding>> standings;
   private final BooleanSupplier isStalled;
   private final Map<NodeId, Presence> heard = new ConcurrentHashMap<>();
+  private final Map<NodeId, Long> answeredNanos = new ConcurrentHashMap<>();
   private final Set<NodeId> silent = ConcurrentHashMap.newKeySet();
   private final AtomicLong askedNanos = new AtomicLong(NEVER);
   private final ReentrantLock rendering = new ReentrantLock();
   private volatile Presence own = new Presence(Presence.State.UNAVAILABLE, "");
   private volatile String text = "";
   private volatile boolean draining;
+  private volatile boolean cold;
   private volatile Supplier<Map<String, NodeId>> decidedHomes = Map::of;
   private volatile Map<String, NodeId> homes = Map.of();
 
@@ -82,6 +84,11 @@ public final class NodeDirectory {
     render();
   }
 
+  /// Whether this node has just restarted.
+  public void setCold(boolean now) {
+    cold = now;
+  }
+
   /// The answer to a call on channel STATUS that has a payload.
   public byte[] answer() {
     return PresenceCodec.encode(own());
@@ -93,7 +100,7 @@ public final class NodeDirectory {
     }
     return isStalled.getAsBoolean()
         ? new Presence(Presence.State.UNAVAILABLE, own.zone())
-        : new Presence(own.state(), own.zone(), decidedHomes.get());
+        : new Presence(own.state(), own.zone(), decidedHomes.get(), cold);
   }
 
   /// `CLUSTER/NODE`: the ids of the cluster and of this node.
@@ -139,6 +146,17 @@ public final class NodeDirectory {
         && (presence == null
             || presence.state() == Presence.State.SERVING
             || presence.state() == Presence.State.UNKNOWN);
+  }
+
+  /// As [#takesLeases], but only for a node that has said lately that it has not just restarted.
+  public boolean takesLeasesWarm(NodeId node) {
+    Presence presence = presence(node);
+    Long answered = answeredNanos.get(node);
+    return takesLeases(node)
+        && presence != null
+        && !presence.isCold()
+        && answered != null
+        && clock.monotonicNanos() - answered <= OUTDATED.toNanos();
   }
 
   /// Whether another member has not answered this node's pings for a second. The question itself
@@ -197,6 +215,9 @@ public final class NodeDirectory {
   }
 
   private void answered(NodeId node, @Nullable Presence presence) {
+    if (presence != null) {
+      answeredNanos.put(node, clock.monotonicNanos());
+    }
     boolean isNews =
         presence == null
             ? silent.add(node)

@@ -17,7 +17,31 @@ public record NodeReport(
     boolean damaged,
     boolean rebuilding,
     Disk.@Nullable Space disk,
-    @Nullable NodeEncryption encryption) {
+    @Nullable NodeEncryption encryption,
+    Start start) {
+  /// How far a node has come since a restart. Until it is done, it would serve leases slowly.
+  public enum Start {
+    DONE,
+    /// It has yet to apply what it missed, and a lease would serve nothing until then.
+    CATCHING_UP,
+    /// Its JVM still loads and compiles code, and its caches are empty.
+    WARMING_UP
+  }
+
   /// Also used for nodes whose release sends no report.
   public static final NodeReport WELL = new NodeReport(false, false, false, false, null, null);
+
+  public NodeReport(
+      boolean draining,
+      boolean full,
+      boolean damaged,
+      boolean rebuilding,
+      Disk.@Nullable Space disk,
+      @Nullable NodeEncryption encryption) {
+    this(draining, full, damaged, rebuilding, disk, encryption, Start.DONE);
+  }
+
+  public NodeReport withStart(Start other) {
+    return new NodeReport(draining, full, damaged, rebuilding, disk, encryption, other);
+  }
 }

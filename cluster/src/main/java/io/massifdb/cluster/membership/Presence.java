@@ -7,9 +7,10 @@ import java.util.Map;
 ///
 /// @param zone empty for none
 /// @param homes the home node of each database, if this node's allocator recently chose them
-public record Presence(State state, String zone, Map<String, NodeId> homes) {
+/// @param isCold whether the node has just restarted ([NodeReport.Start])
+public record Presence(State state, String zone, Map<String, NodeId> homes, boolean isCold) {
   public Presence(State state, String zone) {
-    this(state, zone, Map.of());
+    this(state, zone, Map.of(), false);
   }
 
   /// Whether the node takes SQL clients.

@@ -20,7 +20,7 @@ final class PresenceCodec {
         };
     PresenceReply.Builder reply = PresenceReply.newBuilder();
     presence.homes().forEach((database, node) -> reply.putHomes(database, node.value()));
-    return reply.setState(state).setZone(presence.zone()).build().toByteArray();
+    return reply.setState(state).setZone(presence.zone()).setCold(presence.isCold()).build().toByteArray();
   }
 
   static Presence decode(byte[] bytes) {
@@ -35,7 +35,7 @@ final class PresenceCodec {
           };
       Map<String, NodeId> homes = new TreeMap<>();
       reply.getHomesMap().forEach((database, node) -> homes.put(database, new NodeId(node)));
-      return new Presence(state, reply.getZone(), homes);
+      return new Presence(state, reply.getZone(), homes, reply.getCold());
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalArgumentException("not the presence of a node", e);
     }

@@ -71,7 +71,9 @@ class AllocationTest {
         oracleTarget,
         Set.of(),
         Thresholds.of(ClusterSettings.standalone(), 2),
-        Map.of());
+        Map.of(),
+        Set.of(),
+        Set.of());
   }
 
   private List<Move> decide() {
@@ -366,7 +368,14 @@ class AllocationTest {
     ClusterView view = view(nodes);
     Map<NodeId, Integer> replicas = view.replicas(Map.of());
     List<Integer> live = view.live().stream().map(replicas::get).sorted().toList();
-    assertThat(live.getLast() - live.getFirst())
+    // A gateway keeps the replicas of the ranges that follow it, however many those are.
+    int most =
+        view.live().stream()
+            .filter(node -> !node.equals(wantedBy))
+            .mapToInt(replicas::get)
+            .max()
+            .orElseThrow();
+    assertThat(most - live.getFirst())
         .as("seed %s: %s", seed, replicas)
         .isLessThanOrEqualTo(
             Math.max(SETTINGS.replicaSlack(), ranges.size() * 3 / nodes.size() / 20));

@@ -135,7 +135,7 @@ final class GeneratedCluster {
         sites.put(
             node,
             new ClusterView.Site(
-                place, new Disk.Space(CAPACITY, (long) (CAPACITY * (1 - used(node)))))));
+                place, new Disk.Space(CAPACITY, (long) (CAPACITY * (1 - used(node)))), false)));
     List<Range> seen =
         ranges.values().stream()
             .map(it ->
@@ -146,7 +146,7 @@ final class GeneratedCluster {
                     it.bytes(),
                     it.load() * (1 + noise * (2 * random.nextDouble() - 1))))
             .toList();
-    return new ClusterView(nodes, sites, seen, null, nodes.keySet(), THRESHOLDS, Map.of());
+    return new ClusterView(nodes, sites, seen, null, nodes.keySet(), THRESHOLDS, Map.of(), Set.of(), Set.of());
   }
 
   private NodeId elected(Set<NodeId> voters, NodeId before) {

@@ -9,6 +9,7 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.placement.Placement;
 import io.massifdb.kvapi.settings.ClusterSettings;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,20 +23,21 @@ import org.junit.jupiter.api.Test;
 class HomesTest {
   private static final NodeId HOME = new NodeId(1);
   private static final long ORACLE = RangeId.SYSTEM.value();
+  private static final HomeChoice.Limits LIMITS = new HomeChoice.Limits(10_000, Duration.ZERO);
 
   @Test
   void aNewAllocatorLeavesTheOracleAtAHomeWithTooManyReplicas() {
     List<Range> ranges = new ArrayList<>(List.of(range(ORACLE, 0)));
-    DatabaseLoad use = new DatabaseLoad();
+    UnitLoad use = new UnitLoad();
     for (long id = 101; id <= 106; id++) {
       ranges.add(range(id, 20));
-      use.add(ranges.getLast(), Map.of(HOME, 20f));
+      use.add(ranges.getLast(), Map.of(HOME, 20f), true);
     }
     ClusterView view = view(ranges);
 
-    Homes.Decision decision = new Homes().round(view, Map.of("shop", use), 10_000, 0);
+    Homes.Decision decision = new Homes().round(view, Map.of("shop", use), LIMITS, 0);
     List<Move> moves =
-        Allocation.decide(view.withHomes(decision.ofRanges()), AllocatorSettings.DEFAULT, Map.of());
+        Allocation.decide(view.withAims(decision.ofRanges(), null, decision.together()), AllocatorSettings.DEFAULT, Map.of());
 
     assertThat(moves)
         .isNotEmpty()
@@ -67,6 +69,8 @@ class HomesTest {
         null,
         Set.of(),
         Thresholds.of(ClusterSettings.standalone(), 2),
-        Map.of());
+        Map.of(),
+        Set.of(),
+        Set.of());
   }
 }

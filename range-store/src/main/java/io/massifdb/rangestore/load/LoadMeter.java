@@ -1,9 +1,12 @@
 package io.massifdb.rangestore.load;
 
+import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.settings.ClusterSettings;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -12,6 +15,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.DoubleAdder;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +38,10 @@ public final class LoadMeter {
   /// far from a split.
   private static final int BUSY_PART = 8;
 
+  /// The weight of large batches makes a range busy only after this time, so that one large
+  /// statement does not delay the merge of the ranges that it has emptied.
+  private static final long HEAVY_NANOS = Duration.ofSeconds(30).toNanos();
+
   /// A batch with more requests is bulk work, for which a hop between nodes matters little.
   private static final int SHORT_REQUESTS_MAX = 16;
 
@@ -41,6 +49,8 @@ public final class LoadMeter {
   private final SplitFinder finder;
   private final LongAdder reads = new LongAdder();
   private final LongAdder writes = new LongAdder();
+  private final DoubleAdder scans = new DoubleAdder();
+  private final DoubleAdder largeWrites = new DoubleAdder();
   private final Map<NodeId, LongAdder> gateways = new ConcurrentHashMap<>(2);
   private final ReentrantLock lock = new ReentrantLock();
   private final @Nullable Key[] sample = new @Nullable Key[SAMPLE_KEYS];
@@ -57,8 +67,12 @@ public final class LoadMeter {
 
   private @Nullable Long busyNanos;
 
+  /// When the weighted load was last seen below the level of a busy range.
+  private long lightNanos;
+
   public LoadMeter(long nowNanos, ClusterSettings settings, SplitFinder finder) {
     this.sinceNanos = nowNanos;
+    this.lightNanos = nowNanos;
     this.settings = settings;
     this.finder = finder;
   }
@@ -69,10 +83,12 @@ public final class LoadMeter {
     try {
       reads.reset();
       writes.reset();
+      scans.reset();
+      largeWrites.reset();
       gateways.clear();
       weight = 0;
       sinceNanos = nowNanos;
-      load = next(0, 0, RangeLoad.NONE.gateways(), nowNanos);
+      load = next(0, 0, 0, 0, RangeLoad.NONE.gateways(), nowNanos);
     } finally {
       lock.unlock();
     }
@@ -122,6 +138,15 @@ public final class LoadMeter {
     }
   }
 
+  /// Adds what a batch that [#note] has counted cost beyond a small request. Background work,
+  /// such as a backup, gives way to statements, and is no reason to move anything.
+  public void noteAnswers(List<Answer> answers, boolean readOnly) {
+    long rows = BatchWeight.surplus(answers, readOnly);
+    if (rows > 0 && !Work.isBackground()) {
+      (readOnly ? scans : largeWrites).add((double) rows / BatchWeight.ROWS_PER_REQUEST);
+    }
+  }
+
   /// Counts a batch for its gateway. Scans and bulk loads are left out, because they gain more from
   /// many nodes than from a near one.
   public void noteGateway(NodeId gateway, List<Request> batch) {
@@ -141,8 +166,10 @@ public final class LoadMeter {
         weight += (1 - weight) * fresh;
         load =
             next(
-                average(load.reads(), reads, seconds, fresh / weight),
-                average(load.writes(), writes, seconds, fresh / weight),
+                average(load.reads(), reads.sumThenReset(), seconds, fresh / weight),
+                average(load.writes(), writes.sumThenReset(), seconds, fresh / weight),
+                average(load.scans(), scans.sumThenReset(), seconds, fresh / weight),
+                average(load.largeWrites(), largeWrites.sumThenReset(), seconds, fresh / weight),
                 gatewayRates(seconds, fresh / weight),
                 nowNanos);
       }
@@ -155,7 +182,7 @@ public final class LoadMeter {
   private SortedMap<NodeId, Float> gatewayRates(double seconds, double share) {
     SortedMap<NodeId, Float> rates = new TreeMap<>();
     gateways.forEach((node, counted) -> {
-      float rate = average(load.gateways().getOrDefault(node, 0f), counted, seconds, share);
+      float rate = average(load.gateways().getOrDefault(node, 0f), counted.sumThenReset(), seconds, share);
       if (rate > 0) {
         rates.put(node, rate);
       }
@@ -163,8 +190,7 @@ public final class LoadMeter {
     return Collections.unmodifiableSortedMap(rates);
   }
 
-  private static float average(float before, LongAdder counted, double seconds, double share) {
-    long count = counted.sumThenReset();
+  private static float average(float before, double count, double seconds, double share) {
     if (count == 0 && before == 0) {
       return 0;
     }
@@ -173,13 +199,24 @@ public final class LoadMeter {
   }
 
   private RangeLoad next(
-      float readRate, float writeRate, SortedMap<NodeId, Float> byGateway, long nowNanos) {
-    double ofSplitLoad =
-        (readRate + writeRate) / settings.get(LoadSettings.SPLIT_LOAD).doubleValue();
-    if (ofSplitLoad * BUSY_PART >= 1) {
+      float readRate,
+      float writeRate,
+      float scanRate,
+      float largeWriteRate,
+      SortedMap<NodeId, Float> byGateway,
+      long nowNanos) {
+    double splitLoad = settings.get(LoadSettings.SPLIT_LOAD).doubleValue();
+    double requests = readRate + writeRate;
+    double work = requests + scanRate + largeWriteRate;
+    Key splitKey = finder.look(work >= splitLoad, nowNanos);
+    if (work * BUSY_PART < splitLoad) {
+      lightNanos = nowNanos;
+    }
+    if (requests * BUSY_PART >= splitLoad
+        || splitKey != null
+        || nowNanos - lightNanos >= HEAVY_NANOS) {
       busyNanos = nowNanos;
     }
-    Key splitKey = finder.look(ofSplitLoad >= 1, nowNanos);
     if (readRate == 0 && writeRate == 0) {
       Arrays.fill(sample, null);
       untilSample = 0;
@@ -191,6 +228,6 @@ public final class LoadMeter {
     }
     Key median = keys.get(keys.size() / 2);
     long hits = keys.stream().filter(median::equals).count();
-    return new RangeLoad(readRate, writeRate, median, hits > SAMPLE_KEYS / 2, splitKey, byGateway);
+    return new RangeLoad(readRate, writeRate, median, hits > SAMPLE_KEYS / 2, splitKey, byGateway, scanRate, largeWriteRate);
   }
 }

@@ -11,7 +11,7 @@ public final class LoadSettings {
           2_500,
           10,
           1_000_000_000,
-          "requests per second from which a range may be split by load");
+          "requests per second, weighted by their cost, from which a range may be split by load");
 
   public static final ClusterSetting<Duration> MERGE_DELAY =
       ClusterSetting.duration(

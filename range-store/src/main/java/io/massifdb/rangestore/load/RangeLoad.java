@@ -13,13 +13,17 @@ import org.jspecify.annotations.Nullable;
 /// @param mostlyOneKey more than half of the sample is the median key
 /// @param splitKey divides the load; null if no key does, or the range is not hot
 /// @param gateways the commits and reads by key that each node sends; older nodes leave it empty
+/// @param scans what large reads cost beyond one request each ([BatchWeight]); 0 from older nodes
+/// @param largeWrites the same for large writes
 public record RangeLoad(
     float reads,
     float writes,
     @Nullable Key medianKey,
     boolean mostlyOneKey,
     @Nullable Key splitKey,
-    SortedMap<NodeId, Float> gateways) {
+    SortedMap<NodeId, Float> gateways,
+    float scans,
+    float largeWrites) {
   public static final RangeLoad NONE = new RangeLoad(0, 0, null, false, null);
 
   public RangeLoad(
@@ -28,10 +32,15 @@ public record RangeLoad(
       @Nullable Key medianKey,
       boolean mostlyOneKey,
       @Nullable Key splitKey) {
-    this(reads, writes, medianKey, mostlyOneKey, splitKey, Collections.emptySortedMap());
+    this(reads, writes, medianKey, mostlyOneKey, splitKey, Collections.emptySortedMap(), 0, 0);
   }
 
   public float requests() {
     return reads + writes;
+  }
+
+  /// The commits and reads by key per second.
+  public double shortRequests() {
+    return gateways.values().stream().mapToDouble(Float::doubleValue).sum();
   }
 }

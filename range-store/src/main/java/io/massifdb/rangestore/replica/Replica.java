@@ -252,10 +252,18 @@ public final class Replica {
   public BatchResult execute(BatchRequest batch) {
     ResolutionPage page = ResolutionPage.of(batch, applier.intents());
     if (page != null) {
-      return page.complete(execute(page.leading(), null));
+      return page.complete(weighed(page.leading(), null));
     }
     PackedBatch packed = PackedBatch.of(batch);
-    return packed == null ? execute(batch, null) : packed.fold(execute(packed.expanded(), packed));
+    return packed == null ? weighed(batch, null) : packed.fold(weighed(packed.expanded(), packed));
+  }
+
+  private BatchResult weighed(BatchRequest batch, @Nullable PackedBatch packed) {
+    BatchResult result = execute(batch, packed);
+    if (batch.transaction() != null && result instanceof BatchResult.Answers answered) {
+      load.noteAnswers(answered.answers(), batch.isReadOnly());
+    }
+    return result;
   }
 
   /// @param packed the batch as it was sent, if it had runs of writes

@@ -1,10 +1,13 @@
 package io.massifdb.rangestore.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
+import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.settings.ClusterSettings;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
@@ -54,6 +57,42 @@ class LoadMeterTest {
   void aNewLeaseholderKnowsItsLoadAfterASecond() {
     meter.restart(now);
     assertThat(run(1, i -> Key.of(5, i % 200)).requests()).isBetween(399f, 401f);
+  }
+
+  /// Ten such batches a second, and the load is read every second.
+  private RangeLoad answer(int seconds, List<Answer> answers, boolean readOnly) {
+    for (int batch = 1; batch <= seconds * 10; batch++) {
+      meter.note(List.of(new Request.Get(Key.of(5))), readOnly);
+      meter.noteAnswers(answers, readOnly);
+      now += SECOND / 10;
+      if (batch % 10 == 0) {
+        var _ = meter.read(now);
+      }
+    }
+    return meter.read(now);
+  }
+
+  private static List<Answer> page(long visited) {
+    return List.of(new Answer.Output(new byte[0], 1, visited, List.of(), null));
+  }
+
+  @Test
+  void largeBatchesWeighMoreButCountOnce() {
+    assertThat(answer(60, page(100), true).scans()).isZero();
+    RangeLoad scans = answer(60, page(50_000), true);
+    assertThat(scans.requests()).isCloseTo(10, within(0.1f));
+    assertThat(scans.scans()).isCloseTo(990, within(1f));
+    List<Answer> rows = Collections.nCopies(200, new Answer.Done());
+    assertThat(answer(60, rows, false).largeWrites()).isCloseTo(390, within(1f));
+    assertThat(answer(60, rows.subList(0, 3), false).largeWrites()).isZero();
+  }
+
+  @Test
+  void onlyLastingWeightDelaysMerges() {
+    answer(5, page(50_000), true);
+    assertThat(meter.wasBusy(now)).isFalse();
+    answer(30, page(50_000), true);
+    assertThat(meter.wasBusy(now)).isTrue();
   }
 
   @Test

@@ -4,7 +4,6 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.kvapi.task.PeriodicTask;
-import io.massifdb.server.gateway.SqlServer;
 import io.massifdb.server.node.Node;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
@@ -46,7 +45,7 @@ public final class Drain implements AutoCloseable {
   }
 
   private final Node node;
-  private final SqlServer sql;
+  private final Sessions sql;
   private final Clock clock;
   private final Scheduler scheduler;
   private final ReentrantLock switching = new ReentrantLock();
@@ -59,7 +58,7 @@ public final class Drain implements AutoCloseable {
   private volatile @Nullable PeriodicTask leaseWatch;
   private volatile boolean closed;
 
-  public Drain(Node node, SqlServer sql, Clock clock, Scheduler scheduler) {
+  public Drain(Node node, Sessions sql, Clock clock, Scheduler scheduler) {
     this.node = node;
     this.sql = sql;
     this.clock = clock;
@@ -78,7 +77,9 @@ public final class Drain implements AutoCloseable {
   public Outcome run(Duration limit, Duration leaseLimit) throws InterruptedException {
     Object drain = begin();
     long deadline = after(limit);
+    // No lease moves before it is known which nodes are starting or draining.
     node.directory().refreshAndWait();
+    watchLeases(drain);
     // Without a majority no transaction can end, as when all nodes stop at once.
     BooleanSupplier worthWaiting = () -> isCurrent(drain) && node.hasMajority();
     await(
@@ -137,10 +138,18 @@ public final class Drain implements AutoCloseable {
       LOG.info("draining: sessions={}", sql.sessions());
       node.drain(true);
       sql.drain(true);
-      if (!closed) {
+      return drain;
+    } finally {
+      switching.unlock();
+    }
+  }
+
+  private void watchLeases(Object drain) {
+    switching.lock();
+    try {
+      if (isCurrent(drain) && leaseWatch == null) {
         leaseWatch = keepLeasesAway(clock, scheduler, () -> handOver(drain));
       }
-      return drain;
     } finally {
       switching.unlock();
     }
@@ -172,6 +181,7 @@ public final class Drain implements AutoCloseable {
     PeriodicTask task = leaseWatch;
     if (task != null) {
       task.close();
+      leaseWatch = null;
     }
   }
 
@@ -179,9 +189,13 @@ public final class Drain implements AutoCloseable {
   private boolean handOver(Object drain) throws InterruptedException {
     handingOver.lock();
     try {
-      boolean any =
-          isCurrent(drain)
-              && node.store().handOverLeases(LEASE_ROUND, node.directory()::takesLeases) > 0;
+      if (!isCurrent(drain)) {
+        return false;
+      }
+      // In a rolling restart, the node before this one is still cold.
+      int toWarm = node.store().handOverLeases(LEASE_ROUND, node.directory()::takesLeasesWarm);
+      int toCold = node.store().handOverLeases(LEASE_ROUND, node.directory()::takesLeases);
+      boolean any = toWarm + toCold > 0;
       if (any) {
         movedLeaseNanos = clock.monotonicNanos();
       }

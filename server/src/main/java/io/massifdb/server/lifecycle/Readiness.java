@@ -1,5 +1,6 @@
 package io.massifdb.server.lifecycle;
 
+import io.massifdb.cluster.membership.NodeReport.Start;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.rangestore.ReplicaStatus;
@@ -8,10 +9,12 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Computes the node's `/health` status from its start on. Thread-safe.
+/// Computes the node's `/health` status from its start on. After a restart, it also keeps leases
+/// away from the node until that has caught up and warmed up. Thread-safe.
 public final class Readiness implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Readiness.class);
   private static final Backoff POLL = Backoff.constant("catch-up", Duration.ofMillis(50));
@@ -19,22 +22,36 @@ public final class Readiness implements AutoCloseable {
   private static final Duration ASK_AGAIN = Duration.ofSeconds(2);
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
+  /// A replica that cannot catch up must not keep the leases of all others away for good.
+  private static final Duration CATCH_UP_MAX = Duration.ofMinutes(5);
+
+  /// As a follower and a gateway, the node loads and compiles most of its code within this time.
+  private static final Duration WARM_UP = Duration.ofSeconds(20);
+
   private final Node node;
-  private final Drain drain;
+  private final BooleanSupplier isDraining;
   private final Clock clock;
   private volatile boolean servesSql;
   private volatile int behind = -1;
   private volatile boolean closed;
+  private volatile Clock.Timer warming = () -> {};
 
-  public Readiness(Node node, Drain drain, Clock clock) {
+  /// Only the thread that catches up uses it.
+  private boolean awaitsWarmUp;
+
+  /// @param node is not started yet
+  /// @param isRestart whether the node has run before, so that it has replicas and may lag
+  public Readiness(Node node, BooleanSupplier isDraining, Clock clock, boolean isRestart) {
     this.node = node;
-    this.drain = drain;
+    this.isDraining = isDraining;
     this.clock = clock;
+    this.awaitsWarmUp = isRestart;
+    node.setStart(isRestart ? Start.CATCHING_UP : Start.DONE);
   }
 
   /// Why the node should get no clients, and no other node should be stopped. Never blocks.
   public Optional<String> trouble() {
-    if (drain.isDraining()) {
+    if (isDraining.getAsBoolean()) {
       return Optional.of("the node is draining");
     }
     if (!servesSql) {
@@ -74,6 +91,9 @@ public final class Readiness implements AutoCloseable {
         asked = clock.monotonicNanos();
       }
       behind = catchUp.behind(applied());
+      if (behind == 0 || clock.monotonicNanos() - began > CATCH_UP_MAX.toNanos()) {
+        warmUp();
+      }
       if (behind == 0) {
         break;
       }
@@ -89,6 +109,14 @@ public final class Readiness implements AutoCloseable {
     }
   }
 
+  private void warmUp() {
+    if (awaitsWarmUp && !closed) {
+      awaitsWarmUp = false;
+      node.setStart(Start.WARMING_UP);
+      warming = clock.schedule(WARM_UP, () -> node.setStart(Start.DONE));
+    }
+  }
+
   private Map<Long, Long> applied() {
     Map<Long, Long> indexes = new TreeMap<>();
     for (ReplicaStatus replica : node.store().replicas()) {
@@ -100,5 +128,6 @@ public final class Readiness implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
+    warming.cancel();
   }
 }

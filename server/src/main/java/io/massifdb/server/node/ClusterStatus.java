@@ -6,6 +6,7 @@ import io.massifdb.cluster.membership.ClusterReply.StatusReport;
 import io.massifdb.cluster.membership.NodeAddresses;
 import io.massifdb.cluster.membership.NodeDirectory;
 import io.massifdb.cluster.membership.NodeReport;
+import io.massifdb.cluster.membership.NodeReport.Start;
 import io.massifdb.cluster.membership.NodeStanding;
 import io.massifdb.kvapi.Locality;
 import io.massifdb.kvapi.NodeDescriptor;
@@ -86,9 +87,13 @@ final class ClusterStatus {
               status.wantedBy(),
               status.isLeaseholder() ? status.load() : null));
     }
-    List<NodeId> stalled = isStalled.getAsBoolean() ? List.of(transport.self()) : List.of();
+    boolean stalls = isStalled.getAsBoolean();
+    NodeReport report = stalls ? condition.get().withStart(Start.DONE) : condition.get();
+    // To an older allocator, a node that starts passes for stalled, and so gets no leases.
+    List<NodeId> stalled =
+        stalls || report.start() != Start.DONE ? List.of(transport.self()) : List.of();
     return new StatusReport(
-        List.of(self), ranges, List.of(), Map.of(), stalled, Map.of(self.id(), condition.get()));
+        List.of(self), ranges, List.of(), Map.of(), stalled, Map.of(self.id(), report));
   }
 
   /// Asks all members; blocks for a second at most.
@@ -119,6 +124,7 @@ final class ClusterStatus {
         report.ranges().forEach(range -> ranges.merge(range.id(), range, ClusterStatus::newer));
       }
     });
+    stalled.removeIf(node -> nodes.getOrDefault(node, NodeReport.WELL).start() != Start.DONE);
     return new StatusReport(
         members.stream().map(it -> it.in(localities.getOrDefault(it.id(), it.locality()))).toList(),
         ranges.values().stream().sorted(Comparator.comparing(RangeReport::start)).toList(),

@@ -12,6 +12,7 @@ import io.massifdb.cluster.membership.KnownCluster;
 import io.massifdb.cluster.membership.NodeAddresses;
 import io.massifdb.cluster.membership.NodeCondition;
 import io.massifdb.cluster.membership.NodeDirectory;
+import io.massifdb.cluster.membership.NodeReport;
 import io.massifdb.cluster.membership.NodeStanding;
 import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.cluster.relay.Detour;
@@ -119,6 +120,12 @@ public final class Node implements ClusterService, AutoCloseable {
     storage.directory.drain(draining);
     storage.condition.setDraining(draining);
     storage.store.declineLeases(draining);
+  }
+
+  /// Tells the allocator and draining nodes whether to spare this node their leases for now.
+  public void setStart(NodeReport.Start start) {
+    storage.condition.setStart(start);
+    storage.directory.setCold(start != NodeReport.Start.DONE);
   }
 
   /// False once the node knows that its transactions cannot end.

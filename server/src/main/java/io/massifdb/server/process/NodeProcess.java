@@ -39,6 +39,7 @@ import io.massifdb.server.embedded.network.NodeNetworkFaults;
 import io.massifdb.server.gateway.SqlServer;
 import io.massifdb.server.lifecycle.Drain;
 import io.massifdb.server.lifecycle.Readiness;
+import io.massifdb.server.lifecycle.Sessions;
 import io.massifdb.server.memory.NodeMemory;
 import io.massifdb.server.metrics.CertificateMetrics;
 import io.massifdb.server.node.LocalRules;
@@ -108,6 +109,7 @@ public final class NodeProcess implements AutoCloseable {
   private final @Nullable NodeNetworkFaults cable;
   private final AddressExchange exchange;
   private final boolean hasFixedRoutes;
+  private final boolean hasRunBefore;
   private final Membership membership;
   private final NodeDescriptor self;
   private final CompletableFuture<NodeId> ready = new CompletableFuture<>();
@@ -135,7 +137,7 @@ public final class NodeProcess implements AutoCloseable {
     PrivateDirectory.prepare(configuration.data());
     this.disk = new FileDisk(configuration.data());
     this.format = new StoreFormat(disk, configuration.data().toString());
-    format.check();
+    this.hasRunBefore = format.check() > 1;
     this.certificates = killed == null ? watchOf(configuration) : killed.certificates;
     NodeTls tls = certificates == null ? null : certificates.tls();
     this.encryption =
@@ -319,7 +321,13 @@ public final class NodeProcess implements AutoCloseable {
       if (!hasFixedRoutes) {
         exchange.prepare(identity, numbered(identity.self()));
       }
+      // Drivers bring a busy pool back to a restarted node. Its first statements would hold their
+      // locks for as long as the planner takes to load.
+      boolean rejoins = hasRunBefore && Math.max(identity.founders().size(), configuration.join().size()) > 1;
+      CompletableFuture<Void> planner =
+          rejoins ? PlannerWarmUp.begin() : CompletableFuture.completedFuture(null);
       Node member = open(identity);
+      planner.join();
       Readiness start = Objects.requireNonNull(readiness);
       sql.setStartingReason(start::starting);
       if (configuration.acceptsClock()) {
@@ -333,12 +341,15 @@ public final class NodeProcess implements AutoCloseable {
       membership.serve(member, undo -> drainOnRequest(member, undo));
       member.awaitReady();
       member.awaitSettings();
-      member.directory().serve(configuration.advertised().locality().zone());
       sql.serve(member.services(), member.directory());
       NodeDescriptor numbered = numbered(identity.self());
       console.show(new Console.View(numbered, member, Objects.requireNonNull(sql.logins()), audit));
       LOG.info("serving SQL: node={}", identity.self());
-      start.catchUp(() -> ready.complete(identity.self()));
+      // Drivers move their connections here once they are told, as load balancers do by `/health`.
+      start.catchUp(() -> {
+        member.directory().serve(configuration.advertised().locality().zone());
+        ready.complete(identity.self());
+      });
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (IOException | RuntimeException | Error e) {
@@ -458,9 +469,9 @@ public final class NodeProcess implements AutoCloseable {
     member.diskWatch().quota(diskQuota);
     member.diskWatch().start(scheduler);
     member.settings().override(MemberSettings.DRAIN_TIMEOUT, drainTimeout);
-    Drain ofMember = new Drain(member, sql, clock, scheduler);
+    Drain ofMember = new Drain(member, Sessions.of(sql), clock, scheduler);
     drain = ofMember;
-    readiness = new Readiness(member, ofMember, clock);
+    readiness = new Readiness(member, ofMember::isDraining, clock, hasRunBefore);
     node = member;
     return member;
   }
