@@ -7,12 +7,19 @@ import io.massifdb.kvapi.seam.Transport.Reply;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /// Decides what the other side of an incoming connection may do. It runs on an event loop.
 public interface CallerPolicy {
   CallerPolicy OPEN =
       (_, _) ->
           (Granted) (_, handler, from, payload, reply) -> handler.handle(from, payload, reply);
+
+  /// Begins what [#decide] needs and may not wait for. A connection is held until the result is
+  /// complete.
+  default CompletableFuture<?> prepare(List<X509Certificate> chain) {
+    return CompletableFuture.completedFuture(null);
+  }
 
   /// Called once for each connection.
   ///

@@ -10,7 +10,9 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.ssl.SslHandler;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -32,6 +34,10 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
   private final FrameOutput output;
   private @Nullable Caller peer;
   private @Nullable String refusal;
+  private boolean isPolicyAsked;
+
+  /// The frames that have arrived while the policy prepares its decision; otherwise null.
+  private @Nullable List<ByteBuf> held;
 
   /// The number that this node had when it last judged the caller's greeting.
   private int judgedAs;
@@ -45,6 +51,14 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
 
   @Override
   protected void channelRead0(ChannelHandlerContext context, ByteBuf body) {
+    if (!isPolicyAsked) {
+      isPolicyAsked = true;
+      holdUntil(context, transport.configuration().callers().prepare(certificates(context)));
+    }
+    if (held != null) {
+      held.add(body.retain());
+      return;
+    }
     if (refusal != null) {
       // A caller of version 1 shows the errors of its calls, but not that of its greeting.
       if (FrameCodec.decode(body) instanceof Frame.Call call) {
@@ -73,6 +87,31 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
           transport.handshake().accepted(again);
       case Frame.Greeting _, Frame.Reply _, Frame.Failure _ -> context.close();
     }
+  }
+
+  private void holdUntil(ChannelHandlerContext context, CompletableFuture<?> prepared) {
+    if (!prepared.isDone()) {
+      List<ByteBuf> frames = new ArrayList<>();
+      held = frames;
+      context.channel().config().setAutoRead(false);
+      prepared.whenCompleteAsync((_, _) -> resume(context, frames), context.executor());
+    }
+  }
+
+  private void resume(ChannelHandlerContext context, List<ByteBuf> frames) {
+    held = null;
+    for (ByteBuf frame : frames) {
+      try {
+        if (context.channel().isActive()) {
+          channelRead0(context, frame);
+        }
+      } catch (RuntimeException e) {
+        exceptionCaught(context, e);
+      } finally {
+        frame.release();
+      }
+    }
+    context.channel().config().setAutoRead(true);
   }
 
   /// A node accepts every caller until it is a member, so it judges them again then.

@@ -7,6 +7,12 @@ import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import javax.naming.InvalidNameException;
@@ -24,6 +30,10 @@ public final class CertificateRoles {
   private static final int IP_ADDRESS = 7;
   private static final Pattern HOST_NAME = Pattern.compile("[\\w.-]*[A-Za-z][\\w.-]*");
 
+  /// Platform threads, because a lookup blocks in native code and would pin a carrier.
+  private static final Executor LOOKUPS =
+      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("name-lookup").factory());
+
   enum Role {
     NODE,
     ADMINISTRATOR,
@@ -33,6 +43,12 @@ public final class CertificateRoles {
   private final X509TrustManager authority;
   private final X509Certificate own;
   private final Predicate<String> resolves;
+
+  /// The latest lookup of each common name, and the names whose last finished lookup succeeded.
+  /// Only certificates of the authority get here.
+  private final Map<String, CompletableFuture<?>> lookups = new ConcurrentHashMap<>();
+
+  private final Set<String> hosts = ConcurrentHashMap.newKeySet();
 
   /// `own` is this node's certificate.
   public CertificateRoles(X509TrustManager authority, X509Certificate own) {
@@ -45,9 +61,40 @@ public final class CertificateRoles {
     this.resolves = resolves;
   }
 
-  /// The role of a chain that the TLS handshake has verified.
+  /// Finds out in the background whether the chain's common name is a host, if its role depends on
+  /// that. A name server may take many seconds, which would stop Raft on an event loop.
+  CompletableFuture<?> lookUpName(List<X509Certificate> chain) {
+    X509Certificate certificate = chain.getFirst();
+    String name = commonName(certificate);
+    if (certificate.equals(own)
+        || namesHostPlainly(certificate)
+        || !HOST_NAME.matcher(name).matches()
+        || !isValidForServer(chain)) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return lookups.compute(
+        name,
+        (_, last) ->
+            last != null && !last.isDone()
+                ? last
+                : CompletableFuture.runAsync(() -> lookUp(name), LOOKUPS));
+  }
+
+  private void lookUp(String name) {
+    if (resolves.test(name)) {
+      hosts.add(name);
+    } else {
+      hosts.remove(name);
+    }
+  }
+
+  /// The role of a chain that the TLS handshake has verified. It never blocks, and relies on the
+  /// last [#lookUpName].
   Role of(List<X509Certificate> chain) {
     X509Certificate certificate = chain.getFirst();
+    if (!lookups.containsKey(commonName(certificate))) {
+      var _ = lookUpName(chain); // For the next time that the chain is shown without a connection.
+    }
     if (certificate.equals(own) || (isValidForServer(chain) && namesHost(certificate))) {
       return Role.NODE;
     }
@@ -66,6 +113,10 @@ public final class CertificateRoles {
 
   /// Without alternative names, host name verification falls back to the common name.
   private boolean namesHost(X509Certificate certificate) {
+    return namesHostPlainly(certificate) || hosts.contains(commonName(certificate));
+  }
+
+  private static boolean namesHostPlainly(X509Certificate certificate) {
     try {
       Collection<List<?>> names = certificate.getSubjectAlternativeNames();
       if (names != null
@@ -77,8 +128,7 @@ public final class CertificateRoles {
     } catch (CertificateParsingException _) {
       return false;
     }
-    String name = commonName(certificate);
-    return name.contains("*") || (HOST_NAME.matcher(name).matches() && resolves.test(name));
+    return commonName(certificate).contains("*");
   }
 
   /// Returns the most specific common name, or an empty string.

@@ -17,6 +17,7 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /// Authorizes calls on the RPC port: a node may make all, an administrator only admin commands, and
@@ -31,6 +32,13 @@ public final class RpcAccess implements CallerPolicy {
     this.tls = tls;
     this.audit = audit;
     this.scheduler = scheduler;
+  }
+
+  @Override
+  public CompletableFuture<?> prepare(List<X509Certificate> chain) {
+    return tls == null || chain.isEmpty()
+        ? CompletableFuture.completedFuture(null)
+        : tls.roles().lookUpName(chain);
   }
 
   @Override

@@ -6,8 +6,10 @@ import io.massifdb.server.security.CertificateRoles.Role;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
@@ -35,9 +37,26 @@ class CertificateRolesTest {
             new Case("massif", TestAuthority.CLIENT, Role.ADMINISTRATOR),
             new Case("massif", "", Role.ADMINISTRATOR))) {
       Path file = authority.issue("c", given.commonName(), given.extensions()).resolve("c.crt");
-      assertThat(roles.of(List.of(TestAuthority.read(file))))
-          .as("%s", given)
-          .isEqualTo(given.role());
+      List<X509Certificate> chain = List.of(TestAuthority.read(file));
+      roles.lookUpName(chain).join();
+      assertThat(roles.of(chain)).as("%s", given).isEqualTo(given.role());
     }
+  }
+
+  @Test
+  @Timeout(30)
+  void aSlowNameServerBlocksNoCaller(@TempDir Path directory) throws Exception {
+    TestAuthority authority = new TestAuthority(directory);
+    X509Certificate own = TestAuthority.read(authority.issue("c", "own", "").resolve("c.crt"));
+    List<X509Certificate> chain =
+        List.of(TestAuthority.read(authority.issue("c", "db2", "").resolve("c.crt")));
+    CompletableFuture<Boolean> answer = new CompletableFuture<>();
+    CertificateRoles roles = new CertificateRoles(authority.trust(), own, _ -> answer.join());
+    CompletableFuture<?> lookup = roles.lookUpName(chain);
+    assertThat(roles.of(chain)).isEqualTo(Role.CLIENT);
+    assertThat(lookup).isNotDone().isSameAs(roles.lookUpName(chain));
+    answer.complete(true);
+    lookup.join();
+    assertThat(roles.of(chain)).isEqualTo(Role.NODE);
   }
 }
