@@ -138,7 +138,8 @@ class HomeNodeTest {
         });
   }
 
-  /// Few long transactions make the rate of each gateway swing, and their sum is near the threshold.
+  /// Few long transactions make the rate of each gateway swing, and their sum is near the
+  /// threshold.
   @Test
   @Tag("long")
   @Tag("zones")

@@ -118,11 +118,13 @@ record ClusterView(
   }
 
   ClusterView withOverloaded(Set<NodeId> lasting) {
-    return new ClusterView(nodes, sites, ranges, oracleTarget, lasting, thresholds, homes, resting, scanned);
+    return new ClusterView(
+        nodes, sites, ranges, oracleTarget, lasting, thresholds, homes, resting, scanned);
   }
 
   ClusterView withAims(Map<Long, Homes.Home> decided, @Nullable NodeId oracle, Set<Long> inUse) {
-    return new ClusterView(nodes, sites, ranges, oracle, overloaded, thresholds, decided, inUse, scanned);
+    return new ClusterView(
+        nodes, sites, ranges, oracle, overloaded, thresholds, decided, inUse, scanned);
   }
 
   /// Returns the node where the range's requests cost the fewest messages; null if any will do. A

@@ -112,7 +112,8 @@ final class RangeMemory {
   }
 
   private boolean hasLessThan(double share, NodeId gateway) {
-    return knowsShares() && load.gateways().getOrDefault(gateway, 0f) < share * load.shortRequests();
+    return knowsShares()
+        && load.gateways().getOrDefault(gateway, 0f) < share * load.shortRequests();
   }
 
   private void weighUse(long nowNanos) {

@@ -112,7 +112,8 @@ final class Survey {
     return sites;
   }
 
-  /// The units that short transactions use, by name. A range counts for the unit that gets most of its requests.
+  /// The units that short transactions use, by name. A range counts for the unit that gets most of
+  /// its requests.
   Map<String, UnitLoad> units(ClusterView view) {
     Map<String, UnitLoad> units = new TreeMap<>();
     for (Range range : view.ranges()) {

@@ -20,7 +20,12 @@ final class PresenceCodec {
         };
     PresenceReply.Builder reply = PresenceReply.newBuilder();
     presence.homes().forEach((database, node) -> reply.putHomes(database, node.value()));
-    return reply.setState(state).setZone(presence.zone()).setCold(presence.isCold()).build().toByteArray();
+    return reply
+        .setState(state)
+        .setZone(presence.zone())
+        .setCold(presence.isCold())
+        .build()
+        .toByteArray();
   }
 
   static Presence decode(byte[] bytes) {

@@ -146,7 +146,8 @@ final class GeneratedCluster {
                     it.bytes(),
                     it.load() * (1 + noise * (2 * random.nextDouble() - 1))))
             .toList();
-    return new ClusterView(nodes, sites, seen, null, nodes.keySet(), THRESHOLDS, Map.of(), Set.of(), Set.of());
+    return new ClusterView(
+        nodes, sites, seen, null, nodes.keySet(), THRESHOLDS, Map.of(), Set.of(), Set.of());
   }
 
   private NodeId elected(Set<NodeId> voters, NodeId before) {

@@ -37,7 +37,10 @@ class HomesTest {
 
     Homes.Decision decision = new Homes().round(view, Map.of("shop", use), LIMITS, 0);
     List<Move> moves =
-        Allocation.decide(view.withAims(decision.ofRanges(), null, decision.together()), AllocatorSettings.DEFAULT, Map.of());
+        Allocation.decide(
+            view.withAims(decision.ofRanges(), null, decision.together()),
+            AllocatorSettings.DEFAULT,
+            Map.of());
 
     assertThat(moves)
         .isNotEmpty()

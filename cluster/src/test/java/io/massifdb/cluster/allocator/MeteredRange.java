@@ -108,7 +108,8 @@ final class MeteredRange {
   }
 
   private void sample(double requests, double[] databases, Random random) {
-    double all = parts.entrySet().stream().mapToDouble(it -> it.getValue() * databases[it.getKey()]).sum();
+    double all =
+        parts.entrySet().stream().mapToDouble(it -> it.getValue() * databases[it.getKey()]).sum();
     untilSample -= Math.min(requests, SAMPLE_EVERY * sample.length);
     for (; untilSample < 0; untilSample += SAMPLE_EVERY) {
       double draw = random.nextDouble() * all;
@@ -131,7 +132,8 @@ final class MeteredRange {
     float requests = (float) Arrays.stream(rates).sum();
     Key median = key(sorted[sorted.length / 2]);
     Key splitKey = requests + surplusRate + scanRate >= 2_500 ? key((start + end) / 2) : null;
-    return new RangeLoad(requests, 0, median, false, splitKey, gateways, (float) scanRate, (float) surplusRate);
+    return new RangeLoad(
+        requests, 0, median, false, splitKey, gateways, (float) scanRate, (float) surplusRate);
   }
 
   private RangeReport report(

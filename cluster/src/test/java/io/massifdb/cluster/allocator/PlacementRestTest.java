@@ -59,7 +59,9 @@ class PlacementRestTest {
         }
       }
     }
-    assertThat(settlingMoves).as("an allocator that does nothing rests too").isGreaterThan(5 * LOADS);
+    assertThat(settlingMoves)
+        .as("an allocator that does nothing rests too")
+        .isGreaterThan(5 * LOADS);
     assertThat(restless).as("%d of %d loads", restless.size(), LOADS).isEmpty();
     assertThat(cold).as("leases that went to a node which had just restarted").isEmpty();
   }

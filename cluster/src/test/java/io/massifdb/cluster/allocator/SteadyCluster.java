@@ -156,7 +156,8 @@ final class SteadyCluster implements AutoCloseable {
     isDown = true;
     for (MeteredRange range : ranges.values()) {
       if (range.leaseholder.equals(node)) {
-        moveLease(range, pick(range.voters.stream().filter(it -> !it.equals(node)).toList(), random));
+        moveLease(
+            range, pick(range.voters.stream().filter(it -> !it.equals(node)).toList(), random));
       }
     }
     runFor(Duration.ofSeconds(20));
@@ -210,11 +211,13 @@ final class SteadyCluster implements AutoCloseable {
     Map<NodeId, Double> served = new HashMap<>();
     ranges
         .values()
-        .forEach(it -> served.merge(it.leaseholder, it.parts.getOrDefault(database, 0.0), Double::sum));
+        .forEach(
+            it -> served.merge(it.leaseholder, it.parts.getOrDefault(database, 0.0), Double::sum));
     return Math.max(0, 2 * Collections.max(served.values()) - 1);
   }
 
-  /// A transaction draws one timestamp at a leaseholder, and a third of them another at the gateway.
+  /// A transaction draws one timestamp at a leaseholder, and a third of them another at the
+  /// gateway.
   private void send(int index, double requests) {
     SteadyDatabase database = databases.get(index);
     double[] drawn = issued[oracle().value() - 1];
@@ -226,7 +229,8 @@ final class SteadyCluster implements AutoCloseable {
       for (MeteredRange range : ranges.values()) {
         double share = transactions * range.parts.getOrDefault(index, 0.0);
         if (share > 0) {
-          range.count(gateway, poisson(share * database.perTransaction(), random), database.weight());
+          range.count(
+              gateway, poisson(share * database.perTransaction(), random), database.weight());
           drawn[range.leaseholder.value() - 1] += share;
         }
       }
@@ -269,7 +273,9 @@ final class SteadyCluster implements AutoCloseable {
         sleep(Duration.ofMillis(random.nextInt(8_000)));
         range.voters = change.wanted();
         if (!range.voters.contains(range.leaseholder)) {
-          moveLease(range, pick(range.voters.stream().filter(it -> !it.equals(restarting)).toList(), random));
+          moveLease(
+              range,
+              pick(range.voters.stream().filter(it -> !it.equals(restarting)).toList(), random));
         }
       }
       case Request.Split _ -> {

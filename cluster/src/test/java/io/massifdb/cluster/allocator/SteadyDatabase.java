@@ -13,7 +13,13 @@ import java.util.Random;
 /// @param weight what a request costs
 /// @param scans the load of reports, which read one range after another
 record SteadyDatabase(
-    String name, double rate, int perTransaction, List<Double> gateways, double gain, double weight, double scans) {
+    String name,
+    double rate,
+    int perTransaction,
+    List<Double> gateways,
+    double gain,
+    double weight,
+    double scans) {
   /// The rates at which some rule sets in: a database in use, a home, a main gateway, an overloaded
   /// node and the gathering limit of two processors, their limit for a home, and a split.
   private static final List<Integer> THRESHOLDS =

@@ -138,8 +138,8 @@ public final class LoadMeter {
     }
   }
 
-  /// Adds what a batch that [#note] has counted cost beyond a small request. Background work,
-  /// such as a backup, gives way to statements, and is no reason to move anything.
+  /// Adds what a batch that [#note] has counted cost beyond a small request. Background work, such
+  /// as a backup, gives way to statements, and is no reason to move anything.
   public void noteAnswers(List<Answer> answers, boolean readOnly) {
     long rows = BatchWeight.surplus(answers, readOnly);
     if (rows > 0 && !Work.isBackground()) {
@@ -166,8 +166,8 @@ public final class LoadMeter {
         weight += (1 - weight) * fresh;
         load =
             next(
-                average(load.reads(), reads.sumThenReset(), seconds, fresh / weight),
-                average(load.writes(), writes.sumThenReset(), seconds, fresh / weight),
+                average(load.reads(), (double) reads.sumThenReset(), seconds, fresh / weight),
+                average(load.writes(), (double) writes.sumThenReset(), seconds, fresh / weight),
                 average(load.scans(), scans.sumThenReset(), seconds, fresh / weight),
                 average(load.largeWrites(), largeWrites.sumThenReset(), seconds, fresh / weight),
                 gatewayRates(seconds, fresh / weight),
@@ -182,7 +182,12 @@ public final class LoadMeter {
   private SortedMap<NodeId, Float> gatewayRates(double seconds, double share) {
     SortedMap<NodeId, Float> rates = new TreeMap<>();
     gateways.forEach((node, counted) -> {
-      float rate = average(load.gateways().getOrDefault(node, 0f), counted.sumThenReset(), seconds, share);
+      float rate =
+          average(
+              load.gateways().getOrDefault(node, 0f),
+              (double) counted.sumThenReset(),
+              seconds,
+              share);
       if (rate > 0) {
         rates.put(node, rate);
       }
@@ -228,6 +233,14 @@ public final class LoadMeter {
     }
     Key median = keys.get(keys.size() / 2);
     long hits = keys.stream().filter(median::equals).count();
-    return new RangeLoad(readRate, writeRate, median, hits > SAMPLE_KEYS / 2, splitKey, byGateway, scanRate, largeWriteRate);
+    return new RangeLoad(
+        readRate,
+        writeRate,
+        median,
+        hits > SAMPLE_KEYS / 2,
+        splitKey,
+        byGateway,
+        scanRate,
+        largeWriteRate);
   }
 }

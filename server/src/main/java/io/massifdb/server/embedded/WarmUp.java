@@ -9,7 +9,8 @@ import java.util.concurrent.CompletableFuture;
 /// planner and to libraries that the nodes need only late. They load here while the nodes start.
 final class WarmUp {
   private static final CompletableFuture<Void> DONE =
-      CompletableFuture.allOf(PlannerWarmUp.begin(), PlannerWarmUp.inBackground(WarmUp::loadLibraries));
+      CompletableFuture.allOf(
+          PlannerWarmUp.begin(), PlannerWarmUp.inBackground(WarmUp::loadLibraries));
 
   private WarmUp() {}
 

@@ -323,7 +323,8 @@ public final class NodeProcess implements AutoCloseable {
       }
       // Drivers bring a busy pool back to a restarted node. Its first statements would hold their
       // locks for as long as the planner takes to load.
-      boolean rejoins = hasRunBefore && Math.max(identity.founders().size(), configuration.join().size()) > 1;
+      boolean rejoins =
+          hasRunBefore && Math.max(identity.founders().size(), configuration.join().size()) > 1;
       CompletableFuture<Void> planner =
           rejoins ? PlannerWarmUp.begin() : CompletableFuture.completedFuture(null);
       Node member = open(identity);

@@ -53,11 +53,13 @@ class PreparingPolicyTest {
       server.register(Channel.ORACLE, (_, payload, reply) -> reply.ok(payload));
       CompletableFuture<byte[]> held = first.call(SERVER, Channel.ORACLE, new byte[] {1}, LONG);
       asked.join();
-      assertThat(second.call(SERVER, Channel.ORACLE, new byte[] {2}, LONG).join()).containsExactly(2);
+      assertThat(second.call(SERVER, Channel.ORACLE, new byte[] {2}, LONG).join())
+          .containsExactly(2);
       assertThat(held).isNotDone();
       prepared.complete(null);
       assertThat(held.join()).containsExactly(1);
-      assertThat(first.call(SERVER, Channel.ORACLE, new byte[] {3}, LONG).join()).containsExactly(3);
+      assertThat(first.call(SERVER, Channel.ORACLE, new byte[] {3}, LONG).join())
+          .containsExactly(3);
     }
   }
 
