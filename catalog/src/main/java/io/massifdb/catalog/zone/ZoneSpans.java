@@ -20,6 +20,7 @@ import java.util.TreeMap;
 /// The keys between two tables belong to dropped or future tables. They take the placement of the
 /// preceding table's database, so that its tables need no range boundaries between them. Where
 /// another database may come next, they do so only if that loses no replicas and no history.
+/// Between two tables with the same placement, they take that one under the same condition.
 public final class ZoneSpans {
   private ZoneSpans() {}
 
@@ -39,10 +40,21 @@ public final class ZoneSpans {
               || (owner.database.replicas() >= usual.replicas()
                   && Objects.equals(owner.database.gcTtl(), usual.gcTtl()));
       starts.put(start(entry.getKey()), owner.own);
-      starts.put(start(entry.getKey() + 1), staysInDatabase ? owner.database : usual);
+      Placement gap = staysInDatabase ? owner.database : usual;
+      boolean joins = next != null && joins(owner, next.getValue());
+      starts.put(start(entry.getKey() + 1), joins ? owner.own : gap);
       replicas = Math.max(replicas, owner.own.replicas());
     }
     return SpanPlacements.of(ofSystem(usual, replicas), starts);
+  }
+
+  /// Whether the keys between two tables take the placement that both have. Indexes take their
+  /// numbers from the tables' counter, so there are such keys after every table, and the two could
+  /// otherwise never share a range. A dropped table there must lose no replicas and no history.
+  private static boolean joins(Owner left, Owner right) {
+    return left.equals(right)
+        && left.own.replicas() >= left.database.replicas()
+        && Objects.equals(left.own.gcTtl(), left.database.gcTtl());
   }
 
   /// Every table needs the system ranges, so they get as many replicas as the best replicated
