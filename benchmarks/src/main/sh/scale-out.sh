@@ -1,124 +1,115 @@
 #!/usr/bin/env bash
-# Transfers on three nodes and on six, with one tenant for each node and every node held to the same share of a core.
-# Both clusters run at once, since a share buys less when the machine is busier, and its speed changes by the minute.
-# Fails if six nodes gain less than 1.6 times. Needs Linux, root for the control groups, psql and pgbench.
+# TPC-C, with its remote transactions, on real processes: the processor time of the busiest node for each transaction,
+# on three nodes and on six. Warehouses and clients grow with the nodes. Needs Linux, psql and curl.
 #
-#   benchmarks/src/main/sh/scale-out.sh
+#   benchmarks/src/main/sh/scale-out.sh [--layouts plain,grouped,copied] [--nodes 3,6] [--shrink 10]
+#     [--warm-up 60] [--seconds 30] [--pause 150]
 #
-# SHARE_PERCENT: of a core, for each node (15). WINDOW: seconds (10).
+# A node has one warehouse and four clients, which pause so many milliseconds between transactions. Choose a pause at
+# which the largest cluster leaves the machine partly idle, so that the nodes of all sizes run at about one rate.
 set -euo pipefail
-[ $# = 0 ] || { sed -n '2,8s/^# \{0,1\}//p' "$0" >&2; exit 2; }
+layouts=plain,grouped,copied sizes=3,6 shrink=10 warm_up=60 seconds=30 pause=150
+usage() {
+  sed -n '2,9s/^# \{0,1\}//p' "$0" >&2
+  exit 2
+}
+while [ $# -gt 0 ]; do
+  [ $# -gt 1 ] || usage
+  case $1 in
+    --layouts) layouts=$2 ;;
+    --nodes) sizes=$2 ;;
+    --shrink) shrink=$2 ;;
+    --warm-up) warm_up=$2 ;;
+    --seconds) seconds=$2 ;;
+    --pause) pause=$2 ;;
+    *) usage ;;
+  esac
+  shift 2
+done
 # shellcheck source=servers.sh
 . "$(dirname "${BASH_SOURCE[0]}")/servers.sh"
-share=${SHARE_PERCENT:-15}
-window=${WINDOW:-10}
-connections=32
-accounts=20000
-period_micros=100000
-export MASSIF_MEMORY=2GiB
-# The optimising compiler would take the nodes' small shares for many minutes.
-export MASSIF_JAVA_OPTS="${MASSIF_JAVA_OPTS:-} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m"
+clients_per_node=4
+export MASSIF_MEMORY=${MASSIF_MEMORY:-2GiB}
+# Six JVMs on a small machine would need many minutes for the optimising compiler, and the sizes would be compared at
+# different stages of it. With the first compiler alone, code stops changing within the warm-up.
+export MASSIF_JAVA_OPTS=${MASSIF_JAVA_OPTS:--XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m}
+MASSIF_JAVA_OPTS+=' -XX:-UseDynamicNumberOfCompilerThreads'
+zone_per_node=1
+# The nodes stand for machines, so the allocator shall not treat them as one host.
+balance="SET CLUSTER SETTING allocator.balance_load = 'on'"
 
-groups=/sys/fs/cgroup
-[ -f "$groups/cgroup.controllers" ] || groups+=/cpu
-[ -w "$groups" ] || { echo "cannot make control groups in $groups" >&2; exit 1; }
+sql() { psql -XqAt -v ON_ERROR_STOP=1 "postgresql://massif@${hosts%%,*}/massif" -c "$1"; }
 
-limit() { # PID
-  local group=$groups/massif-$1 quota=$((period_micros * share / 100))
-  mkdir "$group"
-  empty_directories+=("$group")
-  if [ -f "$group/cpu.max" ]; then
-    echo "$quota $period_micros" >"$group/cpu.max"
-  else
-    echo "$period_micros" >"$group/cpu.cfs_period_us"
-    echo "$quota" >"$group/cpu.cfs_quota_us"
-  fi
-  echo "$1" >"$group/cgroup.procs"
+tpcc() { # OPTIONS
+  local address urls=()
+  for address in ${hosts//,/ }; do urls+=(--url "jdbc:postgresql://$address/massif?sslmode=disable"); done
+  "$massif" workload tpcc "${urls[@]}" "$@"
 }
 
-sql() { psql -XqAt -v ON_ERROR_STOP=1 "$@"; }
-
-# For each tenant: its URL, the id of the node there, and the size of its cluster.
-urls=() homes=() sizes=()
-
-start_cluster() { # NODES
-  local work=$work/cluster$1 addresses node
-  mkdir "$work"
-  massif_start "$1"
-  IFS=, read -ra addresses <<<"$hosts"
-  for node in "${!addresses[@]}"; do
-    urls+=("postgresql://massif@${addresses[node]}/tenant$node?sslmode=disable")
-    homes+=("$(massif_node_id "$node")")
-    sizes+=("$1")
-    sql "postgresql://massif@${addresses[0]}/massif" -c "CREATE DATABASE tenant$node"
-    sql "${urls[-1]}" -c 'CREATE TABLE account (id int PRIMARY KEY, balance bigint NOT NULL)' \
-      -c 'ALTER TABLE account SPLIT AT VALUES (0)' \
-      -c "INSERT INTO account SELECT i, 0 FROM generate_series(1, $accounts) i" >/dev/null
-  done
-}
-
-cat >"$work/transfer" <<SCRIPT
-\\set payer random(1, $accounts / 2)
-\\set payee random($accounts / 2 + 1, $accounts)
-BEGIN;
-UPDATE account SET balance = balance - 1 WHERE id = :payer;
-UPDATE account SET balance = balance + 1 WHERE id = :payee;
-SELECT balance FROM account WHERE id = :payer;
-COMMIT;
-SCRIPT
-
-run() { # SECONDS
-  local tenant client clients=()
-  for tenant in "${!urls[@]}"; do
-    pgbench -n -M prepared -c "$connections" -T "$1" --max-tries 0 -f "$work/transfer" "${urls[tenant]}" \
-      >"$work/pgbench${sizes[tenant]}-$tenant.log" 2>&1 &
-    clients+=($!)
-  done
-  for client in "${clients[@]}"; do wait "$client"; done
-}
-
-# Prints the transfers a second of a cluster in the last run.
-rate() { # NODES
-  awk '/^tps/ {sum += $3} END {printf "%d\n", sum}' "$work/pgbench$1"-*.log
-}
-
-are_at_home() {
-  local tenant query="SELECT leaseholder FROM massif_ranges_of('account') WHERE start_key = '(0)'"
-  for tenant in "${!urls[@]}"; do
-    [ "$(sql "${urls[tenant]}" -c "$query")" = "${homes[tenant]}" ] || return
-  done
-}
-
-# Until the allocator has moved each tenant's lease to the node of its clients.
-warm_up() {
+await_placement() {
   local limit=$((SECONDS + 240))
-  run 60
-  until are_at_home; do
-    [ "$SECONDS" -lt "$limit" ] || { echo "the leases do not follow the clients" >&2; exit 1; }
-    run 10
+  until [ "$(sql 'SELECT count(*) FROM massif_internal.massif_placement_violations')" = 0 ]; do
+    [ "$SECONDS" -lt "$limit" ] || { echo "the ranges do not reach their nodes" >&2; exit 1; }
+    sleep 1
   done
 }
 
-measure() {
-  local three six began
-  three=$(processor_micros "${pids[@]:0:3}") six=$(processor_micros "${pids[@]:3}") began=$(date +%s%6N)
-  for _ in 1 2 3 4 5; do
-    run "$window"
-    echo "$(rate 3) $(rate 6)" |
-      awk '{printf "%.2f times: %d transfers a second on three nodes, %d on six\n", $2 / $1, $1, $2}' | tee -a "$work/gains"
+# Prints a line for each node: microseconds of processor time, ended transactions, and timestamps issued.
+sample() {
+  local node
+  for node in "${!pages[@]}"; do
+    printf '%s ' "$(processor_micros "${pids[node]}")"
+    curl -fsS "http://${pages[node]}/metrics" |
+      awk '/^massif_transactions_total/ {ended += $NF} /^massif_oracle_draws_total/ {draws = $NF}
+        END {printf "%.0f %.0f\n", ended, draws}'
   done
-  local percent=$((($(date +%s%6N) - began) / 100))
-  echo "three nodes used $((($(processor_micros "${pids[@]:0:3}") - three) / percent))% of a core," \
-    "six used $((($(processor_micros "${pids[@]:3}") - six) / percent))%"
 }
 
-echo "$(massif_version); $(machine); each node gets $share% of a core"
-start_cluster 3
-start_cluster 6
-warm_up
-for pid in "${pids[@]}"; do limit "$pid"; done
-measure
-for url in "${urls[@]}"; do
-  [ "$(sql "$url" -c 'SELECT sum(balance) FROM account')" = 0 ] || { echo "the balances at $url do not add up" >&2; exit 1; }
+# Prints a row of the table, and leaves the first size's figure in the file "base".
+report() { # LAYOUT MICROSECONDS
+  paste -d ' ' "$work/before" "$work/after" | awk -v layout="$1" -v micros="$2" -v cores="$(nproc)" -v file="$work/base" '
+    {
+      time = $4 - $1; all += time; ended += $5 - $2
+      if (time > most) {most = time; busiest = NR}
+      if ($6 - $3 > draws) {draws = $6 - $3; oracle = NR}
+    }
+    END {
+      if (ended == 0) {print "no transaction has ended" >"/dev/stderr"; exit 1}
+      if ((getline base <file) <= 0) {close(file); base = most / ended; print base >file}
+      printf "| %s | %d | %.1f | %.0f %% | %.0f | %.0f | %.2f | %d%s |\n", layout, NR, ended / NR / micros * 1e6,
+        100 * all / micros / cores, all / ended, most / ended, most / ended / base, busiest,
+        busiest == oracle ? ", the oracle" : ""
+    }'
+}
+
+measure() { # LAYOUT NODES
+  local client began ended
+  massif_start "$2"
+  sql "$balance"
+  tpcc --layout "$1" --init --warehouses "$2" --shrink "$shrink" --seconds 0 >"$work/load.log" 2>&1
+  await_placement
+  rm -f "$work/enough"
+  tpcc --layout "$1" --connections $((clients_per_node * $2)) --pause "$pause" --until "$work/enough" \
+    --seconds $((warm_up + seconds + 60)) >"$work/tpcc.log" 2>&1 &
+  client=$!
+  sleep "$warm_up"
+  sample >"$work/before"
+  began=$(date +%s%6N)
+  sleep "$seconds"
+  sample >"$work/after"
+  ended=$(date +%s%6N)
+  touch "$work/enough"
+  # The workload fails if a transaction has failed or the data is inconsistent.
+  wait "$client"
+  report "$1" $((ended - began))
+  massif_kill
+}
+
+echo "$(massif_version); $(machine); JVM options $MASSIF_JAVA_OPTS"
+echo
+echo '| layout | nodes | transactions a second and node | machine used by nodes | all nodes, µs | busiest, µs | ratio | busiest node |'
+echo '|---|--:|--:|--:|--:|--:|--:|---|'
+for layout in ${layouts//,/ }; do
+  rm -f "$work/base"
+  for nodes in ${sizes//,/ }; do measure "$layout" "$nodes"; done
 done
-sort -n "$work/gains" | awk 'NR == 3 {print "the median gain is " $1; exit $1 < 1.6}'

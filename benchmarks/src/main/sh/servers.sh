@@ -8,8 +8,6 @@ postgres_bin=${POSTGRES_BIN:-/usr/lib/postgresql/15/bin}
 work=$(mktemp -d "${TMPDIR:-/tmp}/massif-compare.XXXXXX")
 chmod 755 "$work"
 pids=()
-# They are removed when the nodes have ended.
-empty_directories=()
 
 as_postgres() { # COMMAND...
   if [ "$(id -u)" = 0 ]; then
@@ -26,7 +24,6 @@ cleanup() {
     [ ! -f "$directory/postmaster.pid" ] || as_postgres "$postgres_bin/pg_ctl" -D "$directory" -m immediate stop >/dev/null 2>&1 || true
   done
   massif_kill
-  for directory in "${empty_directories[@]}"; do rmdir "$directory" || true; done
   [ "$status" = 0 ] || tail -n 5 "$work"/*.log 2>/dev/null || true
   rm -rf "$work"
   exit "$status"
@@ -90,6 +87,7 @@ postgres_stop() { # DIRECTORY
 }
 
 # Starts nodes and sets 'hosts' to their SQL addresses, with commas between, and 'pages' to their HTTP addresses.
+# If 'zone_per_node' is set, each node gets a zone of its own.
 massif_start() { # COUNT
   local i addresses=() join=() ports=() started
   pages=()
@@ -102,6 +100,7 @@ massif_start() { # COUNT
     pages+=("127.0.0.1:$http")
     join+=("127.0.0.1:$rpc")
     ports[i]="--sql 127.0.0.1:$sql --rpc 127.0.0.1:$rpc --http 127.0.0.1:$http"
+    [ -z "${zone_per_node:-}" ] || ports[i]+=" --zone $(printf 'z%03d' $((i + 1)))"
   done
   local IFS=,
   local joined="${join[*]}"

@@ -67,6 +67,7 @@ class LayerTest {
     String[] tools = {
       "io.massifdb.benchmarks..",
       "io.massifdb.distribution.append..",
+      "io.massifdb.distribution.scaling..",
       "io.massifdb.simulation..",
       "io.massifdb.sqllogictest..",
       "io.massifdb.testkit..",

@@ -14,6 +14,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -114,12 +115,19 @@ public final class Simulate implements Callable<Integer> {
     System.exit(run(arguments));
   }
 
+  /// Returns the command with its subcommands.
+  public static CommandLine commandLine() {
+    CommandLine command = new CommandLine(new Simulate());
+    ServiceLoader.load(AdditionalSimulation.class).forEach(command::addSubcommand);
+    return command;
+  }
+
   static int run(String... arguments) {
     return run(new PrintWriter(System.out, true, StandardCharsets.UTF_8), arguments);
   }
 
   static int run(PrintWriter output, String... arguments) {
-    return new CommandLine(new Simulate())
+    return commandLine()
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setOut(output)
         .execute(arguments);

@@ -3,6 +3,7 @@ package io.massifdb.benchmarks.load;
 import io.massifdb.benchmarks.client.Endpoint;
 import io.massifdb.benchmarks.tpcc.Consistency;
 import io.massifdb.benchmarks.tpcc.Kind;
+import io.massifdb.benchmarks.tpcc.Layout;
 import io.massifdb.benchmarks.tpcc.Population;
 import io.massifdb.benchmarks.tpcc.Scale;
 import io.massifdb.benchmarks.tpcc.Session;
@@ -31,7 +32,7 @@ public final class TpccLoad implements Load {
 
   @Override
   public void prepare(Endpoint endpoint) throws SQLException, InterruptedException {
-    Population.load(endpoint, scale, LOADERS);
+    Population.load(endpoint, scale, Layout.PLAIN, LOADERS);
   }
 
   @Override

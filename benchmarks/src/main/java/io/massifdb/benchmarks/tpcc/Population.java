@@ -41,8 +41,18 @@ public final class Population {
     void load(Population population) throws SQLException;
   }
 
+  /// Drops the tables, makes them anew and fills them, all on the calling thread.
+  public static void load(Connection connection, Scale scale, Layout layout) throws SQLException {
+    Schema.create(connection, scale, layout);
+    List<Part> parts = parts(scale);
+    for (int i = 0; i < parts.size(); i++) {
+      parts.get(i).load(new Population(connection, scale, i));
+    }
+    Schema.finish(connection, scale, layout);
+  }
+
   /// Drops the tables, makes them anew and fills them over several connections.
-  public static void load(Endpoint endpoint, Scale scale, int connections)
+  public static void load(Endpoint endpoint, Scale scale, Layout layout, int connections)
       throws SQLException, InterruptedException {
     List<Part> parts = parts(scale);
     AtomicInteger next = new AtomicInteger();
@@ -59,11 +69,11 @@ public final class Population {
         };
     try (Connection connection = endpoint.connect();
         ExecutorService executor = Executors.newThreadPerTaskExecutor(Thread::new)) {
-      Schema.create(connection);
+      Schema.create(connection, scale, layout);
       for (Future<Void> each : executor.invokeAll(Collections.nCopies(connections, loader))) {
         each.get();
       }
-      Schema.finish(connection);
+      Schema.finish(connection, scale, layout);
     } catch (ExecutionException e) {
       throw e.getCause() instanceof SQLException cause ? cause : new SQLException(e.getCause());
     }

@@ -17,14 +17,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
 /// Terminals at work for a time. With think time there are ten for each warehouse, which share the
-/// clients; without, one for each client.
+/// clients; without, each client has a terminal of its own, whose number is its place in the list.
 final class Run {
   private static final long POLL_NANOS = 100_000_000;
 
   private final Scale scale;
   private final boolean thinks;
   private final Duration pause;
-  private final BlockingQueue<Client> idle;
+  private final List<Client> clients;
   private final Stalls stalls = new Stalls();
   private final Tally tally = new Tally();
   private final CountDownLatch end = new CountDownLatch(1);
@@ -34,7 +34,7 @@ final class Run {
     this.scale = scale;
     this.thinks = thinks;
     this.pause = pause;
-    this.idle = new ArrayBlockingQueue<>(clients.size(), true, clients);
+    this.clients = List.copyOf(clients);
   }
 
   Stalls stalls() {
@@ -44,7 +44,8 @@ final class Run {
   /// Returns the report. The failure of a client ends the run and is thrown.
   String measure(Duration warmUp, Duration duration, BooleanSupplier endIsAsked)
       throws SQLException, InterruptedException {
-    int terminals = thinks ? scale.warehouses() * Scale.DISTRICTS : idle.size();
+    int terminals = thinks ? scale.warehouses() * Scale.DISTRICTS : clients.size();
+    BlockingQueue<Client> all = queueOf(clients);
     long from = System.nanoTime() + warmUp.toNanos();
     long until = from + duration.toNanos();
     Duration measured;
@@ -54,7 +55,8 @@ final class Run {
       try {
         for (int i = 0; i < terminals; i++) {
           Terminal terminal = new Terminal(scale, i);
-          results.add(executor.submit(() -> work(terminal, from, until)));
+          BlockingQueue<Client> idle = thinks ? all : queueOf(List.of(clients.get(i)));
+          results.add(executor.submit(() -> work(terminal, idle, from, until)));
         }
         awaitEnd(until, endIsAsked);
         stalls.end();
@@ -72,14 +74,18 @@ final class Run {
     return tally.report(measured);
   }
 
-  private Void work(Terminal terminal, long from, long until)
+  private static BlockingQueue<Client> queueOf(List<Client> clients) {
+    return new ArrayBlockingQueue<>(clients.size(), true, clients);
+  }
+
+  private Void work(Terminal terminal, BlockingQueue<Client> idle, long from, long until)
       throws SQLException, InterruptedException {
     try {
       Transaction transaction = terminal.next();
       while (goesOnAfter(thinks ? transaction.kind().keyingTime : Duration.ZERO)) {
         AtomicInteger retries = new AtomicInteger();
         long begun = System.nanoTime();
-        Client.Outcome outcome = execute(transaction, retries);
+        Client.Outcome outcome = execute(idle, transaction, retries);
         long now = System.nanoTime();
         if (outcome != Client.Outcome.INTERRUPTED) {
           stalls.end();
@@ -116,7 +122,8 @@ final class Run {
     return !end.await(wait.toNanos(), TimeUnit.NANOSECONDS);
   }
 
-  private Client.Outcome execute(Transaction transaction, AtomicInteger retries)
+  private static Client.Outcome execute(
+      BlockingQueue<Client> idle, Transaction transaction, AtomicInteger retries)
       throws SQLException, InterruptedException {
     Client client = idle.take();
     try {

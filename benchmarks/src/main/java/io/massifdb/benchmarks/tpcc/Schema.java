@@ -109,23 +109,45 @@ final class Schema {
     return table.substring(0, table.indexOf(' '));
   }
 
-  static void create(Connection connection) throws SQLException {
+  /// Whether the table's first column is the warehouse.
+  private static boolean isByWarehouse(String table) {
+    return !name(table).equals("tpcc_item");
+  }
+
+  private static String partitioning(String table, Layout layout) {
+    String column = name(table.substring(table.indexOf('(') + 1));
+    return layout != Layout.PLAIN && isByWarehouse(table)
+        ? " PARTITION BY LIST (" + column + ")"
+        : "";
+  }
+
+  static void create(Connection connection, Scale scale, Layout layout) throws SQLException {
     try (Statement statement = connection.createStatement()) {
+      // A cluster that cannot hold the layout keeps its tables.
+      List<String> zones = layout == Layout.PLAIN ? List.of() : Groups.zones(statement);
       for (String table : TABLES) {
         statement.execute("DROP TABLE IF EXISTS " + name(table));
       }
       for (String table : TABLES) {
-        statement.execute("CREATE TABLE " + table);
+        statement.execute("CREATE TABLE " + table + partitioning(table, layout));
       }
       for (String index : INDEXES) {
         statement.execute("CREATE INDEX " + index);
+      }
+      if (layout != Layout.PLAIN) {
+        List<String> partitioned =
+            TABLES.stream().filter(Schema::isByWarehouse).map(Schema::name).toList();
+        Groups.create(statement, partitioned, zones, scale.warehouses(), layout);
       }
     }
   }
 
   /// Statistics and foreign keys, once the rows are there.
-  static void finish(Connection connection) throws SQLException {
+  static void finish(Connection connection, Scale scale, Layout layout) throws SQLException {
     try (Statement statement = connection.createStatement()) {
+      if (layout == Layout.COPIED) {
+        Groups.copyItems(statement, scale.warehouses());
+      }
       if (Endpoint.speaksPostgres(connection)) {
         for (String table : TABLES) {
           statement.execute("ANALYZE " + name(table));

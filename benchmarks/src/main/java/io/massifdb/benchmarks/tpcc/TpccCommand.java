@@ -68,6 +68,15 @@ public final class TpccCommand implements Callable<Integer> {
   private int shrink = 1;
 
   @Option(
+      names = "--layout",
+      paramLabel = "NAME",
+      description =
+          "PLAIN (the default); GROUPED pins each warehouse to a node of MassifDB, and COPIED also"
+              + " a copy of the items. Both need a zone for each node, and the URLs in the order"
+              + " of the zones")
+  private Layout layout = Layout.PLAIN;
+
+  @Option(
       names = "--connections",
       paramLabel = "N",
       description = "connections (default ${DEFAULT-VALUE})")
@@ -139,7 +148,7 @@ public final class TpccCommand implements Callable<Integer> {
     if (init) {
       long begun = System.nanoTime();
       Scale scale = Scale.of(Objects.requireNonNullElse(warehouses, 1), shrink);
-      Population.load(endpoints.getFirst(), scale, Math.min(connections, LOADERS_MAX));
+      Population.load(endpoints.getFirst(), scale, layout, Math.min(connections, LOADERS_MAX));
       System.out.println(
           "loaded in " + Duration.ofNanos(System.nanoTime() - begun).toSeconds() + " s");
     }
@@ -176,6 +185,9 @@ public final class TpccCommand implements Callable<Integer> {
     }
     if ((warehouses != null && warehouses < 1) || shrink < 1 || shrink > Scale.SHRINK_MAX) {
       return "--warehouses takes 1 or more, --shrink 1 to " + Scale.SHRINK_MAX;
+    }
+    if (layout != Layout.PLAIN && thinks) {
+      return "--think-time shares the connections among warehouses, so it needs the plain layout";
     }
     return shrink != 1 && !init ? "--shrink needs --init" : null;
   }
@@ -217,7 +229,8 @@ public final class TpccCommand implements Callable<Integer> {
     try {
       for (int i = 0; i < connections; i++) {
         Endpoint endpoint = endpoints.get(i % endpoints.size());
-        clients.add(new Client(() -> connect(endpoint), faults));
+        int warehouse = Terminal.warehouseOf(scale, i);
+        clients.add(new Client(() -> connect(endpoint, warehouse), faults));
       }
       Run run = new Run(scale, clients, thinks, Duration.ofMillis(pauseMillis));
       System.out.println(
@@ -245,8 +258,9 @@ public final class TpccCommand implements Callable<Integer> {
     }
   }
 
-  private Connection connect(Endpoint endpoint) throws SQLException {
+  private Connection connect(Endpoint endpoint, int warehouse) throws SQLException {
     Connection connection = endpoint.connect();
+    layout.enter(connection, warehouse);
     if (isolation != null) {
       connection.setTransactionIsolation(isolation.level);
     }

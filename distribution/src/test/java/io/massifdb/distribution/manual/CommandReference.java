@@ -40,7 +40,7 @@ final class CommandReference {
     describe(page, "##", "massif workload", workload);
     describe(page, "##", "massif sqllogictest", new CommandLine(SqlLogicTest.class));
     describe(page, "##", "massif fuzz", new CommandLine(Fuzz.class));
-    describe(page, "##", "massif simulate", new CommandLine(Simulate.class));
+    describe(page, "##", "massif simulate", Simulate.commandLine());
     return page;
   }
 
