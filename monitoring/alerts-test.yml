@@ -145,6 +145,33 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: massif, instance: n1}
             exp_annotations: {summary: "n1 is overloaded and refuses long statements"}
+  - name: processors taken by others, a full container, a system without idle times, and a container with room on a busy host
+    interval: 1m
+    input_series:
+      - {series: 'massif_processors{job="massif", instance="n1"}', values: '2x20'}
+      - {series: 'massif_machine_idle_seconds_total{job="massif", instance="n1"}', values: '0+6x20'}
+      - {series: 'process_cpu_seconds_total{job="massif", instance="n1"}', values: '0+3x20'}
+      - {series: 'massif_processors{job="massif", instance="n2"}', values: '0.5x20'}
+      - {series: 'massif_machine_idle_seconds_total{job="massif", instance="n2"}', values: '0+400x20'}
+      - {series: 'massif_container_cpu_seconds_total{job="massif", instance="n2"}', values: '0+30x20'}
+      - {series: 'process_cpu_seconds_total{job="massif", instance="n2"}', values: '0+20x20'}
+      - {series: 'massif_processors{job="massif", instance="n3"}', values: '4x20'}
+      - {series: 'process_cpu_seconds_total{job="massif", instance="n3"}', values: '0+228x20'}
+      - {series: 'massif_processors{job="massif", instance="n4"}', values: '2x20'}
+      - {series: 'massif_machine_idle_seconds_total{job="massif", instance="n4"}', values: '0+180x20'}
+      - {series: 'massif_container_cpu_seconds_total{job="massif", instance="n4"}', values: '0+60x20'}
+      - {series: 'process_cpu_seconds_total{job="massif", instance="n4"}', values: '0+60x20'}
+    alert_rule_test:
+      - {eval_time: 8m, alertname: MassifProcessorsBusy, exp_alerts: []}
+      - eval_time: 20m
+        alertname: MassifProcessorsBusy
+        exp_alerts:
+          - exp_labels: {severity: warning, job: massif, instance: n1}
+            exp_annotations: {summary: "The processors of n1 are 95% busy"}
+          - exp_labels: {severity: warning, job: massif, instance: n2}
+            exp_annotations: {summary: "The processors of n2 are 100% busy"}
+          - exp_labels: {severity: warning, job: massif, instance: n3}
+            exp_annotations: {summary: "The processors of n3 are 95% busy"}
   - name: garbage collection
     interval: 1m
     input_series:

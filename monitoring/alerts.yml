@@ -85,6 +85,16 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} is overloaded and refuses long statements"
+      - alert: MassifProcessorsBusy
+        # The machine is full, whoever fills it; or the container is; or, where neither is known, the process.
+        expr: >-
+          1 - rate(massif_machine_idle_seconds_total[2m]) / massif_processors > 0.9
+          or rate(massif_container_cpu_seconds_total[2m]) / massif_processors > 0.9
+          or rate(process_cpu_seconds_total[2m]) / massif_processors > 0.9
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The processors of {{ $labels.instance }} are {{ $value | humanizePercentage }} busy"
       - alert: MassifGarbageCollectionHigh
         # Concurrent cycles run beside the statements, so only pauses count.
         expr: >-

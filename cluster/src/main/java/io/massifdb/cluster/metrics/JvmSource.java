@@ -2,6 +2,7 @@ package io.massifdb.cluster.metrics;
 
 import com.sun.management.ThreadMXBean;
 import io.prometheus.metrics.instrumentation.jvm.JvmBufferPoolMetrics;
+import io.prometheus.metrics.instrumentation.jvm.JvmCompilationMetrics;
 import io.prometheus.metrics.instrumentation.jvm.JvmGarbageCollectorMetrics;
 import io.prometheus.metrics.instrumentation.jvm.JvmMemoryMetrics;
 import io.prometheus.metrics.instrumentation.jvm.JvmThreadsMetrics;
@@ -20,11 +21,16 @@ public final class JvmSource implements MetricSource {
       JvmGarbageCollectorMetrics.builder().register(REGISTRY);
       JvmBufferPoolMetrics.builder().register(REGISTRY);
       JvmThreadsMetrics.builder().register(REGISTRY);
+      JvmCompilationMetrics.builder().register(REGISTRY);
       ProcessMetrics.builder().register(REGISTRY);
     }
 
     static void report(Scrape scrape) {
       REGISTRY.scrape(scrape::includes).forEach(scrape::add);
+      scrape.gauge(
+          "massif_process_uptime_seconds",
+          "Time since the process started, by a clock that never steps",
+          ManagementFactory.getRuntimeMXBean().getUptime() / 1000.0);
       if (ManagementFactory.getThreadMXBean() instanceof ThreadMXBean threads
           && threads.isThreadAllocatedMemorySupported()
           && scrape.wants("massif_allocated")) {

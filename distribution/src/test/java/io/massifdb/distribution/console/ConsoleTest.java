@@ -24,6 +24,7 @@ import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
@@ -46,6 +48,7 @@ class ConsoleTest {
   private static final List<String> PAGES =
       List.of(
           "Overview",
+          "Resources",
           "Ranges",
           "Statements",
           "Sessions",
@@ -217,6 +220,120 @@ class ConsoleTest {
       browser.shows("main", name);
       assertThat(browser.findAll("main img")).as(page).isEmpty();
     }
+    open("databases");
+    browser.press(name);
+    browser.shows("#definition", "CREATE TABLE public.\"" + name);
+    browser.shows("#ranges", "'<i>m</i>'");
+    assertThat(browser.findAll("main img, main i")).isEmpty();
+  }
+
+  @Test
+  @Order(4)
+  void generatedQueriesShowTheirTablesAndTheirFullText() throws Exception {
+    String start =
+        "select "
+            + "s1_0.amount,".repeat(150)
+            + "s1_0.id as inmost,"
+            + "s1_0.amount,".repeat(150)
+            + "s1_0.id from stock s1_0 where ";
+    try (Client application = client(2)) {
+      application.run(start + "s1_0.id=3", start + "s1_0.amount=-1");
+
+      open("sessions?find=s1_0");
+      browser.shows("#sessions tbody", "from stock s1_0 where s1_0.amount=-1");
+      browser.press("Full text");
+      browser.shows("dialog", start + "s1_0.amount=$1");
+      screenshots("full-text");
+      browser.press("Close");
+    }
+
+    open("statements?find=s1_0");
+    browser.press("5 min");
+    browser.shows("main", "The last 5 minutes");
+    browser.shows(
+        "#statements tbody",
+        "select s1_0.amount, …, s1_0.id from stock s1_0 where s1_0.id=$1",
+        "select s1_0.amount, …, s1_0.id from stock s1_0 where s1_0.amount=$1");
+    screenshots("generated-queries");
+    browser.click("#statements tbody a");
+    browser.shows("#statement", start);
+    browser.shows("[aria-pressed=true]", "5 min");
+  }
+
+  @Test
+  @Order(4)
+  void aTablesPageHasItsDefinitionSizeAndRanges() throws Exception {
+    operator.run(
+        "CREATE TABLE visits (day int PRIMARY KEY, page text NOT NULL) PARTITION BY RANGE (day)",
+        "CREATE TABLE visits_old PARTITION OF visits FOR VALUES FROM (0) TO (100)",
+        "CREATE TABLE visits_new PARTITION OF visits DEFAULT",
+        "INSERT INTO visits SELECT i, 'home' FROM generate_series(1, 250) AS g(i)",
+        "ALTER TABLE visits_new SPLIT AT VALUES (200)",
+        "CREATE VIEW late_visits AS SELECT day FROM visits WHERE day > 200");
+
+    open("databases");
+    browser.shows("#tables", "in its partitions");
+    browser.shows("#views", "late_visits");
+    screenshots("databases");
+    browser.press("visits");
+    browser.shows("#definition", "page text NOT NULL", "PARTITION BY RANGE (day)");
+    browser.shows(".figures", "KiB", "Rows\n250", "of 2 partitions");
+    browser.shows("#ranges", "visits_old", "(200) to");
+    screenshots("table");
+    browser.press("public.visits_old");
+    browser.shows("#definition", "ATTACH PARTITION public.visits_old FOR VALUES FROM (0) TO (100)");
+    browser.shows(".figures", "Rows\n99");
+
+    browser.press("All tables");
+    browser.press("late_visits");
+    browser.shows("#definition", "CREATE VIEW public.late_visits AS", "A view stores no rows");
+    operator.run("DROP VIEW late_visits");
+    browser.shows("main", "may have been dropped");
+  }
+
+  @Test
+  @Order(4)
+  void resourcesAreShownForEachNodeAndOnceForTheirProcess() throws Exception {
+    open("resources");
+    browser.shows("#load header", "Nodes 1, 2, 3 share one process");
+    browser.shows("#load tbody tr", "process uses", "processor");
+    browser.shows("#load tbody tr:last-child", "Node 3", "with node 1");
+    browser.shows("#charts .chart", "Processors busy", "Nodes 1, 2, 3");
+    browser.shows("#charts .chart:last-child", "Ping", "Node 1", "Node 3");
+    screenshots("resources");
+  }
+
+  @Test
+  @Order(9)
+  @EnabledIfSystemProperty(named = "massif.long", matches = "true")
+  void drillOverload() throws Exception {
+    AtomicBoolean busy = new AtomicBoolean(true);
+    try {
+      for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
+        var _ =
+            Background.start(() -> {
+              while (busy.get()) {
+                Thread.onSpinWait();
+              }
+              return null;
+            });
+      }
+      open("overview");
+      // The warning takes up to a minute, which is more than one wait allows.
+      String warning = "#health [data-kind=overload_processor]";
+      for (int second = 0; second < 60 && browser.findAll(warning).isEmpty(); second++) {
+        Thread.sleep(1000);
+      }
+      browser.shows(warning, "The process that runs nodes 1, 2, 3 is overloaded");
+      assertThat(browser.evaluate("fetch('/health').then((answer) => answer.status)"))
+          .isEqualTo(200L);
+      screenshots("drill-overload");
+      browser.press("See the resources");
+      browser.shows("#load .meter.warning", "%");
+      screenshots("drill-overload-resources");
+    } finally {
+      busy.set(false);
+    }
   }
 
   @Test
@@ -356,7 +473,7 @@ class ConsoleTest {
   @Order(8)
   void drillFillingDisk() throws Exception {
     open("overview");
-    browser.shows("#health", "healthy");
+    showsNoProblem();
     Path ballast = folder.resolve("demo").resolve("node2").resolve("ballast");
     try (var file = new RandomAccessFile(ballast.toFile(), "rw")) {
       file.setLength(DISK_BYTES / 100 * 97);
@@ -377,7 +494,7 @@ class ConsoleTest {
     browser.screenshot("drill-filling-disk");
 
     Files.delete(ballast);
-    browser.shows("#health", "healthy");
+    showsNoProblem();
   }
 
   @Test
@@ -501,6 +618,12 @@ class ConsoleTest {
       assertThat(admin.value("SELECT pg_backend_pid()")).isEqualTo(pid);
       browser.screenshot("unprivileged");
 
+      browser.press("Databases");
+      browser.press("salaries");
+      browser.shows("#definition", "name text NOT NULL");
+      browser.shows(".figures", "Ranges\n2");
+      assertThat(browser.find("main").getText()).doesNotContain("classified");
+
       admin.run(
           "CREATE SUBSCRIPTION payroll CONNECTION 'postgresql://%s/db' PUBLICATION p WITH (connect = false)"
               .formatted(FreePorts.addresses(1).getFirst()),
@@ -547,6 +670,31 @@ class ConsoleTest {
     browser.shows("main [role=alert]", "quorum");
   }
 
+  /// Other work on the machine may overload the cluster at any time.
+  private static void showsNoProblem() throws Exception {
+    eventually(() -> browser.find("#health"));
+    browser.soon(
+        () -> assertThat(browser.findAll("#health li:not([data-kind^=overload_])")).isEmpty());
+  }
+
+  private static void assertFits(String page) {
+    assertThat(browser.evaluate("document.documentElement.scrollWidth <= innerWidth"))
+        .as("%s fits", page)
+        .isEqualTo(true);
+  }
+
+  /// Looks at the page in a wide and in a narrow window.
+  private static void screenshots(String name) throws Exception {
+    browser.screenshot(name);
+    browser.resize(Browser.NARROW);
+    try {
+      eventually(() -> assertFits(name));
+      browser.screenshot(name + "-narrow");
+    } finally {
+      browser.resize(Browser.WIDE);
+    }
+  }
+
   private static List<Integer> nodes(boolean running) {
     return demo.state().nodes().stream()
         .filter(node -> node.state().equals("running") == running)
@@ -559,9 +707,7 @@ class ConsoleTest {
       browser.press(page);
       browser.shows("h1", page);
       eventually(() -> assertThat(browser.findAll(".loading, .failed")).as(page).isEmpty());
-      assertThat(browser.evaluate("document.documentElement.scrollWidth <= innerWidth"))
-          .as("%s fits", page)
-          .isEqualTo(true);
+      assertFits(page);
       if (LONG) {
         browser.screenshot(page + "-" + look);
       }

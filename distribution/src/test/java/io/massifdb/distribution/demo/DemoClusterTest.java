@@ -14,8 +14,10 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
@@ -137,6 +139,11 @@ class DemoClusterTest {
     assertThat(status("POST /api/sessions/cancel", "x".repeat(20_000))).isEqualTo(413);
     assertThat(status("GET /api/charts?minutes=0", "")).isEqualTo(400);
     assertThat(status("GET /api/charts?node=9", "")).isEqualTo(404);
+    assertThat(status("GET /api/resources?node=9", "")).isEqualTo(404);
+    assertThat(status("GET /api/statements?period=1h--", "")).isEqualTo(400);
+    assertThat(status("GET /api/statement-text?id=x", "")).isEqualTo(400);
+    assertThat(status("GET /api/table?database=massif&id=1259", "")).isEqualTo(404);
+    assertThat(status("GET /api/views?database=none", "")).isEqualTo(404);
     assertThat(status("GET /console/%2e%2e/Console.class", "")).isEqualTo(404);
     assertThat(get("demo").findValuesAsText("state")).containsOnly("running");
   }
@@ -168,6 +175,17 @@ class DemoClusterTest {
     await("ranges", it -> where(it.path("ranges"), "table", "public.demo_bank").size() == 8);
     await("charts", it -> it.path("p99_ms").path(it.path("time").size() - 1).isNumber());
     await("overview", it -> it.at("/nodes/2/disk_total_bytes").asLong() > 0);
+    JsonNode resources =
+        await("overview", it -> it.at("/nodes/2/resources/use/sync_ms").isNumber())
+            .at("/nodes/2/resources");
+    assertThat(resources.path("process_nodes")).hasToString("[1,2,3]");
+    for (String measure :
+        List.of("process_percent", "disk_written_bytes", "received_bytes", "sent_bytes")) {
+      await("overview", it -> it.at("/nodes/2/resources/use/" + measure).asDouble() > 0);
+    }
+    assertThat(get("resources").path("nodes").findValuesAsText("node"))
+        .containsExactly("1", "2", "3");
+    assertThat(get("statements?period=5min").toString()).contains("UPDATE demo_bank");
     JsonNode statements = get("statements").path("statements");
     assertThat(statements.findValuesAsText("query"))
         .anyMatch(text -> text.startsWith("UPDATE demo_bank"));
@@ -184,6 +202,78 @@ class DemoClusterTest {
     assertThat(where(get("databases").path("databases"), "name", "massif")).hasSize(1);
     assertThat(get("jobs").path("jobs").isArray()).isTrue();
     assertThat(get("statements").toString()).doesNotContain("massif_internal");
+  }
+
+  @Test
+  @Order(4)
+  void aDefinitionCreatesItsTableAgain() throws Exception {
+    String schema = "CREATE SCHEMA \"a'b\"";
+    String routine =
+        "CREATE FUNCTION keep() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NEW; END'";
+    try (Connection connection = DriverManager.getConnection(demo.url(), "massif", "");
+        Statement statement = connection.createStatement()) {
+      statement.execute(schema + ";" + routine);
+      statement.execute(
+          """
+          CREATE TABLE "a'b"."x"";:id" (
+            id int GENERATED ALWAYS AS IDENTITY (START 7) PRIMARY KEY, "Name" text COLLATE "C" DEFAULT 'a''b',
+            twice int GENERATED ALWAYS AS (id * 2) STORED CHECK (twice > 0),
+            code int, UNIQUE (code) WITH (fillfactor = 80) DEFERRABLE);
+          CREATE INDEX by_name ON "a'b"."x"";:id" (lower("Name")) WHERE id > 9;
+          ALTER TABLE "a'b"."x"";:id" ADD CONSTRAINT later CHECK (code > 0) NOT VALID;
+          ALTER TABLE "a'b"."x"";:id" ENABLE ROW LEVEL SECURITY;
+          CREATE POLICY own ON "a'b"."x"";:id" FOR UPDATE TO massif USING (id > 0) WITH CHECK (id < 99);
+          CREATE TRIGGER kept BEFORE INSERT ON "a'b"."x"";:id" FOR EACH ROW EXECUTE FUNCTION keep();
+          ALTER TABLE "a'b"."x"";:id" DISABLE TRIGGER kept;
+          COMMENT ON COLUMN "a'b"."x"";:id"."Name" IS 'it''s';
+          CREATE TABLE "a'b".parts (id int PRIMARY KEY, x int REFERENCES "a'b"."x"";:id") PARTITION BY RANGE (id);
+          CREATE TABLE "a'b".parts_low PARTITION OF "a'b".parts FOR VALUES FROM (0) TO (10);
+          CREATE VIEW "a'b".seen WITH (security_barrier) AS SELECT id FROM "a'b".parts;
+          CREATE MATERIALIZED VIEW "a'b".stored AS SELECT id FROM "a'b".seen\
+          """);
+      List<String> before = definitions(statement);
+      assertThat(String.join("\n", before))
+          .contains(
+              "id integer GENERATED ALWAYS AS IDENTITY (START WITH 7 INCREMENT BY 1) NOT NULL",
+              "\"Name\" text COLLATE \"C\" DEFAULT 'a''b'::text",
+              "STORED",
+              "UNIQUE (code) WITH (fillfactor=80) DEFERRABLE",
+              "CREATE INDEX by_name",
+              "NOT VALID",
+              "ENABLE ROW LEVEL SECURITY",
+              "FOR UPDATE TO massif USING",
+              "DISABLE TRIGGER kept",
+              "IS 'it''s'",
+              "FOREIGN KEY (x)",
+              "PARTITION BY RANGE (id)",
+              "ATTACH PARTITION \"a'b\".parts_low FOR VALUES FROM (0) TO (10)",
+              "security_barrier",
+              "CREATE MATERIALIZED VIEW");
+      assertThat(get("views?database=massif").findValuesAsText("view_name"))
+          .containsExactly("seen");
+
+      statement.execute("DROP SCHEMA \"a'b\" CASCADE");
+      statement.execute(schema);
+      for (String sql : before) {
+        statement.execute(sql);
+      }
+      assertThat(definitions(statement)).isEqualTo(before);
+    }
+  }
+
+  /// Of the schema `a'b`, in the order of creation.
+  private static List<String> definitions(Statement statement) throws Exception {
+    List<String> definitions = new ArrayList<>();
+    try (ResultSet tables =
+        statement.executeQuery(
+            "SELECT oid FROM pg_class WHERE relnamespace = '\"a''b\"'::regnamespace AND relkind IN"
+                + " ('r', 'p', 'v', 'm') ORDER BY 1")) {
+      while (tables.next()) {
+        definitions.add(
+            get("table?database=massif&id=" + tables.getLong(1)).at("/definition/sql").asText());
+      }
+    }
+    return definitions;
   }
 
   @Test

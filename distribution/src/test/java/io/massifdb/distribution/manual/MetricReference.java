@@ -13,6 +13,7 @@ import io.massifdb.server.metrics.BackupMetrics;
 import io.massifdb.server.metrics.CertificateMetrics;
 import io.massifdb.server.metrics.DetourMetrics;
 import io.massifdb.server.node.Node;
+import io.massifdb.server.seam.machine.MachineMetrics;
 import java.time.Instant;
 import java.util.List;
 import java.util.NavigableMap;
@@ -85,8 +86,10 @@ final class MetricReference {
     }
     return page.add(
         "The standard metrics of Prometheus' Java client are there too: `jvm_memory_*`,"
-            + " `jvm_gc_collection_seconds`, `jvm_buffer_pool_*`, `jvm_threads_*` and `process_*`."
-            + " Nodes that share a process, as in `massif demo`, each report all of it.");
+            + " `jvm_gc_collection_seconds`, `jvm_compilation_time_seconds_total`,"
+            + " `jvm_buffer_pool_*`, `jvm_threads_*` and `process_*`. Nodes that share a process,"
+            + " as in `massif demo`, each report all of it, and have `massif_process_shared` at"
+            + " 1.");
   }
 
   private static byte[] scrape() {
@@ -104,7 +107,11 @@ final class MetricReference {
       metrics.source(
           new CertificateMetrics(Instant.EPOCH, false, false, 0, 1)); // as a secure node has
       metrics.source(new BackupMetrics.LastBackup(0)); // as one has after a backup
-      return metrics.text();
+      // Which of the machine's metrics a node has depends on where it runs.
+      Metrics container = new Metrics();
+      container.source(new MachineMetrics(1, 0, 0, 0));
+      return (new String(container.text(), UTF_8) + new String(metrics.text(), UTF_8))
+          .getBytes(UTF_8);
     }
   }
 

@@ -14,6 +14,7 @@ import io.massifdb.server.embedded.FreePorts;
 import io.massifdb.server.metrics.CertificateMetrics;
 import io.massifdb.server.node.Node;
 import io.massifdb.server.process.NodeProcess;
+import io.massifdb.server.seam.machine.MachineMetrics;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -107,6 +108,7 @@ class MonitoringTest {
     List<String> known = new ArrayList<>(matches(METRIC, scrape()));
     Metrics secure = new Metrics();
     secure.source(new CertificateMetrics(Instant.EPOCH, false, false, 0, 0));
+    secure.source(new MachineMetrics(1, 0, 0, 0)); // as in a container with a limit
     known.addAll(matches(METRIC, new String(secure.text(), UTF_8)));
     known.add("massif_backup_last_success_timestamp_seconds"); // after a backup
     assertThat(matches(METRIC, Files.readString(FOLDER.resolve("alerts.yml")))).isSubsetOf(known);

@@ -1,5 +1,7 @@
 package io.massifdb.server.console;
 
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
 import io.massifdb.kvapi.NodeId;
@@ -7,7 +9,9 @@ import io.massifdb.server.console.api.Charts;
 import io.massifdb.server.console.api.NameSearch;
 import io.massifdb.server.console.api.Overview;
 import io.massifdb.server.console.api.RangeAnswers;
+import io.massifdb.server.console.api.ResourceCharts;
 import io.massifdb.server.console.api.SqlAnswers;
+import io.massifdb.server.console.api.TablePage;
 import io.massifdb.server.console.api.TableSizes;
 import io.massifdb.server.console.api.Viewer;
 import io.massifdb.server.console.api.ViewerSession;
@@ -19,6 +23,7 @@ import io.massifdb.sqlengine.state.audit.AuditLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -55,11 +60,13 @@ final class ApiRoutes {
   private Object get() {
     return switch (request.path()) {
       case "/api/overview" -> Overview.of(node, observation(), shared.watch().charts());
-      case "/api/charts" -> charts();
+      case "/api/charts" -> Charts.of(shared.watch().charts().points(chartPeriod(), chartNode()));
+      case "/api/resources" -> resources();
       case "/api/ranges" ->
           ranges().at(request.number("at", 0, Long.MAX_VALUE, Long.MAX_VALUE), search());
       case "/api/events" -> ranges().eventsAfter(request.number("since", 0, Long.MAX_VALUE, 0));
-      case "/api/statements" -> sql(SqlAnswers::statements);
+      case "/api/statements" -> statements();
+      case "/api/statement-text" -> statementText();
       case "/api/sessions" -> sql(SqlAnswers::sessions);
       case "/api/contention" -> sql(SqlAnswers::contention);
       case "/api/jobs" -> sql(SqlAnswers::jobs);
@@ -67,6 +74,8 @@ final class ApiRoutes {
       case "/api/slots" -> sql(SqlAnswers::slots);
       case "/api/databases" -> sql(SqlAnswers::databases);
       case "/api/tables" -> tables();
+      case "/api/views" -> sql(openDatabase(), SqlAnswers::views);
+      case "/api/table" -> table();
       case "/api/demo" -> demo().state();
       default -> throw notFound();
     };
@@ -100,15 +109,67 @@ final class ApiRoutes {
     return viewer.rights(node.catalog().latest());
   }
 
-  private Charts charts() {
-    long minutes = request.number("minutes", 1, ChartHistory.KEPT.toMinutes(), CHART_MINUTES);
+  private Duration chartPeriod() {
+    return Duration.ofMinutes(
+        request.number("minutes", 1, ChartHistory.KEPT.toMinutes(), CHART_MINUTES));
+  }
+
+  /// Null for all nodes. Also waits for a fresh sample.
+  private @Nullable NodeId chartNode() {
     int only = (int) request.number("node", 1, Integer.MAX_VALUE, 0);
     NodeId member = only == 0 ? null : new NodeId(only);
     RangeMap map = observation().map();
     if (member != null && !map.nodes().containsKey(member)) {
       throw new Refusal(404, "there is no node " + only);
     }
-    return Charts.of(shared.watch().charts().points(Duration.ofMinutes(minutes), member));
+    return member;
+  }
+
+  private ResourceCharts resources() {
+    Duration period = chartPeriod();
+    NodeId only = chartNode();
+    return ResourceCharts.of(shared.watch().charts().resources(period), only);
+  }
+
+  private Object statements() {
+    String period = request.optional("period");
+    if (period != null && !SqlAnswers.PERIODS.contains(period)) {
+      throw new Refusal(400, "period must be one of " + String.join(", ", SqlAnswers.PERIODS));
+    }
+    return sql(answers -> answers.statements(period));
+  }
+
+  private Object statementText() {
+    long id = request.number("id", Long.MIN_VALUE, Long.MAX_VALUE);
+    return sql(answers -> answers.fullText(id));
+  }
+
+  private TablePage table() {
+    String database = openDatabase();
+    long id = request.number("id", 1, Integer.MAX_VALUE);
+    RangeMap map = observation().map();
+    Rights rights = rights();
+    CatalogSnapshot catalog = rights.catalog();
+    Optional<Long> databaseId = catalog.database(database).map(DatabaseDescriptor::id);
+    return catalog
+        .table(id)
+        .filter(table -> databaseId.equals(Optional.of(table.databaseId())))
+        .flatMap(table ->
+            sql(
+                database,
+                answers ->
+                    answers
+                        .definition(id)
+                        .map(it -> TablePage.of(it, table, node.sizes(), map, rights))))
+        .orElseThrow(() -> new Refusal(404, "there is no such table; it may have been dropped"));
+  }
+
+  private String openDatabase() {
+    String name = request.text("database");
+    if (!databases().contains(name)) {
+      throw new Refusal(404, "there is no such database that this role may connect to");
+    }
+    return name;
   }
 
   private RangeAnswers ranges() {
@@ -117,15 +178,11 @@ final class ApiRoutes {
 
   private Object tables() {
     RangeMap map = observation().map();
-    List<String> open = databases();
-    String only = request.optional("database");
-    if (only != null && !open.contains(only)) {
-      throw new Refusal(404, "there is no such database that this role may connect to");
-    }
+    List<String> wanted =
+        request.optional("database") == null ? databases() : List.of(openDatabase());
     SqlAnswers.Tables tables =
         SqlAnswers.Tables.together(
-            (only == null ? open : List.of(only))
-                .stream().map(database -> sql(database, SqlAnswers::tables)).toList());
+            wanted.stream().map(database -> sql(database, SqlAnswers::tables)).toList());
     acquireSqlSlot();
     try {
       return new TableSizes(node.sizes(), map, rights()).measured(tables, search());

@@ -111,7 +111,8 @@ final class EmbeddedNode {
       Console console = new Console(self.httpAddress(), null, true, metrics);
       opened.push(console::close);
       console.watch(node.health()::trouble);
-      NodeGauges.register(metrics, node, sql::connections);
+      NodeGauges.register(metrics, node, sql::connections, /* sharesProcess= */ true);
+      metrics.source(sql.traffic());
       beginServing =
           () -> {
             node.directory().serve(self.locality().zone());

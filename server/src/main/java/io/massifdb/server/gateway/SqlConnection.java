@@ -104,6 +104,7 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
     ByteBuf received = (ByteBuf) message;
     byte[] bytes = new byte[received.readableBytes()];
     received.readBytes(bytes);
+    server.traffic().received(bytes.length);
     ReferenceCountUtil.release(message);
     lock.lock();
     try {
@@ -319,6 +320,7 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
 
   private void send(byte[] bytes, int length) {
     awaitWritable();
+    server.traffic().sent(length);
     // A socket needs bytes outside the heap, which are pooled; a client in this process does not.
     ByteBuf copy =
         channel instanceof SocketChannel

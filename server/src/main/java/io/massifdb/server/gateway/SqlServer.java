@@ -41,6 +41,7 @@ public final class SqlServer implements AutoCloseable {
   private final boolean ownsLoops;
   private final @Nullable Channel listener;
   private final Set<SqlConnection> connections = ConcurrentHashMap.newKeySet();
+  private final ClientTraffic traffic = new ClientTraffic();
   private final LoginSettings settings;
   private final AuditLog audit;
   private final Scheduler sessions;
@@ -224,6 +225,10 @@ public final class SqlServer implements AutoCloseable {
 
   AuditLog audit() {
     return audit;
+  }
+
+  public ClientTraffic traffic() {
+    return traffic;
   }
 
   public int connections() {

@@ -12,7 +12,8 @@ import org.slf4j.LoggerFactory;
 /// @param heapBytes its share of the heap
 /// @param cacheBytes RocksDB's block cache, to which the write buffers are charged
 /// @param openFiles the entries of RocksDB's cache of open files
-public record NodeMemory(long heapBytes, long cacheBytes, int openFiles) {
+/// @param shared whether the process also runs other nodes or an application
+public record NodeMemory(long heapBytes, long cacheBytes, int openFiles, boolean shared) {
   private static final Logger LOG = LoggerFactory.getLogger(NodeMemory.class);
 
   /// Bounds recovery time: after a crash, unflushed writes are replayed from the Raft log.

@@ -13,12 +13,12 @@ public record ProcessMemory(long heapBytes, long cacheBytes) {
   }
 
   public NodeMemory forOneNode() {
-    return new NodeMemory(heapBytes, cacheBytes, FileLimit.OF_PROCESS.storeFiles(1));
+    return new NodeMemory(heapBytes, cacheBytes, FileLimit.OF_PROCESS.storeFiles(1), false);
   }
 
   /// Returns each node's share. The application keeps one equal share of the heap.
   public NodeMemory sharedWithApplication(int nodes) {
     return new NodeMemory(
-        heapBytes / (nodes + 1), cacheBytes / nodes, FileLimit.OF_PROCESS.storeFiles(nodes));
+        heapBytes / (nodes + 1), cacheBytes / nodes, FileLimit.OF_PROCESS.storeFiles(nodes), true);
   }
 }

@@ -3,6 +3,7 @@ package io.massifdb.server.node;
 import io.massifdb.cluster.metrics.JvmSource;
 import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.cluster.metrics.Scrape;
+import io.massifdb.server.seam.machine.MachineMeter;
 import io.massifdb.sqlengine.session.resources.Version;
 import java.util.function.DoubleSupplier;
 
@@ -10,9 +11,16 @@ import java.util.function.DoubleSupplier;
 public final class NodeGauges {
   private NodeGauges() {}
 
-  public static void register(Metrics metrics, Node node, DoubleSupplier connections) {
+  /// @param sharesProcess whether the process also runs other nodes or an application
+  public static void register(
+      Metrics metrics, Node node, DoubleSupplier connections, boolean sharesProcess) {
     metrics.source(scrape -> report(scrape, node, connections.getAsDouble()));
     metrics.source(new JvmSource());
+    metrics.source(new MachineMeter());
+    metrics.gauge(
+        "massif_process_shared",
+        "1 if the node shares its process with other nodes or an application",
+        () -> sharesProcess ? 1 : 0);
   }
 
   private static void report(Scrape scrape, Node node, double connections) {

@@ -465,7 +465,8 @@ public final class NodeProcess implements AutoCloseable {
     if (!hasFixedRoutes) {
       exchange.start(scheduler, member::standings, this::stopAsCopy);
     }
-    NodeGauges.register(metrics, member, sql::connections);
+    NodeGauges.register(metrics, member, sql::connections, configuration.memory().shared());
+    metrics.source(sql.traffic());
     reportLimits();
     member.diskWatch().quota(diskQuota);
     member.diskWatch().start(scheduler);

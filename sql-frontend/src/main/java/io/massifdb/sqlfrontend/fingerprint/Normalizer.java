@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.fingerprint;
 
+import io.massifdb.sqlfrontend.lexer.Abridgement;
 import io.massifdb.sqlfrontend.lexer.Lexer;
 import io.massifdb.sqlfrontend.lexer.SqlScanner;
 import io.massifdb.sqlfrontend.lexer.SqlScanner.Kind;
@@ -14,6 +15,9 @@ final class Normalizer {
 
   /// Stands in the text for a constant until the highest parameter is known. No client can send it.
   private static final char CONSTANT = '\0';
+
+  /// Of a text that is too long to keep, so much of the beginning and of the end remains.
+  private static final int EDGE_CHARACTERS = NormalizedText.FULL_CHARACTERS_MAX / 4;
 
   private static final Set<String> STATEMENTS_OVER_ROWS =
       Set.of("select", "insert", "update", "delete", "merge", "with", "values", "(");
@@ -83,6 +87,8 @@ final class Normalizer {
   private int depth;
   private int highestParameter;
   private boolean overRows;
+  private boolean lacksMiddle;
+  private int constantsInMiddle;
 
   /// The last token: a word in lower case, `(`, `,`, `=` for any operator, `?` for what else ends a
   /// value. Empty at the beginning.
@@ -102,30 +108,60 @@ final class Normalizer {
         continue;
       }
       boolean first = previous.isEmpty();
-      if (!first && end < start && text.length() < NormalizedText.CHARACTERS_MAX) {
-        String gap = sql.substring(end, start);
-        text.append(gap.isBlank() ? gap : " ");
+      if (!first && end < start) {
+        showBlanks(end, start);
       }
       token(kind, start);
+      if (text.length() > NormalizedText.FULL_CHARACTERS_MAX) {
+        dropMiddle();
+      }
       end = scanner.end();
       overRows |= first && STATEMENTS_OVER_ROWS.contains(previous);
     }
-    return new NormalizedText(hash == 0 ? 1 : hash, numbered());
+    String full = numbered();
+    return new NormalizedText(
+        hash == 0 ? 1 : hash,
+        Abridgement.of(full, NormalizedText.CHARACTERS_MAX),
+        lacksMiddle || full.length() <= NormalizedText.CHARACTERS_MAX ? null : full);
+  }
+
+  /// Keeps the layout, but not a comment.
+  private void showBlanks(int from, int to) {
+    boolean blank = to - from <= NormalizedText.CHARACTERS_MAX;
+    for (int i = from; blank && i < to; i++) {
+      blank = Character.isWhitespace(sql.charAt(i));
+    }
+    if (blank) {
+      text.append(sql, from, to);
+    } else {
+      text.append(' ');
+    }
+  }
+
+  private void dropMiddle() {
+    int end = text.length() - EDGE_CHARACTERS;
+    for (int i = EDGE_CHARACTERS; i < end; i++) {
+      constantsInMiddle += text.charAt(i) == CONSTANT ? 1 : 0;
+    }
+    text.delete(EDGE_CHARACTERS, end);
+    lacksMiddle = true;
   }
 
   private String numbered() {
     StringBuilder out = new StringBuilder(text.length() + 16);
     int number = highestParameter;
     for (int i = 0; i < text.length(); i++) {
+      if (lacksMiddle && i == EDGE_CHARACTERS) {
+        out.append(Abridgement.GAP);
+        number += constantsInMiddle;
+      }
       if (text.charAt(i) == CONSTANT) {
         out.append('$').append(++number);
       } else {
         out.append(text.charAt(i));
       }
     }
-    int length = Math.min(out.length(), NormalizedText.CHARACTERS_MAX);
-    boolean splitsPair = length > 0 && Character.isHighSurrogate(out.charAt(length - 1));
-    return out.substring(0, splitsPair ? length - 1 : length);
+    return out.toString();
   }
 
   private void token(Kind kind, int start) {
@@ -221,9 +257,7 @@ final class Normalizer {
   }
 
   private void constant() {
-    if (text.length() < NormalizedText.CHARACTERS_MAX) {
-      text.append(CONSTANT);
-    }
+    text.append(CONSTANT);
     placeholder();
   }
 
@@ -233,9 +267,7 @@ final class Normalizer {
   }
 
   private void show(int start) {
-    if (text.length() < NormalizedText.CHARACTERS_MAX) {
-      text.append(sql, start, Math.min(scanner.end(), start + NormalizedText.CHARACTERS_MAX));
-    }
+    text.append(sql, start, Math.min(scanner.end(), start + NormalizedText.CHARACTERS_MAX));
   }
 
   /// FNV-1a, with a zero after each token.

@@ -52,9 +52,23 @@ class NormalizedTextTest {
   @Test
   void aLongTextIsCutButAllOfItMakesTheId() {
     String head = "INSERT INTO t VALUES (1)" + ", (2)".repeat(2000);
-    assertThat(NormalizedText.of(head).text()).hasSize(NormalizedText.CHARACTERS_MAX);
+    assertThat(NormalizedText.of(head + " RETURNING a").text())
+        .hasSizeBetween(NormalizedText.CHARACTERS_MAX - 20, NormalizedText.CHARACTERS_MAX)
+        .startsWith("INSERT INTO t VALUES ($1), ($2)")
+        .endsWith(", ... ($2001) RETURNING a");
+    assertThat(NormalizedText.of(head).fullText()).contains("($1000)").endsWith("($2001)");
     assertThat(NormalizedText.of(head + " RETURNING a").id())
         .isNotEqualTo(NormalizedText.of(head).id());
+  }
+
+  @Test
+  void aHugeTextKeepsItsEndAndItsNumbering() {
+    NormalizedText text =
+        NormalizedText.of("INSERT INTO t VALUES (1)" + ", (2)".repeat(50_000) + " RETURNING a");
+    assertThat(text.text())
+        .hasSizeLessThanOrEqualTo(NormalizedText.CHARACTERS_MAX)
+        .endsWith("($50001) RETURNING a");
+    assertThat(text.fullText()).isNull();
   }
 
   @Property(tries = 2000)

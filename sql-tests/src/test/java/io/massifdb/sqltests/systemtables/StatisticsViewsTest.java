@@ -106,6 +106,56 @@ class StatisticsViewsTest {
   }
 
   @Test
+  void recentViewsAddUpTheNodesAndFollowAReset() throws SQLException {
+    run(one, "CREATE TABLE lately (id int PRIMARY KEY)", "INSERT INTO lately VALUES (1)");
+    run(two, "INSERT INTO lately VALUES (2)");
+    assertFails(two, "INSERT INTO lately VALUES (2)", "23505");
+    for (String period : List.of("5min", "1h", "24h")) {
+      assertThat(
+              rows(
+                  two,
+                  "SELECT calls, errors, last_error, rows, nodes, max_time BETWEEN mean_time AND total_time, plan IS NOT NULL FROM massif_internal.massif_statements_%s WHERE query LIKE 'INSERT INTO lately %%'"
+                      .formatted(period)))
+          .containsExactly("2|1|23505|2|{1,2}|t|t");
+    }
+    run(one, "SELECT pg_stat_statements_reset()");
+    assertThat(
+            rows(
+                two,
+                "SELECT calls FROM massif_internal.massif_statements_1h WHERE query LIKE"
+                    + " 'INSERT%'"))
+        .isEmpty();
+  }
+
+  @Test
+  void longStatementsKeepTheirEndsAndTheirFullText() throws SQLException {
+    run(one, "CREATE TABLE wide (a_long_name int, id int)", "CREATE ROLE outsider LOGIN");
+    String start = "SELECT " + "w.a_long_name, ".repeat(400) + "w.id FROM wide w WHERE ";
+    String pid = rows(two, "SELECT pg_backend_pid()").getFirst();
+    run(two, start + "id > 1", start + "id < 1");
+
+    assertThat(rows(one, "SELECT query FROM pg_stat_activity WHERE pid = " + pid))
+        .singleElement()
+        .asString()
+        .hasSizeLessThanOrEqualTo(1024)
+        .endsWith(" ... w.id FROM wide w WHERE id < 1");
+    assertThat(statements("right(query, 7)", "SELECT w.% ... w.id FROM wide w %"))
+        .containsExactlyInAnyOrder("id > $1", "id < $1");
+    String texts =
+        "SELECT query FROM massif_internal.massif_statement_texts WHERE query LIKE '%wide%'";
+    assertThat(rows(one, texts)).containsExactlyInAnyOrder(start + "id > $1", start + "id < $1");
+    try (Connection outsider = CLUSTER.connect(0, "outsider", "massif")) {
+      assertThat(rows(outsider, texts)).isEmpty();
+      assertThat(
+              rows(
+                  outsider,
+                  "SELECT DISTINCT query FROM massif_internal.massif_statements_5min WHERE"
+                      + " user_name = 'massif'"))
+          .containsExactly("<insufficient privilege>");
+    }
+  }
+
+  @Test
   void batchesPortalsAndCopyCountTheirCallsAndRows() throws Exception {
     run(one, "CREATE TABLE b (id int PRIMARY KEY)");
     try (PreparedStatement insert = one.prepareStatement("INSERT INTO b VALUES (?)")) {

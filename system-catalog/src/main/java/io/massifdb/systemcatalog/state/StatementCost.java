@@ -58,6 +58,18 @@ public record StatementCost(
           consensusNanos + other.consensusNanos,
           oracleNanos + other.oracleNanos);
     }
+
+    /// Errors can decrease, since one may turn into a retry after it was counted.
+    public Totals minus(Totals earlier) {
+      return new Totals(
+          rows - earlier.rows,
+          Math.max(0, errors - earlier.errors),
+          retries - earlier.retries,
+          temporaryBytes - earlier.temporaryBytes,
+          lockNanos - earlier.lockNanos,
+          consensusNanos - earlier.consensusNanos,
+          oracleNanos - earlier.oracleNanos);
+    }
   }
 
   public StatementCost withPlan(String json) {

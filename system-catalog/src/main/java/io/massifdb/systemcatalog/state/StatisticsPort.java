@@ -2,6 +2,7 @@ package io.massifdb.systemcatalog.state;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,16 @@ public interface StatisticsPort {
     return new Statements(List.of(), 0, 0);
   }
 
+  /// The costs of the runs that ended within `period`, which is a day at most.
+  default List<StatementCost> recentStatements(String view, Duration period, boolean withPlans) {
+    return List.of();
+  }
+
+  /// The full texts of the statements whose [StatementCost] has a shortened one.
+  default List<FullText> fullTexts(String view) {
+    return List.of();
+  }
+
   /// Sets the counters of a table or an index to zero on all nodes; for 0, all of the database.
   default void resetCounters(long oid) {}
 
@@ -60,6 +71,8 @@ public interface StatisticsPort {
   /// @param evictions how often a node has made room for new statements
   /// @param resetMicros when a node last started, or dropped all statements; since 1970
   record Statements(List<StatementCost> entries, long evictions, long resetMicros) {}
+
+  record FullText(StatementCost.Key key, String query) {}
 
   /// @param distinct the number of different values
   /// @param frequencies for each common value

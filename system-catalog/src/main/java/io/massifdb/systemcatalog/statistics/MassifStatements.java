@@ -9,23 +9,37 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.state.StatementCost;
+import io.massifdb.systemcatalog.state.StatisticsPort;
 import io.massifdb.systemcatalog.state.StatisticsPort.Detail;
 import io.massifdb.systemcatalog.table.ListedTable;
 import io.massifdb.systemcatalog.table.RowSet;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// `massif_internal.massif_statements`: `pg_stat_statements` plus failed runs, time by kind of
-/// wait, and the plan.
+/// wait, and the plan. Its variants, such as `massif_statements_1h`, cover a recent period.
 final class MassifStatements extends ListedTable {
-  MassifStatements() {
-    super(SystemSchemas.MASSIF_INTERNAL, "massif_statements");
+  private final @Nullable Duration period;
+
+  /// @param period null for all runs since the last reset
+  MassifStatements(String name, @Nullable Duration period) {
+    super(SystemSchemas.MASSIF_INTERNAL, name);
+    this.period = period;
+  }
+
+  private List<StatementCost> costs(StatisticsPort statistics, boolean withPlans) {
+    Detail detail = withPlans ? Detail.ENTRIES_AND_PLANS : Detail.ENTRIES;
+    return period == null
+        ? statistics.statements(name(), detail).entries()
+        : statistics.recentStatements(name(), period, withPlans);
   }
 
   @Override
   public void fill(RowSet rows, DatabaseView database) {
     Rights rights = database.context().rights();
     CatalogSnapshot catalog = database.catalog();
-    Detail detail = rows.isWanted("plan") ? Detail.ENTRIES_AND_PLANS : Detail.ENTRIES;
-    for (StatementCost cost : database.state().statistics().statements(name(), detail).entries()) {
+    for (StatementCost cost : costs(database.state().statistics(), rows.isWanted("plan"))) {
       if (cost.whole().count() == 0) {
         continue;
       }
@@ -47,7 +61,7 @@ final class MassifStatements extends ListedTable {
           .set("last_run", cost.lastRunMicros())
           .set("last_error", cost.lastError())
           .set("nodes", ArrayValue.of(SqlType.INT8, cost.nodes()))
-          .set("plan", PgStatStatements.isVisible(cost, rights) ? cost.plan() : null);
+          .set("plan", PgStatStatements.isVisible(cost.key(), rights) ? cost.plan() : null);
     }
   }
 }

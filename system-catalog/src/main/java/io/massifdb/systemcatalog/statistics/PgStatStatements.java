@@ -38,7 +38,7 @@ final class PgStatStatements extends ListedTable {
 
   /// Starts a row with the columns that `massif_statements` has too.
   static RowSet.Row addRow(RowSet rows, StatementCost cost, Rights rights) {
-    boolean visible = isVisible(cost, rights);
+    boolean visible = isVisible(cost.key(), rights);
     return rows.add()
         .set("userid", cost.key().userId())
         .set("dbid", cost.key().databaseId())
@@ -49,8 +49,8 @@ final class PgStatStatements extends ListedTable {
   }
 
   /// As in PostgreSQL, it is not enough to be a member of the role.
-  static boolean isVisible(StatementCost cost, Rights rights) {
-    return rights.has(PredefinedRole.READ_ALL_STATS) || rights.id() == cost.key().userId();
+  static boolean isVisible(StatementCost.Key key, Rights rights) {
+    return rights.has(PredefinedRole.READ_ALL_STATS) || rights.id() == key.userId();
   }
 
   private static void setTimes(RowSet.Row row, String phase, Timing timing) {

@@ -4,6 +4,7 @@ import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.table.ListedTable;
 import io.massifdb.systemcatalog.table.RowSet;
 import io.massifdb.systemcatalog.table.SystemTable;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -30,7 +31,11 @@ public final class StatisticsViews {
     views.add(new PgStatStatements());
     views.add(new PgStatStatementsInfo());
     views.add(new PgStats());
-    views.add(new MassifStatements());
+    views.add(new MassifStatements("massif_statements", null));
+    views.add(new MassifStatements("massif_statements_5min", Duration.ofMinutes(5)));
+    views.add(new MassifStatements("massif_statements_1h", Duration.ofHours(1)));
+    views.add(new MassifStatements("massif_statements_24h", Duration.ofDays(1)));
+    views.add(new MassifStatementTexts());
     views.add(new MassifJobs());
     return views;
   }

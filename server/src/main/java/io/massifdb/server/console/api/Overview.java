@@ -9,6 +9,7 @@ import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.server.console.history.ChartHistory;
 import io.massifdb.server.console.history.ClusterWatch.Observation;
+import io.massifdb.server.console.history.Detour;
 import io.massifdb.server.console.history.MappedRange;
 import io.massifdb.server.console.history.NodeFigures;
 import io.massifdb.server.console.history.NodeSetup;
@@ -16,8 +17,10 @@ import io.massifdb.server.console.history.RangeMap;
 import io.massifdb.server.node.Node;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +35,8 @@ public record Overview(
     List<Problem> problems,
     Ranges ranges,
     BackupSummary backups,
-    List<Member> nodes) {
+    List<Member> nodes,
+    List<Detour> detours) {
   static final String WARNING = "warning";
   static final String CRITICAL = "critical";
   private static final double DISK_WARNING_PERCENT = 85;
@@ -64,7 +68,8 @@ public record Overview(
       @Nullable Long diskFreeBytes,
       @Nullable Long heapUsedBytes,
       @Nullable Long heapMaxBytes,
-      @Nullable Boolean encrypted) {}
+      @Nullable Boolean encrypted,
+      @Nullable NodeResources resources) {}
 
   public static Overview of(Node node, Observation sight, ChartHistory charts) {
     RangeMap map = sight.map();
@@ -75,7 +80,7 @@ public record Overview(
             map.count(State.UNDER_REPLICATED),
             bytes(map.ranges()));
     BackupSummary backups = BackupSummary.of(node, map.time(), oldestStart(sight));
-    List<Problem> problems = problems(node, sight, ranges, backups);
+    List<Problem> problems = problems(node, sight, charts, ranges, backups);
     return new Overview(
         map.time(),
         node.identity().clusterId(),
@@ -84,7 +89,8 @@ public record Overview(
         problems,
         ranges,
         backups,
-        sight.members().stream().map(it -> member(it, node.id(), sight, charts)).toList());
+        sight.members().stream().map(it -> member(it, node.id(), sight, charts)).toList(),
+        sight.detours());
   }
 
   private static long oldestStart(Observation sight) {
@@ -102,7 +108,7 @@ public record Overview(
 
   /// The worst first.
   private static List<Problem> problems(
-      Node node, Observation sight, Ranges ranges, BackupSummary backups) {
+      Node node, Observation sight, ChartHistory charts, Ranges ranges, BackupSummary backups) {
     List<Problem> problems = new ArrayList<>();
     int self = node.id().value();
     node.health()
@@ -117,6 +123,8 @@ public record Overview(
       problems.add(new Problem(CRITICAL, "unavailable_ranges", null, text));
     }
     sight.map().nodes().forEach((member, state) -> problems(member, state, sight, problems));
+    problems.addAll(detours(sight.detours()));
+    problems.addAll(OverloadProblems.of(sight.map().nodes().keySet(), sight.figures(), charts));
     if (ranges.underReplicated() > 0) {
       String text = counted(ranges.underReplicated()) + " too few live replicas";
       problems.add(new Problem(WARNING, "under_replicated_ranges", null, text));
@@ -150,6 +158,27 @@ public record Overview(
     }
   }
 
+  /// One problem for each link, though both of its ends may take a detour.
+  static List<Problem> detours(List<Detour> detours) {
+    Set<Set<Integer>> links = new HashSet<>();
+    List<Problem> problems = new ArrayList<>();
+    for (Detour it : detours) {
+      if (links.add(Set.of(it.from(), it.to()))) {
+        String text =
+            String.format(
+                Locale.ROOT,
+                "The link between nodes %d and %d is %s, so their messages pass through node %d."
+                    + " Check the network and the firewalls between them",
+                it.from(),
+                it.to(),
+                it.cause().equals("slow") ? "slow" : "down",
+                it.via());
+        problems.add(new Problem(WARNING, "detour", it.from(), text));
+      }
+    }
+    return problems;
+  }
+
   private static String counted(int ranges) {
     return ranges == 1 ? "1 range has" : ranges + " ranges have";
   }
@@ -181,7 +210,8 @@ public record Overview(
         whole(figure(figures, NodeFigures::diskFreeBytes)),
         whole(figure(figures, NodeFigures::heapBytes)),
         whole(figure(figures, NodeFigures::heapMaxBytes)),
-        setup == null ? null : setup.encrypted());
+        setup == null ? null : setup.encrypted(),
+        NodeResources.of(id, sight.figures(), charts));
   }
 
   private static double figure(@Nullable NodeFigures figures, ToDoubleFunction<NodeFigures> which) {

@@ -5,20 +5,30 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The answers that come from SQL views. Every query has the name `massif_console` in it, by which
 /// the list of statements leaves it out. SHOW SCHEDULES has no place for a name.
 public final class SqlAnswers {
+  /// The endings of the names of the views that cover a recent period.
+  public static final List<String> PERIODS = List.of("5min", "1h", "24h");
+
   private static final String STATEMENTS =
       """
       SELECT queryid::text AS queryid, query, user_name AS "user", database_name AS database,
              calls, errors, retries, "rows", total_time AS total_ms, mean_time AS mean_ms,
              max_time AS max_ms, lock_time AS lock_ms, consensus_time AS consensus_ms,
              oracle_time AS oracle_ms, last_run, last_error, to_json(nodes) AS nodes, plan
-      FROM massif_internal.massif_statements AS massif_console
+      FROM massif_internal.:view AS massif_console
       WHERE strpos(query, 'massif_console') = 0 AND query <> 'SHOW SCHEDULES'
       ORDER BY total_time DESC LIMIT 200\
+      """;
+
+  private static final String FULL_TEXT =
+      """
+      SELECT query FROM massif_internal.massif_statement_texts AS massif_console
+      WHERE queryid = ':id' LIMIT 1\
       """;
 
   private static final String SESSIONS =
@@ -26,7 +36,7 @@ public final class SqlAnswers {
       SELECT * FROM (
         SELECT pid, pid >> 20 AS node, usename AS "user", datname AS database,
                application_name AS application, client_addr AS client, state,
-               wait_event_type, wait_event, query, backend_start AS started,
+               wait_event_type, wait_event, query, query_id::text AS queryid, backend_start AS started,
                xact_start AS transaction_started, query_start AS query_started,
                to_json(pg_blocking_pids(pid)) AS blocked_by
         FROM pg_stat_activity) AS massif_console
@@ -101,6 +111,15 @@ public final class SqlAnswers {
       ORDER BY 2, 3\
       """;
 
+  private static final String VIEWS =
+      """
+      SELECT nspname AS schema_name, relname AS view_name, c.oid AS view_id,
+             pg_get_userbyid(relowner) AS owner
+      FROM pg_class AS c JOIN pg_namespace AS massif_console ON massif_console.oid = relnamespace
+      WHERE relkind = 'v' AND nspname NOT IN ('pg_catalog', 'information_schema', 'massif_internal')
+      ORDER BY 1, 2\
+      """;
+
   private final ViewerSession session;
 
   /// Tables and how they are used; [TableSizes] adds their sizes.
@@ -116,8 +135,27 @@ public final class SqlAnswers {
     this.session = session;
   }
 
-  public Object statements() {
-    return answer("statements", session.query(STATEMENTS));
+  /// @param period one of [#PERIODS], or null for all runs since the last reset
+  public Object statements(@Nullable String period) {
+    String view = period == null ? "massif_statements" : "massif_statements_" + period;
+    return answer("statements", session.query(STATEMENTS.replace(":view", view)));
+  }
+
+  /// @param query null if the statement is not shortened, is not kept, or is hidden from the role
+  public record FullText(@Nullable Object query, List<String> notices) {}
+
+  public FullText fullText(long queryId) {
+    var rows = session.query(FULL_TEXT.replace(":id", Long.toString(queryId)));
+    return new FullText(rows.isEmpty() ? null : rows.getFirst().get("query"), session.notices());
+  }
+
+  public Object views() {
+    return answer("views", session.query(VIEWS));
+  }
+
+  /// Empty if the session's database has no such table or view.
+  public Optional<TableDefinition> definition(long tableId) {
+    return new DefinitionQueries(session, tableId).read();
   }
 
   public Object sessions() {

@@ -71,6 +71,7 @@ public final class TableSizes {
       row.put("table_bytes", null);
       row.put("index_bytes", null);
       row.put("ranges", place == null ? null : place.ranges);
+      row.put("partitioned", place != null && place.table.isPartitioned());
       if (place != null && !place.unavailable) {
         open.add(new Listed(row, place));
       }

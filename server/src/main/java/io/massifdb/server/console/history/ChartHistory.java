@@ -6,8 +6,10 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,14 @@ public final class ChartHistory {
   private static final long RECENT_MILLIS = Duration.ofMinutes(10).toMillis();
   private static final long OLDER_STEP_MILLIS = 30_000;
   private static final int POINTS_MAX = 600;
+
+  /// A little less than the time between two samples while nobody looks.
+  private static final long STEP_MILLIS = 9_500;
+
+  /// A busy node may miss a sample or two. After a longer silence, nothing is known about it.
+  private static final long STALE_MILLIS = 5_000;
+
+  private static final long GAP_MILLIS = 35_000;
 
   private final Deque<Sample> older = new ArrayDeque<>();
   private final Deque<Sample> recent = new ArrayDeque<>();
@@ -87,6 +97,75 @@ public final class ChartHistory {
     var newest = recent.descendingIterator();
     Sample last = newest.next();
     return point(newest.next(), last, node).statements();
+  }
+
+  /// What the nodes used between two samples. A node that missed one of them is absent.
+  public record ResourcePoint(long time, Map<NodeId, ResourceUse> nodes) {}
+
+  /// As [#points], for each node's resources.
+  public List<ResourcePoint> resources(Duration period) {
+    List<Sample> samples = samples(period.toMillis());
+    List<ResourcePoint> points = new ArrayList<>();
+    for (int i = 1; i < samples.size(); i++) {
+      Sample before = samples.get(i - 1);
+      Sample after = samples.get(i);
+      Map<NodeId, ResourceUse> uses = new HashMap<>();
+      for (NodeId node : after.nodes().keySet()) {
+        use(before, after, node).ifPresent(use -> uses.put(node, use));
+      }
+      points.add(new ResourcePoint(after.time(), uses));
+    }
+    return points;
+  }
+
+  /// A node's use in up to `count` consecutive steps of about ten seconds, the latest first. They
+  /// end at its restart or a long silence.
+  public synchronized List<ResourceUse> latestSteps(NodeId node, int count) {
+    return latestSteps(node, count, STEP_MILLIS);
+  }
+
+  /// A node's use in the last few seconds; empty for one that did not answer the last time.
+  public synchronized Optional<ResourceUse> currentUse(NodeId node) {
+    if (recent.isEmpty() || !recent.getLast().nodes().containsKey(node)) {
+      return Optional.empty();
+    }
+    return latestSteps(node, 1, STEP_MILLIS / 2).stream()
+        .findFirst()
+        .or(() -> latestSteps(node, 1, 1).stream().findFirst());
+  }
+
+  private List<ResourceUse> latestSteps(NodeId node, int count, long stepMillis) {
+    List<ResourceUse> steps = new ArrayList<>();
+    Sample end = null;
+    for (Sample sample : recent.reversed()) {
+      long age = (end == null ? recent.getLast() : end).time() - sample.time();
+      if (steps.size() == count || age > (end == null ? STALE_MILLIS : GAP_MILLIS)) {
+        break;
+      }
+      if (sample.nodes().containsKey(node) && (end == null || age >= stepMillis)) {
+        if (end != null) {
+          Optional<ResourceUse> use = use(sample, end, node);
+          if (use.isEmpty()) {
+            break;
+          }
+          steps.add(use.get());
+        }
+        end = sample;
+      }
+    }
+    return steps;
+  }
+
+  private static Optional<ResourceUse> use(Sample before, Sample after, NodeId node) {
+    NodeFigures first = before.nodes().get(node);
+    NodeFigures last = after.nodes().get(node);
+    if (first == null
+        || last == null
+        || Double.compare(first.startedSeconds(), last.startedSeconds()) != 0) {
+      return Optional.empty();
+    }
+    double seconds = (after.time() - before.time()) / 1000.0;
+    return Optional.of(ResourceUse.between(first.resources(), last.resources(), seconds));
   }
 
   private synchronized List<Sample> samples(long periodMillis) {

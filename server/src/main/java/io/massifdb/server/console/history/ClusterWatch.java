@@ -46,7 +46,8 @@ public final class ClusterWatch implements AutoCloseable {
       List<NodeDescriptor> members,
       RangeMap map,
       Map<NodeId, NodeFigures> figures,
-      Map<NodeId, NodeSetup> setups) {}
+      Map<NodeId, NodeSetup> setups,
+      List<Detour> detours) {}
 
   /// @param viewpoint the node that asks the others
   public ClusterWatch(Supplier<Node> viewpoint) {
@@ -131,7 +132,8 @@ public final class ClusterWatch implements AutoCloseable {
             map.count(RangeHealth.State.UNAVAILABLE),
             map.count(RangeHealth.State.UNDER_REPLICATED)));
     Observation sight =
-        new Observation(report.members(), map, figures, each(metrics, NodeSetup::of));
+        new Observation(
+            report.members(), map, figures, each(metrics, NodeSetup::of), Detour.of(metrics));
     publish(sight);
     return sight;
   }
@@ -140,7 +142,12 @@ public final class ClusterWatch implements AutoCloseable {
     Map<NodeId, MetricValues> answers = new HashMap<>();
     node.clusterMetrics()
         .gather(
-            Stream.concat(Stream.of(NodeFigures.metrics()), NodeSetup.METRICS.stream())
+            Stream.of(
+                    List.of(NodeFigures.metrics()),
+                    NodeSetup.METRICS,
+                    ResourceCounters.METRICS,
+                    Detour.METRICS)
+                .flatMap(List::stream)
                 .toArray(String[]::new))
         .forEach((member, values) -> values.ifPresent(it -> answers.put(member, it)));
     return answers;

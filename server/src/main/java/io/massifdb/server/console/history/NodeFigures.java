@@ -15,7 +15,8 @@ public record NodeFigures(
     double diskFreeBytes,
     double heapBytes,
     double heapMaxBytes,
-    double startedSeconds) {
+    double startedSeconds,
+    ResourceCounters resources) {
   private static final String STATEMENTS = "massif_sql_statements_total";
   private static final String TRANSACTIONS = "massif_transactions_total";
   private static final String RETRIES = "massif_transaction_restarts_total";
@@ -54,7 +55,8 @@ public record NodeFigures(
         values.sum(DISK_FREE),
         values.sum(HEAP, "area", "heap"),
         values.sum(HEAP_MAX, "area", "heap"),
-        values.sum(STARTED));
+        values.sum(STARTED),
+        ResourceCounters.of(values));
   }
 
   public double diskUsedPercent() {

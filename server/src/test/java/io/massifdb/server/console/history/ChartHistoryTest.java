@@ -3,6 +3,7 @@ package io.massifdb.server.console.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.cluster.metrics.Buckets;
+import io.massifdb.cluster.metrics.MetricValues;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.server.console.history.ChartHistory.Point;
 import io.massifdb.server.console.history.ChartHistory.Sample;
@@ -15,12 +16,15 @@ class ChartHistoryTest {
   private static final NodeId ONE = new NodeId(1);
   private static final NodeId TWO = new NodeId(2);
 
+  private static final ResourceCounters UNKNOWN =
+      ResourceCounters.of(MetricValues.parse(new byte[0]));
+
   private final ChartHistory history = new ChartHistory();
 
   private static NodeFigures after(long statements) {
     Buckets latency =
         new Buckets(new double[] {0.01, Double.POSITIVE_INFINITY}, new long[] {statements, 0});
-    return new NodeFigures(statements, 0, 0, 0, latency, 1, 100, 40, 0, 0, 0);
+    return new NodeFigures(statements, 0, 0, 0, latency, 1, 100, 40, 0, 0, 0, UNKNOWN);
   }
 
   @Test

@@ -8,14 +8,12 @@ import org.jspecify.annotations.Nullable;
 
 /// A session's row in `pg_stat_activity`. Written by the session's thread, read by any thread.
 public final class ShownActivity {
-  /// Matches `track_activity_query_size`.
-  private static final int QUERY_CHARACTERS_MAX = 1024;
-
   private static final long UNIX_TO_2000_MICROS = 946_684_800_000_000L;
 
   private final LongSupplier nowMicros;
   private final long started;
   private final StatementProgress progress = new StatementProgress();
+  private final ShortTexts shortTexts = new ShortTexts();
   private volatile String application;
   private volatile Moment moment = new Moment("", "", 0, 0, "idle");
   private volatile @Nullable Identified identified;
@@ -57,7 +55,7 @@ public final class ShownActivity {
         };
   }
 
-  /// Returns the truncated text of the running statement, or else of the last one.
+  /// Returns the shortened text of the running statement, or else of the last one.
   String query() {
     return moment.query;
   }
@@ -90,7 +88,7 @@ public final class ShownActivity {
     }
     moment =
         new Moment(
-            sql.length() > QUERY_CHARACTERS_MAX ? sql.substring(0, QUERY_CHARACTERS_MAX) : sql,
+            shortTexts.of(sql),
             sql,
             now,
             before.transactionStarted == 0 ? now : before.transactionStarted,

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /// One line of the audit log: a flat JSON object. Immutable. Callers keep secrets out of it.
 public final class AuditEvent {
-  private static final int VALUE_CHARS_MAX = 4096;
+  static final int VALUE_CHARS_MAX = 4096;
   private static final DateTimeFormatter TIME =
       new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
 

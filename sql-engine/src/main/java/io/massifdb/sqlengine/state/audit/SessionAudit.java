@@ -3,6 +3,7 @@ package io.massifdb.sqlengine.state.audit;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlengine.state.audit.AuditEvent.Kind;
+import io.massifdb.sqlfrontend.lexer.Abridgement;
 import io.massifdb.sqlfrontend.lexer.Redaction;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Utility;
@@ -82,7 +83,13 @@ public final class SessionAudit {
   private AuditEvent event(Kind kind, @Nullable String text) {
     return identify
         .apply(AuditEvent.of(kind))
-        .with("statement", text == null ? null : Redaction.redact(text).orElse(null));
+        .with(
+            "statement",
+            text == null
+                ? null
+                : Redaction.redact(text)
+                    .map(it -> Abridgement.of(it, AuditEvent.VALUE_CHARS_MAX))
+                    .orElse(null));
   }
 
   public int mark() {

@@ -16,7 +16,6 @@ import io.massifdb.systemcatalog.state.StatementCost;
 import io.massifdb.systemcatalog.state.StatisticsPort;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,7 +37,10 @@ public final class SessionStatistics implements StatisticsPort {
   private boolean asked;
   private @Nullable Counts relations;
   private @Nullable Counts databases;
-  private final Map<Detail, Statements> statements = new EnumMap<>(Detail.class);
+  private @Nullable List<FullText> fullTexts;
+
+  /// By question. Those of the two topics differ in their second number.
+  private final Map<List<Long>, Statements> statements = new HashMap<>();
 
   /// @param warnings receives a view's name and a description of the nodes missing from it, or null
   public SessionStatistics(
@@ -65,6 +67,7 @@ public final class SessionStatistics implements StatisticsPort {
     asked = false;
     relations = null;
     databases = null;
+    fullTexts = null;
     statements.clear();
   }
 
@@ -111,17 +114,37 @@ public final class SessionStatistics implements StatisticsPort {
 
   @Override
   public Statements statements(String view, Detail detail) {
-    return statements.computeIfAbsent(detail, _ -> gather(view, detail));
-  }
-
-  private Statements gather(String view, Detail detail) {
     List<Long> wanted =
         List.of(
             detail == Detail.NO_ENTRIES ? 0L : 1L, detail == Detail.ENTRIES_AND_PLANS ? 1L : 0L);
+    return statements.computeIfAbsent(wanted, _ -> gather(view, UsageCodec.STATEMENTS, wanted));
+  }
+
+  @Override
+  public List<StatementCost> recentStatements(String view, Duration period, boolean withPlans) {
+    List<Long> wanted = List.of(withPlans ? 1L : 0L, period.toSeconds());
+    return statements
+        .computeIfAbsent(wanted, _ -> gather(view, UsageCodec.RECENT_STATEMENTS, wanted))
+        .entries();
+  }
+
+  @Override
+  public List<FullText> fullTexts(String view) {
+    if (fullTexts == null) {
+      Map<StatementCost.Key, FullText> texts = new LinkedHashMap<>();
+      for (byte[] answer : ask(view, UsageCodec.STATEMENT_TEXTS, List.of())) {
+        UsageCodec.texts(answer).forEach(text -> texts.putIfAbsent(text.key(), text));
+      }
+      fullTexts = List.copyOf(texts.values());
+    }
+    return fullTexts;
+  }
+
+  private Statements gather(String view, String topic, List<Long> wanted) {
     Map<StatementCost.Key, StatementCost> costs = new LinkedHashMap<>();
     long evictions = 0;
     long resetMicros = 0;
-    for (byte[] answer : ask(view, UsageCodec.STATEMENTS, wanted)) {
+    for (byte[] answer : ask(view, topic, wanted)) {
       Statements ofNode = UsageCodec.statements(answer);
       ofNode.entries().forEach(cost -> costs.merge(cost.key(), cost, StatementCost::plus));
       evictions += ofNode.evictions();

@@ -12,6 +12,7 @@ import io.massifdb.sqlengine.state.peers.NodeQuestions;
 import io.massifdb.sqlengine.state.statistics.StatisticsStore;
 import io.massifdb.systemcatalog.state.Counter;
 import io.massifdb.systemcatalog.state.StatementCost;
+import io.massifdb.systemcatalog.state.StatisticsPort.FullText;
 import io.massifdb.systemcatalog.state.StatisticsPort.Statements;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -141,7 +142,11 @@ public final class NodeUsage {
         case UsageCodec.RELATIONS ->
             UsageCodec.figures(figures(counters.relations(asked.getFirst())));
         case UsageCodec.STATEMENTS ->
-            UsageCodec.statements(statements(asked.get(0) != 0, asked.get(1) != 0));
+            UsageCodec.statements(statements(asked.get(0) != 0, asked.get(1) != 0, null));
+        case UsageCodec.RECENT_STATEMENTS ->
+            UsageCodec.statements(
+                statements(true, asked.get(0) != 0, Duration.ofSeconds(asked.get(1))));
+        case UsageCodec.STATEMENT_TEXTS -> UsageCodec.texts(fullTexts());
         case UsageCodec.RESET_COUNTERS -> resetCounters(asked.get(0), asked.get(1));
         case UsageCodec.RESET_STATEMENTS ->
             resetStatements(new StatementCost.Key(asked.get(0), asked.get(1), asked.get(2)));
@@ -165,14 +170,22 @@ public final class NodeUsage {
     return figures;
   }
 
-  private Statements statements(boolean withEntries, boolean withPlans) {
+  /// @param period null for all runs since the last reset
+  private Statements statements(boolean withEntries, boolean withPlans, @Nullable Duration period) {
     record Read(StatementCost cost, @Nullable PhysicalPlan plan) {}
-    long zeroMicros = nowMicros() - clock.monotonicNanos() / 1000;
+    long nowNanos = clock.monotonicNanos();
+    long zeroMicros = nowMicros() - nowNanos / 1000;
     List<Read> all = new ArrayList<>();
     if (withEntries) {
-      statements
-          .all()
-          .forEach(it -> all.add(new Read(it.cost(self.value(), zeroMicros), it.plan())));
+      for (StatementEntry entry : statements.all()) {
+        StatementCost cost =
+            period == null
+                ? entry.cost(self.value(), zeroMicros)
+                : entry.costSince(nowNanos - period.toNanos(), self.value(), zeroMicros);
+        if (cost != null) {
+          all.add(new Read(cost, entry.plan()));
+        }
+      }
     }
     all.sort(Comparator.comparingDouble(it -> -it.cost().whole().total()));
     List<StatementCost> costs = new ArrayList<>(all.size());
@@ -182,6 +195,17 @@ public final class NodeUsage {
       costs.add(plan != null && plansLeft-- > 0 ? read.cost().withPlan(json(plan)) : read.cost());
     }
     return new Statements(costs, statements.evictions(), statementsResetMicros);
+  }
+
+  private List<FullText> fullTexts() {
+    List<FullText> texts = new ArrayList<>();
+    for (StatementEntry entry : statements.all()) {
+      String text = entry.fullText();
+      if (text != null) {
+        texts.add(new FullText(entry.key, text));
+      }
+    }
+    return texts;
   }
 
   private String json(PhysicalPlan plan) {

@@ -19,6 +19,7 @@ final class StatementEntry {
   private final Durations planning = new Durations();
   private final Durations execution = new Durations();
   private final Durations whole = new Durations();
+  private final RecentRuns recent = new RecentRuns();
   private long rows;
   private long errors;
   private long retries;
@@ -36,6 +37,7 @@ final class StatementEntry {
   private volatile @Nullable PhysicalPlan plan;
   private long planBytes;
   private volatile boolean dropped;
+  private volatile @Nullable String fullText;
 
   StatementEntry(StatementCost.Key key, String user, String query) {
     this.key = key;
@@ -63,11 +65,16 @@ final class StatementEntry {
       long wholeBefore,
       long executionBefore) {
     long executionNanos = run.nanos() - run.planningNanos();
+    long endedNanos = run.startedNanos() + run.nanos();
     lock.lock();
     try {
       if (run.isRemainder() && whole.isEmpty()) {
         return; // its statement was reset or evicted
       }
+      if (!run.isRemainder() && recent.needsSlice(endedNanos)) {
+        recent.beginSlice(endedNanos, sums());
+      }
+      recent.ran(endedNanos, wholeBefore + run.nanos());
       if (run.isRemainder()) {
         whole.extend(wholeBefore, run.nanos());
         execution.extend(executionBefore, error == null ? executionNanos : 0);
@@ -87,7 +94,7 @@ final class StatementEntry {
       lockNanos += run.lockNanos();
       consensusNanos += run.consensusNanos();
       oracleNanos += run.oracleNanos();
-      lastRunNanos = run.startedNanos() + run.nanos();
+      lastRunNanos = endedNanos;
       worth += run.nanos();
     } finally {
       lock.unlock();
@@ -120,6 +127,24 @@ final class StatementEntry {
       plan = dropped ? null : latest;
       planBytes = plan == null ? 0 : bytes;
       return planBytes - before;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// The text of a statement that is too long for its [StatementCost]; null if it is not kept.
+  @Nullable String fullText() {
+    return fullText;
+  }
+
+  /// Replaces the kept text, and returns the change in retained characters.
+  int keepText(@Nullable String text) {
+    lock.lock();
+    try {
+      String before = fullText;
+      String after = dropped ? null : text;
+      fullText = after;
+      return (after == null ? 0 : after.length()) - (before == null ? 0 : before.length());
     } finally {
       lock.unlock();
     }
@@ -159,8 +184,7 @@ final class StatementEntry {
           planning.timing(),
           execution.timing(),
           runs,
-          new StatementCost.Totals(
-              rows, errors, retries, temporaryBytes, lockNanos, consensusNanos, oracleNanos),
+          totals(),
           ran ? zeroMicros + lastRunNanos / 1000 : 0,
           lastError,
           ran ? List.of(nodeId) : List.of(),
@@ -168,5 +192,42 @@ final class StatementEntry {
     } finally {
       lock.unlock();
     }
+  }
+
+  /// As [#cost], for the runs that ended from `sinceNanos` on; null if there are none. Of the
+  /// timings, it fills only the counts and the total and maximum of whole runs.
+  @Nullable StatementCost costSince(long sinceNanos, long nodeId, long zeroMicros) {
+    lock.lock();
+    try {
+      RecentRuns.Period period = recent.since(sinceNanos, sums());
+      if (period == null) {
+        return null;
+      }
+      RecentRuns.Sums sums = period.sums();
+      return new StatementCost(
+          key,
+          user,
+          query,
+          new Timing(0, 0, 0, 0, 0),
+          new Timing(sums.calls(), 0, 0, 0, 0),
+          new Timing(sums.runs(), sums.millis(), 0, period.longestNanos() / 1e6, 0),
+          sums.totals(),
+          zeroMicros + lastRunNanos / 1000,
+          sums.totals().errors() > 0 ? lastError : null,
+          List.of(nodeId),
+          null);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private RecentRuns.Sums sums() {
+    Timing runs = whole.timing();
+    return new RecentRuns.Sums(execution.timing().count(), runs.count(), runs.total(), totals());
+  }
+
+  private StatementCost.Totals totals() {
+    return new StatementCost.Totals(
+        rows, errors, retries, temporaryBytes, lockNanos, consensusNanos, oracleNanos);
   }
 }

@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/// The statements that this node has run, bounded in number and in the memory of their plans.
-/// Finding the entry of a known text allocates nothing. Thread-safe.
+/// The statements that this node has run, bounded in number and in the memory of their plans and
+/// texts. Finding the entry of a known text allocates nothing. Thread-safe.
 final class StatementRegistry {
   static final int ENTRIES_MAX = 5000;
   private static final int EVICTED_AT_ONCE = ENTRIES_MAX / 20;
@@ -26,6 +26,8 @@ final class StatementRegistry {
   /// A longer text is assumed to be a one-off bulk load, so neither it nor its plan is kept.
   private static final int TEXT_CHARACTERS_MAX = 32 << 10;
 
+  static final long FULL_TEXT_CHARACTERS_MAX = 4 << 20;
+
   private static final long KNOWN_CHARACTERS_MAX = 1 << 20;
   private static final int KNOWN_CHARACTERS_MIN = 128;
 
@@ -33,6 +35,7 @@ final class StatementRegistry {
   private final Map<String, Known> known = new ConcurrentHashMap<>();
   private final AtomicLong knownCharacters = new AtomicLong();
   private final AtomicLong planBytes = new AtomicLong();
+  private final AtomicLong fullTextCharacters = new AtomicLong();
   private final AtomicLong evictions = new AtomicLong();
   private final ReentrantLock makingRoom = new ReentrantLock();
 
@@ -54,8 +57,7 @@ final class StatementRegistry {
         || entry.isDropped()
         || entry.key.userId() != userId
         || entry.key.databaseId() != databaseId) {
-      entry =
-          entry(new StatementCost.Key(userId, databaseId, text.text.id()), user, text.text.text());
+      entry = entry(new StatementCost.Key(userId, databaseId, text.text.id()), user, text.text);
       text.last = entry;
     }
     return entry;
@@ -77,15 +79,17 @@ final class StatementRegistry {
     return text;
   }
 
-  private StatementEntry entry(StatementCost.Key key, String user, String query) {
+  private StatementEntry entry(StatementCost.Key key, String user, NormalizedText text) {
     StatementEntry entry = entries.get(key);
     if (entry != null) {
       return entry;
     }
-    if (entries.size() >= ENTRIES_MAX) {
+    if (entries.size() >= ENTRIES_MAX || fullTextCharacters.get() > FULL_TEXT_CHARACTERS_MAX) {
       makeRoom();
     }
-    return entries.computeIfAbsent(key, _ -> new StatementEntry(key, user, query));
+    entry = entries.computeIfAbsent(key, _ -> new StatementEntry(key, user, text.text()));
+    fullTextCharacters.addAndGet(entry.keepText(text.fullText()));
+    return entry;
   }
 
   @SuppressWarnings("ReferenceEquality") // nearly always the same object from the plan cache
@@ -113,6 +117,10 @@ final class StatementRegistry {
       for (int i = 0; i < ranked.size() && planBytes.get() > PLAN_BYTES_MAX * 3 / 4; i++) {
         planBytes.addAndGet(ranked.get(i).keep(null, 0));
       }
+      long textsKept = FULL_TEXT_CHARACTERS_MAX * 3 / 4;
+      for (int i = 0; i < ranked.size() && fullTextCharacters.get() > textsKept; i++) {
+        fullTextCharacters.addAndGet(ranked.get(i).keepText(null));
+      }
     } finally {
       makingRoom.unlock();
     }
@@ -130,6 +138,7 @@ final class StatementRegistry {
   private void drop(StatementEntry entry) {
     entries.remove(entry.key, entry);
     planBytes.addAndGet(entry.drop());
+    fullTextCharacters.addAndGet(entry.keepText(null));
   }
 
   void reset(StatementCost.Key which) {

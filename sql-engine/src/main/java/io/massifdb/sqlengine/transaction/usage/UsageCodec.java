@@ -1,10 +1,13 @@
 package io.massifdb.sqlengine.transaction.usage;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.massifdb.sqlengine.state.peers.Wire;
 import io.massifdb.systemcatalog.state.Counter;
 import io.massifdb.systemcatalog.state.Counts;
 import io.massifdb.systemcatalog.state.StatementCost;
 import io.massifdb.systemcatalog.state.StatementCost.Totals;
+import io.massifdb.systemcatalog.state.StatisticsPort.FullText;
 import io.massifdb.systemcatalog.state.StatisticsPort.Statements;
 import io.massifdb.systemcatalog.state.Timing;
 import java.io.DataInputStream;
@@ -18,6 +21,8 @@ public final class UsageCodec {
   public static final String DATABASES = "usage.databases";
   public static final String RELATIONS = "usage.relations";
   public static final String STATEMENTS = "usage.statements";
+  public static final String RECENT_STATEMENTS = "usage.recent-statements";
+  public static final String STATEMENT_TEXTS = "usage.statement-texts";
   public static final String RESET_COUNTERS = "usage.reset-counters";
   public static final String RESET_STATEMENTS = "usage.reset-statements";
   static final String ANALYZED = "usage.analyzed";
@@ -29,6 +34,8 @@ public final class UsageCodec {
           DATABASES,
           RELATIONS,
           STATEMENTS,
+          RECENT_STATEMENTS,
+          STATEMENT_TEXTS,
           RESET_COUNTERS,
           RESET_STATEMENTS,
           ANALYZED,
@@ -93,10 +100,35 @@ public final class UsageCodec {
         in -> new Statements(Wire.readList(in, UsageCodec::cost), in.readLong(), in.readLong()));
   }
 
+  static byte[] texts(List<FullText> texts) {
+    return Wire.bytes(out -> Wire.writeList(texts, out, UsageCodec::write));
+  }
+
+  public static List<FullText> texts(byte[] bytes) {
+    return Wire.read(bytes, in -> Wire.readList(in, UsageCodec::text));
+  }
+
+  private static void write(FullText text, DataOutputStream out) throws IOException {
+    write(text.key(), out);
+    Wire.writeBytes(text.query().getBytes(UTF_8), out);
+  }
+
+  private static FullText text(DataInputStream in) throws IOException {
+    return new FullText(key(in), new String(Wire.readBytes(in), UTF_8));
+  }
+
+  private static void write(StatementCost.Key key, DataOutputStream out) throws IOException {
+    out.writeLong(key.userId());
+    out.writeLong(key.databaseId());
+    out.writeLong(key.queryId());
+  }
+
+  private static StatementCost.Key key(DataInputStream in) throws IOException {
+    return new StatementCost.Key(in.readLong(), in.readLong(), in.readLong());
+  }
+
   private static void write(StatementCost cost, DataOutputStream out) throws IOException {
-    out.writeLong(cost.key().userId());
-    out.writeLong(cost.key().databaseId());
-    out.writeLong(cost.key().queryId());
+    write(cost.key(), out);
     out.writeUTF(cost.user());
     out.writeUTF(cost.query());
     write(cost.planning(), out);
@@ -111,7 +143,7 @@ public final class UsageCodec {
 
   private static StatementCost cost(DataInputStream in) throws IOException {
     return new StatementCost(
-        new StatementCost.Key(in.readLong(), in.readLong(), in.readLong()),
+        key(in),
         in.readUTF(),
         in.readUTF(),
         timing(in),

@@ -44,6 +44,20 @@ class StatementRegistryTest {
   }
 
   @Test
+  void fullTextsAreGivenUpBeforeTheyTakeTooMuchRoom() {
+    String columns = "a_long_name, ".repeat(2000);
+    for (int i = 0; i < 400; i++) {
+      entry("SELECT " + columns + "c" + i).planned(i == 0 ? 1_000_000_000 : 1);
+    }
+    assertThat(registry.all())
+        .hasSize(400)
+        .filteredOn(it -> it.fullText() != null)
+        .hasSizeBetween(
+            100, (int) (StatementRegistry.FULL_TEXT_CHARACTERS_MAX / columns.length()) + 1)
+        .contains(entry("SELECT " + columns + "c0"));
+  }
+
+  @Test
   void aResetDropsWhatItNamesAndCountingBeginsAnew() {
     StatementEntry one = entry("SELECT a");
     StatementEntry other = entry("SELECT b");

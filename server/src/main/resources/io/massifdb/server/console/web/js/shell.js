@@ -6,6 +6,7 @@ import { Demo } from './pages/demo.js';
 import { Jobs } from './pages/jobs.js';
 import { Overview } from './pages/overview.js';
 import { Ranges } from './pages/ranges.js';
+import { Resources } from './pages/resources.js';
 import { Sessions } from './pages/sessions.js';
 import { Slots } from './pages/slots.js';
 import { Statements } from './pages/statements.js';
@@ -20,6 +21,7 @@ import { Component, createRef, h } from './view.js';
 
 const PAGES = [
   { id: 'overview', title: 'Overview', view: Overview, about: 'Health and load of the cluster' },
+  { id: 'resources', title: 'Resources', view: Resources, about: 'Processors, memory, disks and network of each node' },
   { id: 'ranges', title: 'Ranges', view: Ranges, about: 'Where the data lives, now and earlier' },
   { id: 'statements', title: 'Statements', view: Statements, about: 'What costs time, over all nodes' },
   { id: 'sessions', title: 'Sessions', view: Sessions, about: 'Who is connected, and who waits for whom' },

@@ -37,7 +37,7 @@ export class Chart extends Component {
   }
 
   build = () => {
-    const { lines, format, axis = format, max, whole } = this.props;
+    const { lines, format, axis = format, max, whole, steps } = this.props;
     const look = { stroke: colour('muted'), font: `11px ${getComputedStyle(document.body).fontFamily}`, ticks: { show: false } };
     this.plot?.destroy();
     this.plot = new uPlot({
@@ -48,12 +48,12 @@ export class Chart extends Component {
       cursor: { y: false, drag: { x: false }, sync: { key: 'time' } },
       scales: {
         x: { range: (_, first, last) => (last == null ? [null, null] : timeRange(first, this.props.data.time.at(-1))) },
-        y: { range: (_, _low, high) => [0, max ?? Math.max(whole ? 2 : 0, (high || 1) * 1.15)] },
+        y: { range: (_, _low, high) => [0, max ?? Math.max(whole || steps ? 2 : 0, (high || 1) * 1.15)] },
       },
       axes: [
         { ...look, grid: { show: false }, size: 26, space: 80, values: timeLabels },
         {
-          ...look, grid: { stroke: colour('line'), width: 1 }, size: 58, space: 28,
+          ...look, grid: { stroke: colour('line'), width: 1 }, size: 58, space: 28, ...(steps && { incrs: steps }),
           values: (_, ticks) => ticks.map((tick) => (whole && !Number.isInteger(tick) ? '' : axis(tick))),
         },
       ],

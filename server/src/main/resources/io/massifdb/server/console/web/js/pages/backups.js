@@ -2,10 +2,10 @@
 import { ago, dateAndClock, duration, sentence } from '../format.js';
 import { badge, card, figures, twoLines } from '../parts/blocks.js';
 import { poll } from '../parts/poll.js';
-import { sqlExcerpt } from '../parts/sql.js';
 import { empty, loaded } from '../parts/states.js';
 import { lastBackupFigure, schedulesFigure } from '../parts/summaries.js';
 import { table } from '../parts/table.js';
+import { expandable } from '../statements/full-text.js';
 import { h } from '../view.js';
 import { JOB_TONES, jobTable } from './jobs.js';
 
@@ -59,7 +59,7 @@ function nextRun(time, now) {
 
 function statement({ command, last_error: error, cleanup_error: cleanup }) {
   return [
-    sqlExcerpt(command),
+    expandable(command),
     error && h('p.error.small', error),
     cleanup && h('p.error.small', `Old backups were not deleted: ${cleanup}`),
   ];

@@ -2,9 +2,9 @@
 import { count, dateAndClock, percent, plural, sentence, since } from '../format.js';
 import { badge, card, meter, twoLines } from '../parts/blocks.js';
 import { poll } from '../parts/poll.js';
-import { sqlExcerpt } from '../parts/sql.js';
 import { empty, loaded } from '../parts/states.js';
 import { table } from '../parts/table.js';
+import { expandable } from '../statements/full-text.js';
 import { h } from '../view.js';
 import { subscriptionsCard } from './subscriptions.js';
 
@@ -25,7 +25,7 @@ export function jobTable(jobs, now, whenEmpty) {
     whenEmpty,
     columns: [
       { title: 'Job', value: (job) => job.kind, cell: (job) => twoLines(h('strong', job.kind), target(job)) },
-      { title: 'Statement', wide: true, cell: (job) => [sqlExcerpt(job.statement), job.error && h('p.error.small', job.error)] },
+      { title: 'Statement', wide: true, cell: (job) => [expandable(job.statement), job.error && h('p.error.small', job.error)] },
       { title: 'Status', value: (job) => job.status, cell: (job) => twoLines(badge(sentence(job.status), JOB_TONES[job.status]), job.phase) },
       { title: 'Progress', value: (job) => job.fraction, cell: progress },
       { title: 'Started', value: (job) => job.started, cell: (job) => twoLines(dateAndClock(job.started), time(job, now)) },

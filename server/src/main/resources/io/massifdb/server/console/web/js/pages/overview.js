@@ -1,27 +1,29 @@
 // Health at a glance, the charts, and the nodes.
-import { withQuery } from '../api.js';
 import { CONNECTIONS, DISK, ERRORS, LATENCY, RANGES_AT_RISK, THROUGHPUT } from '../charts/catalog.js';
 import { Chart } from '../charts/chart.js';
+import { historySection } from '../charts/history.js';
 import { bytes, count, percent, plural, rate, since, sum } from '../format.js';
-import { card, choice, figures, meter, twoLines } from '../parts/blocks.js';
+import { card, figures, meter, twoLines } from '../parts/blocks.js';
 import { healthBanner, isMember, nodeBadge } from '../parts/health.js';
-import { poll } from '../parts/poll.js';
 import { loaded } from '../parts/states.js';
 import { lastBackupFigure, schedulesFigure, slotsFigure } from '../parts/summaries.js';
 import { table } from '../parts/table.js';
-import { setParams } from '../router.js';
+import { detourCard } from '../resources/detours.js';
+import { loadCard } from '../resources/load.js';
+import { link } from '../router.js';
 import { h } from '../view.js';
 
 const CHARTS = [THROUGHPUT, LATENCY, ERRORS, CONNECTIONS, RANGES_AT_RISK, DISK];
 const LOCALITY = { title: 'Zone, region', value: ({ region, zone }) => `${region} ${zone}`, cell: ({ region, zone }) => twoLines(zone, region) };
-const WINDOWS = [['10', '10 min'], ['60', '1 h'], ['180', '3 h'], ['360', '6 h']];
 
 export function Overview({ params, overview }) {
   return loaded(overview, (cluster) => [
     healthBanner(cluster),
+    detourCard(cluster),
     summary(cluster),
     figures(lastBackupFigure(cluster), schedulesFigure(cluster), slotsFigure(cluster)),
-    charts(cluster.nodes.filter(isMember), params),
+    loadCard(cluster, h('a', { href: link('resources') }, 'Over time')),
+    historySection('charts', cluster.nodes.filter(isMember), params, (data) => CHARTS.map((chart) => h(Chart, { ...chart, data }))),
     card({ name: 'nodes', title: 'Nodes' }, nodeTable(cluster)),
   ]);
 }
@@ -47,19 +49,6 @@ function rangeTrouble({ unavailable, under_replicated: underReplicated }) {
   if (unavailable) return { detail: `${count(unavailable)} unavailable`, tone: 'critical' };
   if (underReplicated) return { detail: `${count(underReplicated)} under-replicated`, tone: 'warning' };
   return { detail: 'all available' };
-}
-
-function charts(nodes, { minutes = '10', node = '' }) {
-  return h('section.stack', { id: 'charts', 'aria-label': 'History' },
-    h('header.section-head',
-      h('h2', 'History'),
-      h('div.tools',
-        h('select', { 'aria-label': 'Node', value: node, onChange: (event) => setParams({ node: event.target.value }) },
-          h('option', { value: '' }, 'All nodes'),
-          nodes.map(({ id }) => h('option', { value: id }, `Node ${id}`))),
-        choice('Time shown', WINDOWS, minutes, (chosen) => setParams({ minutes: chosen })))),
-    poll(withQuery('charts', { minutes, node }), 2000, (answer) =>
-      loaded(answer, (data) => h('div.charts', CHARTS.map((chart) => h(Chart, { ...chart, data }))))));
 }
 
 function nodeTable({ nodes, problems, time }) {

@@ -2,12 +2,12 @@
 import { duration } from '../format.js';
 import { card, finder, matches, twoLines } from '../parts/blocks.js';
 import { poll } from '../parts/poll.js';
-import { sqlExcerpt } from '../parts/sql.js';
 import { empty, loaded } from '../parts/states.js';
 import { table } from '../parts/table.js';
 import { blockingTrees } from '../sessions/blocking.js';
 import { contentionTable } from '../sessions/contention.js';
 import { actions, stateBadge } from '../sessions/session.js';
+import { expandable } from '../statements/full-text.js';
 
 export function Sessions({ params: { find } }) {
   return poll('sessions', 2000, (answer) => loaded(answer, (data) => [
@@ -28,7 +28,7 @@ function sessionTable({ sessions, time }, find) {
       { title: 'Session', value: (s) => s.pid, cell: (s) => twoLines(s.pid, `node ${s.node}`) },
       { title: 'Client', value: (s) => s.user, cell: (s) => twoLines(`${s.user}@${s.database}`, s.application || s.client) },
       { title: 'State', value: (s) => s.state, cell: (s) => twoLines(stateBadge(s), waitEvent(s)) },
-      { title: 'Latest statement', wide: true, value: (s) => s.query, cell: (s) => sqlExcerpt(s.query) },
+      { title: 'Latest statement', wide: true, value: (s) => s.query, cell: (s) => expandable(s.query, s.queryid) },
       { title: 'Running for', value: (s) => (s.state === 'active' ? age(s.query_started) : null), format: duration },
       { title: 'Transaction', value: (s) => age(s.transaction_started), format: duration },
       { title: 'Actions', cell: actions },

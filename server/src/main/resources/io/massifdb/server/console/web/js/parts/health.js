@@ -14,6 +14,7 @@ const NODE_TONES = {
 const DETAILS = [
   [/_ranges$/, 'ranges', 'See the map'],
   [/^(backup|schedule)_/, 'backups', 'See the backups'],
+  [/^overload_/, 'resources', 'See the resources'],
   [/^slot_/, 'slots', 'See the slots'],
 ];
 
@@ -40,5 +41,5 @@ export function healthBanner({ status, problems }) {
 
 function problem({ kind, text }) {
   const [, page, label] = DETAILS.find(([kinds]) => kinds.test(kind)) ?? [];
-  return h('li', sentence(text), page && h('a', { href: link(page) }, label));
+  return h('li', { 'data-kind': kind }, sentence(text), page && h('a', { href: link(page) }, label));
 }

@@ -5,6 +5,7 @@ const CIRCLE = 'M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18z';
 
 const PATHS = {
   overview: 'M3 12h4l3-7 4 14 3-7h4',
+  resources: 'M6 6h12v12H6zM10 10h4v4h-4zM9 3v3M15 3v3M9 18v3M15 18v3M3 9h3M3 15h3M18 9h3M18 15h3',
   ranges: 'M4 5h6v5H4zM14 5h6v5h-6zM4 14h9v5H4zM17 14h3v5h-3z',
   statements: 'M4 7l5 5-5 5M12 18h8',
   sessions: 'M9 5a3 3 0 1 0 0 6 3 3 0 0 0 0-6zM3 20a6 6 0 0 1 12 0M16 5a3 3 0 0 1 0 6M18 15a6 6 0 0 1 3 5',

@@ -1,7 +1,7 @@
 // Who blocks whom: each holder of a lock, with those who wait for it below.
 import { since } from '../format.js';
-import { sqlExcerpt } from '../parts/sql.js';
 import { empty } from '../parts/states.js';
+import { expandable } from '../statements/full-text.js';
 import { h } from '../view.js';
 import { actions, stateBadge } from './session.js';
 
@@ -37,7 +37,7 @@ function entry(session, wait, now) {
       stateBadge(session),
       h('span.muted', [session.user, session.application, `node ${session.node}`].filter(Boolean).join(' · ')),
       actions(session)),
-    sqlExcerpt(session.query),
+    expandable(session.query, session.queryid),
     h('p.muted', isBlocked ? waitsFor(session, wait, now) : holds(session, now)));
 }
 

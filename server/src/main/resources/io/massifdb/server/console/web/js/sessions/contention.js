@@ -1,9 +1,9 @@
 // Waits and conflicts that have ended, with the two statements and the key.
 import { clock, duration, sentence } from '../format.js';
 import { badge, twoLines } from '../parts/blocks.js';
-import { sqlExcerpt } from '../parts/sql.js';
 import { empty } from '../parts/states.js';
 import { table } from '../parts/table.js';
+import { expandable } from '../statements/full-text.js';
 
 export function contentionTable({ events }) {
   return table({
@@ -14,8 +14,8 @@ export function contentionTable({ events }) {
       { title: 'Time', value: (event) => event.occurred_at, cell: (event) => clock(event.occurred_at) },
       { title: 'Kind', value: (event) => event.kind, cell: kind },
       { title: 'Table and key', value: (event) => event.table_name, cell: subject },
-      { title: 'Statement', wide: true, cell: (event) => sqlExcerpt(event.query) },
-      { title: 'Other statement', wide: true, cell: (event) => sqlExcerpt(event.blocking_query) },
+      { title: 'Statement', wide: true, cell: (event) => expandable(event.query) },
+      { title: 'Other statement', wide: true, cell: (event) => expandable(event.blocking_query) },
       { title: 'Waited', value: (event) => event.wait_ms, format: duration },
     ],
   });

@@ -1,7 +1,7 @@
 // One statement: its figures, its time by wait, and its plan.
 import { count, dateAndClock, duration, plural } from '../format.js';
 import { card, figures } from '../parts/blocks.js';
-import { sqlBlock } from '../parts/sql.js';
+import { fullText } from './full-text.js';
 import { planTree } from './plan.js';
 import { timeBreakdown } from './time-spent.js';
 
@@ -9,7 +9,7 @@ export function statementDetails(statement) {
   const { query, user, database, calls, rows, errors, retries, last_error: lastError } = statement;
   return [
     card({ name: 'statement', title: 'Statement', hint: `Run by ${user} in the database ${database}, last on ${dateAndClock(statement.last_run)}` },
-      sqlBlock(query)),
+      fullText(query, statement.queryid)),
     figures(
       { label: 'Total time', value: duration(statement.total_ms), detail: 'over all nodes' },
       { label: 'Mean time', value: duration(statement.mean_ms), detail: `longest ${duration(statement.max_ms)}` },
