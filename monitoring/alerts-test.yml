@@ -18,6 +18,17 @@ tests:
           - exp_labels: {severity: critical, job: massif, instance: n1}
             exp_annotations: {summary: "n1 does not answer Prometheus"}
       - {eval_time: 10m, alertname: MassifPeersLost, exp_alerts: []}
+  - name: a link that stays down, and one that is down for a moment
+    interval: 1m
+    input_series:
+      - {series: 'massif_detours{job="massif", instance="n1"}', values: '0 1x10'}
+      - {series: 'massif_detours{job="massif", instance="n2"}', values: '0 0 0 0 0 1 0x5'}
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: MassifLinkDown
+        exp_alerts:
+          - exp_labels: {severity: warning, job: massif, instance: n1}
+            exp_annotations: {summary: "n1 reaches 1 of the other nodes only through a third"}
   - name: a node that is cut off
     interval: 1m
     input_series:

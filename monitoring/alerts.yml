@@ -34,6 +34,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} cannot reach {{ $value }} members"
+      - alert: MassifLinkDown
+        expr: massif_detours > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} reaches {{ $value }} of the other nodes only through a third"
       - alert: MassifNodeStalled
         expr: max_over_time(massif_store_stalled[5m]) == 1
         labels: {severity: warning}

@@ -57,6 +57,10 @@ public final class DemoCluster implements DemoControls, AutoCloseable {
     return faults.cluster();
   }
 
+  public NodeFaults faults() {
+    return faults;
+  }
+
   /// For JDBC, with all nodes.
   public String url() {
     return cluster().nodes().stream()

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.massifdb.distribution.demo.DemoCluster;
+import io.massifdb.kvapi.NodeId;
 import io.massifdb.server.console.DemoControls.NodeAction;
 import io.massifdb.server.embedded.FreePorts;
 import io.massifdb.server.memory.ProcessMemory;
@@ -301,6 +302,22 @@ class ConsoleTest {
     browser.shows("#charts .chart", "Processors busy", "Nodes 1, 2, 3");
     browser.shows("#charts .chart:last-child", "Ping", "Node 1", "Node 3");
     screenshots("resources");
+  }
+
+  @Test
+  @Order(9)
+  void drillCutLink() throws Exception {
+    open("overview");
+    demo.faults().cable(2).cutFrom(new NodeId(3));
+    try {
+      browser.shows("#health", "The link between nodes 2 and 3 is down", "through node 1");
+      browser.shows("#detours tbody", "Node 2 Node 3 Node 1", "Node 3 Node 2 Node 1", " ago");
+      assertThat(browser.findAll("#health [data-kind=detour]")).hasSize(1);
+      screenshots("drill-cut-link");
+    } finally {
+      demo.faults().cable(2).connect();
+    }
+    browser.soon(() -> assertThat(browser.findAll("#detours")).isEmpty());
   }
 
   @Test

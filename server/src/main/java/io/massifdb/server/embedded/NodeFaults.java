@@ -104,7 +104,8 @@ public final class NodeFaults implements AutoCloseable {
     return cluster.nodes().get(places[node - 1]);
   }
 
-  private NodeNetworkFaults cable(int node) {
+  /// The faults of a node's messages, also those that [State] has no name for.
+  public NodeNetworkFaults cable(int node) {
     return cables.get(places[node - 1]);
   }
 

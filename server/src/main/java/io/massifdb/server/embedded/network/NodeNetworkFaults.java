@@ -7,7 +7,9 @@ import io.massifdb.kvapi.seam.TransportException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /// Stands between a node and its real transport, and on demand drops or holds back all messages
@@ -17,6 +19,7 @@ public final class NodeNetworkFaults {
   private static final int HELD_MAX = 4096;
 
   private final Queue<Runnable> held = new ArrayDeque<>();
+  private final Set<NodeId> cutPeers = ConcurrentHashMap.newKeySet();
   private volatile State state = State.CONNECTED;
 
   private enum State {
@@ -34,8 +37,14 @@ public final class NodeNetworkFaults {
     held.clear();
   }
 
+  /// Drops only the messages from and to one other node.
+  public void cutFrom(NodeId peer) {
+    cutPeers.add(peer);
+  }
+
   /// Delivers held messages first.
   public void connect() {
+    cutPeers.clear();
     while (true) {
       Runnable next;
       synchronized (this) {
@@ -49,8 +58,8 @@ public final class NodeNetworkFaults {
     }
   }
 
-  private void pass(Runnable message) {
-    if (state != State.CONNECTED && intercept(message)) {
+  private void pass(NodeId peer, Runnable message) {
+    if (cutPeers.contains(peer) || (state != State.CONNECTED && intercept(message))) {
       return;
     }
     message.run();
@@ -89,13 +98,13 @@ public final class NodeNetworkFaults {
             if (isOpenTo(from)) {
               handler.handle(from, payload, reply);
             } else {
-              pass(() -> handler.handle(from, payload, reply));
+              pass(from, () -> handler.handle(from, payload, reply));
             }
           });
     }
 
     private boolean isOpenTo(NodeId peer) {
-      return state == State.CONNECTED || peer.equals(self());
+      return (state == State.CONNECTED && !cutPeers.contains(peer)) || peer.equals(self());
     }
 
     @Override
@@ -108,18 +117,20 @@ public final class NodeNetworkFaults {
       CompletableFuture.delayedExecutor(timeout.toNanos(), TimeUnit.NANOSECONDS)
           .execute(() ->
               answer.completeExceptionally(new TransportException("no answer from " + to, true)));
-      pass(() -> {
-        if (!answer.isDone()) {
-          real.call(to, channel, payload, timeout)
-              .whenComplete((bytes, failure) -> {
-                if (failure == null) {
-                  answer.complete(bytes);
-                } else {
-                  answer.completeExceptionally(failure);
-                }
-              });
-        }
-      });
+      pass(
+          to,
+          () -> {
+            if (!answer.isDone()) {
+              real.call(to, channel, payload, timeout)
+                  .whenComplete((bytes, failure) -> {
+                    if (failure == null) {
+                      answer.complete(bytes);
+                    } else {
+                      answer.completeExceptionally(failure);
+                    }
+                  });
+            }
+          });
       return answer;
     }
 
@@ -128,7 +139,7 @@ public final class NodeNetworkFaults {
       if (isOpenTo(to)) {
         real.send(to, channel, payload);
       } else {
-        pass(() -> real.send(to, channel, payload));
+        pass(to, () -> real.send(to, channel, payload));
       }
     }
 
