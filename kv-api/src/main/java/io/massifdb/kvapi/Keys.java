@@ -20,7 +20,8 @@ public final class Keys {
   public static final Key CATALOG_START = Key.of(0x03);
   public static final Key TABLES_START = Key.of(0x04);
 
-  /// Upper end (exclusive) of the timestamps that the oracle may issue; 8 bytes big-endian.
+  /// Upper end (exclusive) of the timestamps that the oracle may issue (8 bytes big-endian),
+  /// followed by its evictions.
   public static final Key ORACLE_WINDOW = Key.of(0x01, 0x10);
 
   /// Prefix of the node registry: + 4 bytes node id -> encoded [NodeDescriptor].

@@ -294,15 +294,16 @@ final class SimulatedMachine {
     return repairs;
   }
 
-  /// Adds what the engine and the row cache have met in all lives.
+  /// Adds what the engine, the row cache and the catalog have met in all lives.
   void countProbes(Probes into) {
     probes.counts().forEach(into::count);
-    countDeltas(into);
+    countOfThisLife(into);
   }
 
-  private void countDeltas(Probes into) {
+  private void countOfThisLife(Probes into) {
     Node node = life == null ? null : life.sql.node();
     if (node != null) {
+      into.count(Probe.EVICTION, Math.toIntExact(node.catalog().timesEvicted()));
       into.count(Probe.DELTA_READ, Math.toIntExact(node.store().rowCacheDeltaReads()));
       into.count(Probe.DELTA_FOLDED, Math.toIntExact(node.store().rowCacheFolds()));
     }
@@ -444,7 +445,7 @@ final class SimulatedMachine {
     if (ended == null) {
       return;
     }
-    countDeltas(probes);
+    countOfThisLife(probes);
     life = null;
     if (diskFails) {
       diskFails = false;

@@ -7,6 +7,7 @@ import io.massifdb.server.node.NodeSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -318,7 +319,7 @@ class TableLocksTest {
   }
 
   @Test
-  void aRestartDoesNotShortenTheWaitForWhatTheNodeHeld() {
+  void aRestartEndsTheWaitForWhatTheNodeHeld() {
     ThreeSessions s = new ThreeSessions(new ScriptedCluster(3, NodeSettings.DEFAULT));
     s.play(() -> {
       s.c.run(BEGIN, "INSERT INTO t VALUES (4, 4)");
@@ -327,14 +328,14 @@ class TableLocksTest {
       machine.start(false);
       s.world.sleep(Duration.ofSeconds(2));
       assertThat(s.another(2).rows("TABLE t")).hasSize(3);
-      assertThat(s.a.start("CREATE INDEX ON t (v)").get()).isEqualTo("ok");
+      s.a.run("SET lock_timeout = '100ms'", "CREATE INDEX ON t (v)");
     });
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"pause", "crash", "restart", "link"})
   void aChangeThatWaitsForAFailedNodeBlocksNoOne(String fault) {
-    // The delay decides how long ago the failed node's lease ended when the change commits.
+    // The delay decides whether the failed node has been silent for long enough to be evicted.
     for (int delayMillis = 500; delayMillis <= 3000; delayMillis += 250) {
       changeBesideAFailedNode(fault, Duration.ofMillis(delayMillis));
     }
@@ -360,7 +361,8 @@ class TableLocksTest {
         failed.start(false);
       }
       s.world.sleep(delay);
-      Supplier<String> change = s.b.start("ALTER TABLE t ADD COLUMN note text");
+      CompletableFuture<String> change = new CompletableFuture<>();
+      s.world.spawn("change", () -> change.complete(s.b.outcome("ALTER TABLE t ADD COLUMN note text")));
 
       s.a.run("SET lock_timeout = '300ms'");
       for (int i = 0; i < 60; i++) {
@@ -370,7 +372,10 @@ class TableLocksTest {
         s.world.sleep(Duration.ofMillis(200));
       }
       s.world.cluster().network().heal();
-      assertThat(change.get()).isEqualTo("ok");
+      while (!change.isDone()) {
+        s.world.sleep(Duration.ofMillis(10));
+      }
+      assertThat(change).isCompletedWithValue("ok");
       assertThat(s.a.rows("SELECT v, note FROM t WHERE id = 1")).containsExactly("61|null");
     });
   }

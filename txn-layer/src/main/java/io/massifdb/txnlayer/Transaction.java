@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /// One attempt of a transaction at its gateway. Calls block, and all but [#cancel] are confined to
 /// the session's thread. `docs/internals/transactions.md` describes the protocol and its rules R1
-/// to R12.
+/// to R13.
 ///
 /// Every method may throw a [TransactionException]. After that only [#rollback] is useful, except
 /// after [StatementRetryException], [LockNotAvailableException], [ProgramFailedException] and a
@@ -50,7 +50,8 @@ public interface Transaction {
   Duration lockTimeout();
 
   /// Refuses reads and the commit at or above the supplied timestamp, which is the end of the
-  /// catalog lease (R5). The limit must never decrease.
+  /// catalog lease (R5). The limit may decrease only by an eviction (R13), which leaves it above
+  /// all timestamps that the transaction has used.
   void limitTo(Supplier<Timestamp> limit);
 
   /// Advances to a fresh read timestamp after validating the earlier reads there, if the isolation

@@ -11,7 +11,7 @@ import java.time.Duration;
 /// @param recoveryBudget how long the gateway tries to determine the outcome of a commit with lost
 ///   replies before it reports it as ambiguous
 /// @param heartbeatTrust how long the record counts as alive after an acknowledged heartbeat was
-///   sent: the ranges' timeout minus a margin
+///   sent: less than the shortest time after which a range gives a lost gateway up
 public record TransactionLimits(
     long bufferBytesMax,
     int readSpansMax,
@@ -36,7 +36,7 @@ public record TransactionLimits(
           Duration.ofSeconds(30),
           Duration.ofSeconds(20),
           Duration.ofSeconds(1),
-          Duration.ofSeconds(3));
+          Duration.ofMillis(750));
 
   /// Returns the buffer's limit after the first flush. A large buffer then saves no commit round,
   /// and its many small objects lengthen garbage collection pauses on the gateway and the

@@ -2,6 +2,7 @@ package io.massifdb.ddl.lease;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.kvapi.Evictions.Eviction;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.seam.Clock;
 import java.time.Duration;
@@ -38,6 +39,9 @@ public final class CatalogLeaseRegistry {
   private final Map<Long, Fence> fences = new HashMap<>();
   private volatile CatalogSnapshot current = CatalogSnapshot.empty();
   private NodeLease node;
+
+  /// The oracle has ended all leases of this node that expire at or before this.
+  private Timestamp evictedUntil = Timestamp.ZERO;
 
   /// Completed and replaced whenever a lease or a fence is removed.
   private CompletableFuture<Void> changed = new CompletableFuture<>();
@@ -106,16 +110,67 @@ public final class CatalogLeaseRegistry {
     return node.isUsable(clock.monotonicNanos());
   }
 
-  /// @param unbroken whether the previous lease was still valid when this one was written
-  public void renewed(Timestamp until, long untilNanos, boolean unbroken) {
+  /// How the node's previous lease stood when the next one was written.
+  public enum Previous {
+    VALID,
+    /// Only its [NodeLease#full] lease was still valid.
+    EVICTED,
+    EXPIRED
+  }
+
+  /// Extends or replaces the node's lease. Returns false, and changes nothing, if an eviction has
+  /// overtaken the renewal.
+  public boolean renewed(Timestamp until, long untilNanos, Previous previous) {
     lock.lock();
     try {
-      if (unbroken) {
+      if (!until.isAfter(evictedUntil) || (previous == Previous.VALID && node.hasEnded())) {
+        return false;
+      }
+      NodeLease full = node.full();
+      if (previous == Previous.EXPIRED) {
+        full.end();
+        full = new NodeLease(until, untilNanos);
+      } else {
+        full.extendTo(until, untilNanos);
+      }
+      if (previous == Previous.VALID) {
         node.extendTo(until, untilNanos);
       } else {
         node.end();
-        node = new NodeLease(until, untilNanos);
+        node = new NodeLease(until, untilNanos, full);
       }
+      return true;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// Applies an eviction of this node, and returns whether that ended its lease.
+  ///
+  /// A lease that was extended beyond the eviction goes on. No other node counts it as ended, and
+  /// the ranges would still accept a commit that is in flight under it.
+  public boolean evicted(Eviction eviction) {
+    lock.lock();
+    try {
+      evictedUntil = Timestamp.max(evictedUntil, eviction.until());
+      boolean ends =
+          !node.hasEnded()
+              && node.expiry().isAfter(Timestamp.ZERO)
+              && !node.expiry().isAfter(eviction.until());
+      if (ends) {
+        node.evictAt(eviction.at());
+      }
+      return ends;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// Returns the earliest expiry of a new lease that no known eviction ends.
+  public Timestamp earliestExpiry() {
+    lock.lock();
+    try {
+      return Timestamp.ofMillis(evictedUntil.millis() + 1);
     } finally {
       lock.unlock();
     }

@@ -13,23 +13,63 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /// Acquires locks through their replicated queues. Confined to the owner's thread.
 final class Acquisition {
+  /// How long a claim may block the table's users while a gateway does not answer.
+  private static final Duration SILENCE_MAX = Duration.ofMillis(500);
+
   private final LockServices services;
   private final LockManager manager;
   private final LocalClaims localClaims;
   private final OwnerLocks holder;
   private final NodeLease lease;
   private final long sinceNanos;
+  private Retreat retreat;
 
-  Acquisition(LockManager manager, OwnerLocks holder, NodeLease lease) {
+  /// A claim that meets silence leaves the queue and returns to the roll call. It does so only
+  /// once, since a gateway that always answers late would otherwise starve it.
+  private enum Retreat {
+    POSSIBLE,
+    DUE,
+    DONE,
+    /// The claim does not wait, so it has no roll call.
+    IMPOSSIBLE
+  }
+
+  Acquisition(LockManager manager, OwnerLocks holder, NodeLease lease, boolean waits) {
+    this.retreat = waits ? Retreat.POSSIBLE : Retreat.IMPOSSIBLE;
     this.services = manager.services;
     this.manager = manager;
     this.localClaims = manager.localClaims;
     this.holder = holder;
     this.lease = lease;
     this.sinceNanos = services.nanos();
+  }
+
+  NodeLease lease() {
+    return lease;
+  }
+
+  /// Whether the blocked claim must be withdrawn, because a gateway does not answer.
+  boolean mustRetreat() {
+    return retreat == Retreat.DUE;
+  }
+
+  void noteRetreat() {
+    retreat = Retreat.DONE;
+  }
+
+  private boolean ask(Drain drain, Duration patience, Runnable check) {
+    BooleanSupplier waitsOn =
+        () -> retreat != Retreat.POSSIBLE || drain.waited().compareTo(SILENCE_MAX) < 0;
+    boolean clear = drain.ask(patience, waitsOn, check);
+    if (drain.metSilence() && !waitsOn.getAsBoolean()) {
+      retreat = Retreat.DUE;
+    }
+    return clear;
   }
 
   /// Waits until each live gateway could grant a barrier. A claim that waited for a failed gateway
@@ -72,7 +112,7 @@ final class Acquisition {
     }
     if (!strong.isEmpty()) {
       Drain drain = Drain.of(strong, manager.gateways, services.waits());
-      var _ = drain.ask(Duration.ZERO, this::checkBeforeWait);
+      var _ = ask(drain, Duration.ZERO, this::checkBeforeWait);
       await(
           localClaims.change(
               strong.subList(0, Math.min(strong.size(), drain.clearEntries())),
@@ -89,8 +129,12 @@ final class Acquisition {
             waits ? queue.with(localClaim.claim, held) : queue.withIfFree(localClaim.claim, held));
   }
 
-  /// Waits for the grant. Returns false if this owner must give up to break a deadlock.
+  /// Waits for the grant. Returns false if this owner must give up to break a deadlock, or
+  /// [#mustRetreat].
   boolean awaitGrant(LocalClaim localClaim, boolean givesWay) {
+    if (mustRetreat()) {
+      return false;
+    }
     List<LocalClaim> one = List.of(localClaim);
     Drain drain =
         localClaim.request.needsBarrier()
@@ -99,18 +143,28 @@ final class Acquisition {
     if (drain != null) {
       // Barriers are raised first, so that once this wait is visible, later requests queue behind
       // it.
-      var _ = drain.ask(Duration.ZERO, this::checkBeforeWait);
+      var _ = ask(drain, Duration.ZERO, this::checkBeforeWait);
+      if (mustRetreat()) {
+        return false;
+      }
     }
     try (LockWait wait = new LockWait(services, holder, localClaim.request, localClaim)) {
       Runnable check =
           () -> {
+            // After a retreat, the earlier waits count toward `lock_timeout` too.
+            if (retreat == Retreat.DONE) {
+              checkBeforeWait();
+            }
             check();
             wait.check();
           };
       while (true) {
-        if (drain != null && drain.ask(wait.nextRound(), check)) {
+        if (drain != null && ask(drain, wait.nextRound(), check)) {
           drain = null;
           await(localClaims.change(one, LockQueue::drained));
+        }
+        if (mustRetreat()) {
+          return false;
         }
         if (drain == null && services.waits().await(localClaim.granted, wait.nextRound())) {
           return true;
@@ -151,12 +205,13 @@ final class Acquisition {
     }
     List<LockAnswer.Owner> holders = new ArrayList<>(onFastPath);
     List<LockAnswer.Owner> ahead = new ArrayList<>();
-    manager
-        .gateways
-        .ask(
-            blockers.keySet(),
-            node -> identify(localClaim.name(), requireNonNull(blockers.get(node))),
-            check)
+    Function<NodeId, LockCall> call =
+        node -> identify(localClaim.name(), requireNonNull(blockers.get(node)));
+    Map<NodeId, LockAnswer> answers =
+        localClaim.name().isAdvisory()
+            ? manager.gateways.askWithoutEvicting(blockers.keySet(), call, check)
+            : manager.gateways.ask(blockers.keySet(), call, () -> true, check);
+    answers
         .forEach((node, answer) -> {
           List<Claim> claims = requireNonNull(blockers.get(node));
           for (int i = 0; i < claims.size(); i++) {
@@ -171,7 +226,10 @@ final class Acquisition {
   }
 
   private boolean removeDead(LockName name, List<Claim> claims) {
-    List<Claim> dead = manager.gateways.dead(claims);
+    if (!name.isAdvisory()) {
+      claims.forEach(it -> services.evictor().suspect(it.node()));
+    }
+    List<Claim> dead = manager.gateways.dead(name, claims);
     await(localClaims.remove(name, dead));
     return !dead.isEmpty();
   }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /// Polls the live gateways until each is clear: no lock owner there blocks the caller any more.
@@ -19,6 +20,9 @@ final class Drain {
   private List<LockAnswer.Owner> owners = List.of();
   private int clearEntries;
   private boolean silence;
+
+  /// When the first of the calls was sent that some gateway has not answered since.
+  private long askedNanos;
 
   /// The claim or catalog version in question must already be stored, so that a node that takes a
   /// lease later sees it.
@@ -54,13 +58,23 @@ final class Drain {
 
   /// Asks the gateways that are not clear yet, and returns whether all are clear now.
   boolean ask(Duration patience, Runnable cancelled) {
+    return ask(patience, () -> true, cancelled);
+  }
+
+  /// @param waitsOn is polled while an answer is late, and returns false to do without it
+  boolean ask(Duration patience, BooleanSupplier waitsOn, Runnable cancelled) {
     if (silence) {
       waits.pause();
       open.retainAll(gateways.live());
+    } else {
+      askedNanos = waits.clock().monotonicNanos();
     }
     LockCall patient = call.apply(patience);
-    Map<NodeId, LockAnswer> answers = gateways.ask(open, _ -> patient, cancelled);
-    silence = answers.size() < open.size();
+    Map<NodeId, LockAnswer> answers = gateways.ask(open, _ -> patient, waitsOn, cancelled);
+    if (Each.any(open, it -> !answers.containsKey(it) && gateways.seemsEvicted(it))) {
+      open.retainAll(gateways.live());
+    }
+    silence = !answers.keySet().containsAll(open);
     clearEntries = silence ? 0 : Integer.MAX_VALUE;
     owners = new ArrayList<>();
     answers.forEach((node, answer) -> {
@@ -73,6 +87,16 @@ final class Drain {
       }
     });
     return open.isEmpty();
+  }
+
+  /// Whether the last call went unanswered by a gateway that still holds its lease.
+  boolean metSilence() {
+    return silence;
+  }
+
+  /// Returns how long the drain has waited for an answer from every gateway.
+  Duration waited() {
+    return Duration.ofNanos(waits.clock().monotonicNanos() - askedNanos);
   }
 
   /// Returns how many leading claims had no blocker on any gateway.

@@ -4,6 +4,7 @@ import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.ddl.lease.NodeLeases;
 import io.massifdb.ddl.lease.Waits;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.Evictions;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
 import java.time.Duration;
@@ -14,7 +15,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// Calls the nodes that hold a catalog lease, this one included. Thread-safe.
 final class Gateways {
@@ -27,13 +30,29 @@ final class Gateways {
   private volatile Sighting lastSeen;
   private volatile long allAnsweredNanos;
 
-  private record Sighting(Set<NodeId> live, long nanos) {}
+  /// @param expiries of the leases that had not expired
+  /// @param evictions those that were known before the leases were read
+  private record Sighting(Map<NodeId, Timestamp> expiries, Evictions evictions, long nanos) {
+    boolean isLive(NodeId node) {
+      return expiries.containsKey(node) && !isEvicted(node, evictions);
+    }
+
+    boolean isEvicted(NodeId node, Evictions known) {
+      Timestamp expiry = expiries.get(node);
+      return expiry != null && known.endLease(node, expiry);
+    }
+
+    /// An eviction leaves a node its advisory locks.
+    boolean mayHold(NodeId node, LockName name) {
+      return name.isAdvisory() ? expiries.containsKey(node) : isLive(node);
+    }
+  }
 
   Gateways(LockServices services, Function<LockCall, LockAnswer> local) {
     this.services = services;
     this.leases = new NodeLeases(new MetaEntries(services.sender()));
     this.local = local;
-    this.lastSeen = new Sighting(Set.of(), services.nanos());
+    this.lastSeen = new Sighting(Map.of(), Evictions.NONE, services.nanos());
     this.allAnsweredNanos = services.nanos() - LIVENESS_NANOS;
   }
 
@@ -47,37 +66,81 @@ final class Gateways {
   }
 
   /// Returns the nodes that hold a lease. Any other node can no longer commit under locks that it
-  /// held before this call, and reads the queues before it grants new ones. That requires
-  /// allocating the timestamp before reading the leases.
+  /// held before this call, and reads the queues before it grants new ones. 
   Set<NodeId> live() {
+    Sighting seen = look();
+    return new TreeSet<>(Each.filter(seen.expiries().keySet(), seen::isLive));
+  }
+
+  /// The timestamp and the evictions must be taken before the leases are read. A node that writes
+  /// its lease later then learns that its previous one has ended.
+  private Sighting look() {
     Timestamp now = services.now().get();
-    Set<NodeId> live = new TreeSet<>();
+    Evictions evictions = services.evictor().known();
+    Map<NodeId, Timestamp> expiries = new TreeMap<>();
     leases
         .all()
         .forEach((node, entry) -> {
           if (entry.isAlive(now) && entry.knowsLockQueues()) {
-            live.add(node);
+            expiries.put(node, entry.expiry());
           }
         });
-    lastSeen = new Sighting(Set.copyOf(live), services.nanos());
-    return live;
+    Sighting seen = new Sighting(expiries, evictions, services.nanos());
+    lastSeen = seen;
+    return seen;
+  }
+
+  /// Whether [#live] would probably leave the node out because of an eviction. Sends nothing.
+  boolean seemsEvicted(NodeId node) {
+    return lastSeen.isEvicted(node, services.evictor().known());
   }
 
   /// Returns the claims whose node has lost its lease. It may miss a recent loss.
-  List<Claim> dead(List<Claim> claims) {
+  List<Claim> dead(LockName name, List<Claim> claims) {
     Sighting seen = lastSeen;
     if (claims.isEmpty()
         || (services.nanos() - seen.nanos() < LIVENESS_NANOS
-            && Each.all(claims, it -> seen.live().contains(it.node())))) {
+            && Each.all(claims, it -> seen.mayHold(it.node(), name) && (name.isAdvisory() || !seemsEvicted(it.node()))))) {
       return List.of();
     }
-    Set<NodeId> live = live();
-    return Each.filter(claims, it -> !live.contains(it.node()));
+    Sighting present = look();
+    return Each.filter(claims, it -> !present.mayHold(it.node(), name));
   }
 
-  /// Calls the nodes and returns the answers that arrive in time.
+  /// Calls the nodes and returns the answers that arrive in time. A node that stays silent is
+  /// evicted, which ends the wait for it.
+  ///
+  /// @param patient is polled, and returns false to stop waiting
   Map<NodeId, LockAnswer> ask(
+      Set<NodeId> nodes, Function<NodeId, LockCall> call, BooleanSupplier patient, Runnable cancelled) {
+    return ask(
+        nodes,
+        call,
+        (node, reply) ->
+            services
+                .evictor()
+                .awaitAnswer(node, reply, () -> patient.getAsBoolean() && !seemsEvicted(node), cancelled));
+  }
+
+  /// Like [#ask], for a wait that no eviction would end.
+  Map<NodeId, LockAnswer> askWithoutEvicting(
       Set<NodeId> nodes, Function<NodeId, LockCall> call, Runnable cancelled) {
+    return ask(
+        nodes,
+        call,
+        (_, reply) ->
+            services.waits().await(reply, Waits.CALL, cancelled) && !reply.isCompletedExceptionally()
+                ? reply.join()
+                : null);
+  }
+
+  private interface ReplyWait {
+    /// Returns null if no answer came.
+    byte @Nullable [] await(NodeId node, CompletableFuture<byte[]> reply);
+  }
+
+  private Map<NodeId, LockAnswer> ask(
+      Set<NodeId> nodes, Function<NodeId, LockCall> call, ReplyWait wait) {
     Map<NodeId, CompletableFuture<byte[]>> sent = new TreeMap<>();
     Map<NodeId, LockAnswer> answers = new TreeMap<>();
     nodes.stream()
@@ -87,9 +150,9 @@ final class Gateways {
       answers.put(services.self(), local.apply(call.apply(services.self())));
     }
     sent.forEach((node, reply) -> {
-      if (services.waits().await(reply, Waits.CALL, cancelled)
-          && !reply.isCompletedExceptionally()) {
-        answers.put(node, LockCodec.answer(reply.join()));
+      byte[] answer = wait.await(node, reply);
+      if (answer != null) {
+        answers.put(node, LockCodec.answer(answer));
       }
     });
     return answers;

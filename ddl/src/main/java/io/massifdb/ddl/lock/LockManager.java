@@ -22,7 +22,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// Each lock has a [LockQueue] in the system range, so it survives the failure of any node but its
 /// holder's. The weak modes of queries and DML bypass the queue ([LocalLocks]). A lock lasts as
-/// long as its node's catalog lease, and its holder can commit only before that expires.
+/// long as its node's catalog lease, and its holder can commit only before that expires. An
+/// eviction ends the lease early for all but advisory locks.
 public final class LockManager implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LockManager.class);
   private static final int ADVISORY_MAX = 200_000;
@@ -111,13 +112,13 @@ public final class LockManager implements AutoCloseable {
     localClaims.start(allocated);
   }
 
-  /// Declares that no message of this node's previous process can be in flight, because it has no
-  /// peers or they all run in this process.
+  /// Declares that this node's previous process can commit at no later timestamp, because it was
+  /// evicted, has no peers, or they all run in this process.
   public void ruleOutEarlierCommits() {
     sweeper.ruleOutEarlierCommits();
   }
 
-  /// Must be called when the node has written a lease after a gap, before it loads the catalog.
+  /// Must be called when the node has written a lease after a gap or an eviction, before it loads the catalog.
   public void rejoin() {
     sweeper.rejoin();
   }

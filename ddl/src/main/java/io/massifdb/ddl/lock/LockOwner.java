@@ -121,10 +121,26 @@ public final class LockOwner implements AutoCloseable {
       List<LockRequest> batch, CatalogLease lease, boolean ofSession, boolean waits, int start) {
     manager.requireRoom(batch.getFirst());
     local.register(holder);
-    Acquisition acquisition = new Acquisition(manager, holder, lease.node());
+    NodeLease node = batch.getFirst().name().isAdvisory() ? lease.node().full() : lease.node();
+    Acquisition acquisition = new Acquisition(manager, holder, node, waits);
+    LockRequest refused = claim(batch, acquisition, lease, ofSession, waits, start);
+    if (refused != null && acquisition.mustRetreat()) {
+      acquisition.noteRetreat();
+      return claim(List.of(refused), acquisition, lease, ofSession, waits, start);
+    }
+    return refused;
+  }
+
+  private @Nullable LockRequest claim(
+      List<LockRequest> batch,
+      Acquisition acquisition,
+      CatalogLease lease,
+      boolean ofSession,
+      boolean waits,
+      int start) {
     Deque<LocalClaim> open =
         new ArrayDeque<>(
-            Each.map(batch, it -> manager.localClaims.issue(it, holder.number, lease.node())));
+            Each.map(batch, it -> manager.localClaims.issue(it, holder.number, acquisition.lease())));
     try {
       if (waits) {
         open.stream()
@@ -144,7 +160,7 @@ public final class LockOwner implements AutoCloseable {
         open.retainAll(Set.of(blocked));
         boolean givesWay = mark() > start;
         if (!acquisition.awaitGrant(blocked, givesWay)) {
-          if (givesWay) {
+          if (givesWay || acquisition.mustRetreat()) {
             return blocked.request;
           }
           throw new DeadlockException("deadlock detected");
@@ -173,7 +189,8 @@ public final class LockOwner implements AutoCloseable {
 
   private static GrantedLock hold(
       LockRequest request, CatalogLease lease, @Nullable LocalClaim localClaim) {
-    return new GrantedLock(request, lease.node(), lease.snapshot().version(), localClaim);
+    NodeLease node = localClaim == null ? lease.node() : localClaim.lease;
+    return new GrantedLock(request, node, lease.snapshot().version(), localClaim);
   }
 
   /// Returns a position for [#releaseTo].

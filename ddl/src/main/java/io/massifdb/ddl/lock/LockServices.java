@@ -2,6 +2,7 @@ package io.massifdb.ddl.lock;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.ddl.lease.CatalogPeers;
+import io.massifdb.ddl.lease.Evictor;
 import io.massifdb.ddl.lease.Waits;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
@@ -19,7 +20,8 @@ public record LockServices(
     Scheduler scheduler,
     CatalogPeers peers,
     WaitsForSink deadlocks,
-    LockServices.Catalog catalog) {
+    LockServices.Catalog catalog,
+    Evictor evictor) {
   /// The node's copy of the catalog. An owner that gets a lock must see what the previous holder
   /// committed.
   public interface Catalog {

@@ -48,7 +48,7 @@ final class LockSweeper {
   }
 
   /// The previous process's weak locks are unknown, so while this is true strong claims wait as
-  /// they do for a dead node.
+  /// they do for a dead node. That happens only while the format version allows no eviction.
   boolean earlierMayCommit() {
     return earlierMayArrive
         && !hasPassed(earlierLeaseEnd)
@@ -120,8 +120,8 @@ final class LockSweeper {
           queue.claims().forEach(it -> stale.remove(it.id()));
           var _ =
               manager.localClaims.remove(
-                  name, Each.filter(queue.claims(), it -> isOrphan(it, earlierHasEnded)));
-          var _ = manager.localClaims.remove(name, manager.gateways.dead(queue.claims()));
+                  name, Each.filter(queue.claims(), it -> isOrphan(name, it, earlierHasEnded)));
+          var _ = manager.localClaims.remove(name, manager.gateways.dead(name, queue.claims()));
         });
     if (!stale.isEmpty()) {
       var _ = manager.services.catalog().loadNewest();
@@ -132,11 +132,11 @@ final class LockSweeper {
     }
   }
 
-  private boolean isOrphan(Claim claim, boolean earlierHasEnded) {
+  private boolean isOrphan(LockName name, Claim claim, boolean earlierHasEnded) {
     return claim.node().equals(manager.services.self())
         && (claim.id().incarnation() == manager.localClaims.incarnation()
             ? !manager.localClaims.isLive(claim)
-            : earlierHasEnded);
+            : earlierHasEnded || (!earlierMayArrive && !name.isAdvisory()));
   }
 
   private void forEachQueue(KeySpan span, BiConsumer<LockName, LockQueue> action) {

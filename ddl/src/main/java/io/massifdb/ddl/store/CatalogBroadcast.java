@@ -5,8 +5,10 @@ import io.massifdb.ddl.lease.CatalogLease;
 import io.massifdb.ddl.lease.CatalogLeaseRegistry;
 import io.massifdb.ddl.lease.CatalogLeaseRegistry.Fence;
 import io.massifdb.ddl.lease.CatalogPeers;
+import io.massifdb.ddl.lease.Evictor;
 import io.massifdb.ddl.lease.NodeLeases;
 import io.massifdb.ddl.lease.Waits;
+import io.massifdb.kvapi.Evictions;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.seam.Clock;
@@ -32,6 +34,7 @@ final class CatalogBroadcast {
   private final CatalogLeaseRegistry book;
   private final CatalogCache cache;
   private final LeaseRenewal renewal;
+  private final Evictor evictor;
 
   CatalogBroadcast(
       NodeId self,
@@ -41,7 +44,9 @@ final class CatalogBroadcast {
       Clock clock,
       CatalogLeaseRegistry book,
       CatalogCache cache,
-      LeaseRenewal renewal) {
+      LeaseRenewal renewal,
+      Evictor evictor) {
+    this.evictor = evictor;
     this.self = self;
     this.transactions = transactions;
     this.leases = new NodeLeases(entries);
@@ -63,7 +68,7 @@ final class CatalogBroadcast {
   }
 
   /// Repeats the message to this node and all others that may use an older version, until each has
-  /// confirmed it.
+  /// confirmed it or has lost its lease.
   void askAll(CatalogMessage asked, @Nullable CatalogLease owner, Runnable cancelled) {
     Set<NodeId> done = new TreeSet<>();
     long version = asked.version();
@@ -71,10 +76,14 @@ final class CatalogBroadcast {
     for (Timestamp now = renewal.lastPresent(); ; now = transactions.now()) {
       CatalogMessage message = asked.at(now);
       Map<NodeId, Call> calls = new TreeMap<>();
+      Evictions evictions = evictor.known();
       leases
           .all()
           .forEach((node, entry) -> {
-            boolean matters = entry.isAlive(message.now()) && entry.version() < version;
+            boolean matters =
+                entry.isAlive(message.now())
+                    && !evictions.endLease(node, entry.expiry())
+                    && entry.version() < version;
             if (matters && !node.equals(self) && !done.contains(node)) {
               calls.put(node, new Call(peers.ask(node, message.encode(), Waits.CALL), entry));
             }
@@ -82,7 +91,7 @@ final class CatalogBroadcast {
       boolean late = !isIdle(message, version, owner, Waits.SLICE);
       boolean unreachable = false;
       for (Map.Entry<NodeId, Call> sent : calls.entrySet()) {
-        byte[] answer = awaitAnswer(sent.getValue(), cancelled);
+        byte[] answer = awaitAnswer(sent.getKey(), sent.getValue(), cancelled);
         unreachable |= answer == null;
         if (answer != null && Arrays.equals(answer, CatalogMessage.DONE)) {
           done.add(sent.getKey());
@@ -104,10 +113,12 @@ final class CatalogBroadcast {
 
   /// Returns null if the node does not answer. The caller's locks block the tables meanwhile, so
   /// the wait stops when the node's lease seems to have ended. The next round asks the oracle.
-  private byte @Nullable [] awaitAnswer(Call call, Runnable cancelled) {
-    BooleanSupplier holdsLease = () -> call.lease().isAlive(renewal.estimatedPresent());
-    boolean done = waits.awaitWhile(holdsLease, call.answer(), Waits.CALL, cancelled);
-    return done && !call.answer().isCompletedExceptionally() ? call.answer().join() : null;
+  private byte @Nullable [] awaitAnswer(NodeId node, Call call, Runnable cancelled) {
+    BooleanSupplier holdsLease =
+        () ->
+            call.lease().isAlive(renewal.estimatedPresent())
+                && !evictor.known().endLease(node, call.lease().expiry());
+    return evictor.awaitAnswer(node, call.answer(), holdsLease, cancelled);
   }
 
   private boolean isIdle(

@@ -6,6 +6,7 @@ import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.ddl.lease.CatalogLease;
 import io.massifdb.ddl.lease.CatalogLeaseRegistry;
 import io.massifdb.ddl.lease.CatalogPeers;
+import io.massifdb.ddl.lease.Evictor;
 import io.massifdb.ddl.lease.StaleCatalogException;
 import io.massifdb.ddl.lease.TableFence;
 import io.massifdb.ddl.lease.Waits;
@@ -13,6 +14,7 @@ import io.massifdb.ddl.lock.LockManager;
 import io.massifdb.ddl.lock.LockServices;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.Evictions.Eviction;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.LockStrength;
@@ -26,6 +28,7 @@ import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.txnlayer.NewestValue;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
+import io.massifdb.txnlayer.oracle.EvictionService;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -49,6 +52,9 @@ import java.util.function.UnaryOperator;
 /// transactions if it was written before the lease expired by the oracle's time, because any node
 /// that sees the old expiry pass then also sees the new entry.
 ///
+/// **Evictions.** The oracle ends the lease of a silent node early if another waits for it
+/// ([Evictor]). The lease then counts as having expired at the eviction's timestamp.
+///
 /// **Locks.** DDL excludes the users of the objects that it changes with the locks of
 /// [LockManager]. A change is acknowledged, and its locks are released, once every node has the new
 /// version or has lost its lease.
@@ -62,7 +68,6 @@ public final class CatalogStore implements AutoCloseable {
   private static final long IDS = 64;
 
   private final MetaEntries entries;
-  private final Scheduler scheduler;
   private final Waits waits;
   private final Supplier<ClusterVersion> formats;
   private final CatalogLeaseRegistry book;
@@ -73,13 +78,14 @@ public final class CatalogStore implements AutoCloseable {
   private final LockManager locks;
   private final NumberBlocks ids;
 
-  /// @param leaseLength the longest time that a dead node can delay a schema change; it must be the
+  /// @param leaseLength how long a dead node keeps its lease unless it is evicted; it must be the
   ///   same on all nodes
   /// @param formats the cluster's format version. It is stored in this store's entries, so it is
   ///   only available later.
   public CatalogStore(
       NodeId self,
       TransactionCoordinator transactions,
+      EvictionService oracle,
       KvSender sender,
       Duration leaseLength,
       Clock clock,
@@ -88,20 +94,20 @@ public final class CatalogStore implements AutoCloseable {
       WaitsForSink deadlocks,
       Supplier<ClusterVersion> formats) {
     this.entries = new MetaEntries(sender);
-    this.scheduler = scheduler;
     this.waits = new Waits(clock);
     this.formats = formats;
     this.book = new CatalogLeaseRegistry(clock);
     this.cache = new CatalogCache(transactions, book);
+    Evictor evictor = new Evictor(self, oracle, entries, formats, waits, scheduler);
     this.locks =
         new LockManager(
             new LockServices(
-                self, sender, transactions::now, waits, scheduler, peers, deadlocks, cache));
+                self, sender, transactions::now, waits, scheduler, peers, deadlocks, cache, evictor));
     this.renewal =
         new LeaseRenewal(
-            self, transactions, entries, leaseLength, clock, scheduler, book, cache, locks);
+            self, transactions, entries, leaseLength, clock, scheduler, book, cache, locks, evictor);
     this.broadcast =
-        new CatalogBroadcast(self, transactions, entries, peers, clock, book, cache, renewal);
+        new CatalogBroadcast(self, transactions, entries, peers, clock, book, cache, renewal, evictor);
     this.fences =
         new TableFences(transactions, entries, clock, scheduler, book, cache, renewal, broadcast);
 
@@ -110,7 +116,7 @@ public final class CatalogStore implements AutoCloseable {
 
   /// Starts renewing the lease in the background.
   public void start() {
-    renewal.keepRenewing(scheduler, fences::prolongAll);
+    renewal.keepRenewing(fences::prolongAll);
   }
 
   @Override
@@ -139,6 +145,24 @@ public final class CatalogStore implements AutoCloseable {
       renewal.awaitRefresh(Work::checkpoint);
       lease.node().requireUsable(waits.clock().monotonicNanos());
     }
+  }
+
+  /// Throws if the transaction's lease was evicted before the call. It blocks only if the node has
+  /// not heard from the oracle lately.
+  public void requireNotEvicted(CatalogLease lease) {
+    renewal.awaitContact();
+    lease.node().requireNotEvicted();
+  }
+
+  /// Must be called when the oracle names this node, before anyone gets the timestamps of that
+  /// answer. Does not block.
+  public void evicted(Eviction eviction) {
+    renewal.evicted(eviction);
+  }
+
+  /// Returns how often an eviction has ended a lease of this process.
+  public long timesEvicted() {
+    return renewal.timesEvicted();
   }
 
   /// Allocates an id for a new database, schema, relation, index or role. It is not reused after a
@@ -175,7 +199,7 @@ public final class CatalogStore implements AutoCloseable {
   // ---- leases
 
   /// Leases the current version to a new transaction. It blocks only if the node's lease has
-  /// expired.
+  /// ended, or if the node has not heard from the oracle lately.
   public CatalogLease acquire() {
     return renewal.acquire();
   }

@@ -4,11 +4,15 @@ import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.ddl.lease.CatalogLease;
 import io.massifdb.ddl.lease.CatalogLeaseRegistry;
 import io.massifdb.ddl.lease.CatalogLeaseRegistry.Fence;
+import io.massifdb.ddl.lease.CatalogLeaseRegistry.Previous;
+import io.massifdb.ddl.lease.Evictor;
 import io.massifdb.ddl.lease.FenceEntries;
+import io.massifdb.ddl.lease.NodeLease;
 import io.massifdb.ddl.lease.NodeLeases;
 import io.massifdb.ddl.lease.SharedRefresh;
 import io.massifdb.ddl.lease.Waits;
 import io.massifdb.ddl.lock.LockManager;
+import io.massifdb.kvapi.Evictions.Eviction;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.admission.Work;
@@ -23,6 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,7 +48,10 @@ final class LeaseRenewal {
   private final CatalogLeaseRegistry book;
   private final CatalogCache cache;
   private final LockManager locks;
+  private final Evictor evictor;
+  private final Scheduler scheduler;
   private final SharedRefresh sharedRefresh;
+  private final LongAdder timesEvicted = new LongAdder();
 
   /// Held while this node's lease entry is changed.
   private final ReentrantLock renewal = new ReentrantLock();
@@ -74,8 +82,11 @@ final class LeaseRenewal {
       Scheduler scheduler,
       CatalogLeaseRegistry book,
       CatalogCache cache,
-      LockManager locks) {
+      LockManager locks,
+      Evictor evictor) {
     this.locks = locks;
+    this.evictor = evictor;
+    this.scheduler = scheduler;
     this.self = self;
     this.transactions = transactions;
     this.leases = new NodeLeases(entries);
@@ -113,6 +124,7 @@ final class LeaseRenewal {
   }
 
   CatalogLease acquire() {
+    awaitContact();
     while (true) {
       CatalogLease lease = book.tryAcquire();
       if (lease != null) {
@@ -122,8 +134,46 @@ final class LeaseRenewal {
     }
   }
 
+  /// Returns once the node knows of any eviction that came before the call. Without that, a
+  /// statement that needs no timestamp could answer from a catalog that has since changed (R13).
+  void awaitContact() {
+    if (!evictor.isInContact()) {
+      CompletableFuture<Void> answered = new CompletableFuture<>();
+      // On a thread of its own, so that the statement can be cancelled.
+      scheduler.spawn("oracle-check", () -> callOracle(answered));
+      await(answered, Work::checkpoint);
+    }
+  }
+
+  private void callOracle(CompletableFuture<Void> answered) {
+    try {
+      var _ = transactions.now();
+      answered.complete(null);
+    } catch (RuntimeException | Error e) {
+      answered.completeExceptionally(e);
+    }
+  }
+
+  /// Ends the node's lease if the eviction concerns it, and takes a new one. Does not block.
+  void evicted(Eviction eviction) {
+    if (book.evicted(eviction)) {
+      timesEvicted.increment();
+      LOG.warn(
+          "this node was evicted while it was silent: its open transactions fail with 40001, and it"
+              + " takes a new catalog lease");
+      renewals.wake();
+    }
+  }
+
+  long timesEvicted() {
+    return timesEvicted.sum();
+  }
+
   void awaitRefresh(Runnable cancelled) {
-    CompletableFuture<Void> outcome = sharedRefresh.start();
+    await(sharedRefresh.start(), cancelled);
+  }
+
+  private void await(CompletableFuture<Void> outcome, Runnable cancelled) {
     while (!waits.await(outcome, Waits.SLICE)) {
       cancelled.run();
       if (renewals.isClosed()) {
@@ -143,33 +193,56 @@ final class LeaseRenewal {
     renewal.lock();
     try {
       if (!locks.isStarted()) {
-        Map<NodeId, NodeLeases.Entry> all = leases.all();
-        NodeLeases.Entry earlier = all.get(self);
-        if (all.keySet().equals(Set.of(self))) {
-          locks.ruleOutEarlierCommits();
-        }
-        locks.start(transactions.now(), earlier == null ? Timestamp.ZERO : earlier.expiry());
+        succeedFormerProcess();
       }
-      Timestamp end = book.node().expiry();
-      long started = clock.monotonicNanos();
-      Timestamp until = later(transactions.now());
-      leases.write(self, new NodeLeases.Entry(book.oldestInUse(), until, true));
-      Timestamp written = transactions.now();
-      boolean unbroken = written.isBefore(end);
-      if (!unbroken) {
-        locks.rejoin();
-        fences.all().forEach((table, entry) -> book.fence(table, new Fence(entry.nonce(), null)));
-      }
-      if (cache.loadNewest().version() > 0) {
-        long usableUntil = started + leaseLength.toNanos() * 9 / 10;
-        book.renewed(until, usableUntil, unbroken);
-        locks.renewed(written, usableUntil, unbroken);
-        lastReading = new Reading(withoutRecentJumps(written), clock.monotonicNanos());
-        book.forgetEnded(written);
+      while (!tryRenewal()) {
+        LOG.debug("an eviction overtook the renewal of the catalog lease");
       }
     } finally {
       renewal.unlock();
     }
+  }
+
+  private void succeedFormerProcess() {
+    Map<NodeId, NodeLeases.Entry> all = leases.all();
+    NodeLeases.Entry earlier = all.get(self);
+    Timestamp end = earlier == null ? Timestamp.ZERO : earlier.expiry();
+    Timestamp now = transactions.now();
+    if (all.keySet().equals(Set.of(self)) || (now.isBefore(end) && evictor.evictFormerSelf(end))) {
+      locks.ruleOutEarlierCommits();
+    }
+    locks.start(now, end);
+  }
+
+  /// Returns false if the renewal must be repeated.
+  private boolean tryRenewal() {
+    long started = clock.monotonicNanos();
+    Timestamp until = Timestamp.max(later(transactions.now()), book.earliestExpiry());
+    leases.write(self, new NodeLeases.Entry(book.oldestInUse(), until, true));
+    Timestamp written = transactions.now();
+    Previous previous = previousAt(written);
+    if (previous != Previous.VALID) {
+      locks.rejoin();
+      fences.all().forEach((table, entry) -> book.fence(table, new Fence(entry.nonce(), null)));
+    }
+    if (cache.loadNewest().version() > 0) {
+      long usableUntil = started + leaseLength.toNanos() * 9 / 10;
+      if (!book.renewed(until, usableUntil, previous)) {
+        return false;
+      }
+      locks.renewed(written, usableUntil, previous == Previous.VALID);
+      lastReading = new Reading(withoutRecentJumps(written), clock.monotonicNanos());
+      book.forgetEnded(written);
+    }
+    return true;
+  }
+
+  private Previous previousAt(Timestamp written) {
+    NodeLease lease = book.node();
+    if (written.isBefore(lease.expiry())) {
+      return Previous.VALID;
+    }
+    return written.isBefore(lease.full().expiry()) ? Previous.EVICTED : Previous.EXPIRED;
   }
 
   /// A jump of the oracle's clock ends all leases at once, but the other nodes keep resolving names
@@ -186,7 +259,7 @@ final class LeaseRenewal {
   }
 
   /// Renews the lease until [#close], and runs `also` after each renewal.
-  void keepRenewing(Scheduler scheduler, Runnable also) {
+  void keepRenewing(Runnable also) {
     afterRenewal = also;
     renewals.retryAfter(RETRY).wake();
     renewals.start(scheduler);
@@ -195,7 +268,7 @@ final class LeaseRenewal {
   private void renewIfDue() {
     // An expired lease ends the sessions that hold advisory locks, so a node with claims renews
     // more often.
-    if (--tenthsToRenewal <= 0 || locks.hasClaims()) {
+    if (--tenthsToRenewal <= 0 || locks.hasClaims() || book.node().hasEnded()) {
       tenthsToRenewal = 0;
       refresh();
       afterRenewal.run();

@@ -12,8 +12,11 @@ import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.lease.CatalogLeaseRegistry.Fence;
+import io.massifdb.ddl.lease.CatalogLeaseRegistry.Previous;
 import io.massifdb.ddl.lease.CatalogLeaseRegistry.Touch;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.Evictions.Eviction;
+import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.SimulatedScheduler;
@@ -41,7 +44,7 @@ class CatalogLeaseRegistryTest {
   @BeforeEach
   void begin() {
     book.install(catalog(1, 2));
-    book.renewed(END, FAR, false);
+    book.renewed(END, FAR, Previous.EXPIRED);
   }
 
   private static CatalogSnapshot catalog(long version, int columns) {
@@ -111,7 +114,7 @@ class CatalogLeaseRegistryTest {
     book.touch(user, TABLES);
     CatalogLease another = lease();
     assertThat(isIdle(2, NOW)).isFalse();
-    book.renewed(Timestamp.ofMillis(20_000), FAR, true);
+    book.renewed(Timestamp.ofMillis(20_000), FAR, Previous.VALID);
     assertThat(user.expiry()).isEqualTo(END);
     assertThat(another.expiry()).isEqualTo(Timestamp.ofMillis(20_000));
     assertThat(isIdle(2, END)).isTrue();
@@ -164,10 +167,35 @@ class CatalogLeaseRegistryTest {
   @Test
   void aGapInTheNodesLeaseEndsWhatBeganBefore() {
     CatalogLease before = lease();
-    book.renewed(Timestamp.ofMillis(30_000), FAR, false);
+    book.renewed(Timestamp.ofMillis(30_000), FAR, Previous.EXPIRED);
     assertThat(before.expiry()).isEqualTo(END);
     assertThatThrownBy(() -> book.touch(before, TABLES)).isInstanceOf(StaleCatalogException.class);
     assertThat(lease().expiry()).isEqualTo(Timestamp.ofMillis(30_000));
+  }
+
+  @Test
+  void anEvictionEndsTheLeaseAtItsTimestampButNotTheFullOne() {
+    CatalogLease before = lease();
+    assertThat(book.evicted(new Eviction(new NodeId(1), NOW, END))).isTrue();
+    assertThat(before.expiry()).isEqualTo(NOW);
+    assertThat(book.tryAcquire()).isNull();
+
+    Timestamp later = book.earliestExpiry();
+    assertThat(book.renewed(later, FAR, Previous.VALID)).as("decided before it").isFalse();
+    assertThat(book.renewed(END, FAR, Previous.EVICTED)).as("ended by it").isFalse();
+    assertThat(book.renewed(later, FAR, Previous.EVICTED)).isTrue();
+    assertThat(before.expiry()).isEqualTo(NOW);
+    assertThat(lease().expiry()).isEqualTo(later);
+    assertThat(before.node().full().hasEnded()).isFalse();
+    assertThat(before.node().full().expiry()).isEqualTo(later);
+  }
+
+  @Test
+  void aLeaseThatWasExtendedBeyondAnEvictionGoesOn() {
+    CatalogLease user = lease();
+    book.renewed(Timestamp.ofMillis(20_000), FAR, Previous.VALID);
+    assertThat(book.evicted(new Eviction(new NodeId(1), NOW, END))).isFalse();
+    assertThat(user.expiry()).isEqualTo(Timestamp.ofMillis(20_000));
   }
 
   @Test
@@ -175,7 +203,7 @@ class CatalogLeaseRegistryTest {
     CatalogLease user = lease();
     book.touch(user, TABLES);
     user.abandon();
-    book.renewed(Timestamp.ofMillis(20_000), FAR, true);
+    book.renewed(Timestamp.ofMillis(20_000), FAR, Previous.VALID);
     book.forgetEnded(NOW);
     assertThat(isIdle(2, NOW)).isFalse();
     book.forgetEnded(END);

@@ -24,8 +24,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Every interleaving of three owners of one table lock on two nodes, over the real [LockQueue] and
-/// [LocalLocks]. The second node loses its lease once and rejoins. Any waiter may pass the others,
-/// and a barrier may stay for ever.
+/// [LocalLocks]. The second node loses its lease once, by expiry or by eviction, and rejoins. Any
+/// waiter may pass the others, and a barrier may stay for ever.
+///
+/// An evicted node goes on taking locks until a timestamp tells it. Its owner counts as a holder
+/// again if it gets a timestamp without being told, from the oracle's next leader or from a range.
 class LockModelTest {
   private static final LockName TABLE = LockName.object(1);
   private static final NodeLease LEASE = new NodeLease(Timestamp.MAX, 0);
@@ -34,14 +37,34 @@ class LockModelTest {
     NONE,
     REJOIN_WITHOUT_READING,
     LEASES_READ_BEFORE_THE_CLAIM,
-    HOLDER_OUTLIVES_ITS_LEASE
+    HOLDER_OUTLIVES_ITS_LEASE,
+    NEXT_LEADER_FORGETS_THE_EVICTION,
+    RANGE_DRAWS_FOR_THE_EVICTED,
+    EVICTED_LEASE_IS_EXTENDED
   }
 
   private enum Lease {
     FIRST,
+    /// The oracle names the node, which does not know that yet.
+    EVICTED,
+    /// The same under the oracle's next leader.
+    INHERITED,
+    /// The next leader does not name the node, but the first node has seen the eviction.
+    FORGOTTEN,
+    /// The node's owner has a timestamp above the eviction.
+    OUTLIVED,
     ENDED,
     WRITTEN,
-    SECOND
+    SECOND;
+
+    /// Whether the node's owner runs on, but only below the eviction's timestamp.
+    boolean isUnawareOfEviction() {
+      return this == EVICTED || this == INHERITED || this == FORGOTTEN;
+    }
+
+    boolean isLive() {
+      return this == FIRST || this == WRITTEN || this == SECOND;
+    }
   }
 
   private enum Phase {
@@ -126,8 +149,13 @@ class LockModelTest {
   private boolean hasTwoHolders(State state) {
     return IntStream.range(0, 3)
         .anyMatch(i ->
-            held(state, i).stream()
-                .anyMatch(mode -> held(state, (i + 1) % 3).stream().anyMatch(mode::conflictsWith)));
+            usable(state, i).stream()
+                .anyMatch(mode -> usable(state, (i + 1) % 3).stream().anyMatch(mode::conflictsWith)));
+  }
+
+  /// The locks under which the owner can read or commit at a present timestamp.
+  private List<LockMode> usable(State state, int owner) {
+    return nodeOf(owner) == 2 && state.lease().isUnawareOfEviction() ? List.of() : held(state, owner);
   }
 
   private List<LockMode> held(State state, int owner) {
@@ -140,13 +168,15 @@ class LockModelTest {
 
   private List<State> leaseSteps(State state) {
     return switch (state.lease()) {
-      case FIRST -> {
-        Owner owner = state.owners().get(1);
-        boolean goesOn =
-            flaw == Flaw.HOLDER_OUTLIVES_ITS_LEASE
-                || (owner.phase() == Phase.NEXT && owner.fast().isEmpty());
-        yield List.of((goesOn ? state : ended(state, 1)).with(Lease.ENDED));
+      case FIRST -> List.of(withoutLease(state), state.with(Lease.EVICTED));
+      case EVICTED -> {
+        Lease next =
+            flaw == Flaw.NEXT_LEADER_FORGETS_THE_EVICTION ? Lease.FORGOTTEN : Lease.INHERITED;
+        yield Stream.concat(Stream.of(state.with(next)), afterEviction(state)).toList();
       }
+      case INHERITED -> afterEviction(state).toList();
+      case FORGOTTEN -> List.of(state.with(Lease.OUTLIVED));
+      case OUTLIVED -> List.of();
       case ENDED -> List.of(state.with(Lease.WRITTEN));
       case WRITTEN ->
           List.of(
@@ -158,6 +188,27 @@ class LockModelTest {
                           .map(it -> new Barrier(2, it.in(Claim.State.DRAINING)))));
       case SECOND -> List.of();
     };
+  }
+
+  private State withoutLease(State state) {
+    Owner owner = state.owners().get(1);
+    boolean goesOn =
+        flaw == Flaw.HOLDER_OUTLIVES_ITS_LEASE
+            || (owner.phase() == Phase.NEXT && owner.fast().isEmpty());
+    return (goesOn ? state : ended(state, 1)).with(Lease.ENDED);
+  }
+
+  /// The node draws a timestamp and is told, a range draws one for it, it renews its lease, or
+  /// another node removes one of its claims.
+  private Stream<State> afterEviction(State state) {
+    return Stream.concat(
+        Stream.of(
+            withoutLease(state),
+            flaw == Flaw.RANGE_DRAWS_FOR_THE_EVICTED ? state.with(Lease.OUTLIVED) : state,
+            flaw == Flaw.EVICTED_LEASE_IS_EXTENDED ? state.with(Lease.SECOND) : state),
+        state.queue().claims().stream()
+            .filter(it -> it.node().value() == 2)
+            .map(it -> state.with(state.queue().without(it.id()))));
   }
 
   private static State ended(State state, int index) {
@@ -193,7 +244,7 @@ class LockModelTest {
             index,
             mode,
             mode.isStrong() ? Claim.State.DRAINING : Claim.State.WAITING);
-    Set<Integer> live = state.lease() == Lease.ENDED ? Set.of(1) : Set.of(1, 2);
+    Set<Integer> live = state.lease().isLive() ? Set.of(1, 2) : Set.of(1);
     boolean readsEarly = flaw == Flaw.LEASES_READ_BEFORE_THE_CLAIM;
     return switch (owner.phase()) {
       case NEXT -> {
@@ -225,11 +276,13 @@ class LockModelTest {
                   index,
                   new Owner(Phase.DRAINING, readsEarly ? owner.open() : live, owner.fast())));
       case DRAINING -> drainSteps(state, claim, live);
-      case WAITING ->
-          List.of(
-              state.queue().find(claim.id()).isGranted()
-                  ? state.with(index, granted(owner, false))
-                  : state.with(state.queue().withFirst(claim.id())));
+      case WAITING -> {
+        Claim stored = state.queue().find(claim.id());
+        yield List.of(
+            stored != null && stored.isGranted()
+                ? state.with(index, granted(owner, false))
+                : state.with(state.queue().withFirst(claim.id())));
+      }
       case DONE -> throw new AssertionError();
     };
   }

@@ -1,5 +1,6 @@
 package io.massifdb.kvapi.port;
 
+import io.massifdb.kvapi.Evictions;
 import io.massifdb.kvapi.Timestamp;
 import java.time.Duration;
 
@@ -9,4 +10,9 @@ public interface TimestampSource {
   ///
   /// @throws TimestampUnavailableException if the oracle did not answer within `budget`
   Timestamp allocate(Duration budget);
+
+  /// Returns the evictions that came with any timestamp that [#allocate] has returned (R13).
+  default Evictions evictions() {
+    return Evictions.NONE;
+  }
 }

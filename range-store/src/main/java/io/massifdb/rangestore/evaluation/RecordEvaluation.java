@@ -51,12 +51,12 @@ public final class RecordEvaluation {
       Key recordKey,
       TransactionRecord.Pending pending) {
     // A transaction that flushed writes may still return results while its heartbeats are trusted
-    // (scenario F28), so only its gateway's report that it has ended counts. A finishing one reads
-    // no more.
+    // (scenario F28), so it outlives an unreachable gateway until that trust has ended. A finishing
+    // one reads no more.
     boolean gone =
         switch (push.coordinator()) {
           case ALIVE, SILENT -> false;
-          case UNREACHABLE -> pending.finishing();
+          case UNREACHABLE -> pending.finishing() || evaluation.lease.liveness().isPastTrust(recordKey);
           case ENDED -> true;
         };
     if (push.mayAbort() && (gone || evaluation.lease.liveness().isSilent(recordKey))) {

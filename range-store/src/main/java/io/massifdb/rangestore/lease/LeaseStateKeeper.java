@@ -1,5 +1,6 @@
 package io.massifdb.rangestore.lease;
 
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.RangeId;
@@ -108,7 +109,7 @@ public final class LeaseStateKeeper {
               term.getAsLong(),
               new TimestampCache(settings.timestampCacheEntries(), mark),
               new RecentWrites(mark, applier.caches().check()),
-              new RecordLiveness(services.clock(), settings.recordTimeout()),
+              new RecordLiveness(services.clock(), settings.recordTimeout(), () -> services.settings().isActive(FormatFeature.GATEWAY_EVICTION)),
               new ClosingTracker(applier.closed()),
               new HoldFence(mark));
       List<HeldLock> locks = locksBefore(begun.term(), mark);

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 
 /// Tracks when a record's leaseholder last heard from each coordinator, on its own monotonic clock
 /// (R10). It is kept in memory per lease, so all timeouts restart with a new lease. An unknown
@@ -15,12 +16,23 @@ public final class RecordLiveness {
   private static final int ENTRIES_MAX = 100_000;
 
   private final ReentrantLock lock = new ReentrantLock();
-  private final LinkedHashMap<Key, Long> heardNanos = new LinkedHashMap<>(16, 0.75f, true);
+  private final LinkedHashMap<Key, Sign> signs = new LinkedHashMap<>(16, 0.75f, true);
   private final Clock clock;
   private final long timeoutNanos;
 
-  RecordLiveness(Clock clock, Duration timeout) {
+  private final BooleanSupplier trustIsShort;
+
+  /// Every heartbeat since this time has an entry.
+  private long completeSinceNanos;
+
+  /// When the coordinator was last heard, or else when its record was first asked for.
+  private record Sign(long nanos, boolean heard) {}
+
+  /// @param trustIsShort whether all gateways trust a heartbeat for less than a fifth of the timeout
+  RecordLiveness(Clock clock, Duration timeout, BooleanSupplier trustIsShort) {
     this.clock = clock;
+    this.trustIsShort = trustIsShort;
+    completeSinceNanos = clock.monotonicNanos();
     timeoutNanos = timeout.toNanos();
   }
 
@@ -28,7 +40,7 @@ public final class RecordLiveness {
   public void heard(Key record) {
     lock.lock();
     try {
-      heardNanos.put(record, clock.monotonicNanos());
+      signs.put(record, new Sign(clock.monotonicNanos(), true));
       evict();
     } finally {
       lock.unlock();
@@ -40,13 +52,13 @@ public final class RecordLiveness {
     lock.lock();
     try {
       long now = clock.monotonicNanos();
-      Long heard = heardNanos.get(record);
-      if (heard == null) {
-        heardNanos.put(record, now);
+      Sign last = signs.get(record);
+      if (last == null) {
+        signs.put(record, new Sign(now, false));
         evict();
         return false;
       }
-      return now - heard > timeoutNanos;
+      return now - last.nanos() > timeoutNanos;
     } finally {
       lock.unlock();
     }
@@ -56,8 +68,24 @@ public final class RecordLiveness {
   public boolean isOverdue(Key record) {
     lock.lock();
     try {
-      Long heard = heardNanos.get(record);
-      return heard != null && clock.monotonicNanos() - heard > timeoutNanos / 2;
+      Sign last = signs.get(record);
+      return last != null && clock.monotonicNanos() - last.nanos() > timeoutNanos / 2;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// Whether a coordinator that cannot be reached may be given up, because it no longer relies on
+  /// any heartbeat (scenario F28). One that this lease has heard gets half the timeout, so that it
+  /// survives a short pause. Any other was last heard by an earlier leaseholder.
+  public boolean isPastTrust(Key record) {
+    lock.lock();
+    try {
+      Sign last = signs.get(record);
+      return trustIsShort.getAsBoolean()
+          && (last != null && last.heard()
+              ? isOverdue(record)
+              : clock.monotonicNanos() - completeSinceNanos > timeoutNanos / 5);
     } finally {
       lock.unlock();
     }
@@ -66,7 +94,7 @@ public final class RecordLiveness {
   public void forget(Key record) {
     lock.lock();
     try {
-      heardNanos.remove(record);
+      signs.remove(record);
     } finally {
       lock.unlock();
     }
@@ -76,16 +104,18 @@ public final class RecordLiveness {
   public void forgetAll() {
     lock.lock();
     try {
-      heardNanos.clear();
+      signs.clear();
+      completeSinceNanos = clock.monotonicNanos();
     } finally {
       lock.unlock();
     }
   }
 
   private void evict() {
-    if (heardNanos.size() > ENTRIES_MAX) {
-      Map.Entry<Key, Long> eldest = heardNanos.entrySet().iterator().next();
-      heardNanos.remove(eldest.getKey());
+    if (signs.size() > ENTRIES_MAX) {
+      Map.Entry<Key, Sign> eldest = signs.entrySet().iterator().next();
+      signs.remove(eldest.getKey());
+      completeSinceNanos = clock.monotonicNanos();
     }
   }
 }

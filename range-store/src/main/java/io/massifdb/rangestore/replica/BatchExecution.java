@@ -363,6 +363,9 @@ final class BatchExecution {
     } catch (TimestampUnavailableException unavailable) {
       return new Round.Finished(
           all(new Answer.Refused(Answer.Reason.DEADLINE, "no fresh timestamp in time")));
+    } catch (GatewayEvicted _) {
+      return new Round.Finished(
+          all(new Answer.Refused(Answer.Reason.DESCRIPTOR_EXPIRED, "the gateway was evicted")));
     }
     if (evaluated == null) {
       return blocked(evaluation);
@@ -443,6 +446,15 @@ final class BatchExecution {
     return replica.concurrency().firstSpeculatedOn(header().id(), keys);
   }
 
+  /// Ends an evaluation whose transaction may get no fresh timestamp (R13).
+  private static final class GatewayEvicted extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    GatewayEvicted() {
+      super(null, null, false, false);
+    }
+  }
+
   private BatchEvaluation newEvaluation(
       LeaseState lease, LatchHold hold, ClosingTracker.@Nullable Hold closing) {
     Deadline oracleDeadline =
@@ -458,6 +470,9 @@ final class BatchExecution {
               long since = nanos();
               present = replica.services().timestamps().allocate(oracleDeadline.remaining());
               oracleNanos += nanos() - since;
+              if (replica.services().timestamps().evictions().forbid(header(), present)) {
+                throw new GatewayEvicted();
+              }
               allocated = present;
             }
             return present;

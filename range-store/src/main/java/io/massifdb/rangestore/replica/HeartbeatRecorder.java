@@ -25,11 +25,11 @@ final class HeartbeatRecorder {
   }
 
   /// If heartbeats are overdue, the gateway's confirmation that the transaction is alive counts as
-  /// one.
+  /// one. A gateway that the pusher has found unreachable is not waited for again.
   private static void askGateway(Replica replica, Request.PushTransaction push) {
     LeaseState lease = replica.leaseStates().present();
     Key record = LocalKeys.record(push.anchor(), push.pushee());
-    if (lease == null || !lease.liveness().isOverdue(record)) {
+    if (lease == null || push.coordinator() == CoordinatorStatus.UNREACHABLE || !lease.liveness().isOverdue(record)) {
       return;
     }
     Intent anchor = replica.reader().intent(push.anchor());

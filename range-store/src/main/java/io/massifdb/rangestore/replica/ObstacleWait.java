@@ -2,6 +2,7 @@ package io.massifdb.rangestore.replica;
 
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.CoordinatorStatus;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Keys;
@@ -326,8 +327,12 @@ final class ObstacleWait {
     boolean isValidated =
         blocker.intent() != null
             || obstacle.strength() == LockStrength.SPECULATIVE
-            || obstacle.key().compareTo(Keys.TABLES_START) >= 0;
-    return gateway != null && isValidated && services.statuses().isLost(gateway);
+            || obstacle.key().compareTo(Keys.TABLES_START) >= 0
+            || services.settings().isActive(FormatFeature.GATEWAY_EVICTION);
+    return gateway != null
+        && isValidated
+        && (services.statuses().isLost(gateway)
+            || services.timestamps().evictions().endTransaction(gateway, blocker.transaction()));
   }
 
   private void askHolders(List<Blocker> blockers) {

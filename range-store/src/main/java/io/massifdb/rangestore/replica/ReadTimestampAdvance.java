@@ -42,6 +42,9 @@ final class ReadTimestampAdvance {
     } catch (TimestampUnavailableException _) {
       return result;
     }
+    if (replica.services().timestamps().evictions().forbid(header, fresh)) {
+      return result;
+    }
     long oracleNanos = replica.services().clock().monotonicNanos() - since;
     List<Request> requests = new ArrayList<>();
     for (KeySpan read : header.earlierReads()) {

@@ -342,6 +342,10 @@ public final class Replica {
     long since = services.clock().monotonicNanos();
     Timestamp begin = services.timestamps().allocate(deadline.remaining());
     long oracleNanos = services.clock().monotonicNanos() - since;
+    if (services.timestamps().evictions().concern(header.gateway(), begin)) {
+      // The gateway then draws B itself, and so learns of its eviction (R13).
+      return refused(batch, Answer.Reason.LOCK_NOT_AVAILABLE, "the gateway was evicted");
+    }
     BatchRequest begun =
         new BatchRequest(
             batch.range(),

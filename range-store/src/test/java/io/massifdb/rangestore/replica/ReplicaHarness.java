@@ -8,6 +8,7 @@ import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.BatchResult;
 import io.massifdb.kvapi.CommitForm;
 import io.massifdb.kvapi.CoordinatorStatus;
+import io.massifdb.kvapi.Evictions;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeyValue;
@@ -23,6 +24,7 @@ import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.port.HistoryKeepers;
 import io.massifdb.kvapi.port.ScanEvaluator;
+import io.massifdb.kvapi.port.TimestampSource;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.Scheduler;
@@ -87,6 +89,7 @@ final class ReplicaHarness implements ReplicaHost {
   final Set<TransactionId> disowned = new ConcurrentSkipListSet<>();
   final List<RangeDescriptor> published = new CopyOnWriteArrayList<>();
   volatile boolean oracleDown;
+  volatile Evictions evictions = Evictions.NONE;
   volatile BooleanSupplier overdueForSplit = () -> false;
   final ClosingTarget closing = new ClosingTarget(_ -> allocate(), Duration.ZERO);
   final StoreServices services;
@@ -115,7 +118,17 @@ final class ReplicaHarness implements ReplicaHost {
             new ThreadScheduler(),
             this::send,
             (_, request, _) -> executeHere(request),
-            _ -> allocate(),
+            new TimestampSource() {
+              @Override
+              public Timestamp allocate(Duration budget) {
+                return ReplicaHarness.this.allocate();
+              }
+
+              @Override
+              public Evictions evictions() {
+                return evictions;
+              }
+            },
             edges -> {
               Set<TransactionId> found = new ConcurrentSkipListSet<>(victims);
               found.removeIf(id -> edges.stream().noneMatch(edge -> edge.waiter().equals(id)));

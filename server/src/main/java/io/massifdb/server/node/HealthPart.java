@@ -106,6 +106,14 @@ final class HealthPart {
         "Batches sent to ranges, here or elsewhere",
         storage.nodes::requests);
     metrics.counter(
+        "massif_gateway_evictions_total",
+        "Silent nodes that this node's oracle has evicted, because a lock or DDL waited for them",
+        storage.oracleServer::evicted);
+    metrics.counter(
+        "massif_node_evicted_total",
+        "Times that this node was evicted while it ran, which ended its open transactions",
+        storage.catalog::timesEvicted);
+    metrics.counter(
         "massif_oracle_draws_total",
         "Timestamps asked of this node's oracle",
         () -> {

@@ -27,8 +27,8 @@ import java.util.function.Consumer;
 /// @param mvcc how long old versions are kept and how far behind ranges close
 /// @param rows how much of what scans read stays in memory
 /// @param allocator when and how replicas and leases move
-/// @param catalogLease how long a dead node holds a schema change up, at most; the same on all
-///   nodes
+/// @param catalogLease how long a dead node keeps its advisory locks, at most. After a fifth of it
+///   the node may be evicted. It must be the same on all nodes
 /// @param snapshotLease how long the snapshots of a gateway that is silent are protected from the
 ///   garbage collection; the same on all nodes
 /// @param admission how long statements share the processors
@@ -83,12 +83,12 @@ public record NodeSettings(
     return with(it -> it.queryMemoryBytes = bytes);
   }
 
-  /// Gateways trust a heartbeat for three fifths of the timeout and send five in it.
+  /// Gateways trust a heartbeat for three twentieths of the timeout and send five in it.
   public NodeSettings withRecordTimeout(Duration timeout) {
     return with(it -> {
       it.recordTimeout = timeout;
       it.transactions =
-          transactions.withHeartbeat(timeout.dividedBy(5), timeout.multipliedBy(3).dividedBy(5));
+          transactions.withHeartbeat(timeout.dividedBy(5), timeout.multipliedBy(3).dividedBy(20));
     });
   }
 

@@ -45,6 +45,7 @@ import io.massifdb.txnlayer.coordinator.SnapshotHandover;
 import io.massifdb.txnlayer.coordinator.TransactionRegistry;
 import io.massifdb.txnlayer.deadlock.DeadlockClient;
 import io.massifdb.txnlayer.deadlock.DeadlockServer;
+import io.massifdb.txnlayer.oracle.EvictionTiming;
 import io.massifdb.txnlayer.oracle.OracleClient;
 import io.massifdb.txnlayer.oracle.OracleServer;
 import io.massifdb.txnlayer.oracle.VoterClocks;
@@ -142,8 +143,10 @@ final class StoragePart {
             ranges,
             new NearestReplica(self, addresses::locality, peers, clock));
     this.clocks = new VoterClocks(transport, clock, localRanges::systemVoters);
-    this.oracleServer = new OracleServer(localRanges, sender, clock, clocks, scheduler);
-    this.oracle = new OracleClient(transport, clock, scheduler, ranges, oracleServer);
+    EvictionTiming timing =
+        EvictionTiming.of(settings.catalogLease(), settings.loop().lease()::length);
+    this.oracleServer = new OracleServer(localRanges, sender, clock, clocks, scheduler, timing);
+    this.oracle = new OracleClient(transport, clock, scheduler, ranges, oracleServer, timing);
     this.deadlockServer = new DeadlockServer(localRanges, clock);
     this.liveTransactions = new TransactionRegistry();
     this.snapshotServer = new SnapshotServer(localRanges, clock, settings.snapshotLease());
@@ -166,6 +169,7 @@ final class StoragePart {
         new CatalogStore(
             self.id(),
             transactions,
+            oracle,
             sender,
             settings.catalogLease(),
             clock,
@@ -173,6 +177,7 @@ final class StoragePart {
             this::askCatalog,
             deadlocks,
             this::version);
+    oracle.whenEvicted(catalog::evicted);
     this.registry =
         new NodeRegistry(
             catalog.entries(),
@@ -341,6 +346,7 @@ final class StoragePart {
     version.start(seams.scheduler(), seams.clock());
     snapshots.start(seams.scheduler());
     dropped.start(seams.scheduler());
+    oracle.start();
     catalog.start();
   }
 
@@ -351,6 +357,7 @@ final class StoragePart {
     registry.close();
     version.close();
     snapshots.close();
+    oracle.close();
   }
 
   void close() {

@@ -331,6 +331,34 @@ public enum PlantedBug {
   LOCK_GRANTED_TWICE(
       "a lock queue grants conflicting claims", no("ddl.lock.Claim", "conflictsWith")),
 
+  // ---- evictions
+  EVICTION_NOT_STORED(
+      "the oracle's next leader does not know of an eviction",
+      without("txnlayer.oracle.OracleWindow", "decode", "hasRemaining", false)),
+  ISSUED_DURING_EVICTION(
+      "the oracle issues timestamps while it stores an eviction",
+      no("txnlayer.oracle.TimestampOracle", "suspend")),
+  EVICTED_WHILE_TRUSTING(
+      "a new oracle evicts a gateway that still relies on the previous one",
+      no("txnlayer.oracle.GatewaySilence", "listenFrom")),
+  EVICTION_IGNORED(
+      "an evicted gateway goes on under its lease", no("ddl.lease.CatalogLeaseRegistry", "evicted")),
+  EVICTED_CATALOG_USED(
+      "a gateway that has lost the oracle answers from its catalog",
+      yes("txnlayer.oracle.OracleContact", "isTrusted")),
+  PUSHED_PAST_EVICTION(
+      "a range gives an evicted gateway's transaction a fresh timestamp",
+      no("kvapi.Evictions", "forbid")),
+  BEGUN_PAST_EVICTION(
+      "a range begins a transaction for an evicted gateway",
+      without("rangestore.replica.Replica", "begin", "concern", false)),
+  ADVISORY_LOCK_EVICTED(
+      "an eviction frees a gateway's advisory locks",
+      without("ddl.lock.Gateways$Sighting", "mayHold", "isAdvisory", false)),
+  TRUSTED_RECORD_ABORTED(
+      "a large transaction is aborted while its gateway relies on a heartbeat",
+      yes("rangestore.lease.RecordLiveness", "isPastTrust")),
+
   // ---- backups
   BACKUP_WITHOUT_REVISIONS(
       "an incremental backup promises every moment and has only the newest versions",
@@ -426,7 +454,8 @@ public enum PlantedBug {
         switch (this) {
           case EXPIRY_NOT_CHECKED, OLD_DEFINITION_USED -> List.of(DDL);
           case CHANGE_DOES_NOT_WAIT, BARRIER_IGNORED -> List.of(WorkloadKind.MIGRATIONS);
-          case LOCK_GRANTED_TWICE -> List.of(WorkloadKind.MUTEX);
+          case LOCK_GRANTED_TWICE, EVICTION_IGNORED, ADVISORY_LOCK_EVICTED -> List.of(WorkloadKind.MUTEX);
+          case EVICTED_CATALOG_USED -> List.of(WorkloadKind.CATALOG);
           case SCANNED_ROWS_NOT_GUARDED -> List.of(WorkloadKind.QUEUE);
           case BACKUP_WITHOUT_REVISIONS -> List.of(WorkloadKind.BACKUP);
           case CHANGES_NOT_SEALED,
@@ -506,6 +535,8 @@ public enum PlantedBug {
       case RUNS_FORGOTTEN -> Focus.on(Fault.CRASH, Fault.SPLIT, Fault.MERGE);
       case READS_OF_COLLECTED_VERSIONS -> Focus.NONE.with(TinyLimit.VERSIONS);
       case EXPIRY_NOT_CHECKED -> Focus.NONE.with(TinyLimit.CATALOG_LEASE).withSlowClients();
+      case EVICTION_IGNORED, EVICTED_CATALOG_USED, ADVISORY_LOCK_EVICTED ->
+          Focus.on(Fault.PAUSE, Fault.ISOLATION).with(TinyLimit.CATALOG_LEASE).withSlowClients();
       case CHANGE_DOES_NOT_WAIT, OLD_DEFINITION_USED -> Focus.NONE.withSlowClients();
       case STAGED_WITHOUT_BARRIER, EVERYBODY_SILENT, NOBODY_SILENT ->
           Focus.on(Fault.COMMIT_PAUSE, Fault.COMMIT_CRASH, Fault.SPLIT)
@@ -526,6 +557,9 @@ public enum PlantedBug {
     String loops = "rangestore.loop.RaftLoopTest#";
     String runs = "rangestore.replica.RunHazardTest#";
     String blocks = "rangestore.mvcc.RowCacheTest#";
+    String evictions = "txnlayer.oracle.EvictionTest#";
+    String evicted = "rangestore.replica.EvictedGatewayTest#";
+    String silent = "simulation.SilentGatewayTest#";
 
     return switch (this) {
       case SCANNED_ROWS_NOT_GUARDED ->
@@ -625,6 +659,18 @@ public enum PlantedBug {
           "rangestore.replica.HistoryGuardTest#aCollectorWhoReadTheHoldsEarlierIsTurnedAway";
       case CHANGE_DOES_NOT_WAIT, BARRIER_IGNORED, LOCK_GRANTED_TWICE ->
           "simulation.TableLocksTest#modesConflictAsInPostgresql";
+      case EVICTION_NOT_STORED ->
+          evictions + "theNextLeaderTellsTheGatewayAndForgetsOnceTheLeaseHasExpired";
+      case ISSUED_DURING_EVICTION -> evictions + "everyTimestampFromTheEvictionOnComesWithIt";
+      case EVICTED_WHILE_TRUSTING -> evictions + "aNewLeaderWaitsUntilNobodyReliesOnItsPredecessor";
+      case EVICTION_IGNORED -> silent + "anEvictedNodeNeitherReadsNorCommitsAndRejoinsEachTime";
+      case EVICTED_CATALOG_USED -> silent + "anEvictedNodeDoesNotAnswerFromItsOldCatalog";
+      case ADVISORY_LOCK_EVICTED -> silent + "advisoryLocksOutlastAnEviction";
+      case PUSHED_PAST_EVICTION -> evicted + "noFormOfCommitIsPushedPastTheEviction";
+      case BEGUN_PAST_EVICTION ->
+          evicted + "theGatewayDrawsItsOwnBeginsUntilItsOldLeaseWouldHaveExpired";
+      case TRUSTED_RECORD_ABORTED ->
+          evicted + "anUnreachableGatewayKeepsItsIntentsWhileItMayRelyOnAHeartbeat";
       case OLD_DEFINITION_USED ->
           "simulation.TableLocksTest#aStatementThatWaitedObeysTheNewDefinition";
       default -> null;

@@ -166,6 +166,7 @@ public final class TransactionLocks {
   }
 
   private boolean take(List<LockRequest> asked, boolean waits, boolean mayMove) {
+    requireNotEvicted();
     List<LockRequest> locks =
         transaction.readsPast() ? Each.filter(asked, it -> it.mode().isStrong()) : asked;
     if (locks.isEmpty() || (holdsAll(locks) && !store.needsFences())) {
@@ -262,6 +263,14 @@ public final class TransactionLocks {
     return lease;
   }
 
+  /// A statement or commit at an old snapshot needs no timestamp, so it would not notice that its
+  /// locks have passed to others. A read of the past relies on no lock.
+  private void requireNotEvicted() {
+    if (transaction.schema().hasLease() && !transaction.readsPast()) {
+      store.requireNotEvicted(transaction.schema().heldLease());
+    }
+  }
+
   boolean servesOlderNodes() {
     return store.needsFences();
   }
@@ -271,6 +280,9 @@ public final class TransactionLocks {
   }
 
   void beforeCommit() {
+    if (owner.hasQueuedLocks() || transaction.hasWritten()) {
+      requireNotEvicted();
+    }
     if (owner.hasQueuedLocks()) {
       // Even a transaction that has written nothing must fail if it has lost its locks.
       var _ = usableLease();

@@ -11,14 +11,17 @@ import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.cluster.version.VersionRange;
 import io.massifdb.ddl.lease.CatalogLeaseRegistry;
 import io.massifdb.expression.SqlException;
+import io.massifdb.kvapi.Evictions;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.Timestamp;
 import io.massifdb.server.embedded.EmbeddedCluster;
 import io.massifdb.server.seam.VirtualThreadScheduler;
 import io.massifdb.sqlengine.session.services.SqlServices;
 import io.massifdb.testkit.InMemoryEntries;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.oracle.EvictionService;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -210,6 +213,22 @@ class CatalogStoreTest {
         new CatalogStore(
             new NodeId(9),
             services.transactions(),
+            new EvictionService() {
+              @Override
+              public Evictions evictions() {
+                return Evictions.NONE;
+              }
+
+              @Override
+              public boolean evict(NodeId gateway, Timestamp expiry, Duration budget) {
+                return false;
+              }
+
+              @Override
+              public boolean isInContact() {
+                return true;
+              }
+            },
             new InMemoryEntries(),
             Duration.ofSeconds(10),
             services.clock(),

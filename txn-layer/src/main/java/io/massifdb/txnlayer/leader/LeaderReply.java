@@ -1,5 +1,6 @@
 package io.massifdb.txnlayer.leader;
 
+import io.massifdb.kvapi.Evictions;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
@@ -8,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The reply of a service on the system range's leaseholder.
 public sealed interface LeaderReply {
-  /// Consecutive timestamps, issued to the caller alone.
-  record Allocated(Timestamp first, int count) implements LeaderReply {}
+  /// Consecutive timestamps, issued to the caller alone, with the evictions that are in force.
+  record Allocated(Timestamp first, int count, Evictions evictions) implements LeaderReply {}
 
   /// The waiters that were chosen as deadlock victims.
   record Victims(Set<TransactionId> waiters) implements LeaderReply {}

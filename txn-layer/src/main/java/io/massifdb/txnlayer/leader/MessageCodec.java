@@ -2,6 +2,8 @@ package io.massifdb.txnlayer.leader;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.massifdb.kvapi.Evictions;
+import io.massifdb.kvapi.Evictions.Eviction;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.LockStrength;
@@ -31,12 +33,48 @@ public final class MessageCodec {
 
   private MessageCodec() {}
 
-  public static byte[] allocationRequest(int count) {
-    return TxnLayerProto.DrawRequest.newBuilder().setCount(count).build().toByteArray();
+  public static byte[] encode(DrawRequest request) {
+    TxnLayerProto.DrawRequest.Builder builder =
+        TxnLayerProto.DrawRequest.newBuilder()
+            .setCount(request.count())
+            .setRound(request.round())
+            .setUnused(request.unused());
+    DrawRequest.Lease lease = request.evicts();
+    if (lease != null) {
+      builder.setEvicts(eviction(new Eviction(lease.gateway(), Timestamp.ZERO, lease.expiry())));
+    }
+    return builder.build().toByteArray();
   }
 
-  public static int allocationCount(byte[] bytes) {
-    return parse(() -> TxnLayerProto.DrawRequest.parseFrom(bytes).getCount());
+  public static DrawRequest drawRequest(byte[] bytes) {
+    return parse(() -> {
+      TxnLayerProto.DrawRequest request = TxnLayerProto.DrawRequest.parseFrom(bytes);
+      Eviction wanted = request.hasEvicts() ? eviction(request.getEvicts()) : null;
+      return new DrawRequest(
+          request.getCount(),
+          request.getRound(),
+          request.getUnused(),
+          wanted == null ? null : new DrawRequest.Lease(wanted.gateway(), wanted.until()));
+    });
+  }
+
+  private static TxnLayerProto.Eviction eviction(Eviction eviction) {
+    return TxnLayerProto.Eviction.newBuilder()
+        .setGateway(eviction.gateway().value())
+        .setAt(eviction.at().value())
+        .setUntil(eviction.until().value())
+        .build();
+  }
+
+  private static Eviction eviction(TxnLayerProto.Eviction sent) {
+    return new Eviction(
+        new NodeId(sent.getGateway()), new Timestamp(sent.getAt()), new Timestamp(sent.getUntil()));
+  }
+
+  private static Evictions evictions(TxnLayerProto.Drawn drawn) {
+    return drawn.getEvictionsCount() == 0
+        ? Evictions.NONE
+        : new Evictions(drawn.getEvictionsList().stream().map(it -> eviction(it)).toList());
   }
 
   public static byte[] waitsReport(List<WaitsForSink.Edge> edges) {
@@ -64,9 +102,12 @@ public final class MessageCodec {
   public static byte[] encode(LeaderReply reply) {
     TxnLayerProto.LeaderReply.Builder builder = TxnLayerProto.LeaderReply.newBuilder();
     switch (reply) {
-      case LeaderReply.Allocated(Timestamp first, int count) ->
-          builder.setDrawn(
-              TxnLayerProto.Drawn.newBuilder().setFirst(first.value()).setCount(count));
+      case LeaderReply.Allocated(Timestamp first, int count, Evictions evictions) -> {
+        TxnLayerProto.Drawn.Builder drawn =
+            TxnLayerProto.Drawn.newBuilder().setFirst(first.value()).setCount(count);
+        evictions.all().forEach(it -> drawn.addEvictions(eviction(it)));
+        builder.setDrawn(drawn);
+      }
       case LeaderReply.Victims(Set<TransactionId> waiters) -> {
         TxnLayerProto.Victims.Builder victims = TxnLayerProto.Victims.newBuilder();
         waiters.forEach(waiter -> victims.addWaiters(waiter.begin().value()));
@@ -94,7 +135,7 @@ public final class MessageCodec {
     return switch (reply.getKindCase()) {
       case DRAWN ->
           new LeaderReply.Allocated(
-              new Timestamp(reply.getDrawn().getFirst()), reply.getDrawn().getCount());
+              new Timestamp(reply.getDrawn().getFirst()), reply.getDrawn().getCount(), evictions(reply.getDrawn()));
       case VICTIMS -> {
         Set<TransactionId> waiters = new LinkedHashSet<>();
         reply.getVictims().getWaitersList().forEach(waiter -> waiters.add(transaction(waiter)));

@@ -1,5 +1,8 @@
 package io.massifdb.txnlayer.oracle;
 
+import io.massifdb.kvapi.Evictions;
+import io.massifdb.kvapi.Evictions.Eviction;
+import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.port.TimestampSource;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
@@ -7,7 +10,9 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.task.Deadline;
+import io.massifdb.kvapi.task.PeriodicTask;
 import io.massifdb.kvapi.trace.Span;
+import io.massifdb.txnlayer.leader.DrawRequest;
 import io.massifdb.txnlayer.leader.LeaderCalls;
 import io.massifdb.txnlayer.leader.LeaderReply;
 import io.massifdb.txnlayer.leader.MessageCodec;
@@ -17,7 +22,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Allocates timestamps for all callers on this node. Thread-safe.
 ///
@@ -25,7 +33,10 @@ import org.jspecify.annotations.Nullable;
 /// goes only to a caller that was already waiting then (F13). Each caller gets a distinct timestamp
 /// (F14), and unused ones are discarded. On the oracle's own node an allocation is a plain method
 /// call.
-public final class OracleClient implements TimestampSource {
+///
+/// The node learns the evictions that an answer names before any caller gets its timestamps (R13).
+public final class OracleClient implements TimestampSource, EvictionService, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(OracleClient.class);
   private static final int REQUESTS_IN_FLIGHT_MAX = 2;
   private static final int BATCH_MAX = 10_000;
 
@@ -35,12 +46,14 @@ public final class OracleClient implements TimestampSource {
   private final RangeCache cache;
   private final OracleServer local;
   private final LeaderCalls leader;
+  private final OracleContact contact;
+  private final PeriodicTask calls;
   private final ReentrantLock lock = new ReentrantLock();
   private List<CompletableFuture<Timestamp>> waiting = new ArrayList<>();
   private int inFlight;
 
   public OracleClient(
-      Transport transport, Clock clock, Scheduler scheduler, RangeCache cache, OracleServer local) {
+      Transport transport, Clock clock, Scheduler scheduler, RangeCache cache, OracleServer local, EvictionTiming timing) {
     this.transport = transport;
     this.clock = clock;
     this.scheduler = scheduler;
@@ -52,7 +65,69 @@ public final class OracleClient implements TimestampSource {
             Transport.Channel.ORACLE,
             clock,
             cache,
-            (request, deadline) -> local.allocate(MessageCodec.allocationCount(request), deadline));
+            (request, deadline) -> local.serve(transport.self(), MessageCodec.drawRequest(request), deadline));
+    this.contact = new OracleContact(transport.self(), clock, timing);
+    this.calls =
+        new PeriodicTask(
+            "oracle-contact",
+            clock,
+            timing::callInterval,
+            () -> callIfDue(Deadline.in(clock, timing.trust())),
+            e -> LOG.debug("the oracle was not called", e));
+  }
+
+  /// Stays in contact with the oracle while nothing else calls it. The calls have their own thread,
+  /// so that a node whose processors are all busy does not fall silent.
+  public void start() {
+    calls.startOnOwnThread(scheduler);
+  }
+
+  @Override
+  public void close() {
+    calls.close();
+  }
+
+  private void callIfDue(Deadline deadline) throws InterruptedException {
+    if (contact.isCallDue()) {
+      var _ = call(new DrawRequest(1, contact.round(), true, null), deadline);
+    }
+  }
+
+  /// Sets who is told of this node's eviction, perhaps more than once. It must not block.
+  public void whenEvicted(Consumer<Eviction> listener) {
+    contact.whenEvicted(listener);
+  }
+
+  @Override
+  public Evictions evictions() {
+    return contact.known();
+  }
+
+  @Override
+  public boolean isInContact() {
+    return contact.isTrusted();
+  }
+
+  @Override
+  public boolean evict(NodeId gateway, Timestamp expiry, Duration budget) {
+    DrawRequest request =
+        new DrawRequest(1, contact.round(), true, new DrawRequest.Lease(gateway, expiry));
+    try {
+      return call(request, Deadline.in(clock, budget)) instanceof LeaderReply.Allocated now
+          && (!now.first().isBefore(expiry) || evictions().endLease(gateway, expiry));
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  private LeaderReply call(DrawRequest request, Deadline deadline) throws InterruptedException {
+    LeaderReply reply = leader.call(MessageCodec.encode(request), deadline);
+    if (reply instanceof LeaderReply.Allocated allocated) {
+      contact.learn(allocated.evictions());
+      contact.answered(request.round());
+    }
+    return reply;
   }
 
   @Override
@@ -64,8 +139,9 @@ public final class OracleClient implements TimestampSource {
 
   private Timestamp allocateBy(Deadline deadline) {
     if (transport.self().equals(cache.system().leaseholder())
-        && local.allocate(1, deadline) instanceof LeaderReply.Allocated(Timestamp first, int _)) {
-      return first;
+        && local.allocate(1, deadline) instanceof LeaderReply.Allocated here) {
+      contact.learn(here.evictions());
+      return here.first();
     }
     String trouble = "the timestamp oracle did not answer in time";
     while (true) {
@@ -122,8 +198,8 @@ public final class OracleClient implements TimestampSource {
   /// meanwhile.
   private void send(List<CompletableFuture<Timestamp>> batch, Deadline deadline) {
     try {
-      LeaderReply reply = leader.call(MessageCodec.allocationRequest(batch.size()), deadline);
-      if (reply instanceof LeaderReply.Allocated(Timestamp first, int count)
+      LeaderReply reply = call(new DrawRequest(batch.size(), contact.round(), false, null), deadline);
+      if (reply instanceof LeaderReply.Allocated(Timestamp first, int count, var _)
           && count >= batch.size()) {
         for (int i = 0; i < batch.size(); i++) {
           batch.get(i).complete(new Timestamp(first.value() + i));

@@ -1,6 +1,8 @@
 package io.massifdb.txnlayer.oracle;
 
 import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.Evictions;
+import io.massifdb.kvapi.Evictions.Eviction;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeId;
@@ -12,10 +14,10 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.task.Deadline;
+import io.massifdb.txnlayer.leader.DrawRequest;
 import io.massifdb.txnlayer.leader.LeaderReply;
 import io.massifdb.txnlayer.leader.MessageCodec;
 import io.massifdb.txnlayer.oracle.TimestampOracle.Allocation;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -36,6 +38,9 @@ import org.slf4j.LoggerFactory;
 /// Each allocation follows this order (R2): the window is durable in the current term, the
 /// timestamps are taken, the lease is checked again, and then the answer is sent.
 ///
+/// The evictions of gateways are stored with the window, and every answer names those of the window
+/// that its timestamps come from (R13).
+///
 /// Thread-safe: `lock` guards the core, and the thread that advances the window holds `windowLock`.
 public final class OracleServer {
   public static final long WINDOW_MILLIS = 3_000;
@@ -46,6 +51,9 @@ public final class OracleServer {
 
   /// A larger batch can only come from a broken client.
   private static final int COUNT_MAX = 100_000;
+
+  /// A longer lease can only come from a broken client. Its eviction would stay in force for as long.
+  private static final long LEASE_MILLIS_MAX = Duration.ofHours(1).toMillis();
 
   private static final Duration WINDOW_BUDGET = Duration.ofSeconds(5);
 
@@ -61,6 +69,12 @@ public final class OracleServer {
   private final ReentrantLock windowLock = new ReentrantLock();
   private final LongAdder issuedHere = new LongAdder();
   private final Map<NodeId, LongAdder> issuedElsewhere = new ConcurrentHashMap<>();
+  private final GatewaySilence silence;
+  private final LongAdder evicted = new LongAdder();
+
+  /// What this node last stored.
+  private OracleWindow window = OracleWindow.NONE;
+
   private boolean extending;
   private boolean jumpTold;
 
@@ -70,6 +84,7 @@ public final class OracleServer {
       Clock clock,
       VoterClocks voters,
       Scheduler scheduler,
+      EvictionTiming timing,
       long windowMillis,
       long jumpMillisMax) {
     this.lease = lease;
@@ -77,26 +92,31 @@ public final class OracleServer {
     this.clock = clock;
     this.voters = voters;
     this.scheduler = scheduler;
+    this.silence = new GatewaySilence(clock, timing);
     this.core = new TimestampOracle(windowMillis, jumpMillisMax);
   }
 
   public OracleServer(
-      LeaseView lease, KvSender sender, Clock clock, VoterClocks voters, Scheduler scheduler) {
-    this(lease, sender, clock, voters, scheduler, WINDOW_MILLIS, JUMP_MILLIS_MAX);
+      LeaseView lease, KvSender sender, Clock clock, VoterClocks voters, Scheduler scheduler, EvictionTiming timing) {
+    this(lease, sender, clock, voters, scheduler, timing, WINDOW_MILLIS, JUMP_MILLIS_MAX);
   }
 
   /// Serves channel ORACLE; `leaderHint` guesses where the lease is.
   public Transport.Handler handler(Supplier<@Nullable NodeId> leaderHint) {
     return (from, payload, reply) -> {
-      int count;
+      DrawRequest request;
       try {
-        count = MessageCodec.allocationCount(payload);
+        request = MessageCodec.drawRequest(payload);
       } catch (RuntimeException e) {
         reply.error("malformed timestamp request");
         return;
       }
-      issuedElsewhere.computeIfAbsent(from, _ -> new LongAdder()).add(count);
-      CompletableFuture<LeaderReply> fast = tryAllocate(count);
+      silence.heard(from, request.round());
+      if (!request.unused()) {
+        issuedElsewhere.computeIfAbsent(from, _ -> new LongAdder()).add(request.count());
+      }
+      CompletableFuture<LeaderReply> fast =
+          request.evicts() == null ? tryAllocate(request.count()) : null;
       if (fast != null) {
         var _ =
             fast.thenAccept(
@@ -106,7 +126,7 @@ public final class OracleServer {
       scheduler.spawn(
           "oracle-draw",
           () -> {
-            LeaderReply allocated = allocateBlocking(count, Deadline.in(clock, WINDOW_BUDGET));
+            LeaderReply allocated = answer(from, request, Deadline.in(clock, WINDOW_BUDGET));
             reply.ok(MessageCodec.encode(withHint(allocated, leaderHint)));
           });
     };
@@ -122,6 +142,83 @@ public final class OracleServer {
   public LeaderReply allocate(int count, Deadline deadline) {
     issuedHere.add(count);
     return allocateBlocking(count, deadline);
+  }
+
+  /// Serves a request of this node, which is `self`.
+  LeaderReply serve(NodeId self, DrawRequest request, Deadline deadline) {
+    silence.heard(self, request.round());
+    if (!request.unused()) {
+      issuedHere.add(request.count());
+    }
+    return answer(self, request, deadline);
+  }
+
+  private LeaderReply answer(NodeId from, DrawRequest request, Deadline deadline) {
+    LeaderReply reply = allocateBlocking(request.count(), deadline);
+    DrawRequest.Lease unwanted = request.evicts();
+    return unwanted != null
+            && reply instanceof LeaderReply.Allocated
+            && evict(from, unwanted, deadline)
+        ? allocateBlocking(request.count(), deadline)
+        : reply;
+  }
+
+  /// Ends the lease if its gateway is silent or asks for that itself, and returns whether it tried.
+  ///
+  /// Nothing is issued from the choice of the eviction's timestamp until a window is stored again.
+  /// The write expects this node's own last window, so it fails if another leader has issued
+  /// anything since. If its outcome is unknown, the next allocation stores a new window, which
+  /// keeps the eviction or rules it out.
+  private boolean evict(NodeId from, DrawRequest.Lease unwanted, Deadline deadline) {
+    NodeId gateway = unwanted.gateway();
+    windowLock.lock();
+    try {
+      OptionalLong term = lease.leaseTerm(RangeId.SYSTEM);
+      OracleWindow before;
+      Eviction eviction;
+      lock.lock();
+      try {
+        before = window;
+        eviction = new Eviction(gateway, core.bound(), unwanted.expiry());
+        if (term.isEmpty()
+            || !core.holds(term.getAsLong())
+            || !eviction.at().isBefore(eviction.until())
+            || eviction.until().millis() - eviction.at().millis() > LEASE_MILLIS_MAX
+            || before.evictions().endLease(gateway, eviction.until())
+            || !(gateway.equals(from) || silence.isSilent(gateway))) {
+          return false;
+        }
+        core.suspend();
+      } finally {
+        lock.unlock();
+      }
+      OracleWindow after = new OracleWindow(before.end(), before.evictions().with(eviction));
+      Request put = new Request.MetaPut(Keys.ORACLE_WINDOW, after.encode(), before.encode());
+      if (sender.send(put, deadline.remaining()) instanceof Answer.Done) {
+        report(from, gateway);
+        var _ = adopt(term.getAsLong(), before.end(), after);
+      }
+      return true;
+    } finally {
+      windowLock.unlock();
+    }
+  }
+
+  private void report(NodeId from, NodeId gateway) {
+    if (gateway.equals(from)) {
+      LOG.info("node {} has restarted, and its former catalog lease ends", gateway.value());
+    } else {
+      evicted.increment();
+      LOG.warn(
+          "node {} is evicted: it is silent, and node {} waits for it to lock or change a table",
+          gateway.value(),
+          from.value());
+    }
+  }
+
+  /// Returns how many silent gateways this node has evicted since it started.
+  public long evicted() {
+    return evicted.sum();
   }
 
   /// Returns the counts by node. The oracle is best placed on the node that requests the most.
@@ -179,11 +276,13 @@ public final class OracleServer {
       return CompletableFuture.completedFuture(new LeaderReply.NotLeader(null));
     }
     Allocation allocation;
+    Evictions evictions;
     boolean extend;
     lock.lock();
     try {
       long millis = presentMillis();
       allocation = core.allocate(term.getAsLong(), count, millis);
+      evictions = window.evictions();
       extend = !extending && core.wantsExtension(term.getAsLong(), millis);
       extending |= extend;
     } finally {
@@ -203,7 +302,7 @@ public final class OracleServer {
               .confirmLeadership(RangeId.SYSTEM, term.getAsLong())
               .thenApply(leads ->
                   leads
-                      ? new LeaderReply.Allocated(first, issued)
+                      ? new LeaderReply.Allocated(first, issued, evictions)
                       : new LeaderReply.NotLeader(null));
       case Allocation.WindowNeeded() -> null;
     };
@@ -236,6 +335,7 @@ public final class OracleServer {
       if (term.isEmpty()) {
         return new LeaderReply.NotLeader(null);
       }
+      silence.leadsIn(term.getAsLong());
       if (!stillNeeded(term.getAsLong())) {
         return null; // another thread has advanced it
       }
@@ -247,10 +347,7 @@ public final class OracleServer {
       if (!(read instanceof Answer.Value value)) {
         return new LeaderReply.Unavailable("reading the oracle's window: " + read);
       }
-      byte @Nullable [] present = value.value();
-      Timestamp durable =
-          present == null ? Timestamp.ZERO : new Timestamp(ByteBuffer.wrap(present).getLong());
-      return extendFrom(term.getAsLong(), present, durable, latestMillis.getAsLong(), deadline);
+      return extendFrom(term.getAsLong(), value.value(), latestMillis.getAsLong(), deadline);
     } finally {
       windowLock.unlock();
     }
@@ -268,14 +365,15 @@ public final class OracleServer {
   private @Nullable LeaderReply extendFrom(
       long term,
       byte @Nullable [] present,
-      Timestamp durable,
       long latestMillis,
       Deadline deadline) {
-    Timestamp end;
+    OracleWindow stored = OracleWindow.decode(present);
+    Timestamp durable = stored.end();
+    OracleWindow next;
     lock.lock();
     try {
       long millis = Math.min(presentMillis(), latestMillis);
-      end = core.windowEnd(durable, millis);
+      Timestamp end = core.windowEnd(durable, millis);
       if (end == null) {
         String message = core.jumpMessage(durable, millis);
         if (!jumpTold) {
@@ -284,13 +382,13 @@ public final class OracleServer {
         }
         return new LeaderReply.Unavailable(message);
       }
+      next = new OracleWindow(end, stored.evictions().unexpiredAt(core.bound()));
     } finally {
       lock.unlock();
     }
-    byte[] encoded = ByteBuffer.allocate(Long.BYTES).putLong(end.value()).array();
     Answer put =
         sender.send(
-            new Request.MetaPut(Keys.ORACLE_WINDOW, encoded, present), deadline.remaining());
+            new Request.MetaPut(Keys.ORACLE_WINDOW, next.encode(), present), deadline.remaining());
     if (!(put instanceof Answer.Done)) {
       // The write may have succeeded, or another leader was faster. The retry reads the stored
       // value.
@@ -298,17 +396,23 @@ public final class OracleServer {
           ? null
           : new LeaderReply.Unavailable("moving the oracle's window: " + put);
     }
+    return adopt(term, durable, next) ? null : new LeaderReply.NotLeader(null);
+  }
+
+  /// Issues from a window that this node has stored, unless it has lost the term's lease.
+  private boolean adopt(long term, Timestamp previousEnd, OracleWindow stored) {
     // This node held the lease of the same term before and after the write, so no other leader's
     // window can lie in between.
     if (!lease.leaseTerm(RangeId.SYSTEM).equals(OptionalLong.of(term))) {
-      return new LeaderReply.NotLeader(null);
+      return false;
     }
     lock.lock();
     try {
-      core.grant(term, durable, end);
+      window = stored;
+      core.grant(term, previousEnd, stored.end());
     } finally {
       lock.unlock();
     }
-    return null;
+    return true;
   }
 }

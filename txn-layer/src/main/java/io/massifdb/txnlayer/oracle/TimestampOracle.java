@@ -33,6 +33,9 @@ final class TimestampOracle {
   /// The term in which the window was granted, or -1 before the first grant.
   private long term = -1;
 
+  /// Whether nothing may be issued until the next [#grant].
+  private boolean suspended;
+
   private long next;
   private long end;
   private long confirmedMillis;
@@ -57,7 +60,7 @@ final class TimestampOracle {
   }
 
   Allocation allocate(long currentTerm, int count, long presentMillis) {
-    if (currentTerm != term) {
+    if (!holds(currentTerm)) {
       return new Allocation.WindowNeeded();
     }
     long first = skipNeverIssued(Math.max(next, Timestamp.ofMillis(presentMillis).value()), count);
@@ -75,9 +78,19 @@ final class TimestampOracle {
     return untilReserved >= count ? from : from + untilReserved + 1;
   }
 
-  /// True when a window was made durable in this term.
+  /// True when a window was made durable in this term, and is not suspended.
   boolean holds(long currentTerm) {
-    return currentTerm == term;
+    return currentTerm == term && !suspended;
+  }
+
+  /// Returns a bound above all timestamps issued so far, and at or below all later ones.
+  Timestamp bound() {
+    return new Timestamp(next);
+  }
+
+  /// Issues nothing until the window is granted again.
+  void suspend() {
+    suspended = true;
   }
 
   /// True when the next window should be made durable in the background.
@@ -118,6 +131,7 @@ final class TimestampOracle {
       next = Math.max(next, previousEnd.value());
     }
     end = Math.max(end, newEnd.value());
+    suspended = false;
   }
 
   /// Accepts the wall clock up to this time, on an operator's confirmation.

@@ -44,7 +44,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class WriteThroughTest implements InWorld.Inhabited {
   private static final KeySpan ALL = KeySpan.prefix(Keys.TABLES_START);
 
-  private final World world = new World(11, TransactionLimits.DEFAULT.withBuffer(2_000));
+  /// Longer than the interval of the heartbeats, so that a read sends none while they succeed.
+  private static final Duration TRUST = Duration.ofSeconds(3);
+
+  private final World world =
+      new World(11, TransactionLimits.DEFAULT.withBuffer(2_000).withHeartbeat(Duration.ofSeconds(1), TRUST));
 
   @Override
   public World world() {
@@ -440,7 +444,7 @@ class WriteThroughTest implements InWorld.Inhabited {
       world.clock.sleep(Duration.ofMillis(100));
       // A range aborts a transaction that it has not heard of for longer.
       assertThat(Duration.ofNanos(world.clock.monotonicNanos() - heardNanos.get()))
-          .isLessThan(TransactionLimits.DEFAULT.heartbeatTrust());
+          .isLessThan(TRUST);
       assertThat(text(transaction.get(key("a000")))).isEqualTo("a0");
     }
     assertThat(transaction.commit()).isInstanceOf(CommitResult.Committed.class);

@@ -39,6 +39,8 @@ import org.jspecify.annotations.Nullable;
 /// Three nodes whose lease of the system range moves; clocks that disagree; messages that are lost.
 final class OracleWorld {
   static final int NODES = 3;
+  private static final EvictionTiming TIMING =
+      EvictionTiming.of(Duration.ofSeconds(10), it -> it.multipliedBy(3).dividedBy(4));
 
   final SeededRandom random;
   final Timeline timeline;
@@ -58,6 +60,10 @@ final class OracleWorld {
     for (int i = 0; i < NODES; i++) {
       nodes.add(new OracleNode(i));
     }
+  }
+
+  OracleWindow storedWindow() {
+    return OracleWindow.decode(window);
   }
 
   private static RangeDescriptor system() {
@@ -91,8 +97,8 @@ final class OracleWorld {
               clock,
               () -> system().replicas().stream().map(ReplicaDescriptor::node).toList());
       transport.register(Transport.Channel.WALL_CLOCK, voters.handler());
-      server = new OracleServer(this, this, clock, voters, scheduler, 200, 1_000_000);
-      client = new OracleClient(transport, clock, scheduler, new RangeCache(system()), server);
+      server = new OracleServer(this, this, clock, voters, scheduler, TIMING, 200, 1_000_000);
+      client = new OracleClient(transport, clock, scheduler, new RangeCache(system()), server, TIMING);
       transport.register(Transport.Channel.ORACLE, server.handler(() -> new NodeId(leader + 1)));
     }
 
