@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /// Calls a service on the leaseholder of the system range. It follows the cached hint, or else
@@ -32,7 +31,10 @@ public final class LeaderCalls {
   private final RangeCache cache;
   private final Local local;
   private final PeerWatch peers;
-  private final AtomicInteger turn = new AtomicInteger();
+
+  /// Where the last search for the leaseholder ended. Each call counts on by itself: three calls
+  /// that advanced one counter would all return to the same one of three voters.
+  private volatile int lastTurn;
 
   /// This node's instance of the service. It answers NotLeader if the lease is elsewhere.
   public interface Local {
@@ -53,9 +55,10 @@ public final class LeaderCalls {
   /// deadline.
   public LeaderReply call(byte[] request, Deadline deadline) throws InterruptedException {
     LeaderReply reply = new LeaderReply.Unavailable("no replica of the system range answered");
+    int turn = lastTurn;
     while (!deadline.hasPassed()) {
       RangeLocation system = cache.system();
-      NodeId node = target(system);
+      NodeId node = target(system, turn);
       reply = ask(node, request, deadline);
       switch (reply) {
         case LeaderReply.Allocated _, LeaderReply.Victims _, LeaderReply.OldestNeeded _ -> {
@@ -65,24 +68,34 @@ public final class LeaderCalls {
           return reply;
         }
         case LeaderReply.NotLeader(NodeId hint) -> {
-          turn.incrementAndGet();
-          boolean news = hint != null && !hint.equals(node);
-          cache.noteLeaseholder(system.descriptor(), news ? hint : null);
-          if (!news) {
+          if (hint != null && !hint.equals(node)) {
+            cache.noteLeaseholder(system.descriptor(), hint);
+          } else {
+            turn++;
+            forget(node);
             RETRY.pause(deadline, 1);
           }
         }
         case LeaderReply.Unavailable _ -> {
-          turn.incrementAndGet();
-          cache.noteLeaseholder(system.descriptor(), null);
+          turn++;
+          forget(node);
           RETRY.pause(deadline, 1);
         }
       }
+      lastTurn = turn;
     }
     return reply;
   }
 
-  private NodeId target(RangeLocation system) {
+  /// Drops the hint, unless another call has found a better one meanwhile.
+  private void forget(NodeId failed) {
+    RangeLocation system = cache.system();
+    if (failed.equals(system.leaseholder())) {
+      cache.noteLeaseholder(system.descriptor(), null);
+    }
+  }
+
+  private NodeId target(RangeLocation system, int turn) {
     NodeId hint = system.leaseholder();
     if (hint != null) {
       return hint;
@@ -90,7 +103,7 @@ public final class LeaderCalls {
     List<NodeId> voters = voters(system.descriptor());
     return voters.isEmpty()
         ? transport.self()
-        : voters.get(Math.floorMod(turn.get(), voters.size()));
+        : voters.get(Math.floorMod(turn, voters.size()));
   }
 
   private static List<NodeId> voters(RangeDescriptor system) {

@@ -80,6 +80,25 @@ class EvictionTest {
     });
   }
 
+  /// Two requests for timestamps and the call that keeps the contact search side by side.
+  @Test
+  void threeCallsThatMeetASilentLeaderFindTheNextOne() {
+    runInContact(() -> {
+      for (int delay = 0; delay < 400; delay += 10) {
+        world.leader = 2;
+        world.term++;
+        world.network.heal();
+        node(2).pause(1_000 + delay);
+        world.network.isolate(GATEWAY);
+        world.leader = 0;
+        world.term++;
+        node(2).pause(delay);
+        node(2).scheduler.spawn("draw", () -> node(2).client.allocate(BUDGET));
+        node(2).client.allocate(Duration.ofSeconds(1));
+      }
+    });
+  }
+
   @Test
   void anOracleThatWasPausedListensBeforeItEvicts() {
     runInContact(() -> {
