@@ -134,11 +134,21 @@ class SilentGatewayTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "KILL, false", "KILL, true", "RESTART, false", "RESTART, true",
-    "FREEZE, false", "FREEZE, true", "CUT_OFF, false", "CUT_OFF, true"
-  })
+  @CsvSource({"FREEZE, true", "KILL, false"})
   void noTableWaitsForMoreThanThreeSeconds(Failure failure, boolean holdsAllLeases) {
+    failInEachRole(failure, holdsAllLeases);
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @CsvSource({
+    "KILL, true", "RESTART, false", "RESTART, true", "FREEZE, false", "CUT_OFF, false", "CUT_OFF, true"
+  })
+  void norAfterTheOtherFailures(Failure failure, boolean holdsAllLeases) {
+    failInEachRole(failure, holdsAllLeases);
+  }
+
+  private void failInEachRole(Failure failure, boolean holdsAllLeases) {
     SoftAssertions softly = new SoftAssertions();
     s.play(() -> {
       for (Role role : Role.values()) {
@@ -172,7 +182,6 @@ class SilentGatewayTest {
       Timed result = await(waiter);
       softly.assertThat(result.outcome()).as("%s", role).isEqualTo("ok");
       softly.assertThat(result.took()).as("%s", role).isLessThan(STALL_MAX);
-      System.out.println("STALL " + failure + " " + role + " " + result.took().toMillis());
     }
     repair(failure);
     boolean survives = failure == Failure.FREEZE || failure == Failure.CUT_OFF;

@@ -329,10 +329,15 @@ final class ObstacleWait {
             || obstacle.strength() == LockStrength.SPECULATIVE
             || obstacle.key().compareTo(Keys.TABLES_START) >= 0
             || services.settings().isActive(FormatFeature.GATEWAY_EVICTION);
-    return gateway != null
-        && isValidated
-        && (services.statuses().isLost(gateway)
-            || services.timestamps().evictions().endTransaction(gateway, blocker.transaction()));
+    return gateway != null && isValidated && services.statuses().isLost(gateway);
+  }
+
+  /// A transaction that an eviction has ended counts as unreachable, even if its gateway is back
+  /// and its session has not noticed yet.
+  private CoordinatorStatus ask(NodeId gateway, TransactionId holder) {
+    CoordinatorStatus status = services.statuses().status(gateway, holder);
+    boolean evicted = services.timestamps().evictions().endTransaction(gateway, holder);
+    return evicted && status != CoordinatorStatus.ENDED ? CoordinatorStatus.UNREACHABLE : status;
   }
 
   private void askHolders(List<Blocker> blockers) {
@@ -353,7 +358,7 @@ final class ObstacleWait {
       CoordinatorStatus standing =
           isOfLostGateway(blocker)
               ? CoordinatorStatus.UNREACHABLE
-              : services.statuses().status(gateway, blocker.transaction());
+              : ask(gateway, blocker.transaction());
       standings.put(blocker.transaction(), standing);
       if (intent == null) {
         var _ = revokeLostLocks(gateway, blocker.transaction(), standing, now);
