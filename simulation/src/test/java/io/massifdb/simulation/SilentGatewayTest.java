@@ -30,7 +30,8 @@ class SilentGatewayTest {
   private final ThreeSessions s =
       new ThreeSessions(
           new ScriptedCluster(
-              3, NodeSettings.DEFAULT.withTransactions(TransactionLimits.DEFAULT.withBuffer(1_000))));
+              3,
+              NodeSettings.DEFAULT.withTransactions(TransactionLimits.DEFAULT.withBuffer(1_000))));
 
   enum Failure {
     KILL,
@@ -50,7 +51,8 @@ class SilentGatewayTest {
     INDEXES("BEGIN; CREATE INDEX ON %s (v)", "DELETE FROM %s WHERE id = 2", UPDATE),
     /// It waits behind a reader, which ends when the node has failed.
     AWAITS_LOCK(ALTER, "ALTER TABLE %s ADD x int", UPDATE),
-    LOCKS_ROWS("BEGIN; SELECT FROM %s WHERE id < 3 FOR UPDATE", "DELETE FROM %s WHERE id = 2", UPDATE),
+    LOCKS_ROWS(
+        "BEGIN; SELECT FROM %s WHERE id < 3 FOR UPDATE", "DELETE FROM %s WHERE id = 2", UPDATE),
     HAS_INTENTS("BEGIN; UPDATE %s SET v = 0", "DELETE FROM %s WHERE id = 2", UPDATE),
     HAS_INTENTS_AND_LOCK("BEGIN; LOCK TABLE %1$s; UPDATE %1$s SET v = 0", "TABLE %s", UPDATE);
 
@@ -122,7 +124,9 @@ class SilentGatewayTest {
     long since = s.world.nanos();
     s.world.spawn(
         "timed",
-        () -> done.complete(new Timed(client.outcome(sql), Duration.ofNanos(s.world.nanos() - since))));
+        () ->
+            done.complete(
+                new Timed(client.outcome(sql), Duration.ofNanos(s.world.nanos() - since))));
     return done;
   }
 
@@ -142,7 +146,12 @@ class SilentGatewayTest {
   @Tag("long")
   @ParameterizedTest
   @CsvSource({
-    "KILL, true", "RESTART, false", "RESTART, true", "FREEZE, false", "CUT_OFF, false", "CUT_OFF, true"
+    "KILL, true",
+    "RESTART, false",
+    "RESTART, true",
+    "FREEZE, false",
+    "CUT_OFF, false",
+    "CUT_OFF, true"
   })
   void norAfterTheOtherFailures(Failure failure, boolean holdsAllLeases) {
     failInEachRole(failure, holdsAllLeases);

@@ -362,7 +362,8 @@ class TableLocksTest {
       }
       s.world.sleep(delay);
       CompletableFuture<String> change = new CompletableFuture<>();
-      s.world.spawn("change", () -> change.complete(s.b.outcome("ALTER TABLE t ADD COLUMN note text")));
+      s.world.spawn(
+          "change", () -> change.complete(s.b.outcome("ALTER TABLE t ADD COLUMN note text")));
 
       s.a.run("SET lock_timeout = '300ms'");
       for (int i = 0; i < 60; i++) {

@@ -9,8 +9,8 @@ import java.util.Set;
 /// transaction neither reads nor commits at or above it (F37).
 ///
 /// The lease is held from the first statement to the end of the transaction. It is extended with
-/// the node's lease, until a change of a table that the transaction has touched caps it. An eviction
-/// of the node ends it early (R13).
+/// the node's lease, until a change of a table that the transaction has touched caps it. An
+/// eviction of the node ends it early (R13).
 public final class CatalogLease implements AutoCloseable {
   private final CatalogLeaseRegistry book;
   private volatile CatalogSnapshot snapshot;

@@ -86,10 +86,13 @@ public final class Evictor {
     }
   }
 
-  /// Waits for a gateway's answer for as long as it is `expected`, and suspects the gateway while it
-  /// is late. Returns null if none came.
+  /// Waits for a gateway's answer for as long as it is `expected`, and suspects the gateway while
+  /// it is late. Returns null if none came.
   public byte @Nullable [] awaitAnswer(
-      NodeId gateway, CompletableFuture<byte[]> answer, BooleanSupplier expected, Runnable cancelled) {
+      NodeId gateway,
+      CompletableFuture<byte[]> answer,
+      BooleanSupplier expected,
+      Runnable cancelled) {
     Runnable whileLate =
         () -> {
           suspect(gateway);

@@ -4,8 +4,8 @@ import io.massifdb.kvapi.Timestamp;
 import org.jspecify.annotations.Nullable;
 
 /// One uninterrupted lease of this node on the catalog. It is extended while it is renewed in time.
-/// After a gap or an eviction a new instance replaces it, so that earlier transactions and locks stay
-/// expired. Thread-safe.
+/// After a gap or an eviction a new instance replaces it, so that earlier transactions and locks
+/// stay expired. Thread-safe.
 public final class NodeLease {
   private final @Nullable NodeLease full;
   private volatile Timestamp expiry;

@@ -211,13 +211,12 @@ final class Acquisition {
         localClaim.name().isAdvisory()
             ? manager.gateways.askWithoutEvicting(blockers.keySet(), call, check)
             : manager.gateways.ask(blockers.keySet(), call, () -> true, check);
-    answers
-        .forEach((node, answer) -> {
-          List<Claim> claims = requireNonNull(blockers.get(node));
-          for (int i = 0; i < claims.size(); i++) {
-            (claims.get(i).isGranted() ? holders : ahead).addAll(answer.entries().get(i));
-          }
-        });
+    answers.forEach((node, answer) -> {
+      List<Claim> claims = requireNonNull(blockers.get(node));
+      for (int i = 0; i < claims.size(); i++) {
+        (claims.get(i).isGranted() ? holders : ahead).addAll(answer.entries().get(i));
+      }
+    });
     return wait.report(holders, ahead, givesWay);
   }
 

@@ -66,7 +66,7 @@ final class Gateways {
   }
 
   /// Returns the nodes that hold a lease. Any other node can no longer commit under locks that it
-  /// held before this call, and reads the queues before it grants new ones. 
+  /// held before this call, and reads the queues before it grants new ones.
   Set<NodeId> live() {
     Sighting seen = look();
     return new TreeSet<>(Each.filter(seen.expiries().keySet(), seen::isLive));
@@ -100,7 +100,11 @@ final class Gateways {
     Sighting seen = lastSeen;
     if (claims.isEmpty()
         || (services.nanos() - seen.nanos() < LIVENESS_NANOS
-            && Each.all(claims, it -> seen.mayHold(it.node(), name) && (name.isAdvisory() || !seemsEvicted(it.node()))))) {
+            && Each.all(
+                claims,
+                it ->
+                    seen.mayHold(it.node(), name)
+                        && (name.isAdvisory() || !seemsEvicted(it.node()))))) {
       return List.of();
     }
     Sighting present = look();
@@ -112,14 +116,18 @@ final class Gateways {
   ///
   /// @param patient is polled, and returns false to stop waiting
   Map<NodeId, LockAnswer> ask(
-      Set<NodeId> nodes, Function<NodeId, LockCall> call, BooleanSupplier patient, Runnable cancelled) {
+      Set<NodeId> nodes,
+      Function<NodeId, LockCall> call,
+      BooleanSupplier patient,
+      Runnable cancelled) {
     return ask(
         nodes,
         call,
         (node, reply) ->
             services
                 .evictor()
-                .awaitAnswer(node, reply, () -> patient.getAsBoolean() && !seemsEvicted(node), cancelled));
+                .awaitAnswer(
+                    node, reply, () -> patient.getAsBoolean() && !seemsEvicted(node), cancelled));
   }
 
   /// Like [#ask], for a wait that no eviction would end.
@@ -129,7 +137,8 @@ final class Gateways {
         nodes,
         call,
         (_, reply) ->
-            services.waits().await(reply, Waits.CALL, cancelled) && !reply.isCompletedExceptionally()
+            services.waits().await(reply, Waits.CALL, cancelled)
+                    && !reply.isCompletedExceptionally()
                 ? reply.join()
                 : null);
   }

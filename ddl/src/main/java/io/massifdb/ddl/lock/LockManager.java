@@ -118,7 +118,8 @@ public final class LockManager implements AutoCloseable {
     sweeper.ruleOutEarlierCommits();
   }
 
-  /// Must be called when the node has written a lease after a gap or an eviction, before it loads the catalog.
+  /// Must be called when the node has written a lease after a gap or an eviction, before it loads
+  /// the catalog.
   public void rejoin() {
     sweeper.rejoin();
   }

@@ -140,7 +140,8 @@ public final class LockOwner implements AutoCloseable {
       int start) {
     Deque<LocalClaim> open =
         new ArrayDeque<>(
-            Each.map(batch, it -> manager.localClaims.issue(it, holder.number, acquisition.lease())));
+            Each.map(
+                batch, it -> manager.localClaims.issue(it, holder.number, acquisition.lease())));
     try {
       if (waits) {
         open.stream()

@@ -102,12 +102,30 @@ public final class CatalogStore implements AutoCloseable {
     this.locks =
         new LockManager(
             new LockServices(
-                self, sender, transactions::now, waits, scheduler, peers, deadlocks, cache, evictor));
+                self,
+                sender,
+                transactions::now,
+                waits,
+                scheduler,
+                peers,
+                deadlocks,
+                cache,
+                evictor));
     this.renewal =
         new LeaseRenewal(
-            self, transactions, entries, leaseLength, clock, scheduler, book, cache, locks, evictor);
+            self,
+            transactions,
+            entries,
+            leaseLength,
+            clock,
+            scheduler,
+            book,
+            cache,
+            locks,
+            evictor);
     this.broadcast =
-        new CatalogBroadcast(self, transactions, entries, peers, clock, book, cache, renewal, evictor);
+        new CatalogBroadcast(
+            self, transactions, entries, peers, clock, book, cache, renewal, evictor);
     this.fences =
         new TableFences(transactions, entries, clock, scheduler, book, cache, renewal, broadcast);
 
@@ -198,8 +216,8 @@ public final class CatalogStore implements AutoCloseable {
 
   // ---- leases
 
-  /// Leases the current version to a new transaction. It blocks only if the node's lease has
-  /// ended, or if the node has not heard from the oracle lately.
+  /// Leases the current version to a new transaction. It blocks only if the node's lease has ended,
+  /// or if the node has not heard from the oracle lately.
   public CatalogLease acquire() {
     return renewal.acquire();
   }

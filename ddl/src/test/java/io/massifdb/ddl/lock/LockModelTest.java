@@ -150,12 +150,15 @@ class LockModelTest {
     return IntStream.range(0, 3)
         .anyMatch(i ->
             usable(state, i).stream()
-                .anyMatch(mode -> usable(state, (i + 1) % 3).stream().anyMatch(mode::conflictsWith)));
+                .anyMatch(
+                    mode -> usable(state, (i + 1) % 3).stream().anyMatch(mode::conflictsWith)));
   }
 
   /// The locks under which the owner can read or commit at a present timestamp.
   private List<LockMode> usable(State state, int owner) {
-    return nodeOf(owner) == 2 && state.lease().isUnawareOfEviction() ? List.of() : held(state, owner);
+    return nodeOf(owner) == 2 && state.lease().isUnawareOfEviction()
+        ? List.of()
+        : held(state, owner);
   }
 
   private List<LockMode> held(State state, int owner) {

@@ -56,7 +56,8 @@ public final class RecordEvaluation {
     boolean gone =
         switch (push.coordinator()) {
           case ALIVE, SILENT -> false;
-          case UNREACHABLE -> pending.finishing() || evaluation.lease.liveness().isPastTrust(recordKey);
+          case UNREACHABLE ->
+              pending.finishing() || evaluation.lease.liveness().isPastTrust(recordKey);
           case ENDED -> true;
         };
     if (push.mayAbort() && (gone || evaluation.lease.liveness().isSilent(recordKey))) {

@@ -109,7 +109,10 @@ public final class LeaseStateKeeper {
               term.getAsLong(),
               new TimestampCache(settings.timestampCacheEntries(), mark),
               new RecentWrites(mark, applier.caches().check()),
-              new RecordLiveness(services.clock(), settings.recordTimeout(), () -> services.settings().isActive(FormatFeature.GATEWAY_EVICTION)),
+              new RecordLiveness(
+                  services.clock(),
+                  settings.recordTimeout(),
+                  () -> services.settings().isActive(FormatFeature.GATEWAY_EVICTION)),
               new ClosingTracker(applier.closed()),
               new HoldFence(mark));
       List<HeldLock> locks = locksBefore(begun.term(), mark);

@@ -28,7 +28,8 @@ public final class RecordLiveness {
   /// When the coordinator was last heard, or else when its record was first asked for.
   private record Sign(long nanos, boolean heard) {}
 
-  /// @param trustIsShort whether all gateways trust a heartbeat for less than a fifth of the timeout
+  /// @param trustIsShort whether all gateways trust a heartbeat for less than a fifth of the
+  ///   timeout
   RecordLiveness(Clock clock, Duration timeout, BooleanSupplier trustIsShort) {
     this.clock = clock;
     this.trustIsShort = trustIsShort;
@@ -83,7 +84,7 @@ public final class RecordLiveness {
     try {
       Sign last = signs.get(record);
       return trustIsShort.getAsBoolean()
-          && (last != null && last.heard()
+          && ((last != null && last.heard())
               ? isOverdue(record)
               : clock.monotonicNanos() - completeSinceNanos > timeoutNanos / 5);
     } finally {

@@ -29,7 +29,9 @@ final class HeartbeatRecorder {
   private static void askGateway(Replica replica, Request.PushTransaction push) {
     LeaseState lease = replica.leaseStates().present();
     Key record = LocalKeys.record(push.anchor(), push.pushee());
-    if (lease == null || push.coordinator() == CoordinatorStatus.UNREACHABLE || !lease.liveness().isOverdue(record)) {
+    if (lease == null
+        || push.coordinator() == CoordinatorStatus.UNREACHABLE
+        || !lease.liveness().isOverdue(record)) {
       return;
     }
     Intent anchor = replica.reader().intent(push.anchor());

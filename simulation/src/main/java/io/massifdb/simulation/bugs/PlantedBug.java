@@ -342,7 +342,8 @@ public enum PlantedBug {
       "a new oracle evicts a gateway that still relies on the previous one",
       no("txnlayer.oracle.GatewaySilence", "listenFrom")),
   EVICTION_IGNORED(
-      "an evicted gateway goes on under its lease", no("ddl.lease.CatalogLeaseRegistry", "evicted")),
+      "an evicted gateway goes on under its lease",
+      no("ddl.lease.CatalogLeaseRegistry", "evicted")),
   EVICTED_CATALOG_USED(
       "a gateway that has lost the oracle answers from its catalog",
       yes("txnlayer.oracle.OracleContact", "isTrusted")),
@@ -454,7 +455,8 @@ public enum PlantedBug {
         switch (this) {
           case EXPIRY_NOT_CHECKED, OLD_DEFINITION_USED -> List.of(DDL);
           case CHANGE_DOES_NOT_WAIT, BARRIER_IGNORED -> List.of(WorkloadKind.MIGRATIONS);
-          case LOCK_GRANTED_TWICE, EVICTION_IGNORED, ADVISORY_LOCK_EVICTED -> List.of(WorkloadKind.MUTEX);
+          case LOCK_GRANTED_TWICE, EVICTION_IGNORED, ADVISORY_LOCK_EVICTED ->
+              List.of(WorkloadKind.MUTEX);
           case EVICTED_CATALOG_USED -> List.of(WorkloadKind.CATALOG);
           case SCANNED_ROWS_NOT_GUARDED -> List.of(WorkloadKind.QUEUE);
           case BACKUP_WITHOUT_REVISIONS -> List.of(WorkloadKind.BACKUP);

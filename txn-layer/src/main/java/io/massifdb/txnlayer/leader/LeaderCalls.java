@@ -101,9 +101,7 @@ public final class LeaderCalls {
       return hint;
     }
     List<NodeId> voters = voters(system.descriptor());
-    return voters.isEmpty()
-        ? transport.self()
-        : voters.get(Math.floorMod(turn, voters.size()));
+    return voters.isEmpty() ? transport.self() : voters.get(Math.floorMod(turn, voters.size()));
   }
 
   private static List<NodeId> voters(RangeDescriptor system) {

@@ -135,7 +135,9 @@ public final class MessageCodec {
     return switch (reply.getKindCase()) {
       case DRAWN ->
           new LeaderReply.Allocated(
-              new Timestamp(reply.getDrawn().getFirst()), reply.getDrawn().getCount(), evictions(reply.getDrawn()));
+              new Timestamp(reply.getDrawn().getFirst()),
+              reply.getDrawn().getCount(),
+              evictions(reply.getDrawn()));
       case VICTIMS -> {
         Set<TransactionId> waiters = new LinkedHashSet<>();
         reply.getVictims().getWaitersList().forEach(waiter -> waiters.add(transaction(waiter)));

@@ -53,7 +53,12 @@ public final class OracleClient implements TimestampSource, EvictionService, Aut
   private int inFlight;
 
   public OracleClient(
-      Transport transport, Clock clock, Scheduler scheduler, RangeCache cache, OracleServer local, EvictionTiming timing) {
+      Transport transport,
+      Clock clock,
+      Scheduler scheduler,
+      RangeCache cache,
+      OracleServer local,
+      EvictionTiming timing) {
     this.transport = transport;
     this.clock = clock;
     this.scheduler = scheduler;
@@ -65,7 +70,8 @@ public final class OracleClient implements TimestampSource, EvictionService, Aut
             Transport.Channel.ORACLE,
             clock,
             cache,
-            (request, deadline) -> local.serve(transport.self(), MessageCodec.drawRequest(request), deadline));
+            (request, deadline) ->
+                local.serve(transport.self(), MessageCodec.drawRequest(request), deadline));
     this.contact = new OracleContact(transport.self(), clock, timing);
     this.calls =
         new PeriodicTask(
@@ -198,7 +204,8 @@ public final class OracleClient implements TimestampSource, EvictionService, Aut
   /// meanwhile.
   private void send(List<CompletableFuture<Timestamp>> batch, Deadline deadline) {
     try {
-      LeaderReply reply = call(new DrawRequest(batch.size(), contact.round(), false, null), deadline);
+      LeaderReply reply =
+          call(new DrawRequest(batch.size(), contact.round(), false, null), deadline);
       if (reply instanceof LeaderReply.Allocated(Timestamp first, int count, var _)
           && count >= batch.size()) {
         for (int i = 0; i < batch.size(); i++) {

@@ -52,7 +52,8 @@ public final class OracleServer {
   /// A larger batch can only come from a broken client.
   private static final int COUNT_MAX = 100_000;
 
-  /// A longer lease can only come from a broken client. Its eviction would stay in force for as long.
+  /// A longer lease can only come from a broken client. Its eviction would stay in force for as
+  /// long.
   private static final long LEASE_MILLIS_MAX = Duration.ofHours(1).toMillis();
 
   private static final Duration WINDOW_BUDGET = Duration.ofSeconds(5);
@@ -97,7 +98,12 @@ public final class OracleServer {
   }
 
   public OracleServer(
-      LeaseView lease, KvSender sender, Clock clock, VoterClocks voters, Scheduler scheduler, EvictionTiming timing) {
+      LeaseView lease,
+      KvSender sender,
+      Clock clock,
+      VoterClocks voters,
+      Scheduler scheduler,
+      EvictionTiming timing) {
     this(lease, sender, clock, voters, scheduler, timing, WINDOW_MILLIS, JUMP_MILLIS_MAX);
   }
 
@@ -363,10 +369,7 @@ public final class OracleServer {
   }
 
   private @Nullable LeaderReply extendFrom(
-      long term,
-      byte @Nullable [] present,
-      long latestMillis,
-      Deadline deadline) {
+      long term, byte @Nullable [] present, long latestMillis, Deadline deadline) {
     OracleWindow stored = OracleWindow.decode(present);
     Timestamp durable = stored.end();
     OracleWindow next;

@@ -48,7 +48,9 @@ class WriteThroughTest implements InWorld.Inhabited {
   private static final Duration TRUST = Duration.ofSeconds(3);
 
   private final World world =
-      new World(11, TransactionLimits.DEFAULT.withBuffer(2_000).withHeartbeat(Duration.ofSeconds(1), TRUST));
+      new World(
+          11,
+          TransactionLimits.DEFAULT.withBuffer(2_000).withHeartbeat(Duration.ofSeconds(1), TRUST));
 
   @Override
   public World world() {

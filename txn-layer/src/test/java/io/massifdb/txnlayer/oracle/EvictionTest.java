@@ -1,5 +1,6 @@
 package io.massifdb.txnlayer.oracle;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.Evictions.Eviction;
@@ -124,8 +125,7 @@ class EvictionTest {
           node(1).pause(1);
         }
         node(1).pause(300);
-        Eviction eviction = node(3).client.evictions().of(GATEWAY);
-        assertThat(eviction).isNotNull();
+        Eviction eviction = requireNonNull(node(3).client.evictions().of(GATEWAY));
         assertThat(unwarned).allMatch(it -> it.isBefore(eviction.at()));
         assertThat(node(2).client.evictions().of(GATEWAY)).isEqualTo(eviction);
       });

@@ -98,7 +98,8 @@ final class OracleWorld {
               () -> system().replicas().stream().map(ReplicaDescriptor::node).toList());
       transport.register(Transport.Channel.WALL_CLOCK, voters.handler());
       server = new OracleServer(this, this, clock, voters, scheduler, TIMING, 200, 1_000_000);
-      client = new OracleClient(transport, clock, scheduler, new RangeCache(system()), server, TIMING);
+      client =
+          new OracleClient(transport, clock, scheduler, new RangeCache(system()), server, TIMING);
       transport.register(Transport.Channel.ORACLE, server.handler(() -> new NodeId(leader + 1)));
     }
 
