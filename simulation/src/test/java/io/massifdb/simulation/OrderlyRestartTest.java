@@ -79,7 +79,7 @@ class OrderlyRestartTest {
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }
-    node.close();
+    node.leave();
     machine(number).crash();
   }
 
@@ -87,6 +87,30 @@ class OrderlyRestartTest {
     long since = world.nanos();
     work.run();
     return Duration.ofNanos(world.nanos() - since);
+  }
+
+  @Test
+  void aSchemaChangeThatHoldsItsTableDoesNotWaitForANodeThatHasLeft() {
+    play(() -> {
+      SimulatedClient migration = connect(2);
+      migration.query("BEGIN");
+      migration.query("ALTER TABLE t ADD COLUMN w int");
+      stop(1);
+      assertThat(timed(() -> migration.query("COMMIT"))).isLessThan(STALL_MAX);
+      assertThat(timed(() -> migration.query("ALTER TABLE t DROP COLUMN w"))).isLessThan(STALL_MAX);
+    });
+  }
+
+  @Test
+  void aNodeKeepsTheLeaseUnderWhichATransactionMayStillCommit() {
+    play(() -> {
+      SimulatedClient straggler = connect(1);
+      straggler.query("BEGIN");
+      straggler.query("UPDATE t SET v = 1 WHERE id = 1");
+      stop(1);
+      assertThat(timed(() -> connect(2).query("ALTER TABLE t ADD COLUMN w int")))
+          .isGreaterThan(STALL_MAX);
+    });
   }
 
   @Test

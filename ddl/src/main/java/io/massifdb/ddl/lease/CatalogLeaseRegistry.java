@@ -176,6 +176,19 @@ public final class CatalogLeaseRegistry {
     }
   }
 
+  /// Ends the node's lease unless a transaction holds it, or may still commit under it.
+  public boolean endIfUnused() {
+    lock.lock();
+    try {
+      if (open.isEmpty()) {
+        node.end();
+      }
+      return open.isEmpty();
+    } finally {
+      lock.unlock();
+    }
+  }
+
   // ---- leases of transactions
 
   /// Returns null if the node's lease has expired.

@@ -102,6 +102,11 @@ public final class LockManager implements AutoCloseable {
     return localClaims.size() > 0;
   }
 
+  /// When the lease of this node's previous process ends.
+  public Timestamp earlierLeaseEnd() {
+    return sweeper.earlierLeaseEnd();
+  }
+
   public boolean isStarted() {
     return localClaims.incarnation() != 0;
   }

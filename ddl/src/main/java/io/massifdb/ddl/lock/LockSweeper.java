@@ -43,6 +43,10 @@ final class LockSweeper {
     earlierLeaseEnd = end;
   }
 
+  Timestamp earlierLeaseEnd() {
+    return earlierLeaseEnd;
+  }
+
   void ruleOutEarlierCommits() {
     earlierMayArrive = false;
   }

@@ -143,6 +143,13 @@ public final class CatalogStore implements AutoCloseable {
     locks.close();
   }
 
+  /// Ends the node's lease for good, so that no other node waits for this one once it has stopped.
+  /// Blocks for at most a second. A lease that is still in use then, or cannot be reached, expires
+  /// as usual.
+  public void giveLeaseBack() {
+    renewal.giveBack(scheduler);
+  }
+
   public MetaEntries entries() {
     return entries;
   }

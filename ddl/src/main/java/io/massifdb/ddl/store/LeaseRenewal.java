@@ -37,6 +37,7 @@ import org.slf4j.LoggerFactory;
 final class LeaseRenewal {
   private static final Logger LOG = LoggerFactory.getLogger(LeaseRenewal.class);
   private static final Duration RETRY = Duration.ofMillis(200);
+  private static final Duration GIVE_BACK_LIMIT = Duration.ofSeconds(1);
 
   private final NodeId self;
   private final TransactionCoordinator transactions;
@@ -72,6 +73,9 @@ final class LeaseRenewal {
 
   /// In tenths of the lease's length. Only the runs of [#renewals] use it.
   private int tenthsToRenewal;
+
+  /// Guarded by [#renewal].
+  private boolean isGivenBack;
 
   LeaseRenewal(
       NodeId self,
@@ -192,6 +196,9 @@ final class LeaseRenewal {
   void refresh() {
     renewal.lock();
     try {
+      if (isGivenBack) {
+        throw Waits.stopping();
+      }
       if (!locks.isStarted()) {
         succeedFormerProcess();
       }
@@ -273,6 +280,47 @@ final class LeaseRenewal {
       refresh();
       afterRenewal.run();
       tenthsToRenewal = 3;
+    }
+  }
+
+  /// See [CatalogStore#giveLeaseBack].
+  void giveBack(Scheduler scheduler) {
+    renewals.close();
+    CompletableFuture<Void> over = new CompletableFuture<>();
+    Scheduler.Task task =
+        scheduler.spawn(
+            "catalog-lease",
+            () -> {
+              try {
+                endLease();
+              } catch (RuntimeException e) {
+                LOG.debug("catalog lease not given back", e);
+              } finally {
+                over.complete(null);
+              }
+            });
+    try {
+      var _ = clock.await(over, GIVE_BACK_LIMIT);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    task.interrupt();
+  }
+
+  private void endLease() {
+    renewal.lock();
+    try {
+      if (!locks.isStarted()) {
+        return; // The entry is still that of the previous process.
+      }
+      while (!book.endIfUnused()) {
+        waits.pause();
+      }
+      isGivenBack = true;
+      // The previous process may have crashed moments ago, with a commit in flight.
+      leases.write(self, new NodeLeases.Entry(0, locks.earlierLeaseEnd(), true));
+    } finally {
+      renewal.unlock();
     }
   }
 

@@ -166,11 +166,24 @@ public final class Node implements ClusterService, AutoCloseable {
 
   @Override
   public void close() {
+    close(false);
+  }
+
+  /// As [#close], after a drain. The node gives its catalog lease back, so that no schema change
+  /// waits for that to expire while it holds its tables.
+  public void leave() {
+    close(hasMajority());
+  }
+
+  private void close(boolean givesLeaseBack) {
     closed = true;
     health.close();
     storage.stop();
     sql.close();
     cluster.close();
+    if (givesLeaseBack) {
+      storage.catalog.giveLeaseBack();
+    }
     storage.close();
   }
 

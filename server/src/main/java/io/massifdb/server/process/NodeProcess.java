@@ -76,6 +76,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -630,7 +631,7 @@ public final class NodeProcess implements AutoCloseable {
         console.nodeWasKilled();
         transport.close();
         sql.abort();
-        release();
+        release(Node::close);
       }
     } finally {
       life.unlock();
@@ -671,10 +672,10 @@ public final class NodeProcess implements AutoCloseable {
     }
     sql.close();
     console.close();
-    release();
+    release(Node::leave);
   }
 
-  private void release() {
+  private void release(Consumer<Node> end) {
     if (renewal != null) {
       renewal.close();
     }
@@ -685,7 +686,7 @@ public final class NodeProcess implements AutoCloseable {
       readiness.close();
     }
     if (node != null) {
-      node.close();
+      end.accept(node);
     }
     transport.close();
     loops.close();
