@@ -39,16 +39,13 @@ migrations=(
   "ALTER TABLE tpcc_orders DROP COLUMN IF EXISTS o_channel"
 )
 
-# Until then, VALIDATE CONSTRAINT blocks its table too.
-is_finalized() { grep -q '^finalize' "$work/faults"; }
-
 migrate() {
   local statement begun
   until [ -e "$work/end" ]; do
     for statement in "${migrations[@]}"; do
       begun=$(now_millis)
       repeat "$statement"
-      if [[ $statement == 'ALTER TABLE tpcc_'* ]] && { [[ $statement != *VALIDATE* ]] || ! is_finalized; }; then
+      if [[ $statement == 'ALTER TABLE tpcc_'* && $statement != *VALIDATE* ]]; then
         printf '%s\t%s\n' "$begun" "$(now_millis)" >>"$work/tpcc.locks"
       fi
       rest $((12 * pauses)) || true

@@ -26,26 +26,19 @@ watch_stalls() { # LOADS
   helpers["stalls"]=$!
 }
 
-# Three causes allow a longer stall; docs/internals/soak.md explains them. Any other stall fails.
+# Two causes allow a longer stall; docs/internals/soak.md explains them. Any other stall fails.
 judge_stalls() { # LOAD FAULTS LOCKS GAPS
   awk -F'\t' -v load="$1" -v most=$((stall_seconds_max * 1000)) -v lease=$((catalog_lease_seconds * 1000)) '
     function clock(millis) { millis %= 86400000; return sprintf("%02d:%02d:%06.3f", millis / 3600000, millis / 60000 % 60, millis % 60000 / 1000) }
     function cause(start, end, i,    k) {
       if (kind[i] == "halves" && start < to[i] && end <= to[i] + most) return "a range had its majority on the smaller side"
-      if (kind[i] == "link" && start < to[i] && end <= to[i] + most) {
-        if (!stalled[i]++) stalled_links++
-        return stalled_links * 4 <= links ? "transactions needed the link that was cut" : ""
-      }
-      if (start > to[i] || end - start > lease + most) return ""
+      if (start > to[i] || end - start > lease + most || (finalized && start >= finalized)) return ""
       for (k = 1; k <= locks; k++) {
-        if (locked[k] > start + 1000 || freed[k] < start) continue
-        if (!finalized || locked[k] < finalized) return "a migration waited for the node while the releases were mixed"
-        if (locked[k] < from[i] + 500) return "the node failed in the middle of a migration"
+        if (locked[k] <= start + 1000 && freed[k] >= start) return "a migration waited for the node while the releases were mixed"
       }
       return ""
     }
-    FILENAME == ARGV[1] && $1 == "link" { links++ }
-    FILENAME == ARGV[1] { kind[++n] = $1; from[n] = $2; to[n] = $3; node[n] = $4; if ($1 == "finalize") finalized = $3; next }
+    FILENAME == ARGV[1] { kind[++n] = $1; from[n] = $2; to[n] = $3; node[n] = $4; if ($1 == "finalize") finalized = $2; next }
     FILENAME == ARGV[2] { locked[++locks] = $1; freed[locks] = $2; next }
     $2 - $1 > most {
       for (i = n; i > 0 && from[i] > $1 + 1000; i--) {}
@@ -58,14 +51,14 @@ judge_stalls() { # LOAD FAULTS LOCKS GAPS
     END { exit bad > 0 }' "$2" "$3" "$4"
 }
 
-# The judgement must not excuse a stall that outlasts the halves or a cut link, one behind a migration that came after the
-# fault, or stalls at half of the cut links.
+# The judgement must not excuse a stall that outlasts the halves, one at a cut link, one behind a migration after
+# finalizing, or one before that without a migration or beyond the lease.
 require_strict_judge() {
   local gap
-  printf 'finalize\t0\t1\tall\nhalves\t100000\t110000\t1\nkill\t200000\t220000\t3\n' >"$work/planted.faults"
-  printf 'link\t%s00000\t%s10000\t1\n' 4 4 5 5 6 6 7 7 >>"$work/planted.faults"
-  printf '202000\t210000\n' >"$work/planted.locks"
-  for gap in '100000\t116000' '202500\t210000' '300000\t305500' '400000\t416000' '400000\t406000\n500000\t506000'; do
+  printf '%s\t%s\t%s\t1\n' kill 10000 30000 pause 50000 60000 finalize 90000 91000 halves 100000 110000 \
+    kill 200000 220000 link 400000 410000 >"$work/planted.faults"
+  printf '%s\t%s\n' 9900 30000 199900 210000 >"$work/planted.locks"
+  for gap in '10000\t26000' '50000\t56000' '100000\t116000' '200000\t206000' '300000\t305500' '400000\t406000'; do
     if judge_stalls planted "$work/planted.faults" "$work/planted.locks" <(printf '%b\n' "$gap") >/dev/null; then
       fail "a planted stall was not noticed"
     fi
