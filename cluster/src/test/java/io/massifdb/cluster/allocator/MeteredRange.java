@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class MeteredRange {
   private static final double MEMORY_SECONDS = 5;
   private static final int SAMPLE_EVERY = 17;
+  private static final double PAGE_COST = 100;
 
   final long id;
   final long start;
@@ -78,7 +79,7 @@ final class MeteredRange {
   /// @param databases the requests per second of each database, by its index
   RangeReport report(double seconds, double[] databases, Random random) {
     double all = Arrays.stream(counts).sum();
-    sample(all, databases, random);
+    sample(all + scans / PAGE_COST, databases, random);
     double fresh = 1 - Math.exp(-seconds / MEMORY_SECONDS);
     measured += (1 - measured) * fresh;
     double share = fresh / measured;
@@ -126,10 +127,10 @@ final class MeteredRange {
   /// The median key is the index of a database.
   private RangeLoad load(SortedMap<NodeId, Float> gateways) {
     int[] sorted = Arrays.stream(sample, 0, Math.min(sampled, sample.length)).sorted().toArray();
-    if (gateways.isEmpty() || sorted.length == 0) {
+    if ((gateways.isEmpty() && scanRate < 0.05) || sorted.length == 0) {
       return RangeLoad.NONE;
     }
-    float requests = (float) Arrays.stream(rates).sum();
+    float requests = (float) (Arrays.stream(rates).sum() + scanRate / PAGE_COST);
     Key median = key(sorted[sorted.length / 2]);
     Key splitKey = requests + surplusRate + scanRate >= 2_500 ? key((start + end) / 2) : null;
     return new RangeLoad(
