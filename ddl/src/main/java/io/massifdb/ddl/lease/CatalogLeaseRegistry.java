@@ -182,6 +182,7 @@ public final class CatalogLeaseRegistry {
     try {
       if (open.isEmpty()) {
         node.end();
+        node.full().end();
       }
       return open.isEmpty();
     } finally {

@@ -147,7 +147,7 @@ public final class CatalogStore implements AutoCloseable {
   /// Blocks for at most a second. A lease that is still in use then, or cannot be reached, expires
   /// as usual.
   public void giveLeaseBack() {
-    renewal.giveBack(scheduler);
+    renewal.giveBack();
   }
 
   public MetaEntries entries() {

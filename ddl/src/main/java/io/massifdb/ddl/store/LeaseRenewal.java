@@ -284,7 +284,7 @@ final class LeaseRenewal {
   }
 
   /// See [CatalogStore#giveLeaseBack].
-  void giveBack(Scheduler scheduler) {
+  void giveBack() {
     renewals.close();
     CompletableFuture<Void> over = new CompletableFuture<>();
     Scheduler.Task task =
