@@ -2,13 +2,13 @@
 # TPC-C, with its remote transactions, on real processes: the processor time of the busiest node for each transaction,
 # on three nodes and on six. Warehouses and clients grow with the nodes. Needs Linux, psql and curl.
 #
-#   benchmarks/src/main/sh/scale-out.sh [--layouts plain,grouped,copied] [--nodes 3,6] [--shrink 10]
-#     [--warm-up 60] [--seconds 30] [--pause 150]
+#   benchmarks/src/main/sh/scale-out.sh [--layouts plain,grouped,copied] [--nodes 3,6] [--shrink 100]
+#     [--warm-up 60] [--seconds 30] [--pause 500]
 #
 # A node has one warehouse and four clients, which pause so many milliseconds between transactions. Choose a pause at
 # which the largest cluster leaves the machine partly idle, so that the nodes of all sizes run at about one rate.
 set -euo pipefail
-layouts=plain,grouped,copied sizes=3,6 shrink=10 warm_up=60 seconds=30 pause=150
+layouts=plain,grouped,copied sizes=3,6 shrink=100 warm_up=60 seconds=30 pause=500
 usage() {
   sed -n '2,9s/^# \{0,1\}//p' "$0" >&2
   exit 2
