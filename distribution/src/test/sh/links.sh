@@ -82,7 +82,7 @@ require_nodes
 awk -v bound="$bound_millis" '
   FNR == NR { split($0, fault, "\t"); name[++n] = fault[1]; from[n] = fault[2]; to[n] = fault[3]; next }
   {
-    node = FILENAME; sub(/.*times/, "", node); node += 0
+    node = FILENAME; sub(/.*times/, "", node); node = substr(node, 1, 1)
     end = $5 * 1000 + $6 / 1000
     if ($3 !~ /^[0-9]+$/) { bad += end < to[n]; next }
     for (i = 1; i <= n; i++)
