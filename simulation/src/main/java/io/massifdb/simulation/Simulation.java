@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.ToLongFunction;
@@ -58,6 +59,11 @@ public final class Simulation {
   private final Crew crew;
   private final Probes probes = new Probes();
 
+  /// These workloads lock or change tables all the time. With a short catalog lease, the usual
+  /// faults last long enough for an eviction.
+  private static final Set<WorkloadKind> WAIT_FOR_GATEWAYS =
+      Set.of(WorkloadKind.MUTEX, WorkloadKind.MIGRATIONS, WorkloadKind.CATALOG, WorkloadKind.DDL_COLUMNS, WorkloadKind.TRUNCATE);
+
   private Simulation(SimulationSettings settings) {
     this.settings = settings;
     SeededRandom random = new SeededRandom(settings.seed());
@@ -75,6 +81,9 @@ public final class Simulation {
     if (settings.workload() == WorkloadKind.CHANGES) {
       focus = focus.with(Focus.TinyLimit.VERSIONS);
       focus = random.split("buffer").chance(0.5) ? focus.with(Focus.TinyLimit.WRITE_BUFFER) : focus;
+    }
+    if (WAIT_FOR_GATEWAYS.contains(settings.workload()) && random.split("evictions").chance(0.5)) {
+      focus = focus.with(Focus.TinyLimit.CATALOG_LEASE);
     }
     StallTrial.Kind single = StallTrial.drawKind(random.split("single fault"));
     if (boundsStalls()) {
