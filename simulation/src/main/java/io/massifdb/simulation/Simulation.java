@@ -62,7 +62,12 @@ public final class Simulation {
   /// These workloads lock or change tables all the time. With a short catalog lease, the usual
   /// faults last long enough for an eviction.
   private static final Set<WorkloadKind> WAIT_FOR_GATEWAYS =
-      Set.of(WorkloadKind.MUTEX, WorkloadKind.MIGRATIONS, WorkloadKind.CATALOG, WorkloadKind.DDL_COLUMNS, WorkloadKind.TRUNCATE);
+      Set.of(
+          WorkloadKind.MUTEX,
+          WorkloadKind.MIGRATIONS,
+          WorkloadKind.CATALOG,
+          WorkloadKind.DDL_COLUMNS,
+          WorkloadKind.TRUNCATE);
 
   private Simulation(SimulationSettings settings) {
     this.settings = settings;

@@ -30,7 +30,13 @@ class EvictingWorkloadsTest {
       Outcome outcome =
           Simulation.run(
               new SimulationSettings(
-                  seed, workload, Duration.ofSeconds(5), InjectedBug.NONE, Set.of(), SILENCES, null));
+                  seed,
+                  workload,
+                  Duration.ofSeconds(5),
+                  InjectedBug.NONE,
+                  Set.of(),
+                  SILENCES,
+                  null));
       assertThat(outcome.failure()).as(outcome.report()).isEmpty();
       evictions = outcome.probes().getOrDefault(Probe.EVICTION, 0);
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.rangestore.ReplicaStatus;
+import io.massifdb.server.node.NodeSettings;
 import io.massifdb.simulation.workload.Connection.Call;
 import io.massifdb.testkit.RecordingTracer.Ended;
 import java.time.Duration;
@@ -17,7 +18,13 @@ import org.junit.jupiter.api.Test;
 class TracesTest {
   private static final long CLIENT_SPAN = 0xabc;
 
-  private final ScriptedCluster world = new ScriptedCluster();
+  /// The allocator must leave the leases where the tests put them.
+  private final ScriptedCluster world =
+      new ScriptedCluster(
+          3,
+          NodeSettings.DEFAULT.withAllocator(
+              NodeSettings.DEFAULT.allocator().withInterval(Duration.ofHours(1))));
+
   private final List<SimulatedMachine> machines = world.cluster().machines();
   private final SimulatedMachine gateway = machines.get(0);
   private final SimulatedMachine remote = machines.get(1);
