@@ -261,7 +261,7 @@ class DemoClusterTest {
     }
   }
 
-  /// Of the schema `a'b`, in the order of creation.
+  /// Returns the definitions in the schema `a'b`, in the order of their creation.
   private static List<String> definitions(Statement statement) throws Exception {
     List<String> definitions = new ArrayList<>();
     try (ResultSet tables =

@@ -16,7 +16,7 @@ final class Normalizer {
   /// Stands in the text for a constant until the highest parameter is known. No client can send it.
   private static final char CONSTANT = '\0';
 
-  /// Of a text that is too long to keep, so much of the beginning and of the end remains.
+  /// A text that is too long keeps this many characters at its beginning and at its end.
   private static final int EDGE_CHARACTERS = NormalizedText.FULL_CHARACTERS_MAX / 4;
 
   private static final Set<String> STATEMENTS_OVER_ROWS =
