@@ -11,6 +11,7 @@ set -euo pipefail
 
 fault_seconds=12
 recovery_seconds=16
+disk_node=
 warm_seconds=10
 bound_millis=3000
 
