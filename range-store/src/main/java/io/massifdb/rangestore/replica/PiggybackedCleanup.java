@@ -62,9 +62,17 @@ final class PiggybackedCleanup {
   boolean accepts(BatchRequest batch) {
     return batch.transaction() == null
         && batch.requests().size() <= ATTACHED_MAX
-        && nanos() - commandBeforeNanos < PATIENCE.toNanos()
+        && isBusy()
         && areIndependent(batch.requests())
         && replica.mismatch(batch) == null;
+  }
+
+  /// Each of the two pauses is judged by itself. A clean-up with its own command holds a hot row up
+  /// for a round, which doubles the pauses. If the range then counted as quiet, every later
+  /// clean-up would do the same.
+  private boolean isBusy() {
+    long last = lastCommandNanos;
+    return nanos() - last < PATIENCE.toNanos() && last - commandBeforeNanos < PATIENCE.toNanos();
   }
 
   /// Requests may join different commands, so a batch must not hold two steps of one transaction.
