@@ -35,7 +35,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
@@ -322,7 +321,7 @@ class ConsoleTest {
 
   @Test
   @Order(9)
-  @EnabledIfSystemProperty(named = "massif.long", matches = "true")
+  @Tag("long")
   void drillOverload() throws Exception {
     AtomicBoolean busy = new AtomicBoolean(true);
     try {
