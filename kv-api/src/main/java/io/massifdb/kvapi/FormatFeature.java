@@ -128,7 +128,14 @@ public enum FormatFeature {
   MESSAGE_RELAY(15),
 
   /// The timestamp oracle ends the catalog lease of a silent gateway early.
-  GATEWAY_EVICTION(15);
+  GATEWAY_EVICTION(15),
+  /// The keys of a partition begin with the number of its tenant group, and descriptors have fields
+  /// from 6000.
+  TENANT_GROUPS(15),
+  /// Gateways read small tables from their own copies, which a writer must revoke.
+  LOCAL_READS(15),
+  /// A node draws timestamps from the oracle for other nodes.
+  COMBINED_DRAWS(15);
 
   private final int version;
 
