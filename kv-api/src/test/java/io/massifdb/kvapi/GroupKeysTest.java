@@ -1,8 +1,6 @@
 package io.massifdb.kvapi;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
 import java.util.Random;
@@ -11,21 +9,21 @@ import org.junit.jupiter.api.Test;
 class GroupKeysTest {
   @Test
   void aGroupBeginsWithItsNumberAboveTheTableId() {
-    assertEquals(Key.of(243, 0x40, 0, 0, 0), GroupKeys.span(1).start());
-    assertEquals(Key.of(244, 1, 0, 0, 0, 0), GroupKeys.span(3).end());
-    assertEquals(GroupKeys.NONE, GroupKeys.group(Key.of(243, 0x3F, 0xFF, 0xFF, 0xFF, 1)));
-    assertEquals(1, GroupKeys.group(Key.of(243, 0x40, 0, 0, 77, 1)));
+    assertThat(GroupKeys.span(1).start()).isEqualTo(Key.of(243, 0x40, 0, 0, 0));
+    assertThat(GroupKeys.span(3).end()).isEqualTo(Key.of(244, 1, 0, 0, 0, 0));
+    assertThat(GroupKeys.group(Key.of(243, 0x3F, 0xFF, 0xFF, 0xFF, 1))).isEqualTo(GroupKeys.NONE);
+    assertThat(GroupKeys.group(Key.of(243, 0x40, 0, 0, 77, 1))).isEqualTo(1);
   }
 
   @Test
   void onlyTheEndsOfGroupsAreEdges() {
     for (long group : new long[] {1, 3, 4, 1023, 1024, GroupKeys.LAST_GROUP}) {
       KeySpan span = GroupKeys.span(group);
-      assertTrue(GroupKeys.isEdge(span.start()));
-      assertTrue(GroupKeys.isEdge(span.end()));
-      assertFalse(GroupKeys.isEdge(span.start().next()));
+      assertThat(GroupKeys.isEdge(span.start())).isTrue();
+      assertThat(GroupKeys.isEdge(span.end())).isTrue();
+      assertThat(GroupKeys.isEdge(span.start().next())).isFalse();
     }
-    assertFalse(GroupKeys.isEdge(Keys.TABLES_START));
+    assertThat(GroupKeys.isEdge(Keys.TABLES_START)).isFalse();
   }
 
   @Test
@@ -39,11 +37,10 @@ class GroupKeysTest {
       }
       Key key = new Key(Arrays.copyOf(bytes, 1 + random.nextInt(bytes.length)));
       long group = GroupKeys.group(key);
-      assertTrue(
+      assertThat(
           group == GroupKeys.NONE
               ? !GroupKeys.ALL.contains(key)
-              : GroupKeys.span(group).contains(key),
-          key::toString);
+              : GroupKeys.span(group).contains(key)).as("%s", key).isTrue();
     }
   }
 }
