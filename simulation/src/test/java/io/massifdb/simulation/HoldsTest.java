@@ -8,9 +8,8 @@ import io.massifdb.cluster.holds.HoldBound;
 import io.massifdb.cluster.holds.HoldLostException;
 import io.massifdb.cluster.holds.Holds;
 import io.massifdb.expression.SqlException;
-import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.codec.StorageId;
 import io.massifdb.kvapi.ChangeQuery;
-import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.simulation.fault.Focus;
@@ -58,7 +57,7 @@ class HoldsTest {
             .findFirst()
             .orElseThrow()
             .id();
-    return KeySpan.prefix(new Key(KeyCodec.tablePrefix(id)));
+    return StorageId.ungrouped(id).span();
   }
 
   private Timestamp justNow() {

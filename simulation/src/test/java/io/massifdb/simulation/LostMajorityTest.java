@@ -12,6 +12,7 @@ import io.massifdb.cluster.version.StoreFormat;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.codec.KeyColumn;
+import io.massifdb.expression.codec.StorageId;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.seam.Engine;
@@ -226,7 +227,7 @@ class LostMajorityTest {
     Key key =
         new Key(
             KeyCodec.encode(
-                table, 1, List.of(new KeyColumn(SqlType.INT4, false, false)), List.of((long) id)));
+                StorageId.ungrouped(table), 1, List.of(new KeyColumn(SqlType.INT4, false, false)), List.of((long) id)));
     return plan.ranges().parts().stream()
         .filter(it -> it.span().contains(key))
         .findFirst()

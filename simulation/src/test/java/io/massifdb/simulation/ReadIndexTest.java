@@ -3,6 +3,7 @@ package io.massifdb.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.codec.StorageId;
 import io.massifdb.kvapi.Key;
 import io.massifdb.rangestore.ReplicaStatus;
 import io.massifdb.simulation.fault.Focus;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// A leaseholder that was cut off a moment ago answers by its lease, unless it is told to trust no
 /// clock.
 class ReadIndexTest {
-  private static final Key KEY = new Key(KeyCodec.indexPrefix(200, 1));
+  private static final Key KEY = new Key(KeyCodec.indexPrefix(StorageId.ungrouped(200), 1));
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})

@@ -11,9 +11,8 @@ import io.massifdb.cluster.job.JobErrors;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.codec.StorageId;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
@@ -152,6 +151,6 @@ public final class BackupHolds {
   }
 
   private static List<KeySpan> tableSpans(BackupScope scope) {
-    return Each.map(scope.ids(), id -> KeySpan.prefix(new Key(KeyCodec.tablePrefix(id))));
+    return Each.map(scope.ids(), id -> StorageId.ungrouped(id).span());
   }
 }

@@ -8,6 +8,7 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.codec.StorageId;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
@@ -92,12 +93,12 @@ public final class BackupContents {
   static List<byte[]> prefixes(Descriptor descriptor) {
     List<byte[]> prefixes = new ArrayList<>();
     if (descriptor instanceof DatabaseDescriptor) {
-      prefixes.add(KeyCodec.tablePrefix(descriptor.id())); // its large objects
+      prefixes.add(KeyCodec.tablePrefix(StorageId.ungrouped(descriptor.id()))); // its large objects
     } else if (descriptor instanceof TableDescriptor table && !table.isView()) {
-      prefixes.add(KeyCodec.indexPrefix(table.id(), table.primary().id()));
+      prefixes.add(KeyCodec.indexPrefix(table.storageId(), table.primary().id()));
       table.indexes().stream()
           .filter(index -> index.state().isPublic())
-          .forEach(index -> prefixes.add(KeyCodec.indexPrefix(table.id(), index.id())));
+          .forEach(index -> prefixes.add(KeyCodec.indexPrefix(table.storageId(), index.id())));
     }
     return prefixes;
   }

@@ -18,6 +18,7 @@ import io.massifdb.ddl.store.DroppedKeys;
 import io.massifdb.ddl.store.LargeObjectKeys;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.codec.StorageId;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;
@@ -148,8 +149,8 @@ final class Publishing {
 
   private void moveLargeObjects(Transaction writer, DatabaseDescriptor database, JobRun run) {
     requireNoLargeObjects(writer, database);
-    byte[] staged = KeyCodec.tablePrefix(ids.storageId(database.id()));
-    Key place = new Key(KeyCodec.tablePrefix(ids.id(database.id())));
+    byte[] staged = KeyCodec.tablePrefix(StorageId.ungrouped(ids.storageId(database.id())));
+    Key place = new Key(KeyCodec.tablePrefix(StorageId.ungrouped(ids.id(database.id()))));
     forEach(
         writer,
         ScanSpec.all(KeySpan.prefix(new Key(staged))),
@@ -167,7 +168,7 @@ final class Publishing {
   /// Schedules the data under a storage id for removal as dropped data.
   static void drop(BackupServices services, Transaction writer, long storageId) {
     writer.put(
-        DroppedKeys.of(KeyCodec.tablePrefix(storageId), services.settings()::isActive),
+        DroppedKeys.of(KeyCodec.tablePrefix(new StorageId(storageId)), services.settings()::isActive),
         new byte[0],
         null);
   }

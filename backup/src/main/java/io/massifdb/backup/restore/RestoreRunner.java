@@ -22,6 +22,7 @@ import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.codec.StorageId;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
@@ -169,8 +170,8 @@ public final class RestoreRunner implements JobRunner {
   /// Removes the restore's split points. They were made as manual splits, so that the empty ranges
   /// were not merged again.
   private void removeSplitPoints(IdMap ids) {
-    Key start = new Key(KeyCodec.tablePrefix(ids.first()));
-    Key end = new Key(KeyCodec.tablePrefix(ids.first() + ids.renumbered().size()));
+    Key start = new Key(KeyCodec.tablePrefix(StorageId.ungrouped(ids.first())));
+    Key end = new Key(KeyCodec.tablePrefix(StorageId.ungrouped(ids.first() + ids.renumbered().size())));
     changeSplitPoints(() -> restore.ranges().unsplitAll(new KeySpan(start, end)));
   }
 

@@ -132,7 +132,7 @@ record RestoredPublications(Selection selection, IdMap ids, boolean journals) {
             created.contains(id)
                 ? JournalEntry.of(JournalEntry.Kind.RESTORE, List.of(table))
                 : JournalEntry.of(JournalEntry.Kind.ROWS, List.of());
-        step.write(id, entry.withholdingFrom(ancestorsThatKeptRows(table, catalog, created)));
+        step.write(table.storageId(), entry.withholdingFrom(ancestorsThatKeptRows(table, catalog, created)));
       }
     }
   }

@@ -6,6 +6,7 @@ import io.massifdb.expression.codec.RowCodec;
 import io.massifdb.expression.codec.RowColumn;
 import io.massifdb.expression.codec.RowLayout;
 import io.massifdb.expression.codec.RowReader;
+import io.massifdb.expression.codec.StorageId;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Vector;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @Warmup(iterations = 2, time = 1)
 @Measurement(iterations = 4, time = 1)
 public class CodecBenchmark {
-  private static final int TABLE = 1000;
+  private static final StorageId TABLE = StorageId.ungrouped(1000);
   private static final int ROWS = 1024;
 
   private final RowLayout layout =

@@ -47,6 +47,9 @@ public final class DescriptorFormatCodec {
 
   /// Each format version numbers its fields and enum constants in a block of its own.
   private static FormatFeature ofNumber(int number) {
+    if (number >= 6000) {
+      return FormatFeature.TENANT_GROUPS;
+    }
     if (number >= 5000) {
       return FormatFeature.COLLATION_VERSIONS;
     }

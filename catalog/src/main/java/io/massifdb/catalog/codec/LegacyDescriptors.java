@@ -25,6 +25,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableProperties;
 import io.massifdb.catalog.descriptor.TableReplication;
 import io.massifdb.catalog.descriptor.TableTriggers;
+import io.massifdb.catalog.descriptor.Tenancy;
 import io.massifdb.catalog.descriptor.ZoneConfiguration;
 import io.massifdb.catalog.grant.DefaultPrivileges;
 import io.massifdb.catalog.grant.Membership;
@@ -140,6 +141,7 @@ final class LegacyDescriptors {
         Partitioning.NONE,
         Declarations.NONE,
         RowRewrites.NONE,
+        Tenancy.NONE,
         TableProperties.FIRST_ICU);
   }
 

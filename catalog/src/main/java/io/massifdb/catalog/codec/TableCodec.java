@@ -18,6 +18,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableProperties;
 import io.massifdb.catalog.descriptor.TableReplication;
 import io.massifdb.catalog.descriptor.TableTriggers;
+import io.massifdb.catalog.descriptor.Tenancy;
 import io.massifdb.catalog.proto.CatalogProto.Check;
 import io.massifdb.catalog.proto.CatalogProto.Column;
 import io.massifdb.catalog.proto.CatalogProto.Index;
@@ -53,6 +54,9 @@ final class TableCodec {
             .setPopulated(properties.populated())
             .setTruncations(properties.rewrites().truncations())
             .addAllConvertedColumnIds(properties.rewrites().convertedColumnIds())
+            .setTenantGroup(properties.tenancy().groupName())
+            .setGroupNumber((int) properties.tenancy().groupNumber())
+            .setLocalReads(Table.LocalReads.valueOf(properties.tenancy().localReads().name()))
             .setCheckOption(Table.CheckOption.valueOf(properties.checkOption().name()));
     if (!properties.collationVersion().equals(TableProperties.FIRST_ICU)) {
       message.setCollationVersion(properties.collationVersion());
@@ -109,6 +113,10 @@ final class TableCodec {
             PartitioningCodec.decode(table.getPartitions()),
             DeclarationCodec.decode(table),
             new RowRewrites(table.getTruncations(), table.getConvertedColumnIdsList()),
+            new Tenancy(
+                table.getTenantGroup(),
+                Integer.toUnsignedLong(table.getGroupNumber()),
+                Tenancy.LocalReads.valueOf(table.getLocalReads().name())),
             table.getCollationVersion().isEmpty()
                 ? TableProperties.FIRST_ICU
                 : table.getCollationVersion()));

@@ -2,6 +2,7 @@ package io.massifdb.catalog.descriptor;
 
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.expression.codec.StorageId;
 import io.massifdb.expression.collect.Each;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// primary index (over a hidden column if the user gave no primary key), a view has
 /// [IndexDescriptor#NONE] and its query's text.
 ///
-/// @param id unique in the cluster, also the pg_class oid and the table part of every key
+/// @param id unique in the cluster, also the pg_class oid. Keys begin with the [#storageId]
 /// @param columns in the order of creation, hidden and not yet public ones included
 /// @param indexes the secondary indexes, the not yet public ones included
 /// @param viewSql the query of a view
@@ -163,6 +164,7 @@ public record TableDescriptor(
         && checks.equals(other.checks)
         && triggers().equals(other.triggers())
         && foreignKeys.equals(other.foreignKeys)
+        && readsLocally() == other.readsLocally()
         && partitioning().routesAs(other.partitioning());
   }
 
@@ -421,6 +423,29 @@ public record TableDescriptor(
 
   public TableDescriptor withRewrites(RowRewrites rewrites) {
     return withProperties(properties.withRewrites(rewrites));
+  }
+
+  public Tenancy tenancy() {
+    return properties.tenancy();
+  }
+
+  public TableDescriptor withTenancy(Tenancy tenancy) {
+    return withProperties(properties.withTenancy(tenancy));
+  }
+
+  /// The number with which all keys of the table begin.
+  public StorageId storageId() {
+    return StorageId.of(tenancy().groupNumber(), id);
+  }
+
+  /// Whether gateways may read the table from their own copies.
+  public boolean readsLocally() {
+    return tenancy().localReads() == Tenancy.LocalReads.ON;
+  }
+
+  /// The options of a table as `pg_class.reloptions` shows them.
+  public OptionList storageParameters() {
+    return declarations().parameters().with(tenancy().parameters());
   }
 
   public Declarations declarations() {

@@ -28,6 +28,7 @@ public record TableProperties(
     Partitioning partitioning,
     Declarations declarations,
     RowRewrites rewrites,
+    Tenancy tenancy,
     String collationVersion) {
   /// The ICU of all releases up to format 13, which recorded no version. It is never stored, and
   /// stands also in a table that names no collation.
@@ -47,6 +48,7 @@ public record TableProperties(
           Partitioning.NONE,
           Declarations.NONE,
           RowRewrites.NONE,
+          Tenancy.NONE,
           FIRST_ICU);
 
   public TableProperties {
@@ -82,6 +84,10 @@ public record TableProperties(
 
   TableProperties withRewrites(RowRewrites newRewrites) {
     return edit(copy -> copy.rewrites = newRewrites);
+  }
+
+  public TableProperties withTenancy(Tenancy newTenancy) {
+    return edit(copy -> copy.tenancy = newTenancy);
   }
 
   public TableProperties withCollationVersion(String newVersion) {
@@ -163,6 +169,7 @@ public record TableProperties(
     Partitioning partitioning = partitioning();
     Declarations declarations = declarations();
     RowRewrites rewrites = rewrites();
+    Tenancy tenancy = tenancy();
     String collationVersion = collationVersion();
 
     TableProperties build() {
@@ -179,6 +186,7 @@ public record TableProperties(
           partitioning,
           declarations,
           rewrites,
+          tenancy,
           collationVersion);
     }
   }

@@ -12,6 +12,7 @@ import io.massifdb.expression.codec.KeyColumn;
 import io.massifdb.expression.codec.RowCodec;
 import io.massifdb.expression.codec.RowColumn;
 import io.massifdb.expression.codec.RowLayout;
+import io.massifdb.expression.codec.StorageId;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.program.ScanProgram.Source;
@@ -50,7 +51,7 @@ import org.jspecify.annotations.Nullable;
 /// @param nullsConflict UNIQUE NULLS NOT DISTINCT: a NULL is a value like others
 /// @param inverted null for an ordered index
 public record IndexLayout(
-    long tableId,
+    StorageId storageId,
     long tableVersion,
     int indexId,
     String name,
@@ -149,7 +150,7 @@ public record IndexLayout(
           new RowColumn(id, table.column(id).type(), primary ? missing(table.column(id)) : null));
     }
     return new IndexLayout(
-        table.id(),
+        table.storageId(),
         table.version(),
         index.id(),
         table.shownName(index),
@@ -197,6 +198,10 @@ public record IndexLayout(
     return !KeyCodec.isExact(type);
   }
 
+  public long tableId() {
+    return storageId.tableId();
+  }
+
   public String columnName(Source source) {
     return switch (source) {
       case Source.KeyPart part -> keyNames.get(part.index());
@@ -242,7 +247,7 @@ public record IndexLayout(
   }
 
   public KeySpan span() {
-    return KeySpan.prefix(new Key(KeyCodec.indexPrefix(tableId, indexId)));
+    return storageId.span(indexId);
   }
 
   public Key key(@Nullable Object[] row) {
@@ -251,12 +256,12 @@ public record IndexLayout(
     }
     List<@Nullable Object> values = pick(row, keyOrdinals);
     if (suffixColumns.isEmpty() || nullsConflict || !values.contains(null)) {
-      return new Key(KeyCodec.encode(tableId, indexId, keyColumns, values));
+      return new Key(KeyCodec.encode(storageId, indexId, keyColumns, values));
     }
     values.addAll(pick(row, suffixOrdinals));
     List<KeyColumn> columns = new ArrayList<>(keyColumns);
     columns.addAll(suffixColumns);
-    return new Key(KeyCodec.encode(tableId, indexId, columns, values));
+    return new Key(KeyCodec.encode(storageId, indexId, columns, values));
   }
 
   public byte[] value(@Nullable Object[] row) {
@@ -282,7 +287,7 @@ public record IndexLayout(
 
   /// Key of the entry with these values of the key columns, all of them.
   public Key keyOf(List<? extends @Nullable Object> keyValues) {
-    return new Key(KeyCodec.encode(tableId, indexId, keyColumns, keyValues));
+    return new Key(KeyCodec.encode(storageId, indexId, keyColumns, keyValues));
   }
 
   /// Writes the columns that an entry holds into a table row; the others stay as they are.

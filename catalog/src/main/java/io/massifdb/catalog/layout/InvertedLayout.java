@@ -77,8 +77,8 @@ public record InvertedLayout(
           new Part(id, table.ordinal(id), table.column(id).type(), method.scheme(parts.size())));
     }
     return new InvertedLayout(
-        new Key(KeyCodec.indexPrefix(table.id(), index.id())),
-        new Key(KeyCodec.indexPrefix(table.id(), table.primary().id())),
+        new Key(KeyCodec.indexPrefix(table.storageId(), index.id())),
+        new Key(KeyCodec.indexPrefix(table.storageId(), table.primary().id())),
         index.excludes(),
         index.timing().isDeferrable(),
         method,

@@ -5,6 +5,7 @@ import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.codec.StorageId;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.placement.Placement;
@@ -81,13 +82,13 @@ public final class ZoneSpans {
             table.isPartition()
                 ? Zones.of(catalog, table)
                 : table.properties().zone().under(database.own);
-        owners.put(table.id(), new Owner(table.databaseId(), own, database.own));
+        owners.put(table.storageId().value(), new Owner(table.databaseId(), own, database.own));
       }
     }
     return owners;
   }
 
   private static Key start(long id) {
-    return new Key(KeyCodec.tablePrefix(id));
+    return new Key(KeyCodec.tablePrefix(new StorageId(id)));
   }
 }

@@ -65,11 +65,11 @@ record PublishedSchema(Source source, CatalogSnapshot catalog, Map<Long, TableSh
   /// Returns the spans of the tables' rows and journals.
   List<KeySpan> spans() {
     List<KeySpan> spans = new ArrayList<>();
-    tables.forEach((id, shape) -> {
+    tables.values().forEach(shape -> {
       if (!shape.descriptor().isPartitioned()) {
         spans.add(shape.span());
       }
-      spans.add(JournalKeys.span(KeyCodec.tablePrefix(id)));
+      spans.add(JournalKeys.span(KeyCodec.tablePrefix(shape.descriptor().storageId())));
     });
     return spans;
   }

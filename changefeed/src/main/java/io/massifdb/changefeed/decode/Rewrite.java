@@ -3,6 +3,7 @@ package io.massifdb.changefeed.decode;
 import io.massifdb.catalog.descriptor.Publication;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.codec.KeyColumn;
+import io.massifdb.expression.codec.StorageId;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.ChangePage;
 import io.massifdb.kvapi.ChangePosition;
@@ -116,7 +117,7 @@ record Rewrite(
       }
       List<@Nullable Object> key = new ArrayList<>();
       of.layout().primary().keyOrdinals().forEach(ordinal -> key.add(next[ordinal]));
-      return KeyCodec.encode(0, 0, comparable, key);
+      return KeyCodec.encode(StorageId.ungrouped(0), 0, comparable, key);
     }
 
     @Nullable Object[] take() {

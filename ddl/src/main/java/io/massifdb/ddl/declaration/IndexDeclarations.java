@@ -11,6 +11,8 @@ import io.massifdb.catalog.descriptor.OptionList;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.ignored.StorageParameter;
 import io.massifdb.expression.inverted.OperatorClass;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.tree.Declaration;
@@ -132,6 +134,8 @@ public final class IndexDeclarations {
             if (options.containsKey(HashSharding.OPTION)) {
               warnings.add("the bucket_count of an index cannot be changed");
             }
+            Each.filter(options.keySet(), StorageParameter::isOwn)
+                .forEach(it -> warnings.add("unrecognized parameter \"" + it + "\""));
             OptionList old = table.declarations().parameters(index);
             yield withParameters(
                 table,

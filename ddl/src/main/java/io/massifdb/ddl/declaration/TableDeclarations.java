@@ -67,6 +67,9 @@ public final class TableDeclarations {
           case Declaration.OfColumn column -> ColumnDeclarations.alter(table, column, warnings);
         };
     SchemaChange change = stored(table, changed, context);
+    if (declaration instanceof Declaration.Parameters(var options, boolean reset)) {
+      change = TenancyOptions.alter(change, table.id(), options, reset, context);
+    }
     return warnings.on(
         changed.declarations().unlogged() == table.declarations().unlogged()
             ? change

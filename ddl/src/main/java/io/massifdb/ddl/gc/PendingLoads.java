@@ -4,6 +4,7 @@ import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.ddl.store.CatalogReader;
 import io.massifdb.ddl.store.DroppedKeys;
+import io.massifdb.expression.codec.StorageId;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Keys;
@@ -30,10 +31,10 @@ public final class PendingLoads {
   }
 
   /// Must be called before the first entry is ingested.
-  public void begin(Transaction loader, long tableId, int indexId) {
+  public void begin(Transaction loader, StorageId table, int indexId) {
     // If a sweep considers the loader dead and drops the index, this read makes its commit fail.
-    var _ = loader.check(List.of(dropped(tableId, indexId)), LockStrength.NONE, WaitPolicy.WAIT);
-    byte[] ids = ByteBuffer.allocate(12).putLong(tableId).putInt(indexId).array();
+    var _ = loader.check(List.of(dropped(table, indexId)), LockStrength.NONE, WaitPolicy.WAIT);
+    byte[] ids = ByteBuffer.allocate(12).putLong(table.value()).putInt(indexId).array();
     entries.put(
         Keys.append(CatalogKeys.LOADS, ids), CatalogKeys.longBytes(loader.id().begin().value()));
   }
@@ -62,17 +63,17 @@ public final class PendingLoads {
       return;
     }
     ByteBuffer ids = ByteBuffer.wrap(load.key().bytes()).position(CatalogKeys.LOADS.length());
-    long tableId = ids.getLong();
+    StorageId table = new StorageId(ids.getLong());
     int indexId = ids.getInt();
     Transaction sweeper = transactions.begin(IsolationLevel.SERIALIZABLE, false);
     try {
       sweeper.beginStatement();
       boolean committed =
-          CatalogReader.table(sweeper, tableId)
-              .flatMap(table -> table.findIndex(indexId))
+          CatalogReader.table(sweeper, table.tableId())
+              .flatMap(it -> it.findIndex(indexId))
               .isPresent();
       if (!committed) {
-        sweeper.put(dropped(tableId, indexId), new byte[0], null);
+        sweeper.put(dropped(table, indexId), new byte[0], null);
       }
       sweeper.commit();
     } finally {
@@ -81,7 +82,7 @@ public final class PendingLoads {
     var _ = entries.compareAndRemove(load.key(), begin);
   }
 
-  private static Key dropped(long tableId, int indexId) {
-    return DroppedKeys.ofIndex(tableId, indexId);
+  private static Key dropped(StorageId table, int indexId) {
+    return DroppedKeys.ofIndex(table, indexId);
   }
 }

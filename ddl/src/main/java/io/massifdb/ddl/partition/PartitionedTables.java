@@ -12,6 +12,7 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.column.ColumnTypes;
 import io.massifdb.ddl.column.ExpressionColumns;
 import io.massifdb.ddl.declaration.IndexDeclarations;
+import io.massifdb.ddl.declaration.TenancyOptions;
 import io.massifdb.ddl.declaration.Warnings;
 import io.massifdb.ddl.index.OrderedClasses;
 import io.massifdb.ddl.table.TableDefinition;
@@ -62,10 +63,12 @@ public final class PartitionedTables {
       table = withOptions(table, written.columns());
     }
     change = change.then(SchemaChange.of(change.catalog().with(table)));
-    return of == null || parent == null
-        ? change
-        : change.then(
-            Attachments.ofNew(parent.id(), table, of.bound(), context.with(change.catalog())));
+    if (of != null && parent != null) {
+      change =
+          change.then(
+              Attachments.ofNew(parent.id(), table, of.bound(), context.with(change.catalog())));
+    }
+    return TenancyOptions.ofNew(change, written.options(), context);
   }
 
   private static TableDescriptor parent(SqlIdentifier name, DdlContext context) {

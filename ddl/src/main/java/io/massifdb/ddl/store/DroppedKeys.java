@@ -6,6 +6,7 @@ import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.codec.StorageId;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
@@ -24,8 +25,8 @@ public final class DroppedKeys {
 
   private DroppedKeys() {}
 
-  public static Key ofIndex(long tableId, long indexId) {
-    return Keys.append(CatalogKeys.DROPPED, KeyCodec.indexPrefix(tableId, indexId));
+  public static Key ofIndex(StorageId table, long indexId) {
+    return Keys.append(CatalogKeys.DROPPED, KeyCodec.indexPrefix(table, indexId));
   }
 
   /// Returns the key for the prefix of a table or of an index.
@@ -46,7 +47,7 @@ public final class DroppedKeys {
   }
 
   private static byte[] tablePrefix(byte[] prefix) {
-    return KeyCodec.tablePrefix(KeyCodec.tableId(prefix));
+    return KeyCodec.tablePrefix(KeyCodec.storageId(prefix));
   }
 
   /// Returns the key prefixes of dropped tables and databases, and of dropped indexes of remaining
@@ -58,15 +59,15 @@ public final class DroppedKeys {
         if (change.after() instanceof TableDescriptor present) {
           for (IndexDescriptor index : table.allIndexes()) {
             if (present.findIndex(index.id()).isEmpty()) {
-              dropped.add(KeyCodec.indexPrefix(table.id(), index.id()));
+              dropped.add(KeyCodec.indexPrefix(table.storageId(), index.id()));
             }
           }
         } else {
-          dropped.add(KeyCodec.tablePrefix(table.id()));
+          dropped.add(KeyCodec.tablePrefix(table.storageId()));
         }
       } else if (change.before() instanceof DatabaseDescriptor && change.after() == null) {
         // Of its large objects.
-        dropped.add(KeyCodec.tablePrefix(change.id()));
+        dropped.add(KeyCodec.tablePrefix(StorageId.ungrouped(change.id())));
       }
     }
     return dropped;

@@ -2,6 +2,7 @@ package io.massifdb.ddl.store;
 
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.codec.KeyColumn;
+import io.massifdb.expression.codec.StorageId;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
@@ -19,11 +20,11 @@ public final class LargeObjectKeys {
   private LargeObjectKeys() {}
 
   public static Key entry(long databaseId, long oid) {
-    return new Key(KeyCodec.encode(databaseId, ENTRIES, COLUMNS, List.of(oid)));
+    return new Key(KeyCodec.encode(StorageId.ungrouped(databaseId), ENTRIES, COLUMNS, List.of(oid)));
   }
 
   public static KeySpan entries(long databaseId) {
-    return KeySpan.prefix(new Key(KeyCodec.indexPrefix(databaseId, ENTRIES)));
+    return StorageId.ungrouped(databaseId).span(ENTRIES);
   }
 
   /// Extracts the oid from a key of [#entry].
@@ -33,6 +34,6 @@ public final class LargeObjectKeys {
   }
 
   public static Key page(long databaseId, long oid, long page) {
-    return new Key(KeyCodec.encode(databaseId, PAGES, COLUMNS, List.of(oid, page)));
+    return new Key(KeyCodec.encode(StorageId.ungrouped(databaseId), PAGES, COLUMNS, List.of(oid, page)));
   }
 }

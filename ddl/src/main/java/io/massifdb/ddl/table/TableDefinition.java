@@ -21,6 +21,7 @@ import io.massifdb.ddl.column.GeneratedColumnRules;
 import io.massifdb.ddl.declaration.ColumnDeclarations;
 import io.massifdb.ddl.declaration.IndexDeclarations;
 import io.massifdb.ddl.declaration.TableDeclarations;
+import io.massifdb.ddl.declaration.TenancyOptions;
 import io.massifdb.ddl.declaration.Warnings;
 import io.massifdb.ddl.definition.Definitions;
 import io.massifdb.ddl.index.IndexDefinition;
@@ -76,7 +77,7 @@ public final class TableDefinition {
   }
 
   public static SchemaChange create(Ddl.CreateTable written, DdlContext given) {
-    return create(written, false, given);
+    return TenancyOptions.ofNew(create(written, false, given), written.options(), given);
   }
 
   /// @param partitioned whether the caller will give the table a partition key
@@ -181,7 +182,8 @@ public final class TableDefinition {
                       .withProperties(result.properties().withPopulated(statement.withData()))
                   : result;
             }));
-    return TableDeclarations.ofNew(change, definition.tableId, statement.options(), false);
+    change = TableDeclarations.ofNew(change, definition.tableId, statement.options(), false);
+    return TenancyOptions.ofNew(change, statement.options(), given);
   }
 
   private static SqlType storable(SqlType type) {

@@ -11,6 +11,7 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.codec.StorageId;
 import io.massifdb.expression.type.SqlType;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -57,8 +58,8 @@ class DroppedPrefixesTest {
   @Test
   void aTableGoesWithItsIndexesAndAnIndexAlone() {
     assertThat(DroppedKeys.prefixesBetween(BEFORE, BEFORE.withoutRelation(300)))
-        .containsExactly(KeyCodec.tablePrefix(300));
+        .containsExactly(KeyCodec.tablePrefix(StorageId.ungrouped(300)));
     assertThat(DroppedKeys.prefixesBetween(BEFORE, BEFORE.with(table(300))))
-        .containsExactly(KeyCodec.indexPrefix(300, 2));
+        .containsExactly(KeyCodec.indexPrefix(StorageId.ungrouped(300), 2));
   }
 }

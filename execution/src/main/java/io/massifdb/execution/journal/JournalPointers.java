@@ -3,6 +3,7 @@ package io.massifdb.execution.journal;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.codec.StorageId;
 import io.massifdb.kvapi.Change;
 import io.massifdb.kvapi.JournalKeys;
 import io.massifdb.kvapi.Key;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// transaction, so that no committed catalog shows it.
 public final class JournalPointers {
   /// The pointers are journal keys under an id that no object has, so no backup holds them.
-  private static final byte[] PREFIX = KeyCodec.tablePrefix(7);
+  private static final byte[] PREFIX = KeyCodec.tablePrefix(StorageId.ungrouped(7));
 
   public static final KeySpan SPAN = JournalKeys.span(PREFIX);
 
@@ -26,8 +27,8 @@ public final class JournalPointers {
     return JournalKeys.of(PREFIX, transaction, 0, number);
   }
 
-  public static byte[] value(long databaseId, long tableId) {
-    return ByteBuffer.allocate(2 * Long.BYTES).putLong(databaseId).putLong(tableId).array();
+  public static byte[] value(long databaseId, StorageId table) {
+    return ByteBuffer.allocate(2 * Long.BYTES).putLong(databaseId).putLong(table.value()).array();
   }
 
   /// Returns the entries that the pointer's transaction wrote for its table, or null if the table
@@ -35,7 +36,7 @@ public final class JournalPointers {
   public static @Nullable KeySpan follow(Change pointer, long databaseId) {
     ByteBuffer value = ByteBuffer.wrap(requireNonNull(pointer.value()));
     return value.getLong() == databaseId
-        ? JournalKeys.spanOfTransaction(KeyCodec.tablePrefix(value.getLong()), pointer.key())
+        ? JournalKeys.spanOfTransaction(KeyCodec.tablePrefix(new StorageId(value.getLong())), pointer.key())
         : null;
   }
 }

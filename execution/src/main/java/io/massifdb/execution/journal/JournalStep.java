@@ -1,6 +1,7 @@
 package io.massifdb.execution.journal;
 
 import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.codec.StorageId;
 import io.massifdb.kvapi.JournalKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.TransactionId;
@@ -36,8 +37,8 @@ public final class JournalStep {
     return late;
   }
 
-  public void write(long tableId, JournalEntry entry) {
-    byte[] prefix = KeyCodec.tablePrefix(tableId);
+  public void write(StorageId table, JournalEntry entry) {
+    byte[] prefix = KeyCodec.tablePrefix(table);
     byte[] bytes = JournalCodec.encode(entry);
     int from = 0;
     do {
@@ -51,18 +52,18 @@ public final class JournalStep {
   }
 
   /// @param heading an entry without rows, which is repeated for each group of rows
-  public Rows rows(long tableId, JournalEntry heading) {
-    return new Rows(tableId, heading);
+  public Rows rows(StorageId table, JournalEntry heading) {
+    return new Rows(table, heading);
   }
 
   public final class Rows {
-    private final long tableId;
+    private final StorageId table;
     private final JournalEntry heading;
     private final List<RowChange> changes = new ArrayList<>();
     private long bytes;
 
-    private Rows(long tableId, JournalEntry heading) {
-      this.tableId = tableId;
+    private Rows(StorageId table, JournalEntry heading) {
+      this.table = table;
       this.heading = heading;
     }
 
@@ -76,7 +77,7 @@ public final class JournalStep {
 
     public void flush() {
       if (!changes.isEmpty()) {
-        write(tableId, heading.with(changes));
+        write(table, heading.with(changes));
         changes.clear();
         bytes = 0;
       }

@@ -10,12 +10,12 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Order-preserving bytes for keys: `tableId indexId column...`. Unsigned comparison of two keys of
+/// Order-preserving bytes for keys: `storageId indexId column...`. Unsigned comparison of two keys of
 /// one index gives the order of their column values, and no key is a proper prefix of another.
 ///
 /// | part | bytes |
 /// |---|---|
-/// | table and index id | below 240: one byte; else 239 + n, then n big-endian bytes |
+/// | [StorageId] and index id | below 240: one byte; else 239 + n, then n big-endian bytes |
 /// | tag of a column | before inversion: NULL 00 or 02, value 01 |
 /// | boolean; int2; int4, date; oid; others | 1; 2; 4; 4 unsigned; 8 bytes big-endian, sign bit flipped |
 /// | float4, float8 | IEEE bits, sign flipped, all bits flipped when negative; -0 as 0 |
@@ -74,24 +74,24 @@ public final class KeyCodec {
     };
   }
 
-  /// `tableId indexId`: the prefix of all keys of an index.
-  public static byte[] indexPrefix(long tableId, long indexId) {
+  /// `storageId indexId`: the prefix of all keys of an index.
+  public static byte[] indexPrefix(StorageId table, long indexId) {
     KeyWriter writer = new KeyWriter();
-    return writer.writeId(tableId).writeId(indexId).toBytes();
+    return writer.writeId(table.value()).writeId(indexId).toBytes();
   }
 
-  /// `tableId`: the prefix of all keys of a table.
-  public static byte[] tablePrefix(long tableId) {
-    return new KeyWriter().writeId(tableId).toBytes();
+  /// `storageId`: the prefix of all keys of a table.
+  public static byte[] tablePrefix(StorageId table) {
+    return new KeyWriter().writeId(table.value()).toBytes();
   }
 
-  /// `tableId indexId values...`; fewer values than columns give a prefix of keys.
+  /// `storageId indexId values...`; fewer values than columns give a prefix of keys.
   public static byte[] encode(
-      long tableId,
+      StorageId table,
       long indexId,
       List<KeyColumn> columns,
       List<? extends @Nullable Object> values) {
-    KeyWriter writer = new KeyWriter().writeId(tableId).writeId(indexId);
+    KeyWriter writer = new KeyWriter().writeId(table.value()).writeId(indexId);
     for (int i = 0; i < values.size(); i++) {
       writer.write(values.get(i), columns.get(i));
     }
@@ -110,8 +110,13 @@ public final class KeyCodec {
     return values;
   }
 
+  public static StorageId storageId(byte[] key) {
+    return new StorageId(new KeyReader(key).readId());
+  }
+
+  /// The id of the key's table in the catalog. Keys are built from the [#storageId] instead.
   public static long tableId(byte[] key) {
-    return new KeyReader(key).readId();
+    return storageId(key).tableId();
   }
 
   /// The least key above all keys that start with the prefix; empty when there is none.

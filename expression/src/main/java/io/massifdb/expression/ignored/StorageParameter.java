@@ -22,6 +22,11 @@ public record StorageParameter(
   public static final String TABLE = "heap";
   public static final String COLUMN = "column";
 
+  /// MassifDB's own parameters of a table. They have an effect, and PostgreSQL refuses them.
+  public static final String TENANT_GROUP = "tenant_group";
+
+  public static final String LOCAL_READS = "local_reads";
+
   /// Begins the names of the options for the relation in which PostgreSQL keeps long values.
   public static final String TOAST_PREFIX = "toast.";
 
@@ -91,6 +96,17 @@ public record StorageParameter(
         Double.parseDouble(words.get(2)),
         Double.parseDouble(words.get(3)),
         words.subList(4, words.size()));
+  }
+
+  /// Whether this is a parameter of a table that only MassifDB has.
+  public static boolean isOwn(String name) {
+    return name.equals(LOCAL_READS);
+  }
+
+  /// Reads the value of a Boolean option as PostgreSQL does.
+  public static boolean truth(String name, String value) {
+    new StorageParameter(name, Kind.BOOLEAN, 0, 0, List.of()).check(value);
+    return value.toLowerCase(Locale.ROOT).matches("t.*|y.*|on|1");
   }
 
   /// Whether any kind of object may have an option of this name.

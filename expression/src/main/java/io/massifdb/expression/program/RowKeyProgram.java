@@ -5,6 +5,7 @@ import io.massifdb.expression.bytes.ByteWriter;
 import io.massifdb.expression.codec.DatumCodec;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.codec.KeyColumn;
+import io.massifdb.expression.codec.StorageId;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.Key;
@@ -18,14 +19,14 @@ import org.jspecify.annotations.Nullable;
 /// @param places for each key column the column of the output that has its value
 public record RowKeyProgram(
     List<SqlType> outputTypes,
-    long tableId,
+    StorageId table,
     int indexId,
     List<KeyColumn> keyColumns,
     List<Integer> places) {
   public byte[] encode() {
     ByteWriter out = new ByteWriter(32);
     out.writeList(outputTypes, type -> DatumCodec.writeType(out, type));
-    out.writeLong(tableId);
+    out.writeLong(table.value());
     out.writeVarint(indexId);
     out.writeVarint(keyColumns.size());
     for (int i = 0; i < keyColumns.size(); i++) {
@@ -38,7 +39,7 @@ public record RowKeyProgram(
   static RowKeyProgram decode(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
     List<SqlType> types = in.readList(() -> DatumCodec.readType(in));
-    long tableId = in.readLong();
+    StorageId table = new StorageId(in.readLong());
     int indexId = in.readCount();
     List<KeyColumn> keyColumns = new ArrayList<>();
     List<Integer> places = new ArrayList<>();
@@ -51,7 +52,7 @@ public record RowKeyProgram(
       keyColumns.add(column);
       places.add(place);
     }
-    return new RowKeyProgram(types, tableId, indexId, keyColumns, places);
+    return new RowKeyProgram(types, table, indexId, keyColumns, places);
   }
 
   /// Skips rows with a NULL in a key column.
@@ -65,7 +66,7 @@ public record RowKeyProgram(
           values.add(batch.get(row, place));
         }
         if (!values.contains(null)) {
-          keys.add(new Key(KeyCodec.encode(tableId, indexId, keyColumns, values)));
+          keys.add(new Key(KeyCodec.encode(table, indexId, keyColumns, values)));
         }
       }
     }

@@ -119,7 +119,7 @@ class KeyCodecTest {
         values.add(nullsFirst ? 0 : values.size(), null);
         byte[] before = new byte[0];
         for (Object value : values) {
-          byte[] key = KeyCodec.encode(7, 1, List.of(column), Collections.singletonList(value));
+          byte[] key = KeyCodec.encode(StorageId.ungrouped(7), 1, List.of(column), Collections.singletonList(value));
           assertThat(Arrays.compareUnsigned(before, key)).as("%s %s", column, value).isNegative();
           assertThat(KeyCodec.decode(key, List.of(column))[0]).isEqualTo(value);
           before = key;
@@ -133,9 +133,9 @@ class KeyCodecTest {
     long[] ids = {0, 1, 239, 240, 255, 256, 65_535, 65_536, 1L << 40, Long.MAX_VALUE};
     byte[] before = new byte[0];
     for (long id : ids) {
-      byte[] prefix = KeyCodec.tablePrefix(id);
+      byte[] prefix = KeyCodec.tablePrefix(new StorageId(id));
       assertThat(Arrays.compareUnsigned(before, prefix)).isNegative();
-      assertThat(KeyCodec.tableId(prefix)).isEqualTo(id);
+      assertThat(KeyCodec.storageId(prefix).value()).isEqualTo(id);
       assertThat(before.length > 0 && Arrays.equals(before, Arrays.copyOf(prefix, before.length)))
           .isFalse();
       before = prefix;
@@ -145,8 +145,8 @@ class KeyCodecTest {
   @Test
   void equalNumericsHaveEqualKeys() {
     List<KeyColumn> columns = List.of(KeyColumn.ascending(SqlType.NUMERIC));
-    assertThat(KeyCodec.encode(1, 1, columns, List.of(decimal("1.00"))))
-        .isEqualTo(KeyCodec.encode(1, 1, columns, List.of(decimal("1"))));
+    assertThat(KeyCodec.encode(StorageId.ungrouped(1), 1, columns, List.of(decimal("1.00"))))
+        .isEqualTo(KeyCodec.encode(StorageId.ungrouped(1), 1, columns, List.of(decimal("1"))));
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.massifdb.expression.codec.KeyColumn;
 import io.massifdb.expression.codec.RowCodec;
 import io.massifdb.expression.codec.RowColumn;
 import io.massifdb.expression.codec.RowLayout;
+import io.massifdb.expression.codec.StorageId;
 import io.massifdb.expression.program.ScanProgram.Source;
 import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.registry.ResolvedFunction;
@@ -40,7 +41,7 @@ class BlockColumnsTest {
 
   BlockColumnsTest() {
     for (int i = 0; i < ROWS; i++) {
-      keys[i] = KeyCodec.encode(9, 1, KEY, List.of("k" + i % 7, (long) i));
+      keys[i] = KeyCodec.encode(StorageId.ungrouped(9), 1, KEY, List.of("k" + i % 7, (long) i));
       List<@Nullable Object> row = new ArrayList<>();
       row.add(i % 5 == 0 ? null : "name " + i);
       row.add(Numeric.of(i * 10L, 1));

@@ -10,6 +10,7 @@ import io.massifdb.expression.codec.RowCodec;
 import io.massifdb.expression.codec.RowColumn;
 import io.massifdb.expression.codec.RowLayout;
 import io.massifdb.expression.codec.SqlFailures;
+import io.massifdb.expression.codec.StorageId;
 import io.massifdb.expression.hashtable.KeyFilter;
 import io.massifdb.expression.program.ScanProgram.Source;
 import io.massifdb.expression.registry.FunctionLibrary;
@@ -45,7 +46,7 @@ class ScanProgramTest {
         new ScanProgramEvaluator().begin(program.encode(), limit, limit > 0);
     for (long i = 0; i < 3000; i++) {
       evaluation.accept(
-          KeyCodec.encode(9, 1, KEY, List.of(i)),
+          KeyCodec.encode(StorageId.ungrouped(9), 1, KEY, List.of(i)),
           RowCodec.encode(LAYOUT, List.of("row " + i, i * 10)));
     }
     List<List<@Nullable Object>> rows = new ArrayList<>();
@@ -75,7 +76,7 @@ class ScanProgramTest {
   private static ScanEvaluator.Evaluation offer(
       ScanEvaluator.Evaluation evaluation, long key, @Nullable Long value) {
     evaluation.accept(
-        KeyCodec.encode(9, 1, KEY, List.of(key)),
+        KeyCodec.encode(StorageId.ungrouped(9), 1, KEY, List.of(key)),
         RowCodec.encode(LAYOUT, Arrays.asList("row " + key, value)));
     return evaluation;
   }

@@ -3,6 +3,7 @@ package io.massifdb.planner.statistics;
 import io.massifdb.catalog.name.Recollation;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.codec.KeyColumn;
+import io.massifdb.expression.codec.StorageId;
 import io.massifdb.expression.type.SqlType;
 import java.util.Arrays;
 import java.util.List;
@@ -25,7 +26,7 @@ public final class ValueKey {
     if (!isSupported(type)) {
       return null;
     }
-    byte[] key = KeyCodec.encode(1, 1, List.of(new KeyColumn(type, false, false)), List.of(value));
+    byte[] key = KeyCodec.encode(StorageId.ungrouped(1), 1, List.of(new KeyColumn(type, false, false)), List.of(value));
     return key.length <= LENGTH_MAX ? key : Arrays.copyOf(key, LENGTH_MAX);
   }
 

@@ -1,10 +1,9 @@
 package io.massifdb.server.embedded;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.cluster.membership.ClusterReply;
 import io.massifdb.cluster.membership.ClusterReply.RangeReport;
-import io.massifdb.expression.codec.KeyCodec;
-import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.server.node.Node;
@@ -19,13 +18,13 @@ public final class TableLeases {
   public TableLeases(Node node, long table) {
     CatalogSnapshot catalog = node.catalog().latest();
     this.node = node;
-    this.name =
+    TableDescriptor stored =
         catalog
             .table(table)
             .filter(it -> !it.isView())
-            .orElseThrow(() -> new IllegalArgumentException("only a stored table has leases"))
-            .name();
-    this.span = KeySpan.prefix(new Key(KeyCodec.tablePrefix(table)));
+            .orElseThrow(() -> new IllegalArgumentException("only a stored table has leases"));
+    this.name = stored.name();
+    this.span = stored.storageId().span();
   }
 
   NodeId firstHolder() {

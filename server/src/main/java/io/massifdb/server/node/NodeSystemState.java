@@ -9,9 +9,7 @@ import io.massifdb.cluster.membership.ClusterReply.RangeReport;
 import io.massifdb.cluster.membership.ClusterReply.StatusReport;
 import io.massifdb.cluster.membership.NodeStates;
 import io.massifdb.cluster.membership.Presence;
-import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.kvapi.Key;
-import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Locality;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
@@ -197,7 +195,7 @@ final class NodeSystemState implements SystemState {
     for (Relation relation : catalog.relations()) {
       if (relation instanceof TableDescriptor table
           && !table.isView()
-          && KeySpan.prefix(new Key(KeyCodec.tablePrefix(table.id()))).contains(start)) {
+          && table.storageId().span().contains(start)) {
         String schema = catalog.schema(table.schemaId()).map(it -> it.name()).orElse("");
         return schema + "." + table.name();
       }

@@ -4,9 +4,7 @@ import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.kvapi.Answer;
-import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.admission.Work;
@@ -71,7 +69,7 @@ public final class RelationSizes {
   }
 
   private List<Answer.Size> measure(TableDescriptor table, IndexDescriptor index, Duration budget) {
-    KeySpan span = KeySpan.prefix(new Key(KeyCodec.indexPrefix(table.id(), index.id())));
+    KeySpan span = table.storageId().span(index.id());
     List<Request> measure = List.of(new Request.Upkeep.MeasureSpan(span));
     List<Answer.Size> parts = new ArrayList<>();
     for (RoutedAnswer part : sender.sendAcross(null, measure, budget, null)) {

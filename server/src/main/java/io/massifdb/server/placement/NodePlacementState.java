@@ -7,7 +7,6 @@ import io.massifdb.cluster.membership.ClusterReply.RangeReport;
 import io.massifdb.cluster.membership.ClusterReply.StatusReport;
 import io.massifdb.cluster.placement.Conformance;
 import io.massifdb.cluster.placement.Violation;
-import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.kvapi.Key;
 import io.massifdb.systemcatalog.state.PlacementState;
 import java.time.Duration;
@@ -62,7 +61,7 @@ public record NodePlacementState(
     for (Relation relation : catalog.relations()) {
       if (relation instanceof TableDescriptor table && !table.isView()) {
         String schema = catalog.schema(table.schemaId()).map(it -> it.name()).orElse("");
-        byStart.put(new Key(KeyCodec.tablePrefix(table.id())), schema + "." + table.name());
+        byStart.put(table.storageId().span().start(), schema + "." + table.name());
       }
     }
     return byStart;

@@ -11,9 +11,8 @@ import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.cluster.recovery.RecoveryPlan;
 import io.massifdb.expression.call.EvaluationContext;
-import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.codec.StorageId;
 import io.massifdb.expression.text.Quoting;
-import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.NodeDescriptor;
@@ -146,7 +145,7 @@ public final class LossReport {
       catalog.referencing(table.id()).forEach(this::check);
     }
     for (DatabaseDescriptor database : catalog.databases()) {
-      if (KeySpan.prefix(new Key(KeyCodec.tablePrefix(database.id()))).overlaps(span)) {
+      if (StorageId.ungrouped(database.id()).span().overlaps(span)) {
         contents.add("the large objects of database " + database.name() + ", if it has any");
       }
     }

@@ -8,6 +8,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.ignored.Ignored;
+import io.massifdb.expression.ignored.StorageParameter;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
@@ -199,8 +200,9 @@ final class DdlParser {
       // The other options have no effect, and get a notice.
       if (earlier != null
           && !earlier.equals(value)
-          && Set.of("check_option", "security_barrier", "security_invoker", "bucket_count")
-              .contains(name)) {
+          && (StorageParameter.isOwn(name)
+              || Set.of("check_option", "security_barrier", "security_invoker", "bucket_count")
+                  .contains(name))) {
         throw new SqlException(
             SqlState.INVALID_PARAMETER_VALUE,
             "parameter \"" + name + "\" specified more than once");

@@ -6,6 +6,7 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.ON
 import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.ignored.IgnoredNotice;
 import io.massifdb.expression.ignored.IgnoredOptions;
+import io.massifdb.expression.ignored.StorageParameter;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.tree.Ddl;
@@ -76,6 +77,18 @@ final class IgnoredClauses {
     return options;
   }
 
+  /// Reads the option list of a table, which may hold parameters that have an effect.
+  Map<String, String> tableParameters() throws ParseException {
+    Map<String, String> options = new DdlParser(statements).options();
+    judge(
+        options,
+        (name, value) ->
+            StorageParameter.isOwn(name)
+                ? Optional.empty()
+                : IgnoredOptions.storageParameter(name, value));
+    return options;
+  }
+
   void tablespace() throws ParseException {
     IgnoredOptions.tablespace(statements.word()).ifPresent(this::add);
   }
@@ -90,7 +103,7 @@ final class IgnoredClauses {
     Declaration declared =
         switch (verb.value) {
           case "set" -> set();
-          case "reset" -> new Declaration.Parameters(storageParameters(), true);
+          case "reset" -> new Declaration.Parameters(tableParameters(), true);
           case "cluster" -> {
             in.expect(ON);
             add(Ignored.CLUSTER.of("CLUSTER ON"));
@@ -109,7 +122,7 @@ final class IgnoredClauses {
   /// Returns null for a clause that the catalog does not show.
   private @Nullable Declaration set() throws ParseException {
     if (in.at(LPAREN)) {
-      return new Declaration.Parameters(storageParameters(), false);
+      return new Declaration.Parameters(tableParameters(), false);
     }
     if (unlogged()) {
       return new Declaration.Persistence(true);

@@ -133,7 +133,7 @@ final class TableParser {
       statements.ignored.accessMethod();
     }
     if (in.accept(WITH)) {
-      options = statements.ignored.storageParameters();
+      options = statements.ignored.tableParameters();
     } else {
       in.accept("without", "oids");
     }

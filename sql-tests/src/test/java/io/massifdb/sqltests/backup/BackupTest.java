@@ -18,6 +18,7 @@ import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.codec.StorageId;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeyValue;
@@ -429,12 +430,12 @@ class BackupTest {
       DatabaseDescriptor owner = catalog.database(database).orElseThrow();
       List<byte[]> prefixes = new ArrayList<>();
       if (chain.last().scope().holds(owner)) {
-        prefixes.add(KeyCodec.tablePrefix(owner.id()));
+        prefixes.add(KeyCodec.tablePrefix(StorageId.ungrouped(owner.id())));
       }
       for (TableDescriptor table : catalog.tables(owner.id())) {
         if (chain.last().scope().holds(table) && !table.name().equals("scratch")) {
           assertThat(chain.catalogAt(moment).table(table.id())).contains(table);
-          table.allIndexes().forEach(it -> prefixes.add(KeyCodec.indexPrefix(table.id(), it.id())));
+          table.allIndexes().forEach(it -> prefixes.add(KeyCodec.indexPrefix(table.storageId(), it.id())));
         }
       }
       assertThat(prefixes).isNotEmpty();

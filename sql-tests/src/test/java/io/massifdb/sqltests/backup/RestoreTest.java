@@ -20,6 +20,7 @@ import io.massifdb.cluster.job.JobStatus;
 import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.ddl.store.DroppedKeys;
 import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.codec.StorageId;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
@@ -553,8 +554,8 @@ class RestoreTest {
                         HexFormat.of()
                                 .formatHex(
                                     KeyCodec.indexPrefix(
-                                        Long.parseLong(
-                                            rows(session, "SELECT 't'::regclass::oid").getFirst()),
+                                        StorageId.ungrouped(Long.parseLong(
+                                            rows(session, "SELECT 't'::regclass::oid").getFirst())),
                                         1))
                             + "01")))
         .containsExactly("6|t");

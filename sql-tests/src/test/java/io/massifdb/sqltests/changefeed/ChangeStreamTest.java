@@ -245,11 +245,11 @@ class ChangeStreamTest {
     BiConsumer<Key, byte[]> put = (key, value) -> writer.put(key, value, null);
     JournalStep.Rows rewritten =
         new JournalStep(put, writer.id(), 1)
-            .rows(id, JournalEntry.of(JournalEntry.Kind.REWRITE, List.of()));
+            .rows(primary.storageId(), JournalEntry.of(JournalEntry.Kind.REWRITE, List.of()));
     rewritten.add(converted);
     rewritten.flush();
     new JournalStep(put, writer.id(), 2)
-        .write(id, JournalEntry.of(JournalEntry.Kind.RELOAD, List.of()));
+        .write(primary.storageId(), JournalEntry.of(JournalEntry.Kind.RELOAD, List.of()));
     writer.commit();
     assertThat(changes()).containsExactly("U t N[1, new]", "T0 t");
   }

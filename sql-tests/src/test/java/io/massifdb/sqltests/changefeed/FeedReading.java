@@ -5,8 +5,6 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.changefeed.feed.ChangeFeed;
 import io.massifdb.changefeed.feed.FeedEvent;
 import io.massifdb.changefeed.feed.FeedScope;
-import io.massifdb.expression.codec.KeyCodec;
-import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.server.node.Node;
@@ -41,7 +39,7 @@ final class FeedReading {
         for (Relation relation : history.catalogAt(at).relations()) {
           if (relation instanceof TableDescriptor table && table.name().startsWith(prefix)) {
             spans.add(
-                KeySpan.prefix(new Key(KeyCodec.indexPrefix(table.id(), table.primary().id()))));
+                table.storageId().span(table.primary().id()));
           }
         }
         return spans;

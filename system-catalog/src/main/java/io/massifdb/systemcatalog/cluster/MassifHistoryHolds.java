@@ -7,10 +7,8 @@ import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.privilege.Rights;
-import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
-import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.state.HoldStatus;
@@ -53,7 +51,7 @@ public final class MassifHistoryHolds extends ListedTable {
     List<String> names = new ArrayList<>();
     for (Relation relation : catalog.relations()) {
       if (relation instanceof TableDescriptor table && !table.isView()) {
-        KeySpan keys = KeySpan.prefix(new Key(KeyCodec.tablePrefix(table.id())));
+        KeySpan keys = table.storageId().span();
         if (hold.spans().stream().anyMatch(keys::overlaps)) {
           names.add(qualified(table, catalog));
         }

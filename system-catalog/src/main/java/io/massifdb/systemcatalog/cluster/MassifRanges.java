@@ -49,7 +49,7 @@ public final class MassifRanges extends ListedTable {
       if (relation instanceof TableDescriptor table
           && rights.may("select", table)
           && !rights.isSubjectToPolicies(table)) {
-        prefixes.add(HexFormat.of().formatHex(KeyCodec.tablePrefix(table.id())));
+        prefixes.add(HexFormat.of().formatHex(KeyCodec.tablePrefix(table.storageId())));
       }
     }
     return key -> {

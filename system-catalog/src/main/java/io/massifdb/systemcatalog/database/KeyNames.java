@@ -9,7 +9,6 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.call.EvaluationContext;
-import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.codec.KeyColumn;
 import io.massifdb.expression.codec.KeyReader;
 import io.massifdb.expression.datatype.TextFormat;
@@ -49,11 +48,11 @@ public final class KeyNames {
   }
 
   public static KeySpan span(TableDescriptor table) {
-    return KeySpan.prefix(new Key(KeyCodec.tablePrefix(table.id())));
+    return table.storageId().span();
   }
 
   public static KeySpan span(TableDescriptor table, IndexDescriptor index) {
-    return KeySpan.prefix(new Key(KeyCodec.indexPrefix(table.id(), index.id())));
+    return table.storageId().span(index.id());
   }
 
   /// Whether some index of the table can have keys in the span.

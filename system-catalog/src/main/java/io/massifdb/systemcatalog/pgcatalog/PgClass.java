@@ -125,7 +125,7 @@ public final class PgClass extends CatalogTable {
     if (index != null) {
       return AccessMethods.options(new TableIndex(table, index));
     }
-    return table.isView() ? table.properties().viewOptions() : table.declarations().parameters();
+    return table.isView() ? table.properties().viewOptions() : table.storageParameters();
   }
 
   /// Null for none.

@@ -15,6 +15,7 @@ import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.codec.KeyColumn;
 import io.massifdb.expression.codec.KeyReader;
 import io.massifdb.expression.codec.KeyWriter;
+import io.massifdb.expression.codec.StorageId;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
@@ -95,8 +96,8 @@ public final class EntryRewriter {
   private static EntryRewriter ofLargeObjects(long databaseId, IdMap ids) {
     KeySpan entries = LargeObjectKeys.entries(databaseId);
     return new EntryRewriter(
-        KeyCodec.tablePrefix(databaseId),
-        KeyCodec.tablePrefix(ids.storageId(databaseId)),
+        KeyCodec.tablePrefix(StorageId.ungrouped(databaseId)),
+        KeyCodec.tablePrefix(StorageId.ungrouped(ids.storageId(databaseId))),
         false,
         null,
         (key, value) -> entries.contains(key) ? withNewOwner(value, ids) : value);
@@ -136,8 +137,8 @@ public final class EntryRewriter {
               && Collections.disjoint(reordering, index.suffixOrdinals());
       rewriters.add(
           new EntryRewriter(
-              KeyCodec.indexPrefix(table.id(), index.indexId()),
-              KeyCodec.indexPrefix(ids.storageId(table.id()), index.indexId()),
+              KeyCodec.indexPrefix(table.storageId(), index.indexId()),
+              KeyCodec.indexPrefix(new StorageId(ids.storageId(table.id())), index.indexId()),
               index.primary(),
               inKey || inValue ? new Columns(index, changed, inValue, keepsOrder) : null,
               (_, value) -> value));

@@ -3,6 +3,7 @@ package io.massifdb.backup.restore.catalog;
 import io.massifdb.backup.archive.DataFile;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.codec.StorageId;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ public record RestoreTasks(List<RestoreTask> checks, List<RestoreTask> loads) {
       long jobId, RestoreDetails details, Selection selection, List<DataFile> files) {
     List<Descriptor> owners = selection.owners();
     NavigableMap<Key, Descriptor> byPrefix = new TreeMap<>();
-    owners.forEach(it -> byPrefix.put(new Key(KeyCodec.tablePrefix(it.id())), it));
+    owners.forEach(it -> byPrefix.put(new Key(KeyCodec.tablePrefix(StorageId.ungrouped(it.id()))), it));
     NavigableMap<Key, EntryRewriter> byEnd = new TreeMap<>();
     EntryRewriter.of(owners, details.ids(), /* shiftsRowIds= */ true)
         .forEach(it -> byEnd.put(it.span().end(), it));
@@ -58,10 +59,10 @@ public record RestoreTasks(List<RestoreTask> checks, List<RestoreTask> loads) {
   ///
   /// @param reached the last key of the preceding pieces
   private static Key splitPoint(EntryRewriter index, Key start, Key reached, IdMap ids) {
-    long owner = KeyCodec.tableId(index.span().start().bytes());
+    StorageId owner = KeyCodec.storageId(index.span().start().bytes());
     boolean beginsTable = reached.compareTo(new Key(KeyCodec.tablePrefix(owner))) < 0;
     return beginsTable
-        ? new Key(KeyCodec.tablePrefix(ids.storageId(owner)))
+        ? new Key(KeyCodec.tablePrefix(new StorageId(ids.storageId(owner.tableId()))))
         : index.splitPoint(start);
   }
 

@@ -17,6 +17,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.codec.KeyColumn;
+import io.massifdb.expression.codec.StorageId;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.effects.Effect;
@@ -199,7 +200,7 @@ final class Target {
         Each.any(keyColumns, it -> it.type().hasDomainParts())
             ? writes.asOwnerOf(table, () -> values.datums(row, key))
             : values.datums(row, key);
-    return ByteBuffer.wrap(KeyCodec.encode(0, 0, keyColumns, datums));
+    return ByteBuffer.wrap(KeyCodec.encode(StorageId.ungrouped(0), 0, keyColumns, datums));
   }
 
   /// Whether an UPDATE gives its row another key.

@@ -65,7 +65,7 @@ public final class LookupInput {
     IndexLayout index = plan.entries().index();
     RowKeyProgram rowKeys =
         new RowKeyProgram(
-            input.types(), index.tableId(), index.indexId(), index.keyColumns(), places);
+            input.types(), index.storageId(), index.indexId(), index.keyColumns(), places);
     return new Input(input, rowKeys.encode());
   }
 

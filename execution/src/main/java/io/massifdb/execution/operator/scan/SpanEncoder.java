@@ -212,7 +212,7 @@ public final class SpanEncoder {
 
   private Key encode(List<@Nullable Object> values) {
     if (values.isEmpty()) {
-      return new Key(KeyCodec.indexPrefix(index.tableId(), index.indexId()));
+      return new Key(KeyCodec.indexPrefix(index.storageId(), index.indexId()));
     }
     return index.keyOf(values);
   }

@@ -8,6 +8,7 @@ import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.journal.JournalEntry;
 import io.massifdb.execution.journal.JournalStep;
 import io.massifdb.execution.journal.RowChange;
+import io.massifdb.expression.codec.StorageId;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.Key;
@@ -238,9 +239,10 @@ final class RowJournal {
   private Output output() {
     if (output == null) {
       JournalStep step = data.journal().nextStep(data);
+      StorageId storage = table.primary().storageId();
       output =
           new Output(
-              step.rows(table.tableId(), heading), step.late().rows(table.tableId(), heading));
+              step.rows(storage, heading), step.late().rows(storage, heading));
     }
     return output;
   }

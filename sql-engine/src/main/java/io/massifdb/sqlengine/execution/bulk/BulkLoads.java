@@ -163,7 +163,7 @@ public final class BulkLoads implements PrivateSpans {
 
   @Override
   public Timestamp beginIngestion(List<IndexLayout> indexes) {
-    indexes.forEach(index -> pending.begin(transaction.open(), index.tableId(), index.indexId()));
+    indexes.forEach(index -> pending.begin(transaction.open(), index.storageId(), index.indexId()));
     return transaction.open().id().begin();
   }
 

@@ -39,6 +39,7 @@ import io.massifdb.ddl.zone.ZoneChanges;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.ignored.StorageParameter;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.seam.RandomSource;
 import io.massifdb.pgwire.ResultSink.Column;
@@ -56,6 +57,7 @@ import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
 import io.massifdb.sqlfrontend.tree.Ddl.ObjectKind;
+import io.massifdb.sqlfrontend.tree.Declaration;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.PartitionClauses;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -275,6 +277,10 @@ public final class DdlDispatcher {
 
   private static LockMode lockMode(AlterAction action) {
     return switch (action) {
+      // A writer must know whether it has to revoke copies of the table.
+      case AlterAction.Declare(Declaration.Parameters it)
+          when it.options().containsKey(StorageParameter.LOCAL_READS) ->
+          SHARE_ROW_EXCLUSIVE;
       case AlterAction.ValidateConstraint _,
           AlterAction.AttachPartition _,
           AlterAction.Declare _,

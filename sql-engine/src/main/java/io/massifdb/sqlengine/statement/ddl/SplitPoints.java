@@ -47,7 +47,7 @@ final class SplitPoints {
   }
 
   KeySpan all(Ddl.Alter alter) {
-    return KeySpan.prefix(new Key(KeyCodec.tablePrefix(searchPath.table(alter.name()).id())));
+    return searchPath.table(alter.name()).storageId().span();
   }
 
   private static List<List<Expr>> points(Ddl.AlterAction action) {
@@ -77,7 +77,7 @@ final class SplitPoints {
     }
     return new Key(
         KeyCodec.encode(
-            table.id(), table.primary().id(), columns.subList(0, values.size()), values));
+            table.storageId(), table.primary().id(), columns.subList(0, values.size()), values));
   }
 
   private static String text(Expr node) {

@@ -15,6 +15,7 @@ import io.massifdb.execution.journal.JournalPointers;
 import io.massifdb.execution.journal.JournalStep;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.codec.StorageId;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.settings.ClusterSettings;
@@ -62,8 +63,11 @@ public final class SessionJournal implements Journal {
 
     boolean hadOtherDescriptors;
 
-    /// Set with the descriptors, since the table may be gone at the commit.
+    /// Set with the first entry, since the table may be gone at the commit.
     long databaseId;
+
+    /// Where the entries lie. A table that changes its tenant group has a journal in each.
+    final Set<StorageId> journals = new TreeSet<>();
 
     Use(Coverage coverage) {
       this.coverage = coverage;
@@ -94,9 +98,11 @@ public final class SessionJournal implements Journal {
     }
     List<Descriptor> descriptors = ownDescriptors(tableId);
     Use use = use(tableId);
+    TableDescriptor table = transaction.catalog().table(tableId).orElseThrow();
+    use.databaseId = table.databaseId();
+    use.journals.add(table.storageId());
     if (use.descriptors.isEmpty() && !descriptors.isEmpty()) {
       use.descriptors = descriptors;
-      use.databaseId = transaction.catalog().table(tableId).orElseThrow().databaseId();
     } else if (!use.hadOtherDescriptors) {
       use.hadOtherDescriptors = !use.descriptors.equals(descriptors);
     }
@@ -209,16 +215,37 @@ public final class SessionJournal implements Journal {
       boolean mayBeRewritten =
           before.table(id).isPresent() && !before.table(id).equals(after.table(id));
       if (records(id) && (mayBeRewritten || use.coverage == Coverage.FROM_OWN_DDL)) {
-        step.write(id, JournalEntry.of(JournalEntry.Kind.ROWS, List.of()));
+        for (StorageId journal : committedJournals(id)) {
+          step.write(journal, JournalEntry.of(JournalEntry.Kind.ROWS, List.of()));
+        }
       }
-      if (!use.descriptors.isEmpty()
-          && (use.hadOtherDescriptors
-              || after.table(id).isEmpty()
-              || !use.descriptors.equals(ownDescriptors(id)))) {
-        Key key = JournalPointers.key(transaction.open().id(), pointers++);
-        transaction.open().put(key, JournalPointers.value(use.databaseId, id), null);
+      if (needsPointers(id, use)) {
+        for (StorageId journal : use.journals) {
+          Key key = JournalPointers.key(transaction.open().id(), pointers++);
+          transaction.open().put(key, JournalPointers.value(use.databaseId, journal), null);
+        }
       }
     }
+  }
+
+  /// Returns the table's journals in the catalogs before and after the commit.
+  private Set<StorageId> committedJournals(long tableId) {
+    Set<StorageId> journals = new TreeSet<>();
+    committed().table(tableId).ifPresent(it -> journals.add(it.storageId()));
+    transaction.catalog().table(tableId).ifPresent(it -> journals.add(it.storageId()));
+    return journals;
+  }
+
+  /// Whether a stream could miss entries if it read only the journals that the committed catalogs
+  /// show it.
+  private boolean needsPointers(long tableId, Use use) {
+    Set<StorageId> all = committedJournals(tableId);
+    all.addAll(use.journals);
+    return all.size() > 1
+        || (!use.descriptors.isEmpty()
+            && (use.hadOtherDescriptors
+                || transaction.catalog().table(tableId).isEmpty()
+                || !use.descriptors.equals(ownDescriptors(tableId))));
   }
 
   /// Returns the descriptors that decide how the table is published, if the transaction has changed

@@ -39,11 +39,12 @@ public final class DdlJournal {
     Set<Long> emptied = Set.copyOf(tableIds);
     JournalStep step = journal.nextStep();
     for (long id : tableIds) {
+      TableDescriptor table = catalog.table(id).orElseThrow();
       JournalEntry heading = journal.heading(JournalEntry.Kind.TRUNCATE, id);
       if (heading != null) {
-        step.write(id, heading.with(options));
+        step.write(table.storageId(), heading.with(options));
       }
-      for (PublishedTable published : PublishedTable.of(catalog.table(id).orElseThrow(), catalog)) {
+      for (PublishedTable published : PublishedTable.of(table, catalog)) {
         if (!emptied.contains(published.sentAs().id())) {
           warn(published, Publication.Action.TRUNCATE, "a separate truncation");
         }
