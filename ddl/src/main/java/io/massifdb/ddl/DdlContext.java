@@ -69,6 +69,9 @@ public record DdlContext(
 
     /// Whether the cluster may store the feature.
     boolean isActive(FormatFeature feature);
+
+    /// The setting `default_tenant_group`, which is empty for none.
+    String defaultTenantGroup();
   }
 
   public DdlContext with(CatalogSnapshot changed) {

@@ -63,6 +63,10 @@ public record SchemaChange(CatalogSnapshot catalog, List<Effect> effects) {
     }
   }
 
+  /// A table that has a new place in a tree of partitions, or whose tree is in another set. It and
+  /// the tables below it must move to the tenant groups in which they now belong.
+  public record Regroup(long tableId) implements Effect {}
+
   /// A sequence that restarts at the value.
   public record Restart(SequenceDescriptor sequence, long value) implements Effect {}
 
@@ -113,6 +117,10 @@ public record SchemaChange(CatalogSnapshot catalog, List<Effect> effects) {
 
   public List<Rewrite> rewrites() {
     return only(Rewrite.class);
+  }
+
+  public List<Regroup> regroups() {
+    return only(Regroup.class);
   }
 
   public List<Restart> restarts() {

@@ -227,7 +227,10 @@ class LostMajorityTest {
     Key key =
         new Key(
             KeyCodec.encode(
-                StorageId.ungrouped(table), 1, List.of(new KeyColumn(SqlType.INT4, false, false)), List.of((long) id)));
+                StorageId.ungrouped(table),
+                1,
+                List.of(new KeyColumn(SqlType.INT4, false, false)),
+                List.of((long) id)));
     return plan.ranges().parts().stream()
         .filter(it -> it.span().contains(key))
         .findFirst()

@@ -168,7 +168,8 @@ final class Publishing {
   /// Schedules the data under a storage id for removal as dropped data.
   static void drop(BackupServices services, Transaction writer, long storageId) {
     writer.put(
-        DroppedKeys.of(KeyCodec.tablePrefix(new StorageId(storageId)), services.settings()::isActive),
+        DroppedKeys.of(
+            KeyCodec.tablePrefix(new StorageId(storageId)), services.settings()::isActive),
         new byte[0],
         null);
   }

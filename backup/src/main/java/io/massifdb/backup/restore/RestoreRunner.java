@@ -171,7 +171,8 @@ public final class RestoreRunner implements JobRunner {
   /// were not merged again.
   private void removeSplitPoints(IdMap ids) {
     Key start = new Key(KeyCodec.tablePrefix(StorageId.ungrouped(ids.first())));
-    Key end = new Key(KeyCodec.tablePrefix(StorageId.ungrouped(ids.first() + ids.renumbered().size())));
+    Key end =
+        new Key(KeyCodec.tablePrefix(StorageId.ungrouped(ids.first() + ids.renumbered().size())));
     changeSplitPoints(() -> restore.ranges().unsplitAll(new KeySpan(start, end)));
   }
 

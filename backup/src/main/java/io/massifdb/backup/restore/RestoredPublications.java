@@ -132,7 +132,9 @@ record RestoredPublications(Selection selection, IdMap ids, boolean journals) {
             created.contains(id)
                 ? JournalEntry.of(JournalEntry.Kind.RESTORE, List.of(table))
                 : JournalEntry.of(JournalEntry.Kind.ROWS, List.of());
-        step.write(table.storageId(), entry.withholdingFrom(ancestorsThatKeptRows(table, catalog, created)));
+        step.write(
+            table.storageId(),
+            entry.withholdingFrom(ancestorsThatKeptRows(table, catalog, created)));
       }
     }
   }

@@ -50,6 +50,14 @@ public final class TenantGroups {
     return GroupKeys.NONE;
   }
 
+  /// Returns the table and those below it, as far as their keys lie outside of the group in which
+  /// they belong.
+  public static List<TableDescriptor> misplaced(CatalogSnapshot catalog, TableDescriptor table) {
+    return Each.filter(
+        PartitionTree.subtree(catalog, table),
+        it -> it.tenancy().groupNumber() != wantedNumber(catalog::table, it));
+  }
+
   /// Returns the group of the partition that has this bound in the root of a set. The function must
   /// never change, or a partition that is created later would not join its siblings.
   public static long number(TableDescriptor root, PartitionBound bound) {

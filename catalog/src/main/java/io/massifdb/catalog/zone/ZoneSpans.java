@@ -4,9 +4,10 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.codec.StorageId;
+import io.massifdb.kvapi.GroupKeys;
 import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.placement.Placement;
 import io.massifdb.kvapi.placement.SpanPlacements;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// Maps the zone configurations of a catalog onto the key space.
 ///
@@ -22,40 +24,63 @@ import java.util.TreeMap;
 /// preceding table's database, so that its tables need no range boundaries between them. Where
 /// another database may come next, they do so only if that loses no replicas and no history.
 /// Between two tables with the same placement, they take that one under the same condition.
+///
+/// Within a tenant group such keys take the placement of the table beside them, so that a group
+/// whose tables are configured alike has boundaries only at its edges.
 public final class ZoneSpans {
   private ZoneSpans() {}
 
   /// A table, or a database with its large objects.
   private record Owner(long databaseId, Placement own, Placement database) {}
 
-  public static SpanPlacements of(CatalogSnapshot catalog) {
+  /// @param joins whether the keys between two tables may take their placement. Release 0.2.0 sees
+  ///   boundaries there, and would keep splitting what this one merges
+  public static SpanPlacements of(CatalogSnapshot catalog, boolean joins) {
     Placement usual = Zones.ofCluster(catalog);
-    NavigableMap<Long, Owner> owners = owners(catalog);
+    NavigableMap<StorageId, Owner> owners = owners(catalog);
     Map<Key, Placement> starts = new HashMap<>(Map.of(Keys.TABLES_START, usual));
     int replicas = usual.replicas();
-    for (Map.Entry<Long, Owner> entry : owners.entrySet()) {
+    long lastGroup = GroupKeys.NONE;
+    for (Map.Entry<StorageId, Owner> entry : owners.entrySet()) {
       Owner owner = entry.getValue();
-      Map.Entry<Long, Owner> next = owners.higherEntry(entry.getKey());
-      boolean staysInDatabase =
-          (next != null && next.getValue().databaseId == owner.databaseId)
-              || (owner.database.replicas() >= usual.replicas()
-                  && Objects.equals(owner.database.gcTtl(), usual.gcTtl()));
-      starts.put(start(entry.getKey()), owner.own);
-      Placement gap = staysInDatabase ? owner.database : usual;
-      boolean joins = next != null && joins(owner, next.getValue());
-      starts.put(start(entry.getKey() + 1), joins ? owner.own : gap);
+      long group = entry.getKey().group();
+      KeySpan keys = group == GroupKeys.NONE ? keys(entry.getKey()) : GroupKeys.span(group);
+      if (lastGroup == GroupKeys.NONE && group != GroupKeys.NONE) {
+        starts.put(GroupKeys.ALL.start(), owner.database);
+      }
+      starts.put(group == lastGroup ? keys(entry.getKey()).start() : keys.start(), owner.own);
+      Map.Entry<StorageId, Owner> next = owners.higherEntry(entry.getKey());
+      // The tables of any database may come between the last ungrouped one and the first group.
+      Owner right =
+          next == null || (group == GroupKeys.NONE && next.getKey().group() != GroupKeys.NONE)
+              ? null
+              : next.getValue();
+      starts.put(keys.end(), gap(owner, right, group, usual, joins));
       replicas = Math.max(replicas, owner.own.replicas());
+      lastGroup = group;
     }
     return SpanPlacements.of(ofSystem(usual, replicas), starts);
   }
 
-  /// Whether the keys between two tables take the placement that both have. Indexes take their
-  /// numbers from the tables' counter, so there are such keys after every table, and the two could
-  /// otherwise never share a range. A dropped table there must lose no replicas and no history.
-  private static boolean joins(Owner left, Owner right) {
-    return left.equals(right)
-        && left.own.replicas() >= left.database.replicas()
-        && Objects.equals(left.own.gcTtl(), left.database.gcTtl());
+  /// Returns the placement of the keys after a table, or after the group that it ends.
+  private static Placement gap(
+      Owner left, @Nullable Owner right, long group, Placement usual, boolean joins) {
+    boolean grouped = group != GroupKeys.NONE;
+    boolean sameDatabase = right == null ? grouped : right.databaseId == left.databaseId;
+    // Indexes take their numbers from the tables' counter and groups theirs from a hash, so such
+    // keys follow nearly every table. Equal neighbours could otherwise never share a range, and
+    // each group with a placement of its own would bring an empty range.
+    if (sameDatabase
+        && (grouped || (joins && left.equals(right)))
+        && keeps(left.own, left.database)) {
+      return left.own;
+    }
+    return sameDatabase || keeps(left.database, usual) ? left.database : usual;
+  }
+
+  /// Whether a dropped table loses no replicas and no history under a placement other than its own.
+  private static boolean keeps(Placement other, Placement own) {
+    return other.replicas() >= own.replicas() && Objects.equals(other.gcTtl(), own.gcTtl());
   }
 
   /// Every table needs the system ranges, so they get as many replicas as the best replicated
@@ -69,26 +94,28 @@ public final class ZoneSpans {
         usual.gcTtl());
   }
 
-  private static NavigableMap<Long, Owner> owners(CatalogSnapshot catalog) {
-    NavigableMap<Long, Owner> owners = new TreeMap<>();
+  private static NavigableMap<StorageId, Owner> owners(CatalogSnapshot catalog) {
+    NavigableMap<StorageId, Owner> owners = new TreeMap<>();
     for (DatabaseDescriptor database : catalog.databases()) {
       Placement placement = Zones.of(catalog, database);
-      owners.put(database.id(), new Owner(database.id(), placement, placement));
+      owners.put(
+          StorageId.ungrouped(database.id()), new Owner(database.id(), placement, placement));
     }
     for (Relation relation : catalog.relations()) {
-      Owner database = owners.get(relation.databaseId());
+      Owner database = owners.get(StorageId.ungrouped(relation.databaseId()));
       if (relation instanceof TableDescriptor table && !table.isView() && database != null) {
         Placement own =
             table.isPartition()
                 ? Zones.of(catalog, table)
                 : table.properties().zone().under(database.own);
-        owners.put(table.storageId().value(), new Owner(table.databaseId(), own, database.own));
+        owners.put(table.storageId(), new Owner(table.databaseId(), own, database.own));
       }
     }
     return owners;
   }
 
-  private static Key start(long id) {
-    return new Key(KeyCodec.tablePrefix(new StorageId(id)));
+  /// The span ends where that of the next id begins, also if that id is a byte longer.
+  private static KeySpan keys(StorageId id) {
+    return new KeySpan(id.span().start(), new StorageId(id.value() + 1).span().start());
   }
 }

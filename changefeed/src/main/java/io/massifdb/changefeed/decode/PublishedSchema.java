@@ -65,12 +65,14 @@ record PublishedSchema(Source source, CatalogSnapshot catalog, Map<Long, TableSh
   /// Returns the spans of the tables' rows and journals.
   List<KeySpan> spans() {
     List<KeySpan> spans = new ArrayList<>();
-    tables.values().forEach(shape -> {
-      if (!shape.descriptor().isPartitioned()) {
-        spans.add(shape.span());
-      }
-      spans.add(JournalKeys.span(KeyCodec.tablePrefix(shape.descriptor().storageId())));
-    });
+    tables
+        .values()
+        .forEach(shape -> {
+          if (!shape.descriptor().isPartitioned()) {
+            spans.add(shape.span());
+          }
+          spans.add(JournalKeys.span(KeyCodec.tablePrefix(shape.descriptor().storageId())));
+        });
     return spans;
   }
 

@@ -30,8 +30,8 @@ import io.massifdb.sqlfrontend.tree.PartitionClauses;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Implements ATTACH and DETACH PARTITION. No row moves, but rows that the change could misplace
-/// are checked.
+/// Implements ATTACH and DETACH PARTITION. Rows that the change could misplace are checked, and
+/// move only if the table joins another tenant group.
 final class Attachments {
   private Attachments() {}
 
@@ -40,7 +40,7 @@ final class Attachments {
       long parentId, TableDescriptor table, PartitionClauses.Bound bound, DdlContext context) {
     TableDescriptor parent = context.catalog().table(parentId).orElseThrow();
     requireSameLifetime(parent, table, "create", context.catalog());
-    return linked(parent, table, bound, context);
+    return Regrouping.ofNew(linked(parent, table, bound, context), table.id());
   }
 
   static SchemaChange attach(
@@ -66,7 +66,7 @@ final class Attachments {
     requireSameLifetime(parent, table, "attach", context.catalog());
     requireSameColumns(parent, table);
     requireChecks(parent, table, context);
-    SchemaChange change = linked(parent, table, bound, context);
+    SchemaChange change = Regrouping.ofAttached(linked(parent, table, bound, context), table.id());
     String condition =
         PartitionConstraint.of(change.catalog(), change.catalog().table(table.id()).orElseThrow());
     if (condition != null && !ImpliedBounds.hold(table.id(), context.with(change.catalog()))) {

@@ -20,7 +20,8 @@ public final class LargeObjectKeys {
   private LargeObjectKeys() {}
 
   public static Key entry(long databaseId, long oid) {
-    return new Key(KeyCodec.encode(StorageId.ungrouped(databaseId), ENTRIES, COLUMNS, List.of(oid)));
+    return new Key(
+        KeyCodec.encode(StorageId.ungrouped(databaseId), ENTRIES, COLUMNS, List.of(oid)));
   }
 
   public static KeySpan entries(long databaseId) {
@@ -34,6 +35,7 @@ public final class LargeObjectKeys {
   }
 
   public static Key page(long databaseId, long oid, long page) {
-    return new Key(KeyCodec.encode(StorageId.ungrouped(databaseId), PAGES, COLUMNS, List.of(oid, page)));
+    return new Key(
+        KeyCodec.encode(StorageId.ungrouped(databaseId), PAGES, COLUMNS, List.of(oid, page)));
   }
 }

@@ -6,11 +6,13 @@ import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.ZoneConfiguration;
 import io.massifdb.catalog.name.CatalogNames;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.zone.Zones;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.GroupKeys;
 import io.massifdb.kvapi.Locality;
 import io.massifdb.kvapi.placement.Placement;
 import io.massifdb.kvapi.placement.PlacementText;
@@ -18,7 +20,9 @@ import io.massifdb.kvapi.placement.Requirement;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Ddl.ZoneValue;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -57,7 +61,34 @@ public final class ZoneChanges {
     CatalogSnapshot after = with(before, object, zone);
     // DISCARD must work whatever has happened to the nodes.
     new ZoneChecks(statement.values().isEmpty() ? null : nodes).check(before, after, object);
-    return SchemaChange.of(after);
+    return object instanceof TableDescriptor table
+        ? withNoticeOfSplit(after, table)
+        : SchemaChange.of(after);
+  }
+
+  /// A range has one placement, so tables of a tenant group that differ in it lie apart.
+  private static SchemaChange withNoticeOfSplit(CatalogSnapshot catalog, TableDescriptor changed) {
+    Map<Long, TableDescriptor> byGroup = new HashMap<>();
+    for (TableDescriptor leaf :
+        PartitionTree.leaves(catalog, catalog.table(changed.id()).orElseThrow())) {
+      byGroup.put(leaf.tenancy().groupNumber(), leaf);
+    }
+    byGroup.remove(GroupKeys.NONE);
+    for (TableDescriptor other : catalog.tables(changed.databaseId())) {
+      TableDescriptor leaf = byGroup.get(other.tenancy().groupNumber());
+      if (leaf != null
+          && !other.isPartitioned()
+          && !Zones.of(catalog, leaf).equals(Zones.of(catalog, other))) {
+        return SchemaChange.of(catalog)
+            .with(
+                new SchemaChange.Notice(
+                    "00000",
+                    "tables \"%s\" and \"%s\" of one tenant group are placed differently"
+                        .formatted(leaf.name(), other.name()),
+                    "They share no range until their zone configurations are equal."));
+      }
+    }
+    return SchemaChange.of(catalog);
   }
 
   private static Descriptor object(Ddl.ConfigureZone statement, DdlContext context) {

@@ -67,6 +67,11 @@ class ReplacedViewTest {
     }
 
     @Override
+    public String defaultTenantGroup() {
+      return "";
+    }
+
+    @Override
     public @Nullable String text(String sql, SqlType type) {
       throw new AssertionError(sql);
     }

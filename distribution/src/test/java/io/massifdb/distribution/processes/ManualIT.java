@@ -38,6 +38,7 @@ class ManualIT {
           "docs/guide/tutorial.md",
           "docs/sql/schema-design.md",
           "docs/sql/transactions.md",
+          "docs/guide/tenants.md",
           "docs/operations/undo.md");
 
   private static final Pattern PORT = Pattern.compile("(?<=127\\.0\\.0\\.1:)\\d+");

@@ -14,7 +14,7 @@ import io.massifdb.planner.plan.Locking;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Copies the stored rows of a table to a new primary key. It evaluates nothing, so no trigger,
+/// Copies the stored rows of a table to a new primary index. It evaluates nothing, so no trigger,
 /// policy, default or domain check can change or reject a row.
 public final class RowMove {
   private final TableLayout source;

@@ -36,7 +36,8 @@ public final class JournalPointers {
   public static @Nullable KeySpan follow(Change pointer, long databaseId) {
     ByteBuffer value = ByteBuffer.wrap(requireNonNull(pointer.value()));
     return value.getLong() == databaseId
-        ? JournalKeys.spanOfTransaction(KeyCodec.tablePrefix(new StorageId(value.getLong())), pointer.key())
+        ? JournalKeys.spanOfTransaction(
+            KeyCodec.tablePrefix(new StorageId(value.getLong())), pointer.key())
         : null;
   }
 }

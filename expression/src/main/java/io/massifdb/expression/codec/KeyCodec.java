@@ -10,8 +10,8 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Order-preserving bytes for keys: `storageId indexId column...`. Unsigned comparison of two keys of
-/// one index gives the order of their column values, and no key is a proper prefix of another.
+/// Order-preserving bytes for keys: `storageId indexId column...`. Unsigned comparison of two keys
+/// of one index gives the order of their column values, and no key is a proper prefix of another.
 ///
 /// | part | bytes |
 /// |---|---|

@@ -100,7 +100,7 @@ public record StorageParameter(
 
   /// Whether this is a parameter of a table that only MassifDB has.
   public static boolean isOwn(String name) {
-    return name.equals(LOCAL_READS);
+    return name.equals(TENANT_GROUP) || name.equals(LOCAL_READS);
   }
 
   /// Reads the value of a Boolean option as PostgreSQL does.

@@ -119,7 +119,9 @@ class KeyCodecTest {
         values.add(nullsFirst ? 0 : values.size(), null);
         byte[] before = new byte[0];
         for (Object value : values) {
-          byte[] key = KeyCodec.encode(StorageId.ungrouped(7), 1, List.of(column), Collections.singletonList(value));
+          byte[] key =
+              KeyCodec.encode(
+                  StorageId.ungrouped(7), 1, List.of(column), Collections.singletonList(value));
           assertThat(Arrays.compareUnsigned(before, key)).as("%s %s", column, value).isNegative();
           assertThat(KeyCodec.decode(key, List.of(column))[0]).isEqualTo(value);
           before = key;

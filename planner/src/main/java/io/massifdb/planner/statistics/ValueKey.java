@@ -26,7 +26,9 @@ public final class ValueKey {
     if (!isSupported(type)) {
       return null;
     }
-    byte[] key = KeyCodec.encode(StorageId.ungrouped(1), 1, List.of(new KeyColumn(type, false, false)), List.of(value));
+    byte[] key =
+        KeyCodec.encode(
+            StorageId.ungrouped(1), 1, List.of(new KeyColumn(type, false, false)), List.of(value));
     return key.length <= LENGTH_MAX ? key : Arrays.copyOf(key, LENGTH_MAX);
   }
 

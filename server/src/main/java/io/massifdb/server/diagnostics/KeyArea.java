@@ -1,6 +1,7 @@
 package io.massifdb.server.diagnostics;
 
 import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.kvapi.GroupKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Keys;
 
@@ -17,6 +18,9 @@ public final class KeyArea {
     }
     if (key.compareTo(Keys.TABLES_START) < 0) {
       return "catalog";
+    }
+    if (GroupKeys.isEdge(key)) {
+      return "groups";
     }
     try {
       return key.equals(Keys.TABLES_START) ? "tables" : "table-" + KeyCodec.tableId(key.bytes());

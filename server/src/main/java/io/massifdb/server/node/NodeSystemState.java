@@ -9,6 +9,7 @@ import io.massifdb.cluster.membership.ClusterReply.RangeReport;
 import io.massifdb.cluster.membership.ClusterReply.StatusReport;
 import io.massifdb.cluster.membership.NodeStates;
 import io.massifdb.cluster.membership.Presence;
+import io.massifdb.kvapi.GroupKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Locality;
 import io.massifdb.kvapi.NodeDescriptor;
@@ -190,12 +191,15 @@ final class NodeSystemState implements SystemState {
             load.mostlyOneKey());
   }
 
-  /// The table whose keys the range starts with.
+  /// The table whose keys the range starts with, or one of the tenant group that it starts with.
   private static @Nullable String table(Key start, CatalogSnapshot catalog) {
+    long group = GroupKeys.isEdge(start) ? GroupKeys.group(start) : GroupKeys.NONE;
     for (Relation relation : catalog.relations()) {
       if (relation instanceof TableDescriptor table
           && !table.isView()
-          && table.storageId().span().contains(start)) {
+          && (group == GroupKeys.NONE
+              ? table.storageId().span().contains(start)
+              : table.tenancy().groupNumber() == group && !table.isPartitioned())) {
         String schema = catalog.schema(table.schemaId()).map(it -> it.name()).orElse("");
         return schema + "." + table.name();
       }

@@ -40,7 +40,9 @@ public final class CatalogPlacements {
                   .anyMatch(change -> !Zones.own(change.after()).isInherited());
       last =
           new Computed(
-              catalog, configured ? ZoneSpans.of(catalog) : SpanPlacements.DEFAULT, configured);
+              catalog,
+              configured ? ZoneSpans.of(catalog, true) : SpanPlacements.DEFAULT,
+              configured);
       computed = last;
     }
     return last.placements;

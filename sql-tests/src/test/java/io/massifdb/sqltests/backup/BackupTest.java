@@ -435,7 +435,9 @@ class BackupTest {
       for (TableDescriptor table : catalog.tables(owner.id())) {
         if (chain.last().scope().holds(table) && !table.name().equals("scratch")) {
           assertThat(chain.catalogAt(moment).table(table.id())).contains(table);
-          table.allIndexes().forEach(it -> prefixes.add(KeyCodec.indexPrefix(table.storageId(), it.id())));
+          table
+              .allIndexes()
+              .forEach(it -> prefixes.add(KeyCodec.indexPrefix(table.storageId(), it.id())));
         }
       }
       assertThat(prefixes).isNotEmpty();

@@ -554,8 +554,10 @@ class RestoreTest {
                         HexFormat.of()
                                 .formatHex(
                                     KeyCodec.indexPrefix(
-                                        StorageId.ungrouped(Long.parseLong(
-                                            rows(session, "SELECT 't'::regclass::oid").getFirst())),
+                                        StorageId.ungrouped(
+                                            Long.parseLong(
+                                                rows(session, "SELECT 't'::regclass::oid")
+                                                    .getFirst())),
                                         1))
                             + "01")))
         .containsExactly("6|t");

@@ -38,8 +38,7 @@ final class FeedReading {
         List<KeySpan> spans = new ArrayList<>();
         for (Relation relation : history.catalogAt(at).relations()) {
           if (relation instanceof TableDescriptor table && table.name().startsWith(prefix)) {
-            spans.add(
-                table.storageId().span(table.primary().id()));
+            spans.add(table.storageId().span(table.primary().id()));
           }
         }
         return spans;

@@ -23,7 +23,8 @@ public record RestoreTasks(List<RestoreTask> checks, List<RestoreTask> loads) {
       long jobId, RestoreDetails details, Selection selection, List<DataFile> files) {
     List<Descriptor> owners = selection.owners();
     NavigableMap<Key, Descriptor> byPrefix = new TreeMap<>();
-    owners.forEach(it -> byPrefix.put(new Key(KeyCodec.tablePrefix(StorageId.ungrouped(it.id()))), it));
+    owners.forEach(
+        it -> byPrefix.put(new Key(KeyCodec.tablePrefix(StorageId.ungrouped(it.id()))), it));
     NavigableMap<Key, EntryRewriter> byEnd = new TreeMap<>();
     EntryRewriter.of(owners, details.ids(), /* shiftsRowIds= */ true)
         .forEach(it -> byEnd.put(it.span().end(), it));

@@ -240,9 +240,7 @@ final class RowJournal {
     if (output == null) {
       JournalStep step = data.journal().nextStep(data);
       StorageId storage = table.primary().storageId();
-      output =
-          new Output(
-              step.rows(storage, heading), step.late().rows(storage, heading));
+      output = new Output(step.rows(storage, heading), step.late().rows(storage, heading));
     }
     return output;
   }

@@ -17,7 +17,10 @@ final class DefinitionQueries {
       """
       SELECT c.oid::regclass::text AS qualified, nspname, relname, relkind::text AS kind,
              relpersistence::text AS persistence, pg_get_userbyid(relowner) AS owner,
-             array_to_string(reloptions, ', ') AS options, pg_get_partkeydef(c.oid) AS partition_key,
+             (SELECT string_agg(option_name || '=' || CASE WHEN option_value ~ '^([a-z_][a-z0-9_]*|[0-9.]+)$'
+                THEN option_value ELSE quote_literal(option_value) END, ', ')
+              FROM pg_options_to_table(reloptions)) AS options,
+             pg_get_partkeydef(c.oid) AS partition_key,
              CASE WHEN relkind IN ('v', 'm') THEN pg_get_viewdef(c.oid, true) END AS query,
              inhparent, inhparent::regclass::text AS parent, pg_get_expr(relpartbound, c.oid) AS bound,
              relrowsecurity, relforcerowsecurity,

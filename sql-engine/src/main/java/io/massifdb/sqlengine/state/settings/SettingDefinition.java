@@ -35,6 +35,7 @@ public record SettingDefinition(
     String description) {
 
   public static final String SLOW_STATEMENTS = "log_min_duration_statement";
+  public static final String DEFAULT_TENANT_GROUP = "default_tenant_group";
   public static final String ROLE = "role";
   public static final String SESSION = "session_authorization";
   public static final String REPORT_TRANSACTION_TOKEN = "massif.report_transaction_token";
@@ -222,6 +223,13 @@ public record SettingDefinition(
     define("synchronous_commit", Kind.TEXT, "on", false, null, "Commits are always durable");
     define("xmloption", Kind.TEXT, "content", false, null, "No effect");
     define("default_tablespace", Kind.TEXT, "", false, null, "No effect");
+    define(
+        DEFAULT_TENANT_GROUP,
+        Kind.TEXT,
+        "",
+        false,
+        null,
+        "The tenant_group of new partitioned tables that name none");
     define("default_table_access_method", Kind.TEXT, "heap", false, null, "No effect");
     define(
         "work_mem",

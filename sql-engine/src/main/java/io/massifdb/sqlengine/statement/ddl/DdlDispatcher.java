@@ -277,6 +277,9 @@ public final class DdlDispatcher {
 
   private static LockMode lockMode(AlterAction action) {
     return switch (action) {
+      case AlterAction.Declare(Declaration.Parameters it)
+          when it.options().containsKey(StorageParameter.TENANT_GROUP) ->
+          ACCESS_EXCLUSIVE;
       // A writer must know whether it has to revoke copies of the table.
       case AlterAction.Declare(Declaration.Parameters it)
           when it.options().containsKey(StorageParameter.LOCAL_READS) ->

@@ -6,11 +6,13 @@ import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.catalog.partition.TenantGroups;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.index.IndexIds;
+import io.massifdb.ddl.partition.Regrouping;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.ddl.table.StorageKeys;
 import io.massifdb.ddl.view.Views;
@@ -37,6 +39,7 @@ import io.massifdb.sqlfrontend.bind.result.Access;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -98,9 +101,14 @@ public final class DdlRows {
     Set<Long> unfilled = new TreeSet<>(builds.inside());
     unfilled.removeAll(builds.empty());
     // This comes before any check, which might read the key's index.
-    for (TableDescriptor table : moving) {
-      moveUnderPrimaryKey(table.id());
-      unfilled.remove(table.id());
+    if (!moving.isEmpty()) {
+      Set<Long> keyed =
+          Set.copyOf(Each.map(StorageKeys.candidates(change, before), TableDescriptor::id));
+      Set<Long> regrouped = Regrouping.tables(change).keySet();
+      for (TableDescriptor table : moving) {
+        move(table.id(), keyed.contains(table.id()), regrouped.contains(table.id()));
+        unfilled.remove(table.id());
+      }
     }
     change.newIndexes().stream()
         .filter(index -> unfilled.contains(index.tableId()))
@@ -110,7 +118,8 @@ public final class DdlRows {
         .forEach(it -> check(it, concurrent || isEnforcedByWriters(statement, it, before)));
   }
 
-  /// Returns the tables whose rows the statement moves from a hidden row id to their primary key.
+  /// Returns the tables whose rows the statement moves from a hidden row id to their primary key,
+  /// or to another tenant group.
   List<TableDescriptor> moving(Statement statement, SchemaChange change, CatalogSnapshot before) {
     if (!(statement instanceof Ddl.Alter alter)) {
       return List.of();
@@ -126,19 +135,36 @@ public final class DdlRows {
               "cannot convert a published table in this transaction")
           .withHint("Run ALTER PRIMARY KEY in a transaction of its own.");
     }
-    return moving;
+    Map<Long, TableDescriptor> all = Regrouping.tables(change);
+    for (TableDescriptor table : all.values()) {
+      if (!journal.canRecordMove(table)) {
+        throw new SqlException(
+                SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+                "cannot move the published table \"%s\" to another tenant group in this transaction"
+                    .formatted(table.name()))
+            .withHint("Run the statement in a transaction of its own.");
+      }
+    }
+    moving.forEach(it -> all.put(it.id(), it));
+    return List.copyOf(all.values());
   }
 
-  private void moveUnderPrimaryKey(long tableId) {
+  /// Copies the rows once, even if both their key and their group change.
+  private void move(long tableId, boolean toPrimaryKey, boolean toGroup) {
     CatalogSnapshot before = transaction.catalog();
     TableDescriptor old = before.table(tableId).orElseThrow();
-    SchemaChange moved = SchemaChange.of(before.with(StorageKeys.underPrimaryKey(old)));
+    TableDescriptor target = toPrimaryKey ? StorageKeys.underPrimaryKey(old) : old;
+    if (toGroup) {
+      target = Regrouping.moved(target, TenantGroups.wantedNumber(before::table, old));
+    }
+    SchemaChange moved = SchemaChange.of(before.with(target));
     CatalogSnapshot after = IndexIds.madeUnique(before, moved, catalogStore::newId).catalog();
     executor.triggers().requireIdle("ALTER TABLE", before, after);
     transaction.change(after, List.of());
     TableDescriptor table = after.table(tableId).orElseThrow();
-    if (executor.bulk().moveRows(old, table, executor.memoryBudget(), ownStatements.evaluation())
-        > 0) {
+    if (!table.isPartitioned()
+        && executor.bulk().moveRows(old, table, executor.memoryBudget(), ownStatements.evaluation())
+            > 0) {
       table.indexes().forEach(it -> fillInside(new SchemaChange.NewIndex(tableId, it.id()), true));
     }
   }

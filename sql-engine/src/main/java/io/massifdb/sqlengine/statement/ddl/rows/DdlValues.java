@@ -17,6 +17,7 @@ import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlengine.execution.InternalExecutor;
 import io.massifdb.sqlengine.state.authorization.RunAs;
 import io.massifdb.sqlengine.state.plancache.StatementPlanner;
+import io.massifdb.sqlengine.state.settings.SettingDefinition;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlfrontend.bind.context.BindContext;
@@ -104,6 +105,11 @@ public record DdlValues(
   @Override
   public boolean isActive(FormatFeature feature) {
     return version.confirmActive(feature);
+  }
+
+  @Override
+  public String defaultTenantGroup() {
+    return session.settings().get(SettingDefinition.DEFAULT_TENANT_GROUP);
   }
 
   /// A column of unknown type is stored as text.
