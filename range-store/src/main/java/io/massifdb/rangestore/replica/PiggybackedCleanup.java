@@ -32,7 +32,12 @@ import org.jspecify.annotations.Nullable;
 /// No client waits for that cleanup, so a piggybacked request never waits for a latch. Requests
 /// that find no command in time are executed as their own batch. Thread-safe.
 final class PiggybackedCleanup {
-  private static final Duration PATIENCE = Duration.ofMillis(30);
+  private static final long PATIENCE_NANOS_MIN = Duration.ofMillis(30).toNanos();
+  private static final long PATIENCE_NANOS_MAX = Duration.ofSeconds(1).toNanos();
+
+  /// The commands of a hot row lie several rounds apart if its clients are as far away as the
+  /// followers: the lock's grant, the commit and its announcement each have to travel too.
+  private static final int PATIENCE_ROUNDS = 6;
 
   /// The most requests that join one command, and the largest batch that may wait for one.
   private static final int ATTACHED_MAX = 256;
@@ -45,6 +50,9 @@ final class PiggybackedCleanup {
   private volatile long lastCommandNanos;
   private volatile long commandBeforeNanos;
 
+  /// How long the last command with intents took until it was applied.
+  private volatile long roundNanos;
+
   /// The answer is null if the request has to be executed by itself.
   private record PendingRequest(Request request, CompletableFuture<@Nullable Answer> answer) {}
 
@@ -54,7 +62,7 @@ final class PiggybackedCleanup {
 
   PiggybackedCleanup(Replica replica) {
     this.replica = replica;
-    lastCommandNanos = nanos() - PATIENCE.toNanos();
+    lastCommandNanos = nanos() - PATIENCE_NANOS_MAX;
     commandBeforeNanos = lastCommandNanos;
   }
 
@@ -72,7 +80,13 @@ final class PiggybackedCleanup {
   /// clean-up would do the same.
   private boolean isBusy() {
     long last = lastCommandNanos;
-    return nanos() - last < PATIENCE.toNanos() && last - commandBeforeNanos < PATIENCE.toNanos();
+    long patience = patienceNanos();
+    return nanos() - last < patience && last - commandBeforeNanos < patience;
+  }
+
+  /// How long a request waits for a command, and how far apart those of a busy range may be.
+  private long patienceNanos() {
+    return Math.clamp(PATIENCE_ROUNDS * roundNanos, PATIENCE_NANOS_MIN, PATIENCE_NANOS_MAX);
   }
 
   /// Requests may join different commands, so a batch must not hold two steps of one transaction.
@@ -114,7 +128,7 @@ final class PiggybackedCleanup {
                       pendingRequests.stream()
                           .map(PendingRequest::answer)
                           .toArray(CompletableFuture<?>[]::new)),
-                  deadline.remainingUpTo(PATIENCE));
+                  deadline.remainingUpTo(Duration.ofNanos(patienceNanos())));
     } finally {
       // A request that is already in flight is executed again, which is harmless.
       pendingRequests.forEach(pending -> pending.answer().complete(null));
@@ -149,15 +163,21 @@ final class PiggybackedCleanup {
   CompletableFuture<ProposalOutcome> attachAndPropose(
       BatchEvaluation evaluation, Supplier<CompletableFuture<ProposalOutcome>> command) {
     commandBeforeNanos = lastCommandNanos;
-    lastCommandNanos = nanos();
-    if (waiting.isEmpty()) {
+    long proposedNanos = nanos();
+    lastCommandNanos = proposedNanos;
+    // A range that commits only in one phase has no clean-up, and need not time its rounds.
+    if (waiting.isEmpty() && !evaluation.writer.touchesIntents()) {
       return command.get();
     }
     List<Attached> attachments = new ArrayList<>();
     try {
       attachWaiting(evaluation, attachments);
       CompletableFuture<ProposalOutcome> proposal = command.get();
-      var _ = proposal.whenComplete((outcome, _) -> finish(attachments, outcome));
+      var _ =
+          proposal.whenComplete((outcome, _) -> {
+            roundNanos = nanos() - proposedNanos;
+            finish(attachments, outcome);
+          });
       return proposal;
     } catch (RuntimeException e) {
       finish(attachments, null);
