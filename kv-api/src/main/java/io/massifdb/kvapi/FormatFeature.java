@@ -129,6 +129,8 @@ public enum FormatFeature {
 
   /// The timestamp oracle ends the catalog lease of a silent gateway early.
   GATEWAY_EVICTION(15),
+  /// A gateway hands a commit over several ranges to the node that leads them all.
+  DELEGATED_COMMITS(15),
   /// The keys of a partition begin with the number of its tenant group, and descriptors have fields
   /// from 6000.
   TENANT_GROUPS(15),

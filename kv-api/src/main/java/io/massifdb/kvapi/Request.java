@@ -501,6 +501,32 @@ public sealed interface Request {
       }
     }
 
+    /// Hands the round of a parallel commit to the node that leads all its ranges. The batch has
+    /// the transaction's header. The answer is one of these:
+    ///
+    /// - [Answer.Committed]: the node has announced the commit in all parts, and cleans up.
+    /// - [Answer.Staged]: the transaction is committed, and the sender announces and cleans up.
+    /// - [Answer.Pushed]: the record and all writes are in place, but one of them above S.
+    /// - [Answer.Partial]: any of the parts may be done. The sender sends all to their ranges.
+    record DelegatedCommit(Key anchor, List<Batch> parts) implements Upkeep {
+      /// A range's writes, followed at the anchor by the [EndTransaction]. A range in which the
+      /// transaction only holds locks has no requests.
+      public record Batch(RangeId range, RangeEpoch epoch, List<Request> requests) {
+        public Batch {
+          requests = List.copyOf(requests);
+        }
+      }
+
+      public DelegatedCommit {
+        parts = List.copyOf(parts);
+      }
+
+      @Override
+      public KeySpan span() {
+        return KeySpan.of(anchor);
+      }
+    }
+
     /// Asks for the [Answer.Size] of the span.
     record MeasureSpan(KeySpan span) implements Upkeep {}
 

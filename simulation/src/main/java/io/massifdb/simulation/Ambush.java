@@ -34,7 +34,9 @@ final class Ambush {
 
   private static boolean isStagedCommit(byte[] payload) {
     for (Request request : CallCodec.batch(payload).requests()) {
-      if (request instanceof Request.EndTransaction end && end.form() instanceof CommitForm.Stage) {
+      if (request instanceof Request.Upkeep.DelegatedCommit
+          || (request instanceof Request.EndTransaction end
+              && end.form() instanceof CommitForm.Stage)) {
         return true;
       }
     }

@@ -17,6 +17,7 @@ public enum Probe {
   REFRESH("reads were moved to a later timestamp"),
   STAGED_COMMIT("a transaction committed in parallel over several ranges"),
   ANNOUNCEMENT("a commit was announced to another node"),
+  DELEGATED_COMMIT("a commit over several ranges was handed to another node"),
   ONE_PHASE_COMMIT("a transaction committed in one phase from another node"),
   HEARTBEAT("a coordinator sent a heartbeat"),
   WAIT("a wait was reported to the deadlock detector"),

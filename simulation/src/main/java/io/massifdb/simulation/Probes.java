@@ -87,6 +87,9 @@ final class Probes {
           Probe.RECOVERY, queried.contains(recover.transaction()) || !recover.allInPlace() ? 1 : 0);
     } else if (request instanceof Request.Upkeep.AnnounceCommit) {
       count(Probe.ANNOUNCEMENT, 1);
+    } else if (request instanceof Request.Upkeep.DelegatedCommit) {
+      count(Probe.STAGED_COMMIT, 1);
+      count(Probe.DELEGATED_COMMIT, 1);
     } else if (request instanceof Request.QueryIntent query) {
       queried.add(query.transaction());
       count(Probe.QUERY_INTENT, 1);

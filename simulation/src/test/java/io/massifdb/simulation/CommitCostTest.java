@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class CommitCostTest {
   /// Over slow links a round of consensus takes this long, and all else less than half of it.
-  private static final Duration ROUND = Duration.ofMillis(10);
+  private Duration round = Duration.ofMillis(10);
 
   private final ScriptedCluster world = new ScriptedCluster(3, NodeSettings.DEFAULT);
   private final ThreeSessions s = new ThreeSessions(world);
@@ -128,12 +128,12 @@ class CommitCostTest {
     long commands = sum(ReplicaStatus::appliedIndex);
     long nanos = world.nanos();
     // After some seconds the leases would follow the clients.
-    double count = await(gateway == 0 ? 600 : 200);
+    double count = await(gateway == 0 && round.toMillis() <= 10 ? 600 : 200);
     Cost cost =
         new Cost(
             (sum(ReplicaStatus::batches) - requests) / count,
             (sum(ReplicaStatus::appliedIndex) - commands) / count,
-            (world.nanos() - nanos) / count / ROUND.toNanos(),
+            (world.nanos() - nanos) / count / round.toNanos(),
             calls / count,
             syncs.get(home) / count);
     stopped = true;
@@ -145,7 +145,7 @@ class CommitCostTest {
     world
         .cluster()
         .network()
-        .setUsual(new SimulatedNetwork.Link(ROUND.dividedBy(2), ROUND.dividedBy(2), 0, 0));
+        .setUsual(new SimulatedNetwork.Link(round.dividedBy(2), round.dividedBy(2), 0, 0));
     return measure(clients, branches).rounds;
   }
 
@@ -191,8 +191,11 @@ class CommitCostTest {
     });
   }
 
-  @Test
-  void aRowThatAllWantPassesOnAfterOneRound() {
+  /// A clean-up with a command of its own would hold the row up for a second round.
+  @ParameterizedTest
+  @ValueSource(ints = {10, 60})
+  void aRowThatAllWantPassesOnAfterOneRound(int millis) {
+    round = Duration.ofMillis(millis);
     s.play(() -> {
       load(true);
       assertThat(rounds(8, 1)).isBetween(1.0, 1.5);
@@ -207,6 +210,16 @@ class CommitCostTest {
     s.play(() -> {
       load(true);
       assertThat(measure(1, 10).leaderSyncs).isBetween(0.99, 1.05);
+    });
+  }
+
+  /// The leaseholder gets the four parts in one call, and announces and cleans up by itself.
+  @Test
+  void anotherGatewayMakesFourCallsInFourRangesToo() {
+    gateway = 1;
+    s.play(() -> {
+      load(true);
+      assertThat(measure(1, 10).calls).isBetween(3.9, 4.5);
     });
   }
 

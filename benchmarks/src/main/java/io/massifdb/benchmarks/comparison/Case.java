@@ -74,7 +74,7 @@ record Case(String name, String label, Stage stage, double aim, Subject subject)
             "pgbench-split",
             "pgbench, scale " + branches + ", each table in its own range",
             stage,
-            NO_AIM,
+            0.7,
             new Pgbench(branches, "pgbench_split", true)),
         sysbench("oltp_point_select", rows),
         sysbench("oltp_read_write", rows),

@@ -242,6 +242,7 @@ final class RequestCodec {
       case KEEP_HISTORY -> ChangesCodec.of(request.getKeepHistory());
       case CLEAR_SPAN -> UpkeepCodec.of(request.getClearSpan());
       case ANNOUNCE_COMMIT -> UpkeepCodec.of(request.getAnnounceCommit());
+      case DELEGATED_COMMIT -> UpkeepCodec.of(request.getDelegatedCommit());
       case MEASURE_SPAN ->
           new Request.Upkeep.MeasureSpan(PartsCodec.span(request.getMeasureSpan()));
       case MERGING -> UpkeepCodec.of(request.getMerging());

@@ -8,6 +8,7 @@ import io.massifdb.kvapi.SortedEntries;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.proto.KvProto;
+import java.util.ArrayList;
 import java.util.List;
 
 /// Encodes and decodes [Request.Upkeep].
@@ -28,6 +29,7 @@ final class UpkeepCodec {
                   .setDroppedAt(clear.droppedAt().value())
                   .setHurried(clear.hurried()));
       case Request.Upkeep.AnnounceCommit commit -> into.setAnnounceCommit(announcement(commit));
+      case Request.Upkeep.DelegatedCommit commit -> into.setDelegatedCommit(delegation(commit));
       case Request.Upkeep.Ingest ingest -> into.setIngest(ingest(ingest));
       case Request.Upkeep.ReadChanges read -> into.setReadChanges(ChangesCodec.toProto(read));
       case Request.Upkeep.KeepHistory keep -> into.setKeepHistory(ChangesCodec.toProto(keep));
@@ -115,6 +117,35 @@ final class UpkeepCodec {
   static Request of(KvProto.ClearSpan clear) {
     return new Request.Upkeep.ClearSpan(
         PartsCodec.span(clear.getSpan()), new Timestamp(clear.getDroppedAt()), clear.getHurried());
+  }
+
+  private static KvProto.DelegatedCommit.Builder delegation(Request.Upkeep.DelegatedCommit commit) {
+    var message = KvProto.DelegatedCommit.newBuilder().setAnchor(PartsCodec.bytes(commit.anchor()));
+    for (var part : commit.parts()) {
+      var encoded =
+          KvProto.DelegatedCommit.Part.newBuilder()
+              .setRange(part.range().value())
+              .setEpoch(DescriptorCodec.epoch(part.epoch()));
+      for (Request request : part.requests()) {
+        encoded.addRequests(RequestCodec.toProto(request));
+      }
+      message.addParts(encoded);
+    }
+    return message;
+  }
+
+  static Request of(KvProto.DelegatedCommit commit) {
+    List<Request.Upkeep.DelegatedCommit.Batch> parts = new ArrayList<>(commit.getPartsCount());
+    for (KvProto.DelegatedCommit.Part part : commit.getPartsList()) {
+      List<Request> requests = new ArrayList<>(part.getRequestsCount());
+      for (KvProto.Request request : part.getRequestsList()) {
+        requests.add(RequestCodec.of(request));
+      }
+      parts.add(
+          new Request.Upkeep.DelegatedCommit.Batch(
+              new RangeId(part.getRange()), DescriptorCodec.epoch(part.getEpoch()), requests));
+    }
+    return new Request.Upkeep.DelegatedCommit(PartsCodec.key(commit.getAnchor()), parts);
   }
 
   private static KvProto.AnnounceCommit.Builder announcement(Request.Upkeep.AnnounceCommit commit) {

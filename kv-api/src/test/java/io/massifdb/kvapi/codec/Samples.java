@@ -122,7 +122,7 @@ final class Samples {
         new RangeEpoch(random.nextLong(99), random.nextLong(99)));
   }
 
-  static final int REQUEST_CASES = 31;
+  static final int REQUEST_CASES = 32;
 
   Request request(int which) {
     LockStrength lock = oneOf(List.of(LockStrength.values()));
@@ -217,6 +217,14 @@ final class Samples {
               list(() ->
                   new Request.Upkeep.AnnounceCommit.Part(
                       new RangeId(random.nextInt(99)), random.nextInt(9))));
+      case 31 ->
+          new Request.Upkeep.DelegatedCommit(
+              key(),
+              list(() ->
+                  new Request.Upkeep.DelegatedCommit.Batch(
+                      new RangeId(1 + random.nextInt(99)),
+                      new RangeEpoch(1 + random.nextInt(9), 1 + random.nextInt(9)),
+                      list(() -> request(random.nextInt(8))))));
       case 24 -> new Request.Upkeep.Unsplit(key());
       case 28 -> new Request.Upkeep.KeepHistory(span(), timestamp(), timestamp());
       case 29 -> {

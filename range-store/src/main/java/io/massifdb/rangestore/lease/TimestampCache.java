@@ -93,6 +93,16 @@ public final class TimestampCache {
     }
   }
 
+  /// Returns M, at which every key counts as read. All that earlier leases wrote is at or below it.
+  public Timestamp lowWater() {
+    lock.lock();
+    try {
+      return lowWater;
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /// Returns the highest read timestamp of the key, whoever owns it.
   public Timestamp floor(Key key) {
     lock.lock();

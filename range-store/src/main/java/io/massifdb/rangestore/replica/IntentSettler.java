@@ -10,6 +10,8 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.admission.Pace;
 import io.massifdb.kvapi.task.Deadline;
+import io.massifdb.rangestore.intents.Intent;
+import io.massifdb.rangestore.lease.LeaseState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,6 +70,13 @@ final class IntentSettler {
                 running.remove(transaction);
               }
             });
+  }
+
+  /// Whether the intent may be older than this lease. The leaseholder that it was announced to may
+  /// then be gone, and with it the clean-up of a delegated commit.
+  boolean mayPrecedeLease(Intent intent) {
+    LeaseState lease = replica.leaseStates().present();
+    return lease != null && !intent.timestamp().isAfter(lease.cache().lowWater());
   }
 
   /// Notes when another sender resolves a transaction by span, so that no worker duplicates that.

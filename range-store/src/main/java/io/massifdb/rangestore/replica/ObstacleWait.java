@@ -66,6 +66,9 @@ final class ObstacleWait {
   private long askedNanos;
   private List<TransactionId> lastHolders = List.of();
 
+  /// The blocker's record says STAGING, and perhaps no node is left that would change it.
+  private boolean suspectsOrphan;
+
   ObstacleWait(
       StoreServices services,
       ReplicaSettings settings,
@@ -247,6 +250,7 @@ final class ObstacleWait {
       RecordState state = pusher.push(intent, obstacle.pushTo(), standing, budget);
       outcome = TransactionPusher.outcomeOf(state);
       if (outcome == null) {
+        suspectsOrphan |= state instanceof RecordState.Staging && settler.mayPrecedeLease(intent);
         return state instanceof RecordState.Pending pending && isPushed(intent, pending);
       }
       attempt.finished(intent.transaction(), outcome);
@@ -343,6 +347,7 @@ final class ObstacleWait {
   private void askHolders(List<Blocker> blockers) {
     long now = services.clock().monotonicNanos();
     if (now - askedNanos < settings.holderInquiry().toNanos()
+        && !(suspectsOrphan && standings.isEmpty())
         && !isOfLostGateway(blockers.getFirst())) {
       return;
     }

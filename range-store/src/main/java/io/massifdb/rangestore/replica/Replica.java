@@ -444,6 +444,9 @@ public final class Replica {
           BatchResult.of(garbage.clear(clear.span(), clear.droppedAt(), clear.hurried()));
       case Request.Upkeep.Merging asked -> new MergeRightSide(this, applier, asked, deadline).run();
       case Request.Upkeep.AnnounceCommit _ -> throw new AssertionError("it needs no lease");
+      // The node's gateway runs these, so a store by itself leaves all the parts to the sender.
+      case Request.Upkeep.DelegatedCommit commit ->
+          BatchResult.of(new Answer.Partial(commit.anchor()));
       case Request.Upkeep.Ingest ingest -> new IngestExecution(this, batch, ingest, deadline).run();
       case Request.Upkeep.ReadChanges read ->
           new ChangeExecution(this, batch, read, deadline).run();

@@ -23,6 +23,7 @@ import io.massifdb.rangestore.replica.ReplicaHarness.Client;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /// What leaseholders do between a commit point and the moment when the record says COMMITTED.
 class AnnouncedCommitTest {
@@ -158,6 +159,19 @@ class AnnouncedCommitTest {
     Client client = staged();
     h.ask(new Request.Split(key("x")));
     assertThat(announce(client)).isInstanceOf(Answer.Refused.class);
+  }
+
+  /// The last leaseholder may have taken the clean-up with it. The clock is set back, so that no
+  /// timeout can end the wait.
+  @Test
+  @Timeout(20)
+  void aStagedIntentOfAnEarlierLeaseIsInquiredAboutAtOnce() {
+    Client client = staged();
+    h.disowned.add(client.id);
+    h.group("z").changeLease();
+    assertThat(h.begin().read("y")).isEqualTo("-");
+    h.clock.duringNextWait.set(() -> h.clock.advance(Duration.ofHours(-1)));
+    assertThat(h.begin().read("z")).isEqualTo("1");
   }
 
   /// Lets the request wait for a command, and returns how many commands were applied in all.

@@ -18,14 +18,19 @@ import org.jspecify.annotations.Nullable;
 /// A late-bound reference to the node's store, which breaks a construction cycle: the store needs
 /// the sender, which needs the store. Set once, before anything runs.
 final class LocalRanges implements RangeService, LeaseView {
+  private static final BatchResult STARTING = new BatchResult.Unavailable("the node is starting");
+
   private final RangeCache ranges;
   private volatile @Nullable Store store;
+  private volatile RangeService served = _ -> STARTING;
 
   LocalRanges(RangeCache ranges) {
     this.ranges = ranges;
   }
 
-  void set(Store opened) {
+  /// @param withCommits the store behind the service that runs delegated commits
+  void set(Store opened, RangeService withCommits) {
+    served = withCommits;
     store = opened;
   }
 
@@ -33,10 +38,10 @@ final class LocalRanges implements RangeService, LeaseView {
   public BatchResult execute(BatchRequest request) {
     Store opened = store;
     if (opened == null) {
-      return new BatchResult.Unavailable("the node is starting");
+      return STARTING;
     }
     if (!request.range().equals(RangeId.SYSTEM)) {
-      return opened.execute(request);
+      return served.execute(request);
     }
     // No directory lists the system range. A sender must learn of new voters while it still
     // reaches one of those that it knows.

@@ -222,7 +222,7 @@ final class StoragePart {
                 snapshots,
                 holds),
             failure);
-    localRanges.set(store);
+    localRanges.set(store, transactions.withDelegatedCommits(store));
     this.placements = new CatalogPlacements(catalog::latest);
     store.keepBoundaries(placements::isBoundary);
     holds.retainBy(placements::retention);

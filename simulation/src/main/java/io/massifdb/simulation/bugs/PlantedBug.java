@@ -298,6 +298,15 @@ public enum PlantedBug {
   RIDER_OF_LOST_COMMAND(
       "clean-up counts as done although its command was not applied",
       yes("rangestore.replica.PiggybackedCleanup", "isApplied")),
+  DELEGATE_IGNORES_PUSH(
+      "a delegate announces a commit of which a write was pushed",
+      yes("txnlayer.coordinator.CommitDelegate$Round", "isCommitted")),
+  DELEGATE_IGNORES_REFUSAL(
+      "a delegate announces a commit of which a write is missing",
+      yes("txnlayer.coordinator.CommitDelegate$Round", "hasPlaced")),
+  ABORT_BEHIND_DELEGATE(
+      "a gateway aborts without a barrier, while its delegate may still announce the commit",
+      no("txnlayer.coordinator.DelegatedRound", "mayActUnseen")),
   NOBODY_SILENT(
       "coordinators that are gone count as alive",
       no("rangestore.lease.RecordLiveness", "isSilent")),
@@ -555,6 +564,7 @@ public enum PlantedBug {
     String rules = "rangestore.replica.LeaseholderRulesTest#";
     String scenarios = "rangestore.replica.ProtocolScenariosTest#";
     String announced = "rangestore.replica.AnnouncedCommitTest#";
+    String delegated = "txnlayer.coordinator.DelegatedCommitTest#";
     String leaseStates = "rangestore.loop.LeaseStateTest#";
     String loops = "rangestore.loop.RaftLoopTest#";
     String runs = "rangestore.replica.RunHazardTest#";
@@ -571,6 +581,10 @@ public enum PlantedBug {
       case NO_RECEIPT -> announced + "aRecoveryCommitsAfterTheVersionsWereCollected";
       case ANNOUNCED_INTENT_OVERWRITTEN -> announced + "aWriterResolvesTheIntentInItsOwnCommand";
       case RIDER_OF_LOST_COMMAND -> announced + "cleanupAttachedToALostCommandRunsByItself";
+      case DELEGATE_IGNORES_PUSH -> delegated + "aPushedCommitIsLeftToTheGateway";
+      case DELEGATE_IGNORES_REFUSAL -> delegated + "aRefusedWriteFailsTheCommitWithItsOwnError";
+      case ABORT_BEHIND_DELEGATE ->
+          delegated + "f41ALateDelegateCannotCompleteACommitThatWasRefused";
       case DEADLOCK_NOT_SEEN ->
           "txnlayer.deadlock.DeadlockDetectorTest#theYoungestOfACycleIsTheVictim";
       case NO_REFRESH ->

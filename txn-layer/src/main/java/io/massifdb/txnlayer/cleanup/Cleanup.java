@@ -60,10 +60,22 @@ public final class Cleanup {
     if (commit.announced()) {
       List<KeySpan> spans = new ArrayList<>(commit.written());
       spans.addAll(onlyLocked);
-      announcer.announce(header, commit.at(), spans);
+      announce(header, commit.at(), spans);
     } else {
       releaseLocks(header, onlyLocked);
     }
+    finish(commit);
+  }
+
+  /// Tells the leaseholders of these written or locked spans that the transaction has committed.
+  public void announce(TransactionHeader header, Timestamp at, List<KeySpan> spans) {
+    if (!spans.isEmpty()) {
+      announcer.announce(header, at, spans);
+    }
+  }
+
+  /// Commits the record, resolves the intents and removes the record.
+  public void finish(ResolutionQueue.Commit commit) {
     resolutions.add(commit);
   }
 

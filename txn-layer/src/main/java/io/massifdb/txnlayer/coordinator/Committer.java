@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 /// - All writes in one range: one-phase commit. One request writes and commits, without a record.
 /// - Up to 1,000 keys in several ranges: parallel commit. The STAGING record and all intents are
 ///   sent in one round. The transaction is committed once all intents are at or below the staged
-///   timestamp.
+///   timestamp. If one node leads all the ranges, it gets that round as a [DelegatedRound].
 /// - More keys: one round writes a PENDING record and the intents, and a second writes COMMITTED.
 ///
 /// If a write is pushed, all reads are refreshed to the highest intent timestamp and the record is
@@ -316,12 +316,23 @@ final class Committer {
     CommitResult parallel() {
       CommitForm stage =
           new CommitForm.Stage(List.copyOf(plan.staged()), List.of(), state.limit.get());
+      List<Request> requests = plan.with(stage);
       try (Heartbeat _ = heartbeat()) {
+        DelegatedRound delegated = DelegatedRound.of(state, plan, requests);
+        Answer answer = delegated == null ? null : delegated.send(header);
+        if (delegated != null && answer instanceof Answer.Committed(Timestamp at)) {
+          state.gateway.cleanup().announce(header, at, delegated.lockedElsewhere());
+          return new CommitResult.Committed(at);
+        }
+        boolean unseen = delegated != null && delegated.mayActUnseen();
         WriteRoundResult verdict =
             WriteRoundResult.of(
-                state.sendWaitingForLocks(header, plan.with(stage), state.cancellation));
+                answer == null || answer instanceof Answer.Partial
+                    ? state.sendWaitingForLocks(header, requests, state.cancellation)
+                    : List.of(new RoutedAnswer(0, requests.getLast(), answer)));
         return switch (verdict) {
-          case WriteRoundResult.Committed(Timestamp at) -> done(at, false);
+          // After a delegate's announcement, a version does not prove that the record has changed.
+          case WriteRoundResult.Committed(Timestamp at) -> done(at, unseen);
           case WriteRoundResult.InPlace(Timestamp highest, boolean staged) -> {
             Timestamp wanted = header.readTimestamp();
             if (staged && !highest.isAfter(wanted)) {
@@ -331,9 +342,9 @@ final class Committer {
           }
           case WriteRoundResult.Aborted() -> throw aborted();
           // One write is definitely missing, so aborting is allowed. The abort may still find
-          // COMMITTED.
+          // COMMITTED. But only the barrier of a recovery stops a delegate that is still at work.
           case WriteRoundResult.Refused(TransactionException why) ->
-              finishWith(record.abort(), why);
+              finishWith(unseen ? record.recover() : record.abort(), why);
           case WriteRoundResult.Unknown _ -> finishWith(record.recover(), lostReply());
         };
       }

@@ -5,6 +5,7 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.port.RangeService;
 import io.massifdb.kvapi.port.TimestampSource;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.kvapi.seam.Clock;
@@ -60,6 +61,7 @@ public final class GatewayTransactions implements TransactionCoordinator {
     state.hasLockIntents = !readOnly && isActive.test(FormatFeature.LOCK_INTENTS);
     state.sendsRuns = !readOnly && isActive.test(FormatFeature.INTENT_RUNS);
     state.announcesCommit = isActive.test(FormatFeature.ANNOUNCED_COMMITS);
+    state.delegatesCommit = isActive.test(FormatFeature.DELEGATED_COMMITS);
     state.hasMoveTraces = isActive.test(FormatFeature.MOVE_TRACES);
     state.hasConditionalLocks = isActive.test(FormatFeature.CONDITIONAL_ROW_LOCKS);
     return new BufferedTransaction(state);
@@ -147,6 +149,11 @@ public final class GatewayTransactions implements TransactionCoordinator {
       throw new TransactionUnavailableException(
           "the timestamp oracle cannot be reached: " + e.getMessage());
     }
+  }
+
+  /// Returns this node's ranges as a service that also runs the commits which gateways delegate.
+  public RangeService withDelegatedCommits(RangeService store) {
+    return new CommitDelegate(store, gateway.sender().fanout(), gateway.cleanup());
   }
 
   /// Returns the number of unfinished cleanup tasks, for shutdown and tests.

@@ -2,6 +2,7 @@ package io.massifdb.txnlayer.coordinator;
 
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.CommitForm;
+import io.massifdb.kvapi.CoordinatorStatus;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.RecordState;
@@ -102,7 +103,10 @@ final class OwnRecord {
 
   private TransactionOutcome recoverOnce(Duration budget) {
     TransactionId id = header.id();
-    Request ask = new Request.PushTransaction(anchor, id, Timestamp.ZERO, false);
+    // The push aborts the transaction unless it is staged. A separate abort could overwrite a
+    // STAGING record that arrived in between, and whose commit a delegate has announced.
+    Request ask =
+        new Request.PushTransaction(anchor, id, Timestamp.ZERO, true, CoordinatorStatus.ENDED);
     Answer answer = gateway.sender().send(ask, budget);
     if (!(answer instanceof Answer.State(RecordState state))) {
       return new TransactionOutcome.Unknown(String.valueOf(answer));
@@ -112,10 +116,8 @@ final class OwnRecord {
       case RecordState.Aborted() -> new TransactionOutcome.Aborted();
       case RecordState.Unknown() ->
           new TransactionOutcome.Unknown("the record is too old to be known");
-      // The record is not STAGING. Either the commit was pushed, or the request has not arrived and
-      // will find ABORTED.
-      case RecordState.Absent() -> abortOnce(budget);
-      case RecordState.Pending _ -> abortOnce(budget);
+      case RecordState.Absent _, RecordState.Pending _ ->
+          new TransactionOutcome.Unknown("the record was not aborted");
       case RecordState.Staging staging -> recoverStaging(staging, budget);
     };
   }

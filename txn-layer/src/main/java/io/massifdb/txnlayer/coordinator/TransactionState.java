@@ -170,6 +170,9 @@ final class TransactionState {
   /// Whether all nodes know [Request.Upkeep.AnnounceCommit].
   boolean announcesCommit;
 
+  /// Whether all nodes know [Request.Upkeep.DelegatedCommit].
+  boolean delegatesCommit;
+
   /// Whether all nodes leave [MoveTraces].
   boolean hasMoveTraces;
 

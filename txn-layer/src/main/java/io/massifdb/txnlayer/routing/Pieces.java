@@ -57,6 +57,7 @@ final class Pieces {
           Request.Upkeep.CloseTimestamps _,
           Request.Upkeep.Ingest _,
           Request.Upkeep.AnnounceCommit _,
+          Request.Upkeep.DelegatedCommit _,
           Request.Upkeep.ReadChanges _,
           Request.Upkeep.Unsplit _,
           Request.Upkeep.ChangeVoters _,

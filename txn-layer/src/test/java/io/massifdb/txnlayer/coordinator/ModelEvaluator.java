@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.CommitForm;
+import io.massifdb.kvapi.CoordinatorStatus;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeyValue;
@@ -352,6 +353,14 @@ final class ModelEvaluator {
 
   private Answer push(Request.PushTransaction push) {
     RecordEntry record = store.records.get(push.pushee());
+    boolean isOpen =
+        record == null
+            ? store.ownVersion(push.anchor(), push.pushee()) == null
+            : record.status() == Status.PENDING;
+    if (isOpen && push.mayAbort() && push.coordinator() == CoordinatorStatus.ENDED) {
+      record = new RecordEntry(Status.ABORTED, push.pushee().begin(), false, List.of());
+      store.records.put(push.pushee(), record);
+    }
     if (record == null) {
       Timestamp at = store.ownVersion(push.anchor(), push.pushee());
       return new Answer.State(

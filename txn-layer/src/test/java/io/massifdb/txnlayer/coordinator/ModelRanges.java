@@ -17,6 +17,7 @@ import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.codec.BatchCodec;
 import io.massifdb.kvapi.codec.DescriptorCodec;
 import io.massifdb.kvapi.port.RangeClient;
+import io.massifdb.kvapi.port.RangeService;
 import io.massifdb.kvapi.seam.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,6 +53,9 @@ final class ModelRanges implements RangeClient {
 
   /// Runs before a batch is executed: other transactions at exactly this moment.
   Function<BatchRequest, @Nullable Runnable> before = _ -> null;
+
+  /// What a message reaches. A test may put a service in front of it.
+  RangeService service = this::execute;
 
   /// Milliseconds that a message takes.
   int hops;
@@ -112,7 +116,7 @@ final class ModelRanges implements RangeClient {
   void deliverLate() {
     List<BatchRequest> copies = List.copyOf(late);
     late.clear();
-    copies.forEach(this::execute);
+    copies.forEach(service::execute);
   }
 
   @Override
@@ -125,9 +129,9 @@ final class ModelRanges implements RangeClient {
     }
     travel();
     return switch (faults.apply(batch)) {
-      case NONE -> reply(execute(batch));
+      case NONE -> reply(service.execute(batch));
       case LOSE_REPLY -> {
-        execute(batch);
+        service.execute(batch);
         yield new BatchResult.Ambiguous("reply lost");
       }
       case LOSE_REQUEST -> new BatchResult.Ambiguous("request lost");
@@ -137,7 +141,7 @@ final class ModelRanges implements RangeClient {
       }
       case DUPLICATE -> {
         late.add(batch);
-        yield reply(execute(batch));
+        yield reply(service.execute(batch));
       }
       case UNAVAILABLE -> new BatchResult.Unavailable("no quorum");
     };

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The transaction begins at 1 and stages at C = 1. It writes an anchor, which holds its record,
 /// and other keys in ranges of their own. Values from 2 on are allocated by pushed writes, readers
-/// and one foreign writer. Replies are read by the coordinator at any later time or never.
+/// and one foreign writer. Replies are read by the coordinator at any later time or never, and also
+/// by a delegate, which may announce the commit without the coordinator's knowledge.
 final class CommitModel implements Model {
   /// Mistakes that the search must find.
   enum Bug {
@@ -30,7 +31,9 @@ final class CommitModel implements Model {
     /// A writer resolves an announced intent, and leaves only a version that can be collected.
     NO_RECEIPT,
     /// The commit is announced as soon as the record is STAGING.
-    ANNOUNCED_EARLY
+    ANNOUNCED_EARLY,
+    /// The coordinator finds no record, and then sends an abort that also overwrites STAGING.
+    ABORT_BEHIND_A_DELEGATE
   }
 
   private static final int NEXT = 0;
@@ -213,7 +216,14 @@ final class CommitModel implements Model {
     switch (state.get(RECORD)) {
       case COMMITTED -> steps.add("the record says committed", told(state, state.get(RECORD_AT)));
       case ABORTED -> steps.add("the record says aborted", told(state, NOT_COMMITTED));
-      case ABSENT, PENDING -> steps.add("the coordinator asks for an abort", aborting(state));
+      // It aborts these as anybody aborts a silent transaction.
+      case ABSENT, PENDING -> {
+        if (bug == Bug.ABORT_BEHIND_A_DELEGATE) {
+          steps.add("the coordinator asks for an abort", aborting(state));
+        } else if (state.get(RECORD) == ABSENT && state.is(key(0, OWN))) {
+          steps.add("the anchor has its version", told(state, state.get(key(0, OWN))));
+        }
+      }
       default -> {} // STAGING: recovered like anybody's
     }
   }
@@ -391,7 +401,7 @@ final class CommitModel implements Model {
 
   private void recovery(Cells state, Steps steps) {
     int record = state.get(RECORD);
-    boolean met = record != ABSENT;
+    boolean met = record != ABSENT || state.get(COORDINATOR) == ASKS_RECORD;
     for (int k = 0; k < keys; k++) {
       met |= state.get(key(k, INTENT)) > 0;
     }
@@ -466,7 +476,11 @@ final class CommitModel implements Model {
   /// Writers resolve the intents of an announced commit, and the versions become garbage.
   private void announced(Cells state, Steps steps) {
     int at = state.get(COORDINATOR) == TOLD ? state.get(OUTCOME) : 0;
-    if (bug == Bug.ANNOUNCED_EARLY && state.get(key(0, REPLY)) == PLACED) {
+    boolean delegateSawAll = true;
+    for (int k = 0; k < (bug == Bug.ANNOUNCED_EARLY ? 1 : keys); k++) {
+      delegateSawAll &= state.get(key(k, REPLY)) == PLACED && state.get(key(k, REPLY_AT)) == C;
+    }
+    if (delegateSawAll) {
       at = C;
     }
     for (int k = 0; k < keys; k++) {
