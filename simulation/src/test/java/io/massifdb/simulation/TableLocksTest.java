@@ -333,7 +333,7 @@ class TableLocksTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"pause", "crash", "restart", "link"})
+  @ValueSource(strings = {"pause", "crash", "restart", "link", "deaf"})
   void aChangeThatWaitsForAFailedNodeBlocksNoOne(String fault) {
     // The delay decides whether the failed node has been silent for long enough to be evicted.
     for (int delayMillis = 500; delayMillis <= 3000; delayMillis += 250) {
@@ -353,8 +353,9 @@ class TableLocksTest {
       s.world.sleep(Duration.ofSeconds(5));
       switch (fault) {
         case "pause" -> failed.pause();
-        // A cut link would be bypassed. This node hears of no change, but renews its lease.
-        case "link" -> s.world.cluster().network().silence(failed.id(), Channel.CATALOG);
+        case "link" -> s.world.cluster().network().cut(machines.get(1).id(), failed.id());
+        // No detour helps this node. It hears of no change, but renews its lease.
+        case "deaf" -> s.world.cluster().network().silence(failed.id(), Channel.CATALOG);
         default -> failed.crash();
       }
       if (fault.equals("restart")) {

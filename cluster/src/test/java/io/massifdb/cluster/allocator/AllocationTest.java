@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// What the allocator decides, and that its decisions come to rest.
@@ -290,11 +291,13 @@ class AllocationTest {
   }
 
   /// From any state, with nodes that come, leave and die, it comes to rest and all is right.
-  @Test
-  void everythingComesToRest() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void everythingComesToRest(boolean followsAGateway) {
     for (int seed = 0; seed < 300; seed++) {
       Random random = new Random(seed);
-      wantedBy = random.nextInt(4) == 0 ? new NodeId(1 + random.nextInt(10)) : null;
+      NodeId gateway = new NodeId(1 + random.nextInt(10));
+      wantedBy = followsAGateway ? gateway : null;
       nodes.clear();
       ranges.clear();
       int count = 4 + random.nextInt(6);

@@ -58,6 +58,7 @@ class ConsoleTest {
           "Databases",
           "Demo");
   private static final boolean LONG = Boolean.getBoolean("massif.long");
+  private static final String OTHER_PROBLEMS = "#health li:not([data-kind^=overload_])";
   private static final long DISK_BYTES = 4L << 30;
 
   @TempDir private static Path folder;
@@ -506,6 +507,7 @@ class ConsoleTest {
             .containsExactly("2"));
 
     browser.shows("#health.critical", "The disk of node 2");
+    browser.shows(OTHER_PROBLEMS, "The disk of node 2");
     browser.shows("#nodes tr:has(.meter.critical)", "Node 2");
     browser.screenshot("drill-filling-disk");
 
@@ -689,8 +691,12 @@ class ConsoleTest {
   /// Other work on the machine may overload the cluster at any time.
   private static void showsNoProblem() throws Exception {
     eventually(() -> browser.find("#health"));
-    browser.soon(
-        () -> assertThat(browser.findAll("#health li:not([data-kind^=overload_])")).isEmpty());
+    browser.soon(() -> {
+      assertThat(browser.findAll(OTHER_PROBLEMS)).isEmpty();
+      if (browser.findAll("#health li").isEmpty()) {
+        assertThat(browser.find("#health").getText()).contains("healthy");
+      }
+    });
   }
 
   private static void assertFits(String page) {

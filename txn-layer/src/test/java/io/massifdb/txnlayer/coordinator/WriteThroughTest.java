@@ -44,13 +44,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class WriteThroughTest implements InWorld.Inhabited {
   private static final KeySpan ALL = KeySpan.prefix(Keys.TABLES_START);
 
-  /// Longer than the interval of the heartbeats, so that a read sends none while they succeed.
-  private static final Duration TRUST = Duration.ofSeconds(3);
-
-  private final World world =
-      new World(
-          11,
-          TransactionLimits.DEFAULT.withBuffer(2_000).withHeartbeat(Duration.ofSeconds(1), TRUST));
+  private final World world = new World(11, TransactionLimits.DEFAULT.withBuffer(2_000));
 
   @Override
   public World world() {
@@ -444,11 +438,11 @@ class WriteThroughTest implements InWorld.Inhabited {
                 : null;
     for (int i = 0; i < 200; i++) {
       world.clock.sleep(Duration.ofMillis(100));
-      // A range aborts a transaction that it has not heard of for longer.
+      // The heartbeat after the slow one leaves on time, two intervals after the last quick one.
       assertThat(Duration.ofNanos(world.clock.monotonicNanos() - heardNanos.get()))
-          .isLessThan(TRUST);
-      assertThat(text(transaction.get(key("a000")))).isEqualTo("a0");
+          .isLessThan(TransactionLimits.DEFAULT.heartbeatInterval().multipliedBy(3));
     }
+    assertThat(text(transaction.get(key("a000")))).isEqualTo("a0");
     assertThat(transaction.commit()).isInstanceOf(CommitResult.Committed.class);
   }
 
