@@ -304,6 +304,12 @@ public final class CatalogSnapshot implements Owner.Roles {
     return indexed(Kind.REFERENCING, tableId, TableDescriptor.class);
   }
 
+  /// The tables of a database that have the parameter `tenant_group`.
+  public List<TableDescriptor> tenantRoots(long databaseId) {
+    dependOnWholeCatalog();
+    return indexed(Kind.TENANT_ROOT, databaseId, TableDescriptor.class);
+  }
+
   /// The tables with a column that has the row type of this one, or is made of it.
   public List<TableDescriptor> usersOfRowType(long tableId) {
     dependOnWholeCatalog();

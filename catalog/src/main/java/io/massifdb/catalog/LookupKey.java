@@ -49,6 +49,8 @@ record LookupKey(Kind kind, long scope, String name) implements Comparable<Looku
     UNDERSCORED,
     /// The partitions of a table, including one whose detach is pending.
     PARTITION,
+    /// The tables of a database that have the parameter `tenant_group`.
+    TENANT_ROOT,
     /// The sequences that a table owns.
     OWNED_SEQUENCE,
     /// The other objects whose definitions refer to a relation or a type.
@@ -134,6 +136,9 @@ record LookupKey(Kind kind, long scope, String name) implements Comparable<Looku
         table.triggers().list().forEach(it -> addPart(keys, table, it.oid(), it.name()));
         for (Policy policy : table.properties().security().policies()) {
           addPart(keys, table, policy.id(), policy.name());
+        }
+        if (!table.tenancy().groupName().isEmpty()) {
+          keys.add(new LookupKey(Kind.TENANT_ROOT, table.databaseId()));
         }
         if (table.partitioning().boundingId() != 0) {
           keys.add(new LookupKey(Kind.PARTITION, table.partitioning().boundingId()));

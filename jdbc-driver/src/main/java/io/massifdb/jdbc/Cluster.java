@@ -6,6 +6,7 @@ import io.massifdb.jdbc.internal.topology.KnownNode;
 import io.massifdb.jdbc.internal.topology.NodeName;
 import io.massifdb.jdbc.internal.topology.Preferences;
 import io.massifdb.jdbc.internal.topology.SilenceWatch;
+import io.massifdb.jdbc.internal.topology.TenantRoutes;
 import io.massifdb.jdbc.internal.topology.Topology;
 import io.massifdb.jdbc.internal.url.DriverOption;
 import io.massifdb.jdbc.internal.url.HostAddress;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -248,13 +250,36 @@ final class Cluster {
     if (target == null && !leaving) {
       return null;
     }
+    return replacement(
+        current,
+        target != null ? List.of(target) : otherHostsFirst(current.host()),
+        leaving ? 0 : MOVE_PATIENCE_MILLIS,
+        current.node()::isPeerOf,
+        restorer);
+  }
+
+  /// Returns null unless the node takes connections.
+  @Nullable HostAddress addressOf(NodeName node) {
+    return topology == null ? null : topology.addressOf(node.id(), url.properties());
+  }
+
+  /// A session at the node to replace `current` with; null when there is none for now.
+  @Nullable Physical at(NodeName node, HostAddress address, Physical current, Restorer restorer) {
+    return System.nanoTime() - nextMoveNanos < 0
+        ? null
+        : replacement(current, List.of(address), MOVE_PATIENCE_MILLIS, node::equals, restorer);
+  }
+
+  private @Nullable Physical replacement(
+      Physical current,
+      List<HostAddress> order,
+      long patienceMillis,
+      Predicate<@Nullable NodeName> isWanted,
+      Restorer restorer) {
     Physical fresh = null;
     try {
-      fresh =
-          connect(
-              target != null ? List.of(target) : otherHostsFirst(current.host()),
-              leaving ? 0 : MOVE_PATIENCE_MILLIS);
-      if (!topology.isLeaving(seat) && current.node().isPeerOf(fresh.node())) {
+      fresh = connect(order, patienceMillis);
+      if (!isLeaving() && isWanted.test(fresh.node())) {
         restorer.restore(fresh.connection());
         return fresh;
       }
@@ -264,9 +289,21 @@ final class Cluster {
     if (fresh != null) {
       fresh.discard();
     }
-    topology.seat(seat, current.node());
+    uses(current);
     nextMoveNanos = System.nanoTime() + MOVE_PAUSE_NANOS;
     return null;
+  }
+
+  /// Counts the logical connection at the node of this session.
+  void uses(Physical physical) {
+    if (topology != null) {
+      topology.seat(seat, physical.node());
+    }
+  }
+
+  /// Null without discovery.
+  @Nullable TenantRoutes tenants() {
+    return topology == null ? null : topology.tenants();
   }
 
   /// The current host stays in the list, because it may be a load balancer.

@@ -25,6 +25,11 @@ final class MassifCallableStatement extends ForwardingCallableStatement {
   }
 
   @Override
+  boolean canReopen() {
+    return false;
+  }
+
+  @Override
   Statement reopen(Connection physical) throws SQLException {
     throw new SQLException(
         "connection was lost; a callable statement must be prepared again",

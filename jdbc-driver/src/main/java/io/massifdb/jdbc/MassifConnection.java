@@ -2,6 +2,7 @@ package io.massifdb.jdbc;
 
 import io.massifdb.jdbc.internal.session.SessionEffects;
 import io.massifdb.jdbc.internal.session.StatementTraits;
+import io.massifdb.jdbc.internal.url.DriverOption;
 import io.massifdb.jdbc.internal.url.HostAddress;
 import io.massifdb.jdbc.internal.url.MassifUrl;
 import java.sql.CallableStatement;
@@ -15,8 +16,11 @@ import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.postgresql.jdbc.PSQLSavepoint;
 import org.postgresql.jdbc.PgConnection;
 
@@ -49,24 +53,35 @@ import org.postgresql.jdbc.PgConnection;
 /// A connection also moves of its own accord, between transactions and without open statements: off
 /// a node that is leaving before its next statement, and for the sake of its zone or an even spread
 /// only in the calls with which pools check and take back connections, where nobody counts on
-/// `lastval()` or the process id.
+/// `lastval()` or the process id. One with a tenant goes to that tenant's node when it is named, in
+/// those calls, and before a transaction that is not in autocommit mode.
 ///
 /// Used by one thread at a time, as every JDBC connection; `cancel`, `abort` and `close` may come
 /// from another.
 final class MassifConnection extends ForwardingConnection {
+  private static final String APPLICATION = "ApplicationName";
+
   private final MassifUrl url;
   private final Runnable onClose;
   private final SessionState state = new SessionState();
   private final PhysicalLink link;
   private final AtomicInteger openStatements = new AtomicInteger();
+  private final TenantRouter tenant;
+
+  /// The open statements that may be unable to follow to another session.
+  private final Set<MassifStatement> pinning = ConcurrentHashMap.newKeySet();
+
   final Replay replay;
 
   MassifConnection(Cluster cluster, MassifUrl url, Runnable onClose) throws SQLException {
     this.url = url;
     this.onClose = onClose;
     Replay.Settings settings = Replay.Settings.of(url.properties());
+    int routeMillis = DriverOption.TENANT_CACHE_MILLIS.number(url.properties());
     this.link = new PhysicalLink(cluster, url, state);
     this.replay = new Replay(link, state, settings);
+    this.tenant = new TenantRouter(link, cluster.tenants(), url, routeMillis);
+    tenant.follow(/* hasStatements= */ false, /* isPinned= */ false);
   }
 
   HostAddress host() {
@@ -85,10 +100,30 @@ final class MassifConnection extends ForwardingConnection {
   }
 
   /// A statement that stays open can move too, if no other statement has results to lose.
-  void beforeExecution() {
-    if (openStatements.get() == 1) {
+  void beforeExecution(boolean canReopen) {
+    followTenantBeforeStatement();
+    if (canReopen && openStatements.get() == 1) {
       link.moveIfNodeLeaves();
     }
+  }
+
+  /// In autocommit mode the statement may count on `lastval()` of the one before.
+  private void followTenantBeforeStatement() {
+    if (tenant.isBehind() || !state.autoCommit) {
+      followTenant();
+    }
+  }
+
+  private void followTenant() {
+    if (tenant.hasTenant()) {
+      pinning.removeIf(MassifStatement::canReopen);
+      tenant.follow(openStatements.get() > 0, !pinning.isEmpty());
+    }
+  }
+
+  /// Keeps the connection from following tenants for as long as the statement cannot be reopened.
+  void pinnedBy(MassifStatement statement) {
+    pinning.add(statement);
   }
 
   /// Runs a call that sends `traits`' statement, with the rules of this class.
@@ -100,7 +135,8 @@ final class MassifConnection extends ForwardingConnection {
     openStatements.incrementAndGet();
   }
 
-  void statementClosed() {
+  void statementClosed(MassifStatement statement) {
+    pinning.remove(statement);
     openStatements.decrementAndGet();
   }
 
@@ -117,7 +153,11 @@ final class MassifConnection extends ForwardingConnection {
   // Where pools hand a connection out or take it back
 
   private void moveIfBetter() {
-    if (openStatements.get() == 0) {
+    followTenant();
+    if (tenant.hasRouted()) {
+      link.closeIdleSpares();
+      moveIfNodeLeaves();
+    } else if (openStatements.get() == 0) {
       link.moveIfBetter();
     }
   }
@@ -278,6 +318,16 @@ final class MassifConnection extends ForwardingConnection {
 
   @Override
   public void setClientInfo(String name, String value) throws SQLClientInfoException {
+    if (isAboutTenant(name)) {
+      try {
+        link.requireOpen();
+      } catch (SQLException e) {
+        throw new SQLClientInfoException(e.getMessage(), e.getSQLState(), Map.of(), e);
+      }
+      tenant.set(name, value);
+      followTenant();
+      return;
+    }
     clientInfoTarget().setClientInfo(name, value);
     replay.refuse("it called setClientInfo");
     state.putClientInfo(name, value);
@@ -287,9 +337,14 @@ final class MassifConnection extends ForwardingConnection {
   public void setClientInfo(Properties properties) throws SQLClientInfoException {
     clientInfoTarget().setClientInfo(properties);
     replay.refuse("it called setClientInfo");
-    for (String name : properties.stringPropertyNames()) {
-      state.putClientInfo(name, properties.getProperty(name));
-    }
+    // PgJDBC has reset the application's name if the properties lack it.
+    state.putClientInfo(APPLICATION, properties.getProperty(APPLICATION, ""));
+    TenantRouter.NAMES.forEach(name -> tenant.set(name, properties.getProperty(name)));
+    followTenant();
+  }
+
+  private static boolean isAboutTenant(@Nullable String name) {
+    return name != null && TenantRouter.NAMES.contains(name);
   }
 
   private Connection clientInfoTarget() throws SQLClientInfoException {
@@ -301,18 +356,33 @@ final class MassifConnection extends ForwardingConnection {
   }
 
   @Override
+  @SuppressWarnings("NullAway") // JDBC: null for a property that is not set
   public String getClientInfo(String name) throws SQLException {
-    return physical().getClientInfo(name);
+    Connection connection = physical();
+    return isAboutTenant(name) ? tenant.get(name) : connection.getClientInfo(name);
   }
 
   @Override
   public Properties getClientInfo() throws SQLException {
-    return physical().getClientInfo();
+    Properties all = new Properties();
+    all.putAll(physical().getClientInfo());
+    for (String name : TenantRouter.NAMES) {
+      String value = tenant.get(name);
+      if (value != null) {
+        all.setProperty(name, value);
+      }
+    }
+    return all;
   }
 
   // Statements
 
   private void beforeStatement() {
+    followTenantBeforeStatement();
+    moveIfNodeLeaves();
+  }
+
+  private void moveIfNodeLeaves() {
     if (openStatements.get() == 0) {
       link.moveIfNodeLeaves();
     }
@@ -376,21 +446,28 @@ final class MassifConnection extends ForwardingConnection {
     return prepared(sql, c -> c.prepareStatement(sql, type, concurrency, holdability));
   }
 
+  private CallableStatement callable(String sql, Opener<PreparedStatement> opener)
+      throws SQLException {
+    beforeStatement();
+    MassifCallableStatement statement = new MassifCallableStatement(this, opener, sql);
+    pinnedBy(statement);
+    return statement;
+  }
+
   @Override
   public CallableStatement prepareCall(String sql) throws SQLException {
-    return new MassifCallableStatement(this, c -> c.prepareCall(sql), sql);
+    return callable(sql, c -> c.prepareCall(sql));
   }
 
   @Override
   public CallableStatement prepareCall(String sql, int type, int concurrency) throws SQLException {
-    return new MassifCallableStatement(this, c -> c.prepareCall(sql, type, concurrency), sql);
+    return callable(sql, c -> c.prepareCall(sql, type, concurrency));
   }
 
   @Override
   public CallableStatement prepareCall(String sql, int type, int concurrency, int holdability)
       throws SQLException {
-    return new MassifCallableStatement(
-        this, c -> c.prepareCall(sql, type, concurrency, holdability), sql);
+    return callable(sql, c -> c.prepareCall(sql, type, concurrency, holdability));
   }
 
   @Override

@@ -77,6 +77,7 @@ class MassifPreparedStatement extends ForwardingPreparedStatement {
   void setOnce(int index, Setter<PreparedStatement> setter) throws SQLException {
     setter.apply(prepared());
     readOnceParameter = true;
+    connection.pinnedBy(this);
     parameters.put(index, new Parameter(setter, ParameterValues.UNKNOWN));
   }
 

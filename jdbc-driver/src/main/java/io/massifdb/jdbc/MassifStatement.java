@@ -11,7 +11,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// A statement that outlives its physical connection. It remembers how it was opened and
-/// configured, and reopens itself when the connection is replaced. Result sets do not survive that.
+/// configured, and reopens itself when the connection is replaced. The results of its last execution
+/// stay with the old connection.
 class MassifStatement extends ForwardingStatement {
   private static final String CLOSE_ON_COMPLETION = "closeOnCompletion";
 
@@ -20,6 +21,10 @@ class MassifStatement extends ForwardingStatement {
   private final Map<String, Setter<Statement>> settings = new LinkedHashMap<>();
   private volatile Statement current;
   private Connection openedOn;
+
+  /// The statement on an earlier physical connection that has the results of the last execution.
+  private volatile @Nullable Statement left;
+
   private boolean closed;
   private StatementTraits batchTraits = StatementTraits.EMPTY;
   private @Nullable Recipe batch;
@@ -44,10 +49,32 @@ class MassifStatement extends ForwardingStatement {
     }
     Connection physical = connection.physical();
     if (!isOpenedOn(physical)) {
+      Statement old = current;
       current = reopen(physical);
       openedOn = physical;
+      if (left == null) {
+        left = old;
+      } else {
+        old.close();
+      }
     }
     return current;
+  }
+
+  /// Returns the statement for a new execution, which ends the results of the last.
+  private Statement executing() throws SQLException {
+    Statement statement = delegate();
+    closeLeft();
+    return statement;
+  }
+
+  /// Closing hands the prepared query back to its connection, which may be used again.
+  private void closeLeft() throws SQLException {
+    Statement old = left;
+    if (old != null) {
+      left = null;
+      old.close();
+    }
   }
 
   @SuppressWarnings("ReferenceEquality") // Identity is intended.
@@ -79,8 +106,8 @@ class MassifStatement extends ForwardingStatement {
   }
 
   private void beforeExecution() {
-    if (!closed && canReopen()) {
-      connection.beforeExecution();
+    if (!closed) {
+      connection.beforeExecution(canReopen());
     }
   }
 
@@ -96,7 +123,7 @@ class MassifStatement extends ForwardingStatement {
   final <T> T run(StatementTraits traits, String sql, SqlCall<T> call) throws SQLException {
     beforeExecution();
     if (!connection.replay.isEnabled()) {
-      return connection.run(traits, () -> call.on(delegate()));
+      return connection.run(traits, () -> call.on(executing()));
     }
     Recipe recipe = connection.replay.newRecipe();
     recipe.add(s -> {}, 2L * sql.length());
@@ -114,7 +141,7 @@ class MassifStatement extends ForwardingStatement {
     closeReplayed();
     Execution<T> execution = new Execution<>(connection.replay, this, traits, opener, recipe, call);
     latest = execution;
-    return connection.replay.execute(execution, () -> call.on(delegate()));
+    return connection.replay.execute(execution, () -> call.on(executing()));
   }
 
   /// Adds the parameters as they are now.
@@ -142,7 +169,8 @@ class MassifStatement extends ForwardingStatement {
   /// The statement that has the results of the latest execution.
   private Statement results() {
     Statement adopted = replayed;
-    return adopted == null ? current : adopted;
+    Statement earlier = left;
+    return adopted != null ? adopted : earlier != null ? earlier : current;
   }
 
   /// Asks about the results; a replay must give the same answer.
@@ -259,6 +287,9 @@ class MassifStatement extends ForwardingStatement {
     recipe.add(addition, 2L * textLength);
     batch = recipe;
     batchTraits = batchTraits.batchedWith(traits);
+    if (!canReopen()) {
+      connection.pinnedBy(this);
+    }
   }
 
   @Override
@@ -283,7 +314,7 @@ class MassifStatement extends ForwardingStatement {
     beforeExecution();
     try {
       if (!connection.replay.isEnabled()) {
-        return connection.run(batchTraits, () -> call.on(delegate()));
+        return connection.run(batchTraits, () -> call.on(executing()));
       }
       return runLogged(batchTraits, batch == null ? connection.replay.newRecipe() : batch, call);
     } finally {
@@ -395,9 +426,10 @@ class MassifStatement extends ForwardingStatement {
   public void close() throws SQLException {
     if (!closed) {
       closed = true;
-      connection.statementClosed();
+      connection.statementClosed(this);
     }
     closeReplayed();
+    closeLeft();
     current.close();
   }
 

@@ -3,6 +3,7 @@ package io.massifdb.jdbc;
 import io.massifdb.jdbc.internal.SqlStates;
 import io.massifdb.jdbc.internal.session.CalledFunctions;
 import io.massifdb.jdbc.internal.session.StatementTraits;
+import io.massifdb.jdbc.internal.topology.NodeName;
 import io.massifdb.jdbc.internal.topology.SilenceWatch;
 import io.massifdb.jdbc.internal.url.DriverOption;
 import io.massifdb.jdbc.internal.url.HostAddress;
@@ -11,6 +12,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.core.BaseConnection;
 
 /// The physical connection of the moment, and the rules by which it is exchanged for another; the
 /// table of [MassifConnection] says what they amount to. Used by one thread at a time; only [#end]
@@ -24,6 +26,7 @@ final class PhysicalLink {
   private final boolean failover;
   private final boolean retryReads;
   private final boolean askFate;
+  private final SpareSessions spares;
   private volatile Cluster.Physical physical;
   private volatile SilenceWatch.@Nullable Session watched;
   private volatile boolean closed;
@@ -39,6 +42,13 @@ final class PhysicalLink {
     this.failover = DriverOption.FAILOVER.isTrue(url.properties());
     this.retryReads = DriverOption.RETRY_READS.isTrue(url.properties());
     this.askFate = DriverOption.ASK_FATE.isTrue(url.properties());
+    int sessions = DriverOption.NODE_CONNECTIONS.number(url.properties());
+    if (sessions < 2) {
+      throw new SQLException(
+          "property " + DriverOption.NODE_CONNECTIONS.key + " must be at least 2, not " + sessions,
+          SqlStates.INVALID_URL);
+    }
+    this.spares = new SpareSessions(sessions - 1);
     this.physical = cluster.open();
     this.watched = cluster.watch(physical, this::isReplaceable);
   }
@@ -111,6 +121,7 @@ final class PhysicalLink {
     }
     closed = true;
     stopWatching();
+    spares.close();
     cluster.leave();
     return physical.connection();
   }
@@ -161,15 +172,25 @@ final class PhysicalLink {
     return fresh;
   }
 
+  /// Whether the session is idle, and nothing is lost if another takes its place.
+  boolean canMove() {
+    return !closed && isReplaceable() && !transactionLost && physical.isOpen() && !inTransaction();
+  }
+
+  /// Null when the server has not said which node it is.
+  @Nullable NodeName node() {
+    return physical.node();
+  }
+
+  boolean isAlive() {
+    return physical.isOpen();
+  }
+
   /// Moves an idle session to a better node, if there is one and nothing is lost by the move. The
   /// caller has no open statement.
   void moveIfBetter() {
     Cluster.Physical current = physical;
-    if (closed
-        || !isReplaceable()
-        || transactionLost
-        || !current.isOpen()
-        || ServerTransaction.isOpen(current)) {
+    if (!canMove()) {
       return;
     }
     Cluster.Physical fresh = cluster.better(current, true, state::restore);
@@ -179,6 +200,93 @@ final class PhysicalLink {
       if (closed) {
         fresh.discard(); // Another thread has closed the old one meanwhile.
       }
+    }
+  }
+
+  /// Moves to a tenant's node, unless that takes no connections or one session too many. The caller
+  /// has checked [#canMove].
+  ///
+  /// @param reuses whether a spare session may take over, with what routines have left in it
+  /// @param keeps whether the present session becomes a spare one
+  void moveTo(NodeName node, boolean reuses, boolean keeps) {
+    HostAddress address = node.equals(physical.node()) ? null : cluster.addressOf(node);
+    if (address == null) {
+      return;
+    }
+    var left = new SpareSessions.Spare(physical, watched, usedNanos, state.variables.version());
+    SpareSessions.Spare spare = spares.take(node);
+    if (spare != null && !(reuses && resume(spare))) {
+      use(left);
+      spare.close();
+      spare = null;
+    }
+    if (spare != null || (spares.hasRoom() && logIn(node, address))) {
+      if (keeps) {
+        spares.add(left);
+      } else {
+        left.close();
+      }
+    }
+    if (closed) {
+      // Another thread has closed the link meanwhile, and may have seen either session.
+      stopWatching();
+      physical.discard();
+    }
+  }
+
+  private boolean resume(SpareSessions.Spare spare) {
+    use(spare);
+    try {
+      return request(() -> {
+        state.resume(spare.physical().connection(), spare.settingsVersion());
+        return true;
+      });
+    } catch (SQLException e) {
+      return false; // It is dead or refuses a setting, and a new session tells which.
+    }
+  }
+
+  private boolean logIn(NodeName node, HostAddress address) {
+    Cluster.Physical fresh = cluster.at(node, address, physical, state::restore);
+    if (fresh != null) {
+      physical = fresh;
+      watched = cluster.watch(fresh, this::isReplaceable);
+      usedNanos = System.nanoTime();
+    }
+    return fresh != null;
+  }
+
+  private void use(SpareSessions.Spare session) {
+    physical = session.physical();
+    watched = session.watched();
+    usedNanos = session.usedNanos();
+    cluster.uses(physical);
+  }
+
+  void closeIdleSpares() {
+    spares.closeIdle();
+  }
+
+  /// Runs a query of the driver's own between two transactions of the application.
+  <T> T aside(Question<Connection, T> question) throws SQLException {
+    BaseConnection connection = physical.connection();
+    try {
+      return request(() -> {
+        connection.setAutoCommit(true);
+        try {
+          return question.of(connection);
+        } finally {
+          if (physical.isOpen()) {
+            connection.setAutoCommit(state.autoCommit);
+            cluster.heardFrom(physical);
+          }
+        }
+      });
+    } catch (SQLException e) {
+      if (isLoss(e)) {
+        dropPhysical();
+      }
+      throw e;
     }
   }
 

@@ -40,24 +40,42 @@ final class SessionState {
   }
 
   void restore(BaseConnection connection) throws SQLException {
-    if (timeoutExecutor != null) {
-      connection.setNetworkTimeout(timeoutExecutor, networkTimeoutMillis);
-    }
-    if (readOnly != null) {
-      connection.setReadOnly(readOnly);
-    }
+    restoreProperties(connection);
     if (isolation != null) {
       connection.setTransactionIsolation(isolation);
     }
     for (Map.Entry<String, String> entry : clientInfo.entrySet()) {
       connection.setClientInfo(entry.getKey(), entry.getValue());
     }
+    // After the setters, whose values a later SET or RESET has replaced.
+    variables.restore(connection);
+    connection.setAutoCommit(autoCommit);
+  }
+
+  /// Brings a session up to date that was put aside at this version of the settings. That takes no
+  /// round trip unless they have changed since.
+  void resume(BaseConnection connection, long settingsVersion) throws SQLException {
+    if (settingsVersion == variables.version()) {
+      restoreProperties(connection);
+      connection.setAutoCommit(autoCommit);
+    } else {
+      connection.setAutoCommit(true);
+      restore(connection);
+    }
+    connection.clearWarnings();
+  }
+
+  /// Restores what PgJDBC keeps on the client.
+  private void restoreProperties(BaseConnection connection) throws SQLException {
+    if (timeoutExecutor != null) {
+      connection.setNetworkTimeout(timeoutExecutor, networkTimeoutMillis);
+    }
+    if (readOnly != null) {
+      connection.setReadOnly(readOnly);
+    }
     if (typeMap != null) {
       connection.setTypeMap(typeMap);
     }
-    // After the setters, whose values a later SET or RESET has replaced.
-    variables.restore(connection);
     connection.setHoldability(holdability);
-    connection.setAutoCommit(autoCommit);
   }
 }

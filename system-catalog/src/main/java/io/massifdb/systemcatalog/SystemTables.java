@@ -47,6 +47,7 @@ import io.massifdb.systemcatalog.informationschema.InformationTriggers;
 import io.massifdb.systemcatalog.informationschema.InformationTypeDescriptors;
 import io.massifdb.systemcatalog.informationschema.InformationTypes;
 import io.massifdb.systemcatalog.informationschema.InformationViews;
+import io.massifdb.systemcatalog.partition.MassifTenantGroups;
 import io.massifdb.systemcatalog.partition.PartitionCatalog;
 import io.massifdb.systemcatalog.pgcatalog.PgAggregate;
 import io.massifdb.systemcatalog.pgcatalog.PgAmop;
@@ -266,6 +267,7 @@ public final class SystemTables implements SystemRelations {
         new MassifStorageKeys(),
         new MassifHotRanges(),
         new MassifZones(),
+        new MassifTenantGroups(),
         new MassifPlacementViolations(),
         new MassifClusterSettings(),
         new MassifMetrics(),

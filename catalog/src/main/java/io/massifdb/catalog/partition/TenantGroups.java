@@ -129,15 +129,12 @@ public final class TenantGroups {
     return fits;
   }
 
-  /// Returns the roots of a database by the name of their set. It looks at all the database's
-  /// tables.
+  /// Returns the roots of a database by the name of their set.
   public static SortedMap<String, List<TableDescriptor>> sets(
       CatalogSnapshot catalog, long databaseId) {
     SortedMap<String, List<TableDescriptor>> sets = new TreeMap<>();
-    for (TableDescriptor table : catalog.tables(databaseId)) {
-      if (!table.tenancy().groupName().isEmpty()) {
-        sets.computeIfAbsent(table.tenancy().groupName(), _ -> new ArrayList<>()).add(table);
-      }
+    for (TableDescriptor table : catalog.tenantRoots(databaseId)) {
+      sets.computeIfAbsent(table.tenancy().groupName(), _ -> new ArrayList<>()).add(table);
     }
     return sets;
   }

@@ -38,6 +38,7 @@ import io.massifdb.server.metrics.DiskWatch;
 import io.massifdb.server.metrics.Polled;
 import io.massifdb.server.metrics.SlotCounts;
 import io.massifdb.server.placement.CatalogPlacements;
+import io.massifdb.server.placement.Leaseholders;
 import io.massifdb.sqlengine.session.services.SqlServices;
 import io.massifdb.sqlengine.state.DefaultIsolation;
 import io.massifdb.sqlengine.state.monitor.ClusterBackends;
@@ -288,6 +289,10 @@ public final class Node implements ClusterService, AutoCloseable {
 
   public RelationSizes sizes() {
     return new RelationSizes(storage.sender);
+  }
+
+  Leaseholders leaseholders() {
+    return new Leaseholders(storage.sender, storage.addresses::all);
   }
 
   public NodeCondition condition() {

@@ -136,7 +136,8 @@ final class NodeSystemState implements SystemState {
             node::status,
             node.catalog()::latest,
             node.placements(),
-            () -> node.settings().get(StoreSettings.GC_TTL)));
+            () -> node.settings().get(StoreSettings.GC_TTL),
+            node.leaseholders()));
   }
 
   /// A node of an earlier release registers no locality, but tells its zone.

@@ -23,11 +23,17 @@ public record NodePlacementState(
     Supplier<StatusReport> status,
     Supplier<CatalogSnapshot> catalogs,
     CatalogPlacements placements,
-    Supplier<Duration> gcTtl)
+    Supplier<Duration> gcTtl,
+    Leaseholders leaseholders)
     implements PlacementState {
   @Override
   public Duration usualGcTtl() {
     return gcTtl.get();
+  }
+
+  @Override
+  public @Nullable Leaseholder leaseholderOf(Key key) {
+    return leaseholders.of(key);
   }
 
   @Override

@@ -49,6 +49,7 @@ public class SecureDiscoveryTest {
         while (nodeOf(a) == nodeOf(b)) {
           Thread.sleep(20);
         }
+        meetAtTheNodeOfTheirTenant(a, b);
       }
       String strict = "localhost" + rest + "&sslhostnameverifier=" + OnlyLocalhost.class.getName();
       try (Connection a = connect(strict);
@@ -65,6 +66,19 @@ public class SecureDiscoveryTest {
         audit.append(Files.readString(file));
       }
       assertThat(audit).contains("login").doesNotContain("massif-probe");
+    }
+  }
+
+  private static void meetAtTheNodeOfTheirTenant(Connection a, Connection b) throws Exception {
+    try (Statement statement = a.createStatement()) {
+      statement.execute(
+          "CREATE TABLE t (k int) PARTITION BY LIST (k) WITH (tenant_group = 'shop');"
+              + " CREATE TABLE t1 PARTITION OF t DEFAULT");
+    }
+    a.setClientInfo("massif.tenant", "1");
+    b.setClientInfo("massif.tenant", "1");
+    while (nodeOf(a) != nodeOf(b)) {
+      Thread.sleep(20);
     }
   }
 

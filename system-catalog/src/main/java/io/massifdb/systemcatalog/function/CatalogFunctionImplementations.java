@@ -36,6 +36,7 @@ import io.massifdb.systemcatalog.definition.TriggerTexts;
 import io.massifdb.systemcatalog.extension.ExtensionCatalog;
 import io.massifdb.systemcatalog.partition.PartitionCatalog;
 import io.massifdb.systemcatalog.partition.PartitionTexts;
+import io.massifdb.systemcatalog.partition.TenantNodes;
 import io.massifdb.systemcatalog.pgcatalog.PgCollation;
 import io.massifdb.systemcatalog.pgcatalog.PgDatabase;
 import io.massifdb.systemcatalog.pgcatalog.PgDescription;
@@ -145,6 +146,8 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
               .map(it -> new RecordValue(List.of(SqlType.OID), List.of(it.id())))
               .toList();
       case "massif_ranges_of" -> RelationRanges.of(oid(arguments, 0), database);
+      case "massif_tenant_node" ->
+          TenantNodes.of((String) arguments.get(0), (String) arguments.get(1), database, this);
       case "pg_get_publication_tables" -> PublicationCatalog.tablesOf(text(arguments, 0), database);
       case "pg_partition_tree" -> PartitionCatalog.tree(oid(arguments, 0), database);
       case "pg_partition_ancestors" ->

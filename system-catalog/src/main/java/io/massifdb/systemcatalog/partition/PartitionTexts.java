@@ -51,8 +51,11 @@ public final class PartitionTexts {
     if (parent == null) {
       return null;
     }
+    return bound(parent, id, new Naming(database.state().values(), names));
+  }
+
+  static String bound(TableDescriptor parent, long id, EvaluationContext session) {
     List<SqlType> types = PartitionScheme.of(parent).types();
-    EvaluationContext session = new Naming(database.state().values(), names);
     return switch (parent.partitioning().boundOf(id)) {
       case PartitionBound.Default _ -> "DEFAULT";
       case PartitionBound.In in ->
@@ -67,8 +70,9 @@ public final class PartitionTexts {
     };
   }
 
-  /// Writes values in the session's styles, and `reg*` values as its names of their objects.
-  private record Naming(EvaluationContext styles, CatalogFunctionPort catalog)
+  /// Reads and writes values in the session's styles, and `reg*` values as its names of their
+  /// objects.
+  record Naming(EvaluationContext styles, CatalogFunctionPort catalog)
       implements EvaluationContext {
     @Override
     public Zone timeZone() {

@@ -218,6 +218,16 @@ public final class CatalogFunctionSignatures {
         .with(Flag.STABLE, Flag.GATEWAY_ONLY)
         .since(FormatFeature.TOOL_FUNCTIONS);
     registry
+        .laxRows(
+            "massif_tenant_node(text,text) record",
+            (a, site) ->
+                site.context()
+                    .catalog()
+                    .rows("massif_tenant_node", Arrays.asList(a.clone()))
+                    .iterator())
+        .with(Flag.STABLE, Flag.GATEWAY_ONLY)
+        .since(FormatFeature.TENANT_GROUPS);
+    registry
         .rows(
             "pg_partition_ancestors(regclass) regclass",
             (a, site) ->

@@ -32,6 +32,13 @@ public final class SessionVariables {
   /// Whether such a change may have been committed.
   private boolean unknown;
 
+  private long version;
+
+  /// Changes whenever a session that was like this one may no longer be.
+  public long version() {
+    return version;
+  }
+
   public void sent(SessionEffects effects) {
     if (effects.changesSettings()) {
       names.addAll(effects.names());
@@ -43,6 +50,7 @@ public final class SessionVariables {
   public void setByDriver(String name) {
     names.add(name);
     values.remove(name);
+    version++;
   }
 
   public void mayHaveCommitted() {
@@ -60,7 +68,9 @@ public final class SessionVariables {
       return;
     }
     try {
-      values = read(connection);
+      Map<String, String> now = read(connection);
+      version += now.equals(values) ? 0 : 1;
+      values = now;
       stale = false;
       unknown = false;
     } catch (SQLException e) {
@@ -69,7 +79,7 @@ public final class SessionVariables {
     }
   }
 
-  /// Makes a new session in autocommit mode like the old one, or throws.
+  /// Makes another session in autocommit mode like the old one, or throws.
   public void restore(BaseConnection connection) throws SQLException {
     if (!values.isEmpty()) {
       Map<String, String> fresh = read(connection);

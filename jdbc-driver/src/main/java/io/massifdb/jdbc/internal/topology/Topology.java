@@ -46,6 +46,7 @@ public final class Topology {
   private long emptyNanos;
   private boolean warnedOfZone;
   private final ReportedHome home = new ReportedHome();
+  private final TenantRoutes tenants = new TenantRoutes(System::nanoTime);
   private volatile String lastReport = "";
   private final SilenceWatch watch = new SilenceWatch(this::witnessesOf);
 
@@ -161,6 +162,10 @@ public final class Topology {
     return watch;
   }
 
+  public TenantRoutes tenants() {
+    return tenants;
+  }
+
   /// Returns the addresses at which to ask about a node, the most promising first.
   private synchronized List<HostAddress> witnessesOf(NodeName suspect) {
     Stream<HostAddress> discovered =
@@ -268,6 +273,29 @@ public final class Topology {
     usable(now).forEach(node -> order.add(node.address));
     nodes.values().stream().filter(KnownNode::isWorthTrying).forEach(n -> order.add(n.address));
     return order.stream().distinct().toList();
+  }
+
+  /// Returns the address of a node that takes connections, or null. The first caller waits for the
+  /// node's probe, so that the first transactions of a process find their nodes too.
+  public @Nullable HostAddress addressOf(int id, Properties way) {
+    KnownNode node;
+    NodeProbe running;
+    synchronized (this) {
+      node = nodes.get(id);
+      if (node == null || node.isUsable(System.nanoTime())) {
+        return node == null ? null : node.address;
+      }
+      probe(way);
+      running = node.probe;
+      if (running == null || node.awaited) {
+        return null;
+      }
+      node.awaited = true;
+    }
+    await(List.of(running));
+    synchronized (this) {
+      return node.isUsable(System.nanoTime()) ? node.address : null;
+    }
   }
 
   /// Whether the seat's node is shutting down, being decommissioned or cut off from the others.

@@ -44,6 +44,22 @@ public enum DriverOption {
           + " another"),
   PREFER_HOME(
       "massif.preferHome", "false", "Fill the home node of the database first, while it has one"),
+  TENANT(
+      "massif.tenant",
+      "",
+      "Send transactions to the node of this tenant, unless setClientInfo names another"),
+  TENANT_GROUP(
+      "massif.tenantGroup",
+      "",
+      "The tenant_group of the tenant's tables, if the database has more than one"),
+  NODE_CONNECTIONS(
+      "massif.nodeConnections",
+      "8",
+      "One connection keeps sessions at no more than this many nodes of its tenants; at least 2"),
+  TENANT_CACHE_MILLIS(
+      "massif.tenantCacheMillis",
+      "5000",
+      "How long the driver relies on an answer about the node of a tenant's group"),
   CONNECT_STAGGER_MILLIS(
       "massif.connectStaggerMillis",
       "250",

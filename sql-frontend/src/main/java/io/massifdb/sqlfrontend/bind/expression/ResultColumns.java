@@ -35,6 +35,7 @@ public final class ResultColumns {
               "range_id int8, start_key text, end_key text, leaseholder int8, replicas int8[],"
                   + " size_bytes int8, reads_per_second float8, writes_per_second float8,"
                   + " state text"),
+          entry("massif_tenant_node", "group_id int8, node_id int8, sql_address text"),
           entry(
               "massif_row_versions",
               "committed_at timestamptz, just_before timestamptz, operation text, old_row jsonb,"
