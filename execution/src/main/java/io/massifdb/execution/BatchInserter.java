@@ -103,7 +103,7 @@ public final class BatchInserter {
       return new PartitionedWriteOperator(
           routed,
           rows,
-          new LeafWriters(new OperatorFactory(context)),
+          new LeafWriters(new OperatorFactory(context), context.references()),
           new ChangedRows(context),
           Executor::findsRow,
           context);

@@ -177,7 +177,8 @@ public final class OperatorFactory implements OperatorBuilder {
       case KeyLookup lookup -> new KeyLookupOperator(lookup, input(lookup), context.data(), scope);
       case PhysicalPlan.LockRows lock -> lockRows(lock);
       case PhysicalPlan.Append append ->
-          appended(append, new ChosenPartitions(append, this::create, scope), append.mergeKeys());
+          appended(
+              append, new ChosenPartitions(append, this::partition, scope), append.mergeKeys());
       case PhysicalPlan.PartitionedWrite write -> partitionedWrite(write);
       case SystemTableScan scan -> new SystemTableOperator(scan, context, scope);
       case FunctionScan scan -> new FunctionScanOperator(scan, scope);
@@ -227,6 +228,11 @@ public final class OperatorFactory implements OperatorBuilder {
       case Delete delete ->
           new DeleteOperator(delete, create(delete.input()), targets(delete), context);
     };
+  }
+
+  private Operator partition(PhysicalPlan read) {
+    context.partitions().read(read);
+    return create(read);
   }
 
   private Operator incremental(PhysicalPlan.Incremental plan, UnaryOperator<Operator> operation) {
@@ -331,11 +337,16 @@ public final class OperatorFactory implements OperatorBuilder {
       if (isInMerge() && context.isRowByRow(plan)) {
         mergedLeaves = plan.leaves().keySet();
       }
-      plan.targets().forEach(target -> changed.addWriter(target.table(), part));
+      changed.addWriter(plan.leaves().keySet(), part);
       context.references().checkAtEnd(plan.table().tableId());
     }
     return new PartitionedWriteOperator(
-        plan, create(plan.input()), new LeafWriters(this), changed, Executor::findsRow, context);
+        plan,
+        create(plan.input()),
+        new LeafWriters(this, context.references()),
+        changed,
+        Executor::findsRow,
+        context);
   }
 
   private TargetRows targets(PhysicalPlan.Mutation plan) {

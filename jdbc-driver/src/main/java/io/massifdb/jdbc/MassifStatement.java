@@ -11,8 +11,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// A statement that outlives its physical connection. It remembers how it was opened and
-/// configured, and reopens itself when the connection is replaced. The results of its last execution
-/// stay with the old connection.
+/// configured, and reopens itself when the connection is replaced. The results of its last
+/// execution stay with the old connection.
 class MassifStatement extends ForwardingStatement {
   private static final String CLOSE_ON_COMPLETION = "closeOnCompletion";
 

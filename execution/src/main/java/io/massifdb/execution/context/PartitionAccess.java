@@ -3,11 +3,16 @@ package io.massifdb.execution.context;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.ReferenceCheck;
+import java.util.Set;
+import java.util.function.Function;
 
-/// Locks the partitions and referenced tables that a statement finds only while it writes its rows.
+/// Locks the partitions and referenced tables that a statement finds only while it runs.
 public interface PartitionAccess {
   /// For plans that have all their locks from the start.
   PartitionAccess LOCKED = new PartitionAccess() {};
+
+  /// Makes sure that a partition is locked before this input of an `Append` reads it.
+  default void read(PhysicalPlan partition) {}
 
   /// Locks a partition before rows are routed to it. Returns the given write, or a new plan if the
   /// partition changed before it was locked.
@@ -23,7 +28,14 @@ public interface PartitionAccess {
 
   /// Locks the table that a foreign key refers to, and returns the check for its current
   /// definition. Fails with 55P03 if it would have to wait and `waits` is false.
-  default ReferenceCheck lockParent(TableLayout child, ReferenceCheck check, boolean waits) {
+  ///
+  /// @param partitions gives the partitions in which a check looks for the keys; they are locked
+  ///   too
+  default ReferenceCheck lockParent(
+      TableLayout child,
+      ReferenceCheck check,
+      Function<ReferenceCheck, Set<Long>> partitions,
+      boolean waits) {
     return check;
   }
 

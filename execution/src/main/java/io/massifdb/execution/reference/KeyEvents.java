@@ -119,16 +119,20 @@ public final class KeyEvents implements AutoCloseable {
           data.requirePresent(List.copyOf(wanted.keySet()), i -> keep.accept(firstRows.get(i)));
         };
     try {
-      if (spool == null) {
-        search.accept(recentRows());
-      } else {
-        spooled().forEach(search);
-      }
+      forEach(search);
       return orphans;
     } catch (RuntimeException | Error e) {
       try (orphans) {
         throw e;
       }
+    }
+  }
+
+  public void forEach(Consumer<Batch> action) {
+    if (spool == null) {
+      action.accept(recentRows());
+    } else {
+      spooled().forEach(action);
     }
   }
 

@@ -5,8 +5,10 @@ import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
 import io.massifdb.kvapi.Key;
+import io.massifdb.planner.plan.PartitionedKey;
 import io.massifdb.planner.plan.ReferenceCheck;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -36,10 +38,7 @@ public final class ParentKeys {
     Map<Key, Integer> wanted = new TreeMap<>();
     for (int i = 0; i < rows.size(); i++) {
       if (!unchanged.test(i) && nulls(check, rows, i) == 0) {
-        List<@Nullable Object> key = new ArrayList<>();
-        for (Vector value : values) {
-          key.add(value.get(rows.row(i)));
-        }
+        List<@Nullable Object> key = valuesOf(values, rows.row(i));
         if (key.contains(null)) {
           hopeless.accept(i);
         } else {
@@ -48,6 +47,35 @@ public final class ParentKeys {
       }
     }
     return wanted;
+  }
+
+  /// The partitions in which the keys of the rows belong, each with the first such row, in the
+  /// order of those rows. Empty unless the referenced table is partitioned.
+  public static Map<Long, Integer> partitions(
+      ReferenceCheck check, Batch rows, IntPredicate unchanged, EvaluationContext evaluation) {
+    PartitionedKey partitions = check.partitions();
+    if (partitions == null) {
+      return Map.of();
+    }
+    Vector[] values = new Expressions(check.values()).evaluate(rows, evaluation);
+    Map<Long, Integer> found = new LinkedHashMap<>();
+    for (int i = 0; i < rows.size(); i++) {
+      if (!unchanged.test(i)) {
+        List<@Nullable Object> key = valuesOf(values, rows.row(i));
+        if (!key.contains(null)) {
+          found.putIfAbsent(partitions.tableOf(key), i);
+        }
+      }
+    }
+    return found;
+  }
+
+  private static List<@Nullable Object> valuesOf(Vector[] values, int row) {
+    List<@Nullable Object> key = new ArrayList<>();
+    for (Vector value : values) {
+      key.add(value.get(row));
+    }
+    return key;
   }
 
   /// Counts the NULLs in the referencing columns of a row.

@@ -63,6 +63,11 @@ public final class ReferenceEvents implements AutoCloseable {
     return session.lastWriteTo(tableId) > writesBefore;
   }
 
+  /// Tells enclosing statements of a partition that this one has reached only as it ran.
+  public void willWrite(long tableId) {
+    session.noteWrite(tableId, writesBefore);
+  }
+
   public TriggerSession session() {
     return session;
   }

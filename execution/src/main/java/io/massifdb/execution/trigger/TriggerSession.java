@@ -35,6 +35,9 @@ public interface TriggerSession {
     return 0;
   }
 
+  /// Records a write of the statement that began at this value of [#writes].
+  default void noteWrite(long tableId, long began) {}
+
   /// Returns the value of [#writes] after the last write to this table, or some later value.
   default long lastWriteTo(long tableId) {
     return 0;

@@ -7,7 +7,9 @@ import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Keys;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -21,7 +23,10 @@ public final class ChangedRows implements AutoCloseable {
   private final ExecutionContext context;
   private final Map<Long, Object> firstWriters = new TreeMap<>();
   private final Set<Long> tracked = new TreeSet<>();
+  private final List<PartitionWriter> partitionWriters = new ArrayList<>();
   private @Nullable KeySet keys;
+
+  private record PartitionWriter(Set<Long> leaves, Object part) {}
 
   public ChangedRows(ExecutionContext context) {
     this.context = context;
@@ -38,13 +43,33 @@ public final class ChangedRows implements AutoCloseable {
     }
   }
 
+  /// Like `addWriter`, for a part that may write to any of these partitions.
+  public void addWriter(Set<Long> leaves, Object part) {
+    partitionWriters.add(new PartitionWriter(leaves, part));
+  }
+
   /// Keeps the table's keys even if only one part writes to it.
   public void track(TableLayout table) {
     tracked.add(table.tableId());
   }
 
   boolean tracks(TableLayout table) {
-    return tracked.contains(table.tableId());
+    return tracked.contains(table.tableId())
+        || (!partitionWriters.isEmpty() && hasSeveralWriters(table.tableId()));
+  }
+
+  @SuppressWarnings("ReferenceEquality") // equal plans are different parts
+  private boolean hasSeveralWriters(Long tableId) {
+    Object first = firstWriters.get(tableId);
+    for (PartitionWriter writer : partitionWriters) {
+      if (writer.leaves.contains(tableId)) {
+        if (first != null && first != writer.part) {
+          return true;
+        }
+        first = writer.part;
+      }
+    }
+    return false;
   }
 
   void add(TableLayout table, @Nullable Object[] row) {

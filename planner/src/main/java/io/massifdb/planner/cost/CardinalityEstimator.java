@@ -61,6 +61,10 @@ public final class CardinalityEstimator {
     this.origins = new ColumnOrigins(statistics);
   }
 
+  public Statistics statistics() {
+    return statistics;
+  }
+
   public double rows(PhysicalPlan plan) {
     if (plan instanceof PhysicalPlan.Leaf) {
       return compute(plan);
@@ -107,10 +111,7 @@ public final class CardinalityEstimator {
               rows(join.right()),
               share(join.condition(), bothColumns(join)));
       case PhysicalPlan.Append append ->
-          Math.max(
-              1,
-              append.inputs().stream().mapToDouble(this::rows).sum()
-                  / (append.single() ? Math.max(1, append.inputs().size()) : 1));
+          Math.max(1, append.inputs().stream().mapToDouble(this::rows).sum() * append.readShare());
       case Apply apply ->
           rows(apply.left())
               * (apply.kind().outputsBothSides()

@@ -102,8 +102,13 @@ public final class PlanCosts {
       case Window window -> grouped(window, sorting(window) + JoinCosts.BUILD);
       case Aggregate aggregate -> grouped(aggregate, JoinCosts.BUILD);
       case PhysicalPlan.Append append when append.single() ->
-          share(sideBySide(append), 1.0 / Math.max(1, append.inputs().size()));
-      case PhysicalPlan.Append append -> appended(append, append.mergeKeys());
+          share(sideBySide(append), append.readShare());
+      case PhysicalPlan.Append append -> {
+        Cost all = appended(append, append.mergeKeys());
+        yield append.mergeKeys().isEmpty()
+            ? new Cost(all.startup(), Math.max(all.startup(), all.total() * append.readShare()))
+            : share(all, append.readShare());
+      }
       case SetOperation union when union.kind() == SetOperation.Kind.UNION ->
           appended(union, union.mergeKeys()).plus(0, union.all() ? 0 : rows(union));
       case SetOperation operation -> Cost.blocking(sideBySide(operation).total() + rows(operation));

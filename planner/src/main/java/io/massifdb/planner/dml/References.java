@@ -79,7 +79,7 @@ public final class References {
                         old.columns(),
                         it -> child.columns().get(it).type(),
                         parent,
-                        (table, index) -> new PartitionedKey(catalog, table, index))));
+                        (table, index) -> PartitionedKey.lazy(catalog, table, index))));
   }
 
   /// The check of rows that consist of the referencing columns alone.
@@ -93,7 +93,7 @@ public final class References {
                 IntStream.range(0, types.size()).boxed().toList(),
                 types::get,
                 parent,
-                (table, index) -> new PartitionedKey(catalog, table, index)));
+                (table, index) -> PartitionedKey.lazy(catalog, table, index)));
   }
 
   private static Optional<ReferenceCheck> check(

@@ -8,11 +8,12 @@ import io.massifdb.planner.algebra.EqualValues;
 import io.massifdb.planner.plan.ExpressionTree;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Derives conditions from the equalities between columns of inner joins.
+/// Derives conditions from the equalities between columns of joins.
 public final class Equivalences {
   private Equivalences() {}
 
@@ -23,32 +24,69 @@ public final class Equivalences {
     Set<Expression> known = new HashSet<>(conjuncts);
     Set<Expression> redundant = new HashSet<>();
     for (int i = 0; i < all.size(); i++) {
-      if (!(all.get(i) instanceof Call call) || !isEquality(call)) {
+      Fixed fixed = Fixed.by(all.get(i));
+      if (fixed == null) {
         continue;
       }
-      int side = call.arguments().getFirst() instanceof Column ? 0 : 1;
-      Expression value = call.arguments().get(1 - side);
-      if (!(call.arguments().get(side) instanceof Column column)
-          || ExpressionTree.hasColumns(value)
-          || ExpressionTree.isVolatile(value)) {
-        continue;
-      }
+      Column column = fixed.column();
       for (Expression conjunct : conjuncts) {
         Column other = equalColumn(conjunct, column);
         if (other == null) {
           continue;
         }
-        Expression implied = ExpressionTree.mapColumns(call, _ -> other.index());
+        Expression implied = fixed.of(other);
         if (known.add(implied)) {
           all.add(implied);
         }
-        if (LookupPaths.isFixedValue(value, column.type()) && KeyCodec.isSupported(column.type())) {
+        if (LookupPaths.isFixedValue(fixed.value(), column.type())
+            && KeyCodec.isSupported(column.type())) {
           redundant.add(conjunct);
         }
       }
     }
     all.removeAll(redundant);
     return all;
+  }
+
+  /// Returns `b = 5` for each `a = 5` among `known` and `a = b` among `on`, if only `b` is among
+  /// the columns from `from` to `end`.
+  public static List<Expression> carriedInto(
+      int from, int end, List<Expression> known, List<Expression> on) {
+    Set<Expression> carried = new LinkedHashSet<>();
+    for (Expression condition : known) {
+      Fixed fixed = Fixed.by(condition);
+      if (fixed == null || ExpressionTree.touchesOnly(fixed.column(), from, end)) {
+        continue;
+      }
+      for (Expression conjunct : on) {
+        Column other = equalColumn(conjunct, fixed.column());
+        if (other != null && ExpressionTree.touchesOnly(other, from, end)) {
+          carried.add(fixed.of(other));
+        }
+      }
+    }
+    return List.copyOf(carried);
+  }
+
+  /// A condition that a column equals a value which is the same for all rows.
+  private record Fixed(Call call, Column column, Expression value) {
+    static @Nullable Fixed by(Expression condition) {
+      if (!(condition instanceof Call call) || !isEquality(call)) {
+        return null;
+      }
+      int side = call.arguments().getFirst() instanceof Column ? 0 : 1;
+      Expression value = call.arguments().get(1 - side);
+      return call.arguments().get(side) instanceof Column column
+              && !ExpressionTree.hasColumns(value)
+              && !ExpressionTree.isVolatile(value)
+          ? new Fixed(call, column, value)
+          : null;
+    }
+
+    /// The same condition on another column.
+    Expression of(Column other) {
+      return ExpressionTree.mapColumns(call, _ -> other.index());
+    }
   }
 
   private static boolean isEquality(Call call) {

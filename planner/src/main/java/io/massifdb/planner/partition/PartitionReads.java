@@ -8,6 +8,8 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.planner.access.KeyFacts;
+import io.massifdb.planner.peek.ChosenShare;
+import io.massifdb.planner.peek.Peeking;
 import io.massifdb.planner.piece.FirstRows;
 import io.massifdb.planner.piece.Piece;
 import io.massifdb.planner.piece.RowGoals;
@@ -18,6 +20,7 @@ import io.massifdb.planner.plan.PartitionChoice;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.Pruning;
 import io.massifdb.planner.rex.TableDefinitions;
+import io.massifdb.planner.statistics.Statistics;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -37,6 +40,7 @@ import org.jspecify.annotations.Nullable;
 public final class PartitionReads {
   private final TableDefinitions definitions;
   private final RowGoals goals;
+  private final Statistics statistics;
   private final TableDescriptor table;
   private final LeafReader reader;
 
@@ -54,7 +58,12 @@ public final class PartitionReads {
   private record UnprunedLeaves(List<TableDescriptor> leaves, PartitionChoice choice) {}
 
   public PartitionReads(
-      TableDefinitions definitions, RowGoals goals, TableDescriptor table, LeafReader reader) {
+      TableDefinitions definitions,
+      RowGoals goals,
+      Statistics statistics,
+      TableDescriptor table,
+      LeafReader reader) {
+    this.statistics = statistics;
     this.goals = goals;
     this.definitions = definitions;
     this.table = table;
@@ -67,7 +76,15 @@ public final class PartitionReads {
 
   private UnprunedLeaves survivors(List<Expression> conditions) {
     List<TableDescriptor> leaves = new ArrayList<>();
-    return new UnprunedLeaves(leaves, choice(table, conditions, leaves));
+    PartitionChoice choice = choice(table, conditions, leaves);
+    if (choice.alternatives() > 1) {
+      Peeking.chooses(table.id(), choice, () -> Each.map(leaves, this::statisticsOf));
+    }
+    return new UnprunedLeaves(leaves, choice);
+  }
+
+  private ChosenShare.Leaf statisticsOf(TableDescriptor leaf) {
+    return new ChosenShare.Leaf(leaf, statistics.table(leaf.id()));
   }
 
   /// Returns null if the rows must be locked above, because locking the first rows of each
@@ -124,6 +141,7 @@ public final class PartitionReads {
     PartitionScheme scheme = among.scheme();
     boolean ordered =
         among.partitions().size() <= 1
+            || among.pruning().selectsOnePartition(scheme)
             || (scheme.strategy() == Partitioning.Strategy.RANGE
                 && !among.partitions().containsKey(scheme.defaultPartition())
                 && scheme.types().equals(List.of(key.type()))
@@ -209,8 +227,7 @@ public final class PartitionReads {
             readsOneLeaf(survivors.choice),
             false,
             List.of());
-    return new Piece(
-        append, positions, Math.max(1, append.single() ? rows / Math.max(1, inputs.size()) : rows));
+    return new Piece(append, positions, Math.max(1, rows * append.readShare()));
   }
 
   private static PhysicalPlan exactly(

@@ -1,15 +1,20 @@
 package io.massifdb.planner.peek;
 
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.Expression.Constant;
 import io.massifdb.expression.tree.Expression.Parameter;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.plan.ExpressionTree;
+import io.massifdb.planner.plan.PartitionChoice;
+import io.massifdb.planner.statistics.ColumnStatistics;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -36,6 +41,13 @@ public final class Peeking {
 
   /// By identity, because the planner also makes up parameters to stand for unknown values.
   private final Set<Expression> parameters = Collections.newSetFromMap(new IdentityHashMap<>(4));
+
+  /// The partitioned tables of which a run reads one partition, and their columns by the statistics
+  /// of any partition.
+  private final Set<Long> choosing = new HashSet<>();
+
+  private final IdentityHashMap<ColumnStatistics, ChosenShare.Column> chosen =
+      new IdentityHashMap<>(1);
 
   public Peeking(RunValues values) {
     this(values, true);
@@ -105,6 +117,43 @@ public final class Peeking {
     return question.estimate(current.values).orElse(guess);
   }
 
+  /// Says that each run reads one of the table's partitions. From now on a share of any of them is
+  /// that of the partition which the run reads. For a table that is read twice, the first call
+  /// counts.
+  public static void chooses(
+      long tableId, PartitionChoice choice, Supplier<List<ChosenShare.Leaf>> statistics) {
+    if (!CURRENT.isBound() || !CURRENT.get().isPlanning || !CURRENT.get().choosing.add(tableId)) {
+      return;
+    }
+    Peeking current = CURRENT.get();
+    List<ChosenShare.Leaf> leaves = statistics.get();
+    // The plan keeps the test, which therefore must not hold on to the values of this run.
+    Set<Expression> real = current.parameters;
+    var partitions = new ChosenShare.Partitions(choice, leaves, it -> isComputable(it, real));
+    Map<String, ChosenShare.Column> columns = new HashMap<>();
+    for (ChosenShare.Leaf leaf : leaves) {
+      for (ColumnDescriptor column : leaf.table().publicColumns()) {
+        ColumnStatistics own = leaf.statistics().column(column.id());
+        if (own != null) {
+          current.chosen.put(
+              own,
+              columns.computeIfAbsent(
+                  column.name(), name -> new ChosenShare.Column(partitions, name, own)));
+        }
+      }
+    }
+  }
+
+  private double estimate(ChosenShare question) {
+    note(question);
+    Double known = shares.get(question);
+    if (known == null) {
+      known = question.estimate(values);
+      shares.put(question, known);
+    }
+    return known;
+  }
+
   public static double share(ColumnShare question) {
     boolean varies = false;
     for (Expression input : question.inputs()) {
@@ -114,7 +163,10 @@ public final class Peeking {
       return question.estimate(RunValues.NONE::of);
     }
     Peeking current = CURRENT.get();
-    return current.shares.computeIfAbsent(question, _ -> current.estimate(question));
+    ChosenShare.Column column = current.chosen.get(question.column());
+    return column != null && current.mayComputeAll(question)
+        ? current.estimate(column.ask(question))
+        : current.shares.computeIfAbsent(question, _ -> current.estimate(question));
   }
 
   public static double share(PatternShare question) {
@@ -123,6 +175,10 @@ public final class Peeking {
     }
     Peeking current = CURRENT.get();
     boolean varies = about(question.pattern()) != null;
+    ChosenShare.Column column = current.chosen.get(question.column());
+    if (varies && column != null) {
+      return current.estimate(column.ask(question));
+    }
     if (varies) {
       current.note(question);
     }
@@ -132,7 +188,7 @@ public final class Peeking {
 
   /// Values that cannot be computed early, such as those of an outer row, stay unknown.
   private double estimate(ColumnShare question) {
-    if (!Each.all(question.inputs(), it -> it instanceof Constant || mayCompute(it))) {
+    if (!mayComputeAll(question)) {
       return question.estimate(RunValues.NONE::of);
     }
     note(question);
@@ -147,11 +203,17 @@ public final class Peeking {
         : null;
   }
 
+  private boolean mayComputeAll(ColumnShare question) {
+    return Each.all(question.inputs(), it -> it instanceof Constant || mayCompute(it));
+  }
+
   private boolean mayCompute(Expression value) {
+    return isPlanning ? isComputable(value, parameters) : RunValues.isComputable(value);
+  }
+
+  private static boolean isComputable(Expression value, Set<Expression> parameters) {
     return RunValues.isComputable(value)
-        && !(isPlanning
-            && ExpressionTree.any(
-                value, it -> it instanceof Parameter && !parameters.contains(it)));
+        && !ExpressionTree.any(value, it -> it instanceof Parameter && !parameters.contains(it));
   }
 
   private void note(Question question) {

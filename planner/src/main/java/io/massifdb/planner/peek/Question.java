@@ -7,7 +7,8 @@ import java.util.OptionalDouble;
 
 /// A question of the planner about the values of a run. An answer identifies a class of values, so
 /// that many runs give the same one.
-public sealed interface Question permits Question.Truth, Question.Count, ColumnShare, PatternShare {
+public sealed interface Question
+    permits Question.Truth, Question.Count, ColumnShare, PatternShare, ChosenShare {
   /// The answer where a value is missing, or its computation fails.
   int UNKNOWN = Integer.MIN_VALUE;
 

@@ -10,6 +10,14 @@ public sealed interface PartitionChoice {
   /// Adds the numbers of the inputs that these values do not prune, in the order of their bounds.
   void addTo(List<Integer> inputs, Pruning.Values values);
 
+  /// The number of the table's own partitions if each run reads just one of them, as when a
+  /// parameter names the tenant; otherwise 1.
+  default int alternatives() {
+    return this instanceof Among among && among.pruning().selectsOnePartition(among.scheme())
+        ? among.partitions().size()
+        : 1;
+  }
+
   /// A table that stores rows.
   record Input(int number) implements PartitionChoice {
     @Override

@@ -10,7 +10,10 @@ import io.massifdb.catalog.partition.PartitionScheme;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -23,20 +26,50 @@ public final class PartitionedKey {
   /// The positions of the partition key's columns within the unique key.
   private final List<Integer> places;
 
-  /// In the order of the scheme.
-  private final List<PartitionedKey> partitions;
+  /// By their numbers in the scheme.
+  private final IntFunction<PartitionedKey> partitions;
 
+  /// Looks up all partitions at once, as a plan must, which depends on each of them.
+  ///
   /// @param index must exist in every partition
   public PartitionedKey(CatalogSnapshot catalog, TableDescriptor table, IndexDescriptor index) {
+    this(
+        table,
+        index,
+        Each.map(
+                PartitionTree.children(catalog, table),
+                child -> new PartitionedKey(catalog, child, part(child, index)))
+            ::get);
+  }
+
+  private PartitionedKey(
+      TableDescriptor table, IndexDescriptor index, IntFunction<PartitionedKey> partitions) {
     this.table = table;
     this.layout = Suppliers.memoize(() -> TableLayout.of(table, "").index(index.id()));
     this.places = Each.map(table.partitioning().keyColumnIds(), index.columnIds()::indexOf);
-    this.partitions =
-        Each.map(
-            PartitionTree.children(catalog, table),
-            child ->
-                new PartitionedKey(
-                    catalog, child, PartitionTree.part(child, index.oid()).orElseThrow()));
+    this.partitions = partitions;
+  }
+
+  /// Returns a key for one statement, which looks up only the partitions that its values reach.
+  /// Confined to one thread.
+  public static PartitionedKey lazy(
+      CatalogSnapshot catalog, TableDescriptor table, IndexDescriptor index) {
+    Map<Integer, PartitionedKey> reached = new HashMap<>();
+    return new PartitionedKey(
+        table,
+        index,
+        number ->
+            reached.computeIfAbsent(
+                number,
+                _ -> {
+                  long id = table.partitioning().partitions().get(number).tableId();
+                  TableDescriptor child = catalog.table(id).orElseThrow();
+                  return lazy(catalog, child, part(child, index));
+                }));
+  }
+
+  private static IndexDescriptor part(TableDescriptor partition, IndexDescriptor ofParent) {
+    return PartitionTree.part(partition, ofParent.oid()).orElseThrow();
   }
 
   /// Returns the key that the entry would have. If no partition accepts the values, the key is in
@@ -55,6 +88,6 @@ public final class PartitionedKey {
         table.isPartitioned()
             ? PartitionScheme.of(table).route(places.stream().map(values::get).toArray())
             : PartitionScheme.NONE;
-    return partition == PartitionScheme.NONE ? this : partitions.get(partition).leafOf(values);
+    return partition == PartitionScheme.NONE ? this : partitions.apply(partition).leafOf(values);
   }
 }

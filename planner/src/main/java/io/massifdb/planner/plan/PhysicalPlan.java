@@ -162,11 +162,37 @@ public sealed interface PhysicalPlan {
       PartitionChoice choice,
       boolean single,
       boolean reverse,
-      List<SortKey> mergeKeys)
+      List<SortKey> mergeKeys,
+      boolean isReadOnly)
       implements PhysicalPlan {
+    /// Looks at the inputs once, so that no run has to.
+    public Append(
+        List<OutputColumn> columns,
+        String tableName,
+        List<PhysicalPlan> inputs,
+        PartitionChoice choice,
+        boolean single,
+        boolean reverse,
+        List<SortKey> mergeKeys) {
+      this(
+          columns,
+          tableName,
+          inputs,
+          choice,
+          single,
+          reverse,
+          mergeKeys,
+          Each.all(inputs, PhysicalPlan::isReadOnly));
+    }
+
     @Override
     public List<PhysicalPlan> children() {
       return inputs;
+    }
+
+    /// The share of the inputs that one run is expected to read.
+    public double readShare() {
+      return 1.0 / Math.max(1, single ? inputs.size() : choice.alternatives());
     }
 
     public Append reversed() {
@@ -823,6 +849,14 @@ public sealed interface PhysicalPlan {
       case PointGet get -> !get.locking().locks();
       case KeyLookup _, LockRows _ -> false;
       default -> Each.all(children(), PhysicalPlan::isReadOnly);
+    };
+  }
+
+  /// Whether [#tables] has any. It stops at the first.
+  default boolean usesTables() {
+    return switch (this) {
+      case Mutation _, IndexScan _, PointGet _, KeyLookup _, LookupJoin _, InvertedScan _ -> true;
+      default -> Each.any(children(), PhysicalPlan::usesTables);
     };
   }
 

@@ -1,5 +1,6 @@
 package io.massifdb.planner.translate;
 
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -32,6 +33,7 @@ import io.massifdb.planner.settings.PlannerSettings;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -43,6 +45,7 @@ import org.apache.calcite.rel.core.Correlate;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.jspecify.annotations.Nullable;
 
@@ -209,6 +212,15 @@ public final class JoinTranslator {
         open.add(condition);
       }
     }
+    if (narrowed != JoinKind.RIGHT && narrowed != JoinKind.FULL && hasPartitions(join.getRight())) {
+      // Otherwise the tenant that the statement names for the left side prunes nothing on the
+      // right.
+      List<Expression> known = fixedUnlessNull(join.getLeft(), 0, leftOwn);
+      rightOwn.addAll(
+          Each.filter(
+              Equivalences.carriedInto(leftWidth, width, known, open),
+              it -> !rightOwn.contains(it)));
+    }
     SortedSet<Integer> shown = ExpressionTree.withColumns(needed, above);
     if (narrowed == JoinKind.LEFT
         && shown.tailSet(leftWidth).isEmpty()
@@ -261,6 +273,40 @@ public final class JoinTranslator {
       }
     }
     return choice.best();
+  }
+
+  private static boolean hasPartitions(RelNode node) {
+    TableDescriptor table =
+        node instanceof TableScan scan ? scan.getTable().unwrap(TableDescriptor.class) : null;
+    return (table != null && table.isPartitioned())
+        || Each.any(node.getInputs(), JoinTranslator::hasPartitions);
+  }
+
+  /// Returns conditions on the rows of a node that pass those above. Each of the form `a = 5` holds
+  /// unless an outer join has made `a` NULL.
+  ///
+  /// @param offset the number of the node's first column
+  private List<Expression> fixedUnlessNull(RelNode node, int offset, List<Expression> above) {
+    List<RelNode> inputs = new ArrayList<>();
+    List<Expression> conjuncts = new ArrayList<>(above);
+    flatten(node, offset, inputs, conjuncts);
+    Set<Expression> known = new LinkedHashSet<>(Equivalences.withImplied(conjuncts));
+    int from = offset;
+    for (RelNode input : inputs) {
+      int end = from + input.getRowType().getFieldCount();
+      if (Trees.unrenamed(input) instanceof Join join
+          && !join.getJoinType().generatesNullsOnLeft()) {
+        known.addAll(fixedUnlessNull(join.getLeft(), from, List.copyOf(known)));
+        if (join.getJoinType() == JoinRelType.LEFT) {
+          List<Expression> on = new ArrayList<>();
+          addShifted(translator.conjuncts(join.getCondition(), RelTypes.types(join)), from, on);
+          int right = from + join.getLeft().getRowType().getFieldCount();
+          known.addAll(Equivalences.carriedInto(right, end, List.copyOf(known), on));
+        }
+      }
+      from = end;
+    }
+    return List.copyOf(known);
   }
 
   private static Piece truncated(Piece piece, int width) {

@@ -148,6 +148,7 @@ public final class Leaves {
         new PartitionReads(
             definitions,
             goals,
+            estimator.statistics(),
             descriptor,
             (leaf, columns, tests, locks, some) ->
                 stored(leaf, columns, tests, locks, some, false));

@@ -19,8 +19,9 @@ public record Leaseholders(RangeSender sender, Supplier<List<NodeDescriptor>> me
   /// Short, because a driver waits for the answer before a transaction that could run without it.
   private static final Duration BUDGET = Duration.ofSeconds(1);
 
-  /// The cached leaseholder alone would stay wrong for ever on a node whose clients go elsewhere for
-  /// this key. So it sends a request that only the leaseholder answers, which corrects the cache.
+  /// The cached leaseholder alone would stay wrong for ever on a node whose clients go elsewhere
+  /// for this key. So it sends a request that only the leaseholder answers, which corrects the
+  /// cache.
   @Nullable Leaseholder of(Key key) {
     List<Request> probe = List.of(new Request.Upkeep.MeasureSpan(KeySpan.of(key)));
     if (!(sender.send(null, probe, BUDGET).getFirst() instanceof Answer.Size)) {

@@ -238,7 +238,8 @@ class TenantRoutingTest {
       }
       assertThat(ask(c, "SELECT count(*) FROM t WHERE a = 'batch'")).isEqualTo("6");
       // A statement that comes back to a session takes up what it had prepared there.
-      String prepared = "SELECT count(*) FROM pg_prepared_statements WHERE statement LIKE 'INSERT%'";
+      String prepared =
+          "SELECT count(*) FROM pg_prepared_statements WHERE statement LIKE 'INSERT%'";
       assertThat(ask(c, prepared)).isEqualTo("1");
     }
   }
@@ -248,7 +249,8 @@ class TenantRoutingTest {
   void aSessionThatIsUsedAgainGetsTheSettingsAndTheRoleOfTheConnection() throws Throwable {
     String state =
         "SELECT concat_ws(' ', current_user, current_setting('app.tenant'),"
-            + " current_setting('transaction_isolation'), current_setting('transaction_read_only'))";
+            + " current_setting('transaction_isolation'),"
+            + " current_setting('transaction_read_only'))";
     try (Connection c = connect("")) {
       run(c, "SET app.tenant = 'one'; SET ROLE ann");
       c.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);

@@ -59,17 +59,14 @@ public final class DeferredChecks {
   }
 
   private void check(KeyEvents keys) {
-    if (keys.kind() == KeyEvents.Kind.MISSING) {
-      transaction.catalog().tableOfForeignKey(keys.keyOid()).stream()
-          .flatMap(it -> it.foreignKeys().stream())
-          .filter(it -> it.oid() == keys.keyOid())
-          .forEach(it -> transaction.locks().lockReferenced(it.referencedTableId(), true));
-    }
+    DeferredParents parents;
+    do {
+      parents = new DeferredParents(transaction, transaction.catalog(), statements.evaluation());
+    } while (keys.kind() == KeyEvents.Kind.MISSING && !parents.lock(keys));
     ReferentialActions actions =
         new ReferentialActions(
             statements, transaction, new StatementTriggers(statements.triggers()));
-    new DeferredParents(transaction, transaction.catalog(), statements.evaluation())
-        .narrow(keys, actions::check);
+    parents.narrow(keys, actions::check);
     // Keep the keys while there are savepoints: a rollback may undo the rows that made the check
     // pass.
     if (transaction.savepoints().isEmpty()) {

@@ -4,11 +4,14 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.execution.access.TransactionAccess;
 import io.massifdb.execution.reference.KeyEvents;
+import io.massifdb.execution.reference.ParentKeys;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.planner.dml.References;
 import io.massifdb.planner.plan.ReferenceCheck;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.txnlayer.IsolationLevel;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -21,20 +24,44 @@ public record DeferredParents(
     boolean[] pending = {false};
     for (KeyEvents keys : transaction.deferredReferences().keys().groups()) {
       if (keys.keyOid() == key.oid()) {
-        transaction.locks().lockReferenced(key.referencedTableId(), true);
+        var _ = lock(keys);
         narrow(keys, _ -> pending[0] = true);
       }
     }
     return pending[0];
   }
 
+  /// Locks the referenced table, and the partitions that [#narrow] reads. Returns false if the
+  /// transaction has moved to a newer catalog.
+  boolean lock(KeyEvents keys) {
+    ForeignKey key =
+        catalog.tableOfForeignKey(keys.keyOid()).stream()
+            .flatMap(it -> it.foreignKeys().stream())
+            .filter(it -> it.oid() == keys.keyOid())
+            .findFirst()
+            .orElse(null);
+    if (key == null) {
+      return true;
+    }
+    Set<Long> partitions = new LinkedHashSet<>();
+    ReferenceCheck check = checkByKey(keys);
+    if (check != null && check.partitions() != null) {
+      keys.forEach(rows ->
+          partitions.addAll(ParentKeys.partitions(check, rows, _ -> false, evaluation).keySet()));
+    }
+    return transaction.locks().lockReferenced(key.referencedTableId(), partitions, true);
+  }
+
+  private @Nullable ReferenceCheck checkByKey(KeyEvents keys) {
+    return keys.kind() == KeyEvents.Kind.MISSING
+            && transaction.open().isolation() == IsolationLevel.READ_COMMITTED
+        ? checkOf(keys)
+        : null;
+  }
+
   /// Passes on the keys for which no parent row was found and locked, if there are any.
   void narrow(KeyEvents keys, Consumer<KeyEvents> unsettled) {
-    ReferenceCheck check =
-        keys.kind() == KeyEvents.Kind.MISSING
-                && transaction.open().isolation() == IsolationLevel.READ_COMMITTED
-            ? checkOf(keys)
-            : null;
+    ReferenceCheck check = checkByKey(keys);
     if (check == null) {
       unsettled.accept(keys);
       return;

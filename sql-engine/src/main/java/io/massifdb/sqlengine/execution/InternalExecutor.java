@@ -209,8 +209,8 @@ public final class InternalExecutor {
     StoredRows stored = match.stored();
     PlannedStatement plan =
         stored == null
-            ? plans.withoutPolicies(sql, match.parameterTypes())
-            : plans.over(stored, sql);
+            ? plans.withoutPolicies(sql, match.parameterTypes(), match.parameters())
+            : plans.over(stored, sql, match.parameterTypes(), match.parameters());
     if (!plan.tables().contains(table.id())) {
       // A schema can be renamed without a lock on its tables, while the plan waits for a partition.
       throw new StaleCatalogException(

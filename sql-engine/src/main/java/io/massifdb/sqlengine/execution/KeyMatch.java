@@ -8,7 +8,9 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.StoredRows;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -23,7 +25,12 @@ public final class KeyMatch {
   /// @param column the quoted column name
   /// @param place the index of the value in an event
   /// @param operand wraps the SQL of either side for the comparison
-  record Part(String column, int place, UnaryOperator<String> operand) {
+  /// @param prunes whether the column is in the table's partition key
+  record Part(String column, int place, UnaryOperator<String> operand, boolean prunes) {
+    Part(String column, int place, UnaryOperator<String> operand) {
+      this(column, place, operand, false);
+    }
+
     String own() {
       return operand.apply("child_row." + column);
     }
@@ -32,6 +39,9 @@ public final class KeyMatch {
       return own() + KeyComparison.EQUALS + operand.apply(value);
     }
   }
+
+  /// With more values than this in a partition key, most partitions would be read anyway.
+  private static final int PRUNING_VALUES_MAX = 64;
 
   private final KeyEvents keys;
   private final List<@Nullable SqlType> parameterTypes = new ArrayList<>();
@@ -90,6 +100,37 @@ public final class KeyMatch {
         columns.stream()
             .map(it -> it.equalTo(column(it.place())))
             .collect(Collectors.joining(" AND "));
+    addPruning(columns);
+  }
+
+  /// Names the values of the partition key once more, in the one form that the planner carries to
+  /// both sides of a join. The statement then reads and locks only the partitions of its keys.
+  private void addPruning(List<Part> columns) {
+    for (Part part : Each.filter(columns, Part::prunes)) {
+      Set<@Nullable Object> values = new LinkedHashSet<>();
+      keys.forEach(rows -> {
+        for (int i = 0; i < rows.size() && values.size() <= PRUNING_VALUES_MAX; i++) {
+          values.add(rows.get(i, part.place()));
+        }
+      });
+      if (!values.isEmpty() && values.size() <= PRUNING_VALUES_MAX) {
+        List<String> operands = new ArrayList<>();
+        for (Object value : padded(new ArrayList<>(values))) {
+          operands.add(part.operand().apply(parameter(value, part.place())));
+        }
+        condition =
+            "(%s) AND %s IN (%s)".formatted(condition, part.own(), String.join(", ", operands));
+      }
+    }
+  }
+
+  /// Pads a list to a power of two, so that few distinct statements are planned.
+  private static <T extends @Nullable Object> List<T> padded(List<T> items) {
+    List<T> all = new ArrayList<>(items);
+    while (Integer.bitCount(all.size()) > 1) {
+      all.add(items.getLast());
+    }
+    return all;
   }
 
   private String values(List<@Nullable Object[]> rows) {
@@ -97,7 +138,7 @@ public final class KeyMatch {
     for (@Nullable Object[] row : rows) {
       List<String> values = new ArrayList<>();
       for (int i = 0; i < row.length; i++) {
-        values.add(parameter(row, i));
+        values.add(parameter(row[i], i));
       }
       texts.add("(" + String.join(", ", values) + ")");
     }
@@ -108,13 +149,10 @@ public final class KeyMatch {
   private void list(List<@Nullable Object[]> rows, List<Part> columns) {
     boolean single = columns.size() == 1;
     List<String> all = new ArrayList<>();
-    // Pad the list to a power of two, so that few distinct statements are planned.
-    int count = Integer.highestOneBit(rows.size() * 2 - 1);
-    for (int at = 0; at < count; at++) {
-      @Nullable Object[] row = rows.get(Math.min(at, rows.size() - 1));
+    for (@Nullable Object[] row : padded(rows)) {
       List<String> parts = new ArrayList<>();
       for (Part part : columns) {
-        String value = parameter(row, part.place());
+        String value = parameter(row[part.place()], part.place());
         parts.add(single ? part.operand().apply(value) : part.equalTo(value));
       }
       all.add(single ? parts.getFirst() : "(" + String.join(" AND ", parts) + ")");
@@ -123,11 +161,14 @@ public final class KeyMatch {
         single
             ? columns.getFirst().own() + " IN (" + String.join(", ", all) + ")"
             : String.join(" OR ", all);
+    if (!single && rows.size() > 1) {
+      addPruning(columns);
+    }
   }
 
-  private String parameter(@Nullable Object[] row, int column) {
+  private String parameter(@Nullable Object value, int column) {
     parameterTypes.add(keys.types().get(column).withoutModifiers());
-    parameters.add(row[column]);
+    parameters.add(value);
     return "$" + parameters.size();
   }
 

@@ -338,7 +338,7 @@ public final class PlanExecutor {
 
   public Transaction beginStatement(PlannedStatement plan) {
     transaction.schema().noteUse(plan.tables());
-    triggers.statementBegins(plan.locks().all());
+    triggers.statementBegins(plan.locks().tables());
     transaction.locks().require(plan);
     Transaction open = transaction.open();
     open.beginStatement();

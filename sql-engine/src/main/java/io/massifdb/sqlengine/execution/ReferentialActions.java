@@ -198,14 +198,20 @@ public final class ReferentialActions {
     if (!reference.child().isPartitioned()) {
       return List.of();
     }
-    return catalog.table(reference.child().id()).stream()
-        .flatMap(it -> PartitionTree.subtreeWithLeaving(catalog, it).stream().skip(1))
+    return catalog.referencing(reference.parent().id()).stream()
         .filter(it -> it.partitioning().isDetachPending())
+        .filter(it -> isBelow(it, reference.child(), catalog))
         .flatMap(table ->
             table.foreignKeys().stream()
                 .filter(it -> PartitionTree.isCopy(table, it, reference.child(), reference.key()))
                 .map(it -> new Reference(it, table, reference.parent())))
         .toList();
+  }
+
+  private static boolean isBelow(
+      TableDescriptor table, TableDescriptor ancestor, CatalogSnapshot catalog) {
+    TableDescriptor parent = PartitionTree.bounding(catalog, table);
+    return parent != null && (parent.id() == ancestor.id() || isBelow(parent, ancestor, catalog));
   }
 
   private void restrict(Reference reference, KeyEvents keys) {
@@ -354,9 +360,15 @@ public final class ReferentialActions {
     List<KeyMatch.Part> parts = new ArrayList<>();
     for (KeyComparison each :
         KeyComparison.of(reference.key(), reference.child(), reference.parent())) {
+      int place = parts.size();
+      boolean prunes =
+          reference
+              .child()
+              .partitioning()
+              .keyColumnIds()
+              .contains(reference.key().columnIds().get(place));
       parts.add(
-          new KeyMatch.Part(
-              columns.get(parts.size()), parts.size(), it -> each.operand(it, extensions)));
+          new KeyMatch.Part(columns.get(place), place, it -> each.operand(it, extensions), prunes));
     }
     return parts;
   }

@@ -72,6 +72,12 @@ public final class SessionTriggers implements TriggerSession {
   }
 
   @Override
+  public void noteWrite(long tableId, long began) {
+    int counter = Math.floorMod(tableId, COUNTERS);
+    lastWrites[counter] = Math.max(lastWrites[counter], began);
+  }
+
+  @Override
   public long lastWriteTo(long tableId) {
     return lastWrites[Math.floorMod(tableId, COUNTERS)];
   }

@@ -2,6 +2,7 @@ package io.massifdb.sqlengine.transaction;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.lease.CatalogLease;
 import io.massifdb.ddl.lease.StaleCatalogException;
@@ -15,10 +16,15 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.sqlengine.state.plancache.PlanLocks;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.StatementRetryException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /// Takes the locks of a session's statements, and makes sure that each statement runs under a
@@ -84,19 +90,38 @@ public final class TransactionLocks {
     transaction.shown().uses(locks);
   }
 
-  /// Locks the parent of a foreign key, with its partitions, for a check that is due.
-  public void lockReferenced(long tableId, boolean waits) {
-    CatalogSnapshot used;
-    do {
-      used = transaction.schema().committed();
-      CatalogSnapshot catalog = transaction.catalog();
-      takeInStatement(
-          catalog.table(tableId).stream()
-              .flatMap(it -> PartitionTree.subtree(catalog, it).stream())
-              .map(it -> LockName.object(it.id()).in(LockMode.ROW_SHARE))
-              .toList(),
-          waits);
-    } while (used.version() != transaction.schema().committed().version());
+  /// Locks the parent of a foreign key for a check that is due, and the partitions down to these.
+  /// Returns false if the transaction has moved to a newer catalog, which may route keys otherwise.
+  public boolean lockReferenced(long tableId, Collection<Long> partitions, boolean waits) {
+    long version = transaction.schema().committed().version();
+    CatalogSnapshot catalog = transaction.catalog();
+    Set<Long> tables = new LinkedHashSet<>(List.of(tableId));
+    for (long partition : partitions) {
+      catalog.table(partition).stream()
+          .flatMap(it -> PartitionTree.lineage(catalog, it).reversed().stream())
+          .map(TableDescriptor::id)
+          .dropWhile(id -> id != tableId)
+          .forEach(tables::add);
+    }
+    takeInStatement(
+        withPartitionLists(Each.map(tables, id -> LockName.object(id).in(LockMode.ROW_SHARE))),
+        waits);
+    return version == transaction.schema().committed().version();
+  }
+
+  /// Adds the locks that [#locksOf] would, for tables that a statement reaches only as it runs.
+  public List<LockRequest> withPartitionLists(List<LockRequest> tables) {
+    if (transaction.isolation() == IsolationLevel.READ_COMMITTED || transaction.isReadOnly()) {
+      return tables;
+    }
+    List<LockRequest> locks = new ArrayList<>(tables);
+    for (LockRequest lock : tables) {
+      long id = lock.name().id();
+      if (transaction.catalog().table(id).filter(TableDescriptor::isPartitioned).isPresent()) {
+        locks.add(PlanLocks.listOf(id));
+      }
+    }
+    return locks;
   }
 
   /// Waits until the lock is free, and does not keep it.

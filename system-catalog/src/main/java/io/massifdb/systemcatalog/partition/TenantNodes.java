@@ -90,8 +90,7 @@ public final class TenantNodes {
 
   private static @Nullable Object[] key(
       @Nullable String text, TableDescriptor root, EvaluationContext session) {
-    List<SqlType> types =
-        Each.map(PartitionScheme.of(root).types(), SqlType::withoutModifiers);
+    List<SqlType> types = Each.map(PartitionScheme.of(root).types(), SqlType::withoutModifiers);
     if (text == null) {
       return new @Nullable Object[types.size()];
     }
@@ -102,8 +101,8 @@ public final class TenantNodes {
     return ((RecordValue) TextParser.parse(text, row, session)).values().toArray();
   }
 
-  /// The key whose leaseholder counts as the node of a group that has several ranges. The group's own
-  /// first key would not do, since a zone configuration may leave it in the range before.
+  /// The key whose leaseholder counts as the node of a group that has several ranges. The group's
+  /// own first key would not do, since a zone configuration may leave it in the range before.
   static Key firstKey(TableDescriptor partition, CatalogSnapshot catalog) {
     TableDescriptor first = partition;
     while (!first.partitioning().partitions().isEmpty()) {

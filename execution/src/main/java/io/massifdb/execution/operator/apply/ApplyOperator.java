@@ -11,7 +11,6 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
 import io.massifdb.planner.plan.JoinKind;
-import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Apply;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -91,13 +90,9 @@ public final class ApplyOperator implements Operator {
       types.addAll(plan.right().types());
     }
     this.noRight = Batch.vectors(plan.right().types(), 0);
-    boolean batches = plan.right().isReadOnly() && readsTables(plan.right());
+    boolean batches = plan.right().isReadOnly() && plan.right().usesTables();
     this.reads = batches && data instanceof BatchedReads batched ? batched : null;
     this.trials = reads == null ? null : new Trials(outer, reads, copies);
-  }
-
-  private static boolean readsTables(PhysicalPlan plan) {
-    return !plan.tables().isEmpty();
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.operator.OperatorBuilder;
 import io.massifdb.execution.profile.MeasuredOperator;
+import io.massifdb.execution.reference.ReferenceEvents;
 import io.massifdb.execution.write.InsertOperator;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.Distribution;
@@ -15,17 +16,20 @@ import org.jspecify.annotations.Nullable;
 /// Runs the plans of a partitioned table's leaves, each as often as there are rows for it.
 public final class LeafWriters {
   private final OperatorBuilder factory;
+  private final ReferenceEvents statement;
 
   /// Created on first use, because a statement may write to only one of hundreds of partitions.
   private final IdentityHashMap<PhysicalPlan, Operator> operators = new IdentityHashMap<>();
 
   private @Nullable Batch pending;
 
-  public LeafWriters(OperatorBuilder factory) {
+  public LeafWriters(OperatorBuilder factory, ReferenceEvents statement) {
     this.factory = factory;
+    this.statement = statement;
   }
 
-  Batch run(PhysicalPlan plan, Batch rows) {
+  Batch run(PhysicalPlan.Mutation plan, Batch rows) {
+    statement.willWrite(plan.table().tableId());
     BatchBuilder returned = new BatchBuilder(plan.types());
     pending = rows;
     try (Operator operator = operators.computeIfAbsent(plan, this::create)) {

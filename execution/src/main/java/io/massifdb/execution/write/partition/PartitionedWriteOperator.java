@@ -2,6 +2,7 @@ package io.massifdb.execution.write.partition;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.MapMaker;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.BatchBuilder;
@@ -35,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentMap;
 import java.util.function.IntUnaryOperator;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
@@ -44,6 +46,10 @@ import org.jspecify.annotations.Nullable;
 /// INSERT, UPDATE or DELETE of a partitioned table. It hands each row to the ordinary operator of
 /// its leaf. A row whose key leaves its partition is deleted there and inserted into another.
 public final class PartitionedWriteOperator extends WritingOperator {
+  /// Keyed by identity. The answer takes a walk over the reads of all partitions.
+  private static final ConcurrentMap<PhysicalPlan.PartitionedWrite, Boolean> OWNS_LOCKS =
+      new MapMaker().weakKeys().makeMap();
+
   private final PhysicalPlan.PartitionedWrite plan;
   private final LeafWriters leaves;
   private final ChangedRows changed;
@@ -123,15 +129,17 @@ public final class PartitionedWriteOperator extends WritingOperator {
   protected boolean findsKeyChanges() {
     return plan.statement() instanceof Update
         && context.data().isReadCommitted()
-        && KeyChanges.ownsLocks(plan.input());
+        && OWNS_LOCKS.computeIfAbsent(plan, it -> KeyChanges.ownsLocks(it.input()));
   }
 
   @Override
   protected void findKeyChanges(Batch input, KeyChanges changes) {
     Batch pairs = beside(newRows(input), input);
     // A row may not be routable until its BEFORE triggers have run.
-    boolean isFinal = Each.all(plan.targets(), it -> it.before() == null);
-    int[] targets = plan.moves() && isFinal ? router.targets(pairs) : null;
+    boolean routes =
+        plan.moves()
+            && (!plan.firesRowTriggers() || Each.all(plan.targets(), it -> it.before() == null));
+    int[] targets = routes ? router.targets(pairs) : null;
     byLeaf(pairs, width, false)
         .forEach((leaf, some) -> {
           Update update = requireNonNull(plan.targets().get(leaf).update());

@@ -3,7 +3,6 @@ package io.massifdb.execution.write.row;
 import io.massifdb.catalog.layout.TableColumn;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.context.ExecutionContext;
-import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.reference.KeyEvents.Kind;
 import io.massifdb.execution.reference.ParentKeys;
 import io.massifdb.expression.ShownValues;
@@ -15,18 +14,14 @@ import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.Datums;
 import io.massifdb.expression.vector.Batch;
-import io.massifdb.expression.vector.Vector;
 import io.massifdb.kvapi.Key;
-import io.massifdb.planner.plan.PartitionedKey;
 import io.massifdb.planner.plan.ReferenceCheck;
 import io.massifdb.planner.plan.ReferencedKey;
 import io.massifdb.planner.plan.WriteDuties;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -176,11 +171,17 @@ public final class ForeignKeyChecker {
     }
   }
 
-  /// The referenced table is locked when the first key is looked up in it.
+  /// The referenced table, and each of its partitions, is locked when a key is looked up in it.
   private ReferenceCheck locked(
       ReferenceCheck check, Batch rows, IntPredicate unchanged, boolean waits) {
     return refers(check, rows, unchanged) && !defersParents(check)
-        ? context.partitions().lockParent(table, check, waits)
+        ? context
+            .partitions()
+            .lockParent(
+                table,
+                check,
+                it -> ParentKeys.partitions(it, rows, unchanged, context.evaluation()).keySet(),
+                waits)
         : check;
   }
 
@@ -225,27 +226,12 @@ public final class ForeignKeyChecker {
   /// Makes new references and DETACH CONCURRENTLY exclude each other, partition by partition. Fails
   /// with 23503 for a row that refers into a partition which has left since the plan was made.
   private void keepPartitions(ReferenceCheck check, Batch rows, IntPredicate unchanged) {
-    PartitionedKey partitions = check.partitions();
-    if (partitions == null) {
-      return;
-    }
-    Vector[] values = new Expressions(check.values()).evaluate(rows, context.evaluation());
-    Set<Long> kept = new HashSet<>();
-    for (int i = 0; i < rows.size(); i++) {
-      if (unchanged.test(i)) {
-        continue;
-      }
-      List<@Nullable Object> key = new ArrayList<>();
-      for (Vector value : values) {
-        key.add(value.get(rows.row(i)));
-      }
-      if (!key.contains(null)) {
-        long leaf = partitions.tableOf(key);
-        if (kept.add(leaf) && !context.partitions().keepAttached(leaf, check.parent().tableId())) {
-          throw violation(check, rows, i);
-        }
-      }
-    }
+    ParentKeys.partitions(check, rows, unchanged, context.evaluation())
+        .forEach((leaf, row) -> {
+          if (!context.partitions().keepAttached(leaf, check.parent().tableId())) {
+            throw violation(check, rows, row);
+          }
+        });
   }
 
   private boolean defersParents(ReferenceCheck check) {

@@ -160,9 +160,15 @@ public final class NestedStatements {
     return new NestedStatement(parsed);
   }
 
-  /// Returns the generic plan of a query or DML statement.
+  /// Returns the generic plan of a query or DML statement, for its types. It must not run, since
+  /// its partitions are not locked.
   public PlannedStatement plan(NestedStatement statement, Bindings bindings) {
-    return executor.plans().locked(() -> statement.plan(bindings, executor.plans()));
+    return executor
+        .plans()
+        .locked(() -> {
+          PlannedStatement plan = statement.plan(bindings, executor.plans());
+          return plan.with(plan.locks().withoutLeaves());
+        });
   }
 
   /// Returns the plan for one run with the bindings' values.

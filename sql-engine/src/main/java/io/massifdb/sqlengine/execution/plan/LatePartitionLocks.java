@@ -2,11 +2,13 @@ package io.massifdb.sqlengine.execution.plan;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.lease.StaleCatalogException;
 import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockName;
 import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.execution.context.PartitionAccess;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.planner.dml.References;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.ReferenceCheck;
@@ -14,8 +16,12 @@ import io.massifdb.sqlengine.state.plancache.PlanLocks;
 import io.massifdb.sqlengine.state.plancache.PlanSource;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.TransactionLocks;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Locks partitions and referenced tables for one run of a plan, as its rows reach them.
 ///
@@ -28,14 +34,49 @@ final class LatePartitionLocks implements PartitionAccess {
   private final SessionTransaction transaction;
   private final IdentityHashMap<PhysicalPlan, PlannedStatement> replanned =
       new IdentityHashMap<>(1);
-  private final IdentityHashMap<ReferenceCheck, ReferenceCheck> checks = new IdentityHashMap<>(1);
+  private final IdentityHashMap<ReferenceCheck, Renewed> checks = new IdentityHashMap<>(1);
+
+  /// A read of the past relies on no lock.
+  private final boolean readsPast;
+
   private PlannedStatement newest;
+
+  /// A check as it is under one version of the catalog.
+  private record Renewed(ReferenceCheck check, long catalogVersion) {}
 
   LatePartitionLocks(PlannedStatement plan, SessionPlans plans, SessionTransaction transaction) {
     this.plan = plan;
     this.plans = plans;
     this.transaction = transaction;
     this.newest = plan;
+    this.readsPast = transaction.readsPast();
+  }
+
+  /// The run has locked the partitions that it expected to read. It reads others only if it changes
+  /// a setting that prunes, or in the query of a check.
+  @Override
+  public void read(PhysicalPlan partition) {
+    PlanSource source = plan.locks().source();
+    if (source != null && !readsPast) {
+      PlanLocks.scanned(partition).forEach(id -> lockIfUnexpected(id, source.catalog()));
+    }
+  }
+
+  private void lockIfUnexpected(long leafId, CatalogSnapshot planned) {
+    TransactionLocks locks = transaction.locks();
+    LockRequest ofLeaf = plan.locks().late(leafId);
+    if (ofLeaf == null || locks.owner().holds(ofLeaf)) {
+      return;
+    }
+    List<LockRequest> path =
+        PartitionTree.lineage(planned, planned.table(leafId).orElseThrow()).reversed().stream()
+            .flatMap(it -> Stream.ofNullable(plan.locks().late(it.id())))
+            .toList();
+    locks.takeInStatement(locks.withPartitionLists(path));
+    if (plan.catalogVersion() != transaction.catalog().version()
+        && !Each.all(path, it -> locks.isUnchangedSince(planned, it))) {
+      throw new StaleCatalogException("a table was changed by another transaction", leafId);
+    }
   }
 
   @Override
@@ -46,7 +87,7 @@ final class LatePartitionLocks implements PartitionAccess {
       return write;
     }
     LockRequest lock = LockName.object(tableId).in(LockMode.ROW_EXCLUSIVE);
-    transaction.locks().takeInStatement(List.of(lock));
+    transaction.locks().takeInStatement(transaction.locks().withPartitionLists(List.of(lock)));
     if (owner.catalogVersion() == transaction.catalog().version()
         || transaction.locks().isUnchangedSince(source.catalog(), lock)) {
       return write;
@@ -78,19 +119,40 @@ final class LatePartitionLocks implements PartitionAccess {
   }
 
   @Override
-  public ReferenceCheck lockParent(TableLayout child, ReferenceCheck check, boolean waits) {
-    return checks.computeIfAbsent(
-        check,
-        _ -> {
-          transaction.locks().lockReferenced(check.parent().tableId(), waits);
-          CatalogSnapshot catalog = transaction.catalog();
-          return transaction.schema().isInDdl() || plan.catalogVersion() == catalog.version()
-              ? check
-              : References.renewed(check, child, catalog)
-                  .orElseThrow(() ->
-                      new StaleCatalogException(
-                          "a foreign key was changed by another transaction", child.tableId()));
-        });
+  public ReferenceCheck lockParent(
+      TableLayout child,
+      ReferenceCheck check,
+      Function<ReferenceCheck, Set<Long>> partitions,
+      boolean waits) {
+    long parent = check.parent().tableId();
+    if (!checks.containsKey(check)) {
+      var _ = transaction.locks().lockReferenced(parent, List.of(), waits);
+    }
+    ReferenceCheck current = current(check, child);
+    while (current.partitions() != null
+        && !transaction.locks().lockReferenced(parent, partitions.apply(current), waits)) {
+      current = current(check, child);
+    }
+    return current;
+  }
+
+  /// Once a table without partitions is locked, its check stays valid under later catalogs.
+  private ReferenceCheck current(ReferenceCheck planned, TableLayout child) {
+    CatalogSnapshot catalog = transaction.catalog();
+    Renewed known = checks.get(planned);
+    if (known != null
+        && (known.check.partitions() == null || known.catalogVersion == catalog.version())) {
+      return known.check;
+    }
+    ReferenceCheck check =
+        transaction.schema().isInDdl() || plan.catalogVersion() == catalog.version()
+            ? planned
+            : References.renewed(planned, child, catalog)
+                .orElseThrow(() ->
+                    new StaleCatalogException(
+                        "a foreign key was changed by another transaction", child.tableId()));
+    checks.put(planned, new Renewed(check, catalog.version()));
+    return check;
   }
 
   @Override

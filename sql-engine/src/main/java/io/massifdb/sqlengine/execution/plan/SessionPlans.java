@@ -188,7 +188,7 @@ public final class SessionPlans {
 
   private PlannedStatement pruned(PlannedStatement plan, List<@Nullable Object> values) {
     return plan.locks().hasPartitions()
-        ? plan.with(plan.locks().pruned(() -> KnownValues.of(evaluations.apply(values))))
+        ? plan.with(plan.locks().pruned(() -> KnownValues.expected(evaluations.apply(values))))
         : plan;
   }
 
@@ -324,14 +324,21 @@ public final class SessionPlans {
 
   /// Plans an internal statement that reads the given rows. The plan is not cached.
   public PlannedStatement over(StoredRows rows, String sql) {
+    return over(rows, sql, List.of(), List.of());
+  }
 
+  /// Like `over`, for one run with these values, which locks no partition that they prune.
+  public PlannedStatement over(
+      StoredRows rows, String sql, List<@Nullable SqlType> types, List<@Nullable Object> values) {
     return locked(() ->
-        planTree(
-            SqlParser.parseOne(StoredText.resolved(sql)),
-            key(sql, List.of(), Viewer.SERVER),
-            transaction.catalog(),
-            rows,
-            RunValues.NONE));
+        pruned(
+            planTree(
+                SqlParser.parseOne(StoredText.resolved(sql)),
+                key(sql, types, Viewer.SERVER),
+                transaction.catalog(),
+                rows,
+                RunValues.NONE),
+            values));
   }
 
   /// Plans an internal statement that finds a table's rows by the given ones, under a catalog that
@@ -372,10 +379,21 @@ public final class SessionPlans {
 
   /// Plans an internal statement that enforces a constraint, and so must see all rows.
   public PlannedStatement withoutPolicies(String sql, List<@Nullable SqlType> types) {
+    return locked(() -> unrestricted(sql, types));
+  }
+
+  /// Like `withoutPolicies`, for one run with these values, which locks no partition that they
+  /// prune.
+  public PlannedStatement withoutPolicies(
+      String sql, List<@Nullable SqlType> types, List<@Nullable Object> values) {
+    return locked(() -> pruned(unrestricted(sql, types), values));
+  }
+
+  private PlannedStatement unrestricted(String sql, List<@Nullable SqlType> types) {
     // As in a stored definition, no operator on the session's search path may replace a built-in
     // one.
     PlanCache.Key key = key(StoredText.resolved(sql), types, Viewer.SERVER);
-    return locked(() -> cached(key, transaction.catalog(), () -> plan(key, transaction.catalog())));
+    return cached(key, transaction.catalog(), () -> plan(key, transaction.catalog()));
   }
 
   /// Runs work whose statements may refer to these variables. Such plans are not shared.
@@ -404,17 +422,15 @@ public final class SessionPlans {
         session.settings().version());
   }
 
-  /// Returns the plan for one run of a routine's statement. The kept plan must be current.
+  /// Returns the plan for one run of a routine's statement, which locks no partition that the
+  /// values prune. The kept plan must be current.
   public PlannedStatement forRun(
       KeptPlan kept, ParsedStatement parsed, Variables names, List<@Nullable Object> values) {
     PlannedStatement generic = kept.plan();
     if (!generic.variants().varies()) {
-      return generic;
+      return pruned(generic, values);
     }
-    return variant(
-        generic,
-        kept.key,
-        values,
+    Function<RunValues, PlannedStatement> planner =
         it ->
             withVariables(
                 names,
@@ -424,7 +440,8 @@ public final class SessionPlans {
                         key(parsed.sql(), kept.key.parameterTypes()),
                         transaction.catalog(),
                         null,
-                        it)));
+                        it));
+    return pruned(variant(generic, kept.key, values, planner), values);
   }
 
   /// SECURITY DEFINER changes the role, and with it the policies, without changing a setting.
@@ -444,18 +461,19 @@ public final class SessionPlans {
     if (catalog == kept.catalog && settings == kept.settingsVersion) {
       return true;
     }
-    boolean holds =
+    PlannedStatement valid =
         catalog == kept.catalog
-            || (kept.committed
-                && !transaction.schema().hasOwnSchemaChanges()
-                && kept.plan().in(catalog) != null);
-    if (!holds
+            ? kept.plan()
+            : kept.committed && !transaction.schema().hasOwnSchemaChanges()
+                ? kept.plan().in(catalog)
+                : null;
+    if (valid == null
         || !kept.key
             .of(kept.plan())
             .equals(key(kept.key.sql(), kept.key.parameterTypes()).of(kept.plan()))) {
       return false;
     }
-    kept.catalog = catalog;
+    kept.moveTo(valid, catalog);
     kept.settingsVersion = settings;
     return true;
   }

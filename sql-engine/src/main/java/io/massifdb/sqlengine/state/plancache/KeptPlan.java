@@ -12,7 +12,7 @@ public final class KeptPlan {
   /// another version.
   public final boolean committed;
 
-  private final PlannedStatement plan;
+  private PlannedStatement plan;
   public CatalogSnapshot catalog;
   public long settingsVersion;
 
@@ -33,5 +33,12 @@ public final class KeptPlan {
 
   public PlannedStatement plan() {
     return plan;
+  }
+
+  /// Takes the same plan as it is under a later catalog. With its old version, each run would
+  /// compare the tables that it locks late with their old descriptors.
+  public void moveTo(PlannedStatement valid, CatalogSnapshot later) {
+    plan = valid;
+    catalog = later;
   }
 }

@@ -22,32 +22,53 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The locks that a query or DML statement takes, with the target of a change first.
 public final class PlanLocks {
-  private final List<LockRequest> all;
-  private final List<LockRequest> lists;
+  /// The partitioned tables among all that any run may lock.
+  private final Set<Long> levels;
+
+  /// The locks on the partition lists of the tables that foreign keys refer to.
+  private final List<LockRequest> referencedLists;
+
   private final @Nullable LeafLocks leaves;
   private final @Nullable PlanSource source;
   private final List<LockRequest> tables;
   private final List<LockRequest> withPartitionLists;
 
   private PlanLocks(
-      List<LockRequest> all,
-      List<LockRequest> lists,
+      Set<Long> levels,
+      List<LockRequest> referencedLists,
       @Nullable LeafLocks leaves,
       @Nullable PlanSource source,
       List<LockRequest> tables) {
-    this.all = all;
-    this.lists = lists;
+    this.levels = levels;
+    this.referencedLists = referencedLists;
     this.leaves = leaves;
     this.source = source;
     this.tables = tables;
-    this.withPartitionLists =
-        lists.isEmpty() ? tables : Stream.concat(tables.stream(), lists.stream()).toList();
+    this.withPartitionLists = leaves == null ? tables : withLists(tables, levels, referencedLists);
+  }
+
+  private static List<LockRequest> withLists(
+      List<LockRequest> tables, Set<Long> levels, List<LockRequest> referencedLists) {
+    List<LockRequest> locks = new ArrayList<>(tables);
+    for (LockRequest lock : tables) {
+      if (levels.contains(lock.name().id())) {
+        locks.add(listOf(lock.name().id()));
+      }
+    }
+    locks.addAll(referencedLists);
+    return locks;
+  }
+
+  /// The lock that keeps ATTACH PARTITION of the table from committing.
+  public static LockRequest listOf(long tableId) {
+    return LockName.partitions(tableId).in(LockMode.ACCESS_SHARE);
   }
 
   /// @param lookedUp the tables that the planner asked for, which may be more than the plan uses
@@ -96,21 +117,20 @@ public final class PlanLocks {
       }
     }
     List<LockRequest> tables = requests(modes);
+    Predicate<Long> isPartitioned = id -> catalog.table(id).orElseThrow().isPartitioned();
+    Set<Long> levels = Set.copyOf(Each.filter(modes.keySet(), isPartitioned));
     // The parent tables of foreign keys are not locked until the first check.
-    reached.addAll(lookedUp);
-    for (long parent : parents(writes, catalog)) {
-      if (lookedUp.contains(parent)) {
-        add.accept(parent, LockMode.ROW_SHARE);
-      }
-    }
-    List<LockRequest> lists =
-        Each.map(
-            Each.filter(modes.keySet(), id -> catalog.table(id).orElseThrow().isPartitioned()),
-            id -> LockName.partitions(id).in(LockMode.ACCESS_SHARE));
+    List<LockRequest> referencedLists =
+        parents(writes, catalog).stream()
+            .filter(id -> lookedUp.contains(id) && isPartitioned.test(id))
+            .map(PlanLocks::listOf)
+            .toList();
     return new PlanLocks(
-        requests(modes),
-        lists,
-        lists.isEmpty() ? null : LeafLocks.of(plan, tables, named),
+        levels,
+        referencedLists,
+        levels.isEmpty() && referencedLists.isEmpty()
+            ? null
+            : LeafLocks.of(plan, tables, named, catalog),
         null,
         tables);
   }
@@ -135,9 +155,9 @@ public final class PlanLocks {
     return withPartitionLists;
   }
 
-  /// Returns the locks on all tables that any run of the plan may use.
-  public List<LockRequest> all() {
-    return all;
+  /// Returns the lock that a run takes on the table only if it reaches it, or null.
+  public @Nullable LockRequest late(long tableId) {
+    return leaves == null ? null : leaves.late().get(tableId);
   }
 
   /// Null unless leaves are left to [LatePartitionLocks].
@@ -151,23 +171,26 @@ public final class PlanLocks {
 
   /// Returns these locks without the leaves that only routed rows can reach.
   public PlanLocks routingLate(PlanSource from) {
-    return new PlanLocks(all, lists, leaves, from, requireNonNull(leaves).toRead(_ -> null));
+    return new PlanLocks(
+        levels, referencedLists, leaves, from, requireNonNull(leaves).toRead(_ -> null));
   }
 
   /// Returns these locks without the leaves that the values prune.
   public PlanLocks pruned(Supplier<Pruning.Values> values) {
     return leaves == null || source == null || leaves.reads().isEmpty()
         ? this
-        : new PlanLocks(all, lists, leaves, source, leaves.toRead(values.get()));
+        : new PlanLocks(levels, referencedLists, leaves, source, leaves.toRead(values.get()));
   }
 
   /// Returns these locks without any leaves, for a plan that is only prepared.
   public PlanLocks withoutLeaves() {
-    return leaves == null ? this : new PlanLocks(all, lists, leaves, source, leaves.fixed());
+    return leaves == null
+        ? this
+        : new PlanLocks(levels, referencedLists, leaves, source, leaves.fixed());
   }
 
   /// The tables that the planner has not pruned.
-  static Stream<Long> scanned(PhysicalPlan plan) {
+  public static Stream<Long> scanned(PhysicalPlan plan) {
     Stream.Builder<Long> found = Stream.builder();
     addScanned(plan, found);
     return found.build();
@@ -203,7 +226,7 @@ public final class PlanLocks {
         .map(PhysicalPlan.PartitionedWrite.class::cast);
   }
 
-  private static List<PhysicalPlan.Mutation> writes(PhysicalPlan plan) {
+  static List<PhysicalPlan.Mutation> writes(PhysicalPlan plan) {
     List<PhysicalPlan.Mutation> found = new ArrayList<>();
     addWrites(plan, found);
     return found;

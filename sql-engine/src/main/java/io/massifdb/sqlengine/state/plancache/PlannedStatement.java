@@ -13,7 +13,6 @@ import io.massifdb.sqlfrontend.bind.result.Access;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// A plan that any session can run repeatedly, under the catalog version that it was made for or a
@@ -51,7 +50,7 @@ public record PlannedStatement(
     PlanVariants variants) {
   public PlannedStatement {
     accesses = List.copyOf(accesses);
-    tables = Collections.unmodifiableSortedSet(new TreeSet<>(tables));
+    tables = Collections.unmodifiableSet(tables); // A run that prunes must not copy them all.
     types = List.copyOf(types);
     columns = List.copyOf(columns);
     parameterTypes = List.copyOf(parameterTypes);

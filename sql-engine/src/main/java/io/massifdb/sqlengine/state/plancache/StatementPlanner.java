@@ -190,7 +190,7 @@ public final class StatementPlanner {
         readOnly ? PlainReads.of(plan) : PlainReads.NONE,
         order,
         new PlanParts(),
-        isKeyed ? UsedStatistics.NONE : used,
+        isKeyed ? UsedStatistics.NONE : used.under(catalog),
         new PlanVariants(guard, !isKeyed && !guard.answers().isEmpty()));
   }
 
