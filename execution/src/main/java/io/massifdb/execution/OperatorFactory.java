@@ -19,6 +19,7 @@ import io.massifdb.execution.operator.aggregate.SetDifferenceOperator;
 import io.massifdb.execution.operator.apply.ApplyOperator;
 import io.massifdb.execution.operator.apply.BatchedReads;
 import io.massifdb.execution.operator.apply.OuterRow;
+import io.massifdb.execution.operator.apply.PartitionsAheadOperator;
 import io.massifdb.execution.operator.apply.StreamingApplyOperator;
 import io.massifdb.execution.operator.apply.TrialEnded;
 import io.massifdb.execution.operator.cte.CteRows;
@@ -177,8 +178,7 @@ public final class OperatorFactory implements OperatorBuilder {
       case KeyLookup lookup -> new KeyLookupOperator(lookup, input(lookup), context.data(), scope);
       case PhysicalPlan.LockRows lock -> lockRows(lock);
       case PhysicalPlan.Append append ->
-          appended(
-              append, new ChosenPartitions(append, this::partition, scope), append.mergeKeys());
+          readsAhead(append) ? partitionsAhead(append) : partitions(append);
       case PhysicalPlan.PartitionedWrite write -> partitionedWrite(write);
       case SystemTableScan scan -> new SystemTableOperator(scan, context, scope);
       case FunctionScan scan -> new FunctionScanOperator(scan, scope);
@@ -237,6 +237,29 @@ public final class OperatorFactory implements OperatorBuilder {
 
   private Operator incremental(PhysicalPlan.Incremental plan, UnaryOperator<Operator> operation) {
     return IncrementalOperator.of(plan, create(plan.input()), operation, evaluation);
+  }
+
+  private Operator partitions(PhysicalPlan.Append plan) {
+    return appended(plan, new ChosenPartitions(plan, this::partition, evaluation), plan.mergeKeys());
+  }
+
+  private boolean readsAhead(PhysicalPlan.Append plan) {
+    return !plan.single()
+        && context.data().hasDistantRanges()
+        && given.isEmpty()
+        && !context.isRowByRow(plan)
+        && plan.isReadOnly();
+  }
+
+  private Operator partitionsAhead(PhysicalPlan.Append plan) {
+    DataAccess data = BatchedReads.over(context);
+    OperatorFactory original = nested(context.withProfile(null), evaluation);
+    return new PartitionsAheadOperator(
+        plan,
+        nested(context.withData(data), evaluation).partitions(plan),
+        data,
+        evaluation,
+        (trialData, trialScope) -> original.forTrial(plan, trialData, trialScope));
   }
 
   private Operator appended(

@@ -131,6 +131,10 @@ public enum FormatFeature {
   GATEWAY_EVICTION(15),
   /// A gateway hands a commit over several ranges to the node that leads them all.
   DELEGATED_COMMITS(15),
+
+  /// A leaseholder draws the snapshot of a transaction that already has an id.
+  RANGE_SNAPSHOTS(15),
+
   /// The keys of a partition begin with the number of its tenant group, and descriptors have fields
   /// from 6000.
   TENANT_GROUPS(15),

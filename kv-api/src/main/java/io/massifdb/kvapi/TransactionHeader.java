@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 /// @param earlierReads if not null, everything that the transaction has read, all valid at S. The
 ///   batch must be one locking read by key. If that finds a newer version, the leaseholder may
 ///   allocate a new S, refresh these spans, and return the row and the new S
+/// @param needsSnapshot whether the leaseholder allocates a new S when the batch arrives, uses it in
+///   place of `readTimestamp`, and returns it
 public record TransactionHeader(
     TransactionId id,
     @Nullable Key anchor,
@@ -29,7 +31,8 @@ public record TransactionHeader(
     Timestamp readTimestamp,
     int readSequence,
     List<Integer> liveSequences,
-    @Nullable List<KeySpan> earlierReads) {
+    @Nullable List<KeySpan> earlierReads,
+    boolean needsSnapshot) {
   public TransactionHeader {
     liveSequences = List.copyOf(liveSequences);
     earlierReads = earlierReads == null ? null : List.copyOf(earlierReads);
@@ -42,7 +45,7 @@ public record TransactionHeader(
       Timestamp readTimestamp,
       int readSequence,
       List<Integer> liveSequences) {
-    this(id, anchor, gateway, readTimestamp, readSequence, liveSequences, null);
+    this(id, anchor, gateway, readTimestamp, readSequence, liveSequences, null, false);
   }
 
   public TransactionHeader(
@@ -69,9 +72,18 @@ public record TransactionHeader(
     return id.begin().equals(Timestamp.ZERO);
   }
 
-  /// Returns this header with `begin` as both B and S.
+  /// Returns this header with the S that the leaseholder has allocated. That is also B if the
+  /// transaction has none yet.
   public TransactionHeader begunAt(Timestamp begin) {
-    return new TransactionHeader(new TransactionId(begin), null, gateway, begin, readSequence);
+    return isBeginning()
+        ? new TransactionHeader(new TransactionId(begin), null, gateway, begin, readSequence)
+        : new TransactionHeader(
+            id, anchor, gateway, begin, readSequence, liveSequences, earlierReads, false);
+  }
+
+  public TransactionHeader needingSnapshot() {
+    return new TransactionHeader(
+        id, anchor, gateway, readTimestamp, readSequence, liveSequences, earlierReads, true);
   }
 
   public TransactionHeader at(Timestamp timestamp) {
@@ -84,6 +96,6 @@ public record TransactionHeader(
 
   public TransactionHeader withEarlierReads(List<KeySpan> spans) {
     return new TransactionHeader(
-        id, anchor, gateway, readTimestamp, readSequence, liveSequences, spans);
+        id, anchor, gateway, readTimestamp, readSequence, liveSequences, spans, needsSnapshot);
   }
 }

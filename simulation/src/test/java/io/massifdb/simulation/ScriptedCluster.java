@@ -2,6 +2,7 @@ package io.massifdb.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.kvapi.Locality;
 import io.massifdb.server.node.NodeSettings;
 import io.massifdb.simulation.fault.FaultPlan;
 import io.massifdb.simulation.fault.Focus;
@@ -10,6 +11,7 @@ import io.massifdb.testkit.SimulatedScheduler;
 import io.massifdb.testkit.Timeline;
 import io.massifdb.testkit.VirtualClock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -51,13 +53,18 @@ final class ScriptedCluster {
 
   /// Six nodes in three zones.
   ScriptedCluster(NodeSettings settings, long seed) {
+    this(ZoneFaults.localities(), settings, seed);
+  }
+
+  /// A founder in each of the places.
+  ScriptedCluster(List<Locality> places, NodeSettings settings, long seed) {
     SeededRandom random = new SeededRandom(seed);
     timeline = new Timeline(random.split("timeline"));
     scheduler = new SimulatedScheduler(timeline, "test");
     clock = new VirtualClock(timeline, scheduler);
     cluster =
         new SimulatedCluster(
-            timeline, random.split("cluster"), ZoneFaults.localities(), settings, InjectedBug.NONE);
+            timeline, random.split("cluster"), places, settings, InjectedBug.NONE);
   }
 
   SimulatedCluster cluster() {

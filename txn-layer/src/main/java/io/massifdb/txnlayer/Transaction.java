@@ -44,6 +44,9 @@ public interface Transaction {
 
   boolean isReadOnly();
 
+  /// Whether some node is so far from this gateway that a round trip costs more than a short read.
+  boolean hasDistantNodes();
+
   /// Sets how long a call may wait for another transaction's lock; zero means for ever.
   void setLockTimeout(Duration timeout);
 

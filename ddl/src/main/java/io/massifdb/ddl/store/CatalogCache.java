@@ -5,11 +5,13 @@ import io.massifdb.ddl.lease.CatalogLeaseRegistry;
 import io.massifdb.ddl.lock.LockServices;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.Timestamp;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 
 /// Keeps the node's copy of the catalog up to date. It applies announced commits, falls back to the
@@ -19,9 +21,22 @@ final class CatalogCache implements LockServices.Catalog {
   private final CatalogLeaseRegistry book;
   private final CommittedReads reads = new CommittedReads();
   private final PastCatalogs past = new PastCatalogs();
+  private final AtomicReference<Reign> reign =
+      new AtomicReference<>(new Reign(0, Timestamp.ZERO, Timestamp.ZERO));
 
   /// Held while every descriptor is read, so that concurrent callers do not all read them.
   private final ReentrantLock loading = new ReentrantLock();
+
+  /// The newest version that was read, with the first and last snapshot that showed it. Versions
+  /// only grow, so all snapshots between those show it too.
+  private record Reign(long version, Timestamp from, Timestamp to) {
+    Reign with(Reign other) {
+      if (other.version != version) {
+        return other.version > version ? other : this;
+      }
+      return new Reign(version, Timestamp.min(from, other.from), Timestamp.max(to, other.to));
+    }
+  }
 
   CatalogCache(TransactionCoordinator transactions, CatalogLeaseRegistry book) {
     this.transactions = transactions;
@@ -82,7 +97,7 @@ final class CatalogCache implements LockServices.Catalog {
   public CatalogSnapshot loadNewest() {
     Transaction reader = transactions.begin(IsolationLevel.SERIALIZABLE, true);
     try {
-      long version = CatalogReader.version(reader);
+      long version = readVersion(reader);
       if (!catchUpFromLog(reader, version)) {
         loadAll(reader, version);
       }
@@ -124,7 +139,7 @@ final class CatalogCache implements LockServices.Catalog {
 
   /// The catalog at the snapshot of a read-only transaction.
   CatalogSnapshot seenBy(Transaction reader) {
-    long version = CatalogReader.version(reader);
+    long version = versionSeenBy(reader);
     CatalogSnapshot cached = book.current();
     if (cached.version() == version) {
       return cached;
@@ -135,5 +150,23 @@ final class CatalogCache implements LockServices.Catalog {
       past.put(older);
     }
     return older;
+  }
+
+  /// Each renewal of the lease reads the version. That spares a node in another region a read which
+  /// may have to go to the leaseholder.
+  private long versionSeenBy(Transaction reader) {
+    if (transactions.recentTime() == null || !reader.readTimestamp().isChosen()) {
+      return CatalogReader.version(reader);
+    }
+    Reign known = reign.get();
+    Timestamp at = reader.readTimestamp();
+    return at.isBefore(known.from) || at.isAfter(known.to) ? readVersion(reader) : known.version;
+  }
+
+  private long readVersion(Transaction reader) {
+    long version = CatalogReader.version(reader);
+    Timestamp at = reader.readTimestamp();
+    reign.accumulateAndGet(new Reign(version, at, at), Reign::with);
+    return version;
   }
 }

@@ -157,6 +157,11 @@ public interface DataAccess {
     return Collections.nCopies(reads.size(), null);
   }
 
+  /// Whether some ranges may be so far away that plain reads should be fetched together.
+  default boolean hasDistantRanges() {
+    return false;
+  }
+
   /// Like [#scan] without locks, for index entries whose rows are read next and may be prefetched.
   ///
   /// @param rowKeys encoded [io.massifdb.expression.program.RowKeyProgram] over the output

@@ -201,6 +201,11 @@ public record TransactionAccess(
     return pages;
   }
 
+  @Override
+  public boolean hasDistantRanges() {
+    return !guards && transaction.hasDistantNodes();
+  }
+
   private static Chunk chunk(ScanChunk chunk) {
     return switch (chunk) {
       case ScanChunk.Pairs pairs -> new Chunk(null, pairs.pairs().size(), pairs.pairs());

@@ -90,7 +90,8 @@ final class PartsCodec {
             .setBegin(header.id().begin().value())
             .setGateway(header.gateway().value())
             .setReadTimestamp(header.readTimestamp().value())
-            .addAllLiveSequences(header.liveSequences());
+            .addAllLiveSequences(header.liveSequences())
+            .setNeedsSnapshot(header.needsSnapshot());
     Key anchor = header.anchor();
     if (anchor != null) {
       builder.setAnchor(bytes(anchor));
@@ -116,7 +117,8 @@ final class PartsCodec {
         header.getLiveSequencesList(),
         header.getMovable()
             ? header.getEarlierReadsList().stream().map(PartsCodec::span).toList()
-            : null);
+            : null,
+        header.getNeedsSnapshot());
   }
 
   static KvProto.Contention contention(Contention contention) {

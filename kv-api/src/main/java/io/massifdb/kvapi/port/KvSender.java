@@ -1,6 +1,7 @@
 package io.massifdb.kvapi.port;
 
 import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.TransactionHeader;
 import java.time.Duration;
@@ -19,5 +20,10 @@ public interface KvSender {
 
   default Answer send(Request request, Duration budget) {
     return send(null, List.of(request), budget).getFirst();
+  }
+
+  /// Returns the shortest of the last round trips to the node. It is negative while unknown.
+  default long distanceNanos(NodeId node) {
+    return -1;
   }
 }

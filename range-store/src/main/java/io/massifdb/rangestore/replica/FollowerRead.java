@@ -113,7 +113,12 @@ final class FollowerRead {
   }
 
   /// Whether the range is closed up to S. If it is not yet, asks the leaseholder and waits briefly.
+  /// It does not wait for a distant one, which answers the read itself in a single round trip.
   private boolean isClosed(Timestamp at) throws InterruptedException {
+    if (replica.closingRequests().isLeaseholderFar()) {
+      replica.closingRequests().noteRead(at);
+      return reaches(at);
+    }
     if (reaches(at)) {
       return true;
     }

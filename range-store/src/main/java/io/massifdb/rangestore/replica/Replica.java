@@ -92,6 +92,7 @@ public final class Replica {
   private final Evaluator evaluator;
   private final ConcurrencyControl concurrency;
   private final CloseExecution closing;
+  private final ClosingRequests closingRequests;
   private final GarbageCollection garbage;
   private final HistoryGuard historyGuard = new HistoryGuard(this);
   private final HistoryMove historyMove;
@@ -125,6 +126,7 @@ public final class Replica {
     proposer = new Proposer(group, services.closing());
     evaluator = new Evaluator(services.programs(), services.caches().rows(), services.clock());
     closing = new CloseExecution(this, applier);
+    closingRequests = new ClosingRequests(this);
     changedNanos = services.clock().monotonicNanos() - TIDY_AFTER_NANOS;
     Sweeper sweeper = new Sweeper(this, services.clock());
     garbage = new GarbageCollection(this, applier, sweeper);
@@ -250,6 +252,10 @@ public final class Replica {
 
   /// Executes or refuses; blocks while waiting for locks, pushes, consensus.
   public BatchResult execute(BatchRequest batch) {
+    TransactionHeader header = batch.transaction();
+    if (header != null && header.needsSnapshot() && !header.isBeginning()) {
+      return SnapshotDraw.execute(this, batch, header);
+    }
     ResolutionPage page = ResolutionPage.of(batch, applier.intents());
     if (page != null) {
       return page.complete(weighed(page.leading(), null));
@@ -576,6 +582,10 @@ public final class Replica {
     known.add(descriptor);
     known.addAll(host.neighboursOf(descriptor));
     return new BatchResult.RangeMismatch(known);
+  }
+
+  ClosingRequests closingRequests() {
+    return closingRequests;
   }
 
   HistoryGuard historyGuard() {

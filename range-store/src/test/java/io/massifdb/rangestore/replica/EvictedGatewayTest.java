@@ -91,6 +91,15 @@ class EvictedGatewayTest {
     assertThat(drawnFor(after.header().withEarlierReads(List.of()), lock("b"))).isNull();
   }
 
+  @Test
+  void aRangeDrawsNoSnapshotForAnIdFromBeforeTheEviction() {
+    TransactionHeader before = h.begin().header().needingSnapshot();
+    assertThat(drawnFor(before, lock("a"))).isGreaterThan(before.readTimestamp());
+    evict();
+    assertThat(drawnFor(before, lock("a"))).isNull();
+    assertThat(drawnFor(h.begin().header().needingSnapshot(), lock("b"))).isNotNull();
+  }
+
   private static Request lock(String key) {
     return new Request.Get(key(key), LockStrength.EXCLUSIVE, WaitPolicy.WAIT);
   }

@@ -48,6 +48,7 @@ import io.massifdb.txnlayer.deadlock.DeadlockServer;
 import io.massifdb.txnlayer.oracle.EvictionTiming;
 import io.massifdb.txnlayer.oracle.OracleClient;
 import io.massifdb.txnlayer.oracle.OracleServer;
+import io.massifdb.txnlayer.oracle.SpareIds;
 import io.massifdb.txnlayer.oracle.VoterClocks;
 import io.massifdb.txnlayer.peers.LockLosses;
 import io.massifdb.txnlayer.peers.LockReclaim;
@@ -95,6 +96,7 @@ final class StoragePart {
   final NodeDirectory directory;
   final ClusterVersion version;
   private final RangeCache ranges;
+  private final SpareIds spareIds;
   private final VoterClocks clocks;
   private final DeadlockServer deadlockServer;
   private final TransactionRegistry liveTransactions;
@@ -164,6 +166,14 @@ final class StoragePart {
             new SnapshotHandover(snapshots, liveTransactions.statusSource(transport, clock)),
             settings.transactions());
     transactions.useFeaturesWhen(clusterSettings::isActive);
+    this.spareIds =
+        new SpareIds(
+            self.id(),
+            oracle,
+            sender,
+            clock,
+            () -> clusterSettings.isActive(FormatFeature.RANGE_SNAPSHOTS));
+    transactions.useSpareIds(spareIds);
     DeadlockClient deadlocks = new DeadlockClient(transport, clock, ranges, deadlockServer);
     this.catalog =
         new CatalogStore(
@@ -347,6 +357,7 @@ final class StoragePart {
     snapshots.start(seams.scheduler());
     dropped.start(seams.scheduler());
     oracle.start();
+    spareIds.start(seams.scheduler());
     catalog.start();
   }
 
@@ -357,6 +368,7 @@ final class StoragePart {
     registry.close();
     version.close();
     snapshots.close();
+    spareIds.close();
     oracle.close();
   }
 

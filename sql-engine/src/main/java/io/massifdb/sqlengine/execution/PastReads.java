@@ -7,6 +7,7 @@ import io.massifdb.execution.ResultCursor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.ClosableRows;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.call.HistoryAccess;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
@@ -24,6 +25,7 @@ import io.massifdb.sqlengine.transaction.user.PolicyInputs;
 import io.massifdb.sqlfrontend.bind.context.PastMoments;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.AsOf;
+import io.massifdb.txnlayer.RecentTime;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.util.ArrayList;
@@ -120,12 +122,30 @@ public final class PastReads implements PastMoments {
   @Override
   public Moment of(AsOf clause) {
     requirePresent();
-    LongSupplier now = () -> transactions.now().millis();
-    long millis =
-        AsOfTimestamp.millis(
-            clause, transaction.anchors().millis(now), now, executor.evaluation(List.of()));
-    HistoryAccess.Reader reader = new HistoryAccess.Reader(session.user().current(), millis);
+    HistoryAccess.Reader reader =
+        new HistoryAccess.Reader(session.user().current(), millisOf(clause));
     return new Moment(reader, during(view(reader), session.searchPath()::order));
+  }
+
+  /// Far from the oracle, intervals count from an estimate if that gives a time which is surely
+  /// past.
+  private long millisOf(AsOf clause) {
+    LongSupplier now = () -> transactions.now().millis();
+    EvaluationContext context = executor.evaluation(List.of());
+    RecentTime recent = transactions.recentTime();
+    if (recent == null) {
+      return AsOfTimestamp.millis(clause, transaction.anchors().millis(now), now, context);
+    }
+    long issued = recent.issued().millis();
+    long estimate = recent.presentMillis();
+    LongSupplier present =
+        () ->
+            AsOfTimestamp.millis(clause, estimate, () -> Long.MAX_VALUE, context) < issued
+                ? estimate
+                : now.getAsLong();
+    long millis = AsOfTimestamp.millis(clause, transaction.anchors().millis(present), now, context);
+    // An earlier clause of the statement may have left an estimate that is slightly ahead.
+    return millis < issued ? millis : Math.min(millis, now.getAsLong() - 1);
   }
 
   private void requirePresent() {

@@ -104,6 +104,11 @@ final class BufferedTransaction implements Transaction {
   }
 
   @Override
+  public boolean hasDistantNodes() {
+    return state.gateway.sender().hasDistantNodes();
+  }
+
+  @Override
   public void setLockTimeout(Duration timeout) {
     state.lockTimeout = timeout;
   }

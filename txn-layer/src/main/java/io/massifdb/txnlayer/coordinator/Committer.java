@@ -62,6 +62,12 @@ final class Committer {
     if (flushedAnchor != null) {
       return writtenThrough(flushedAnchor);
     }
+    if (state.buffer.isEmpty() && refresher.releasesInSameRound()) {
+      if (!refresher.refreshAndRelease(state.lastHeader().readTimestamp())) {
+        throw conflict();
+      }
+      return new CommitResult.ReadOnly();
+    }
     if (state.buffer.isEmpty()) {
       // An UPDATE that changes no value writes nothing, but a lost lock must still be detected.
       if ((!state.validatedReads().isEmpty() || state.held.needConfirmation())
@@ -74,6 +80,10 @@ final class Committer {
       return new CommitResult.ReadOnly();
     }
     state.checks.serializeCommits();
+    CommitResult blind = blindWrites();
+    if (blind != null) {
+      return blind;
+    }
     Timestamp at = state.snapshot();
     CommitPlan plan = CommitPlan.of(state.buffer, state.left.outcomes(), state.held.toConfirm());
     // Validates the guards of earlier statements at READ COMMITTED. At other levels all reads are
@@ -102,6 +112,21 @@ final class Committer {
         plan.staged().size() <= state.gateway.limits().stagedKeysMax()
             && plan.keyBytes() <= state.gateway.limits().stagedKeyBytesMax();
     return small ? attempt.parallel() : attempt.twoRounds();
+  }
+
+  /// Commits writes that rely on no read at a timestamp that their range draws (ADR 0143). Returns
+  /// null, having changed nothing, if the gateway must draw it.
+  private @Nullable CommitResult blindWrites() {
+    if (state.hasRead || !state.locked.isEmpty() || !state.draws.areDue()) {
+      return null;
+    }
+    CommitPlan plan = CommitPlan.of(state.buffer, state.left.outcomes(), state.held.toConfirm());
+    if (state.draws.offer(plan.writes(), state.statementStart) == null) {
+      return null;
+    }
+    Attempt attempt = new Attempt(plan, state.lastHeader());
+    attempt.needsSnapshot = true;
+    return attempt.onePhase();
   }
 
   /// Commits a transaction that has flushed before: flushes the rest, then commits the PENDING
@@ -149,6 +174,9 @@ final class Committer {
     /// Whether the range validated such rows and refused the commit, which then had no effect.
     private boolean metLooseChange;
 
+    /// Whether the range draws the timestamp of a one-phase commit.
+    private boolean needsSnapshot;
+
     Attempt(CommitPlan plan, TransactionHeader header) {
       this(plan, header, plan.written(state.gateway.limits().stagedKeysMax()));
     }
@@ -178,7 +206,7 @@ final class Committer {
                 .gateway
                 .sender()
                 .sendToOneRange(
-                    header,
+                    needsSnapshot ? header.needingSnapshot() : header,
                     plan.with(onePhaseForm(range)),
                     state.lockDeadline(),
                     state.cancellation);

@@ -62,6 +62,7 @@ final class FoundRows {
   }
 
   private boolean isCurrent() {
-    return state.isolation == IsolationLevel.SERIALIZABLE || state.snapshot().equals(readAt);
+    return state.isolation == IsolationLevel.SERIALIZABLE
+        || (!state.draws.areDue() && state.snapshot().equals(readAt));
   }
 }

@@ -12,6 +12,7 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.txnlayer.ExportedSnapshot;
 import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.RecentTime;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionLimits;
 import io.massifdb.txnlayer.TransactionOutcome;
@@ -19,17 +20,20 @@ import io.massifdb.txnlayer.TransactionToken;
 import io.massifdb.txnlayer.TransactionUnavailableException;
 import io.massifdb.txnlayer.cleanup.Cleanup;
 import io.massifdb.txnlayer.ingest.Ingester;
+import io.massifdb.txnlayer.oracle.SpareIds;
 import io.massifdb.txnlayer.routing.RangeSender;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// Implements [TransactionCoordinator] for one node. Thread-safe.
 public final class GatewayTransactions implements TransactionCoordinator {
   private final Gateway gateway;
   private final SnapshotHandover handover;
   private volatile Predicate<FormatFeature> isActive = _ -> false;
+  private volatile @Nullable SpareIds spareIds;
 
   public GatewayTransactions(
       NodeId self,
@@ -64,12 +68,28 @@ public final class GatewayTransactions implements TransactionCoordinator {
     state.delegatesCommit = isActive.test(FormatFeature.DELEGATED_COMMITS);
     state.hasMoveTraces = isActive.test(FormatFeature.MOVE_TRACES);
     state.hasConditionalLocks = isActive.test(FormatFeature.CONDITIONAL_ROW_LOCKS);
+    SpareIds spares = spareIds;
+    if (spares != null && spares.isInUse()) {
+      state.draws.allow(spares);
+    }
     return new BufferedTransaction(state);
   }
 
   /// Sets the test by which new transactions learn which features all nodes support.
   public void useFeaturesWhen(Predicate<FormatFeature> active) {
     isActive = active;
+  }
+
+  /// Lets transactions begin without a call to a distant oracle.
+  public void useSpareIds(SpareIds spares) {
+    spareIds = spares;
+    gateway.registry().cover(spares::time);
+  }
+
+  @Override
+  public @Nullable RecentTime recentTime() {
+    SpareIds spares = spareIds;
+    return spares == null ? null : spares.time();
   }
 
   @Override
@@ -79,6 +99,10 @@ public final class GatewayTransactions implements TransactionCoordinator {
 
   @Override
   public Transaction beginAsOf(LongUnaryOperator choice) {
+    Transaction withoutCall = beginBeforeRecentTime(choice);
+    if (withoutCall != null) {
+      return withoutCall;
+    }
     Timestamp present = now();
     long millis = choice.applyAsLong(present.millis());
     // The oracle never issues a counter of all ones, so no version or intent has this timestamp.
@@ -89,6 +113,24 @@ public final class GatewayTransactions implements TransactionCoordinator {
     }
     return new BufferedTransaction(
         new TransactionState(gateway, new TransactionId(present), chosen));
+  }
+
+  /// Returns null unless the chosen time lies below a timestamp that the oracle has already issued
+  /// (R1).
+  private @Nullable Transaction beginBeforeRecentTime(LongUnaryOperator choice) {
+    SpareIds spares = spareIds;
+    RecentTime recent = recentTime();
+    if (spares == null || recent == null) {
+      return null;
+    }
+    Timestamp chosen;
+    try {
+      chosen = endOf(choice.applyAsLong(recent.presentMillis()));
+    } catch (RuntimeException _) {
+      return null; // The estimate may lag, so only the oracle can call a time the future.
+    }
+    TransactionId id = chosen.isBefore(recent.issued()) ? spares.take() : null;
+    return id == null ? null : new BufferedTransaction(new TransactionState(gateway, id, chosen));
   }
 
   @Override

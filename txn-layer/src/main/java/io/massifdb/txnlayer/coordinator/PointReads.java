@@ -66,8 +66,12 @@ final class PointReads {
   List<Boolean> arePresent(List<Key> keys) {
     LockStrength lock = state.presenceLock(keys.size());
     Spec spec = new Spec(lock, WaitPolicy.WAIT, true, true);
-    Timestamp begun = state.readsPresent ? state.snapshot() : null;
+    boolean drawnByRead = state.draws.areDue();
+    Timestamp begun = state.readsPresent && !drawnByRead ? state.snapshot() : null;
     List<byte @Nullable []> values = get(keys, spec);
+    if (state.readsPresent && drawnByRead) {
+      begun = Objects.requireNonNullElseGet(state.keptSnapshot, state::snapshot);
+    }
     if (begun != null && values.contains(null)) {
       if (state.hasConditionalLocks && state.snapshot().isAfter(begun)) {
         requireSamePartition(keys.get(values.indexOf(null)), begun);
@@ -257,9 +261,12 @@ final class PointReads {
       return List.of(first);
     }
     return state
-        .gateway
-        .sender()
-        .sendAcross(state.header(), requests, read.budget(), state.cancellation)
+        .draws
+        .sendAcross(
+            state.draws.header(requests, state.statementStart),
+            requests,
+            read.budget(),
+            state.cancellation)
         .stream()
         .map(RoutedAnswer::answer)
         .toList();
@@ -285,6 +292,9 @@ final class PointReads {
     if (state.lockedRows.isEmpty() || state.writeThrough.hasBegun()) {
       return null; // own intents may cover the row
     }
+    if (state.draws.areDue()) {
+      return null; // the rows belong to an earlier snapshot
+    }
     LockedRows.Row known = state.lockedRows.find(key, lock, state.snapshot());
     if (known != null) {
       state.noteRead(KeySpan.of(key), check || known.value() != null);
@@ -298,7 +308,7 @@ final class PointReads {
     return requests.size() == 1
         && (spec.lock() == LockStrength.NONE || spec.waitPolicy() == WaitPolicy.WAIT)
         && state.idIfBegun() == null
-        && !state.gateway.sender().isOracleHere();
+        && !state.draws.isOracleNearer(requests.getFirst().span().start());
   }
 
   /// Sends the transaction's first read and lets the leaseholder allocate the begin timestamp (ADR
@@ -492,6 +502,7 @@ final class PointReads {
       return fetched;
     }
     ReclaimHistory.Moment sent = state.gateway.registry().now();
+    TransactionHeader offered = state.draws.offer(requests, position);
     Answer first = mayBeginWith(requests, spec) ? beginWith(requests.getFirst(), spec) : null;
     if (first != null) {
       List<RoutedAnswer> answers = List.of(new RoutedAnswer(0, requests.getFirst(), first));
@@ -499,7 +510,7 @@ final class PointReads {
         return answers;
       }
     }
-    TransactionHeader header = state.header(position);
+    TransactionHeader header = offered != null ? offered : state.header(position);
     if (requests.size() != 1 || !spec.keepsValues() || spec.waitPolicy() != WaitPolicy.WAIT) {
       return gets.send(header, requests);
     }

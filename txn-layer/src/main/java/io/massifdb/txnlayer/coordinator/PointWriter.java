@@ -38,13 +38,24 @@ final class PointWriter {
   private final TransactionState state;
   private final Key key;
   private final TransactionHeader header;
+
+  /// Whether the range draws the write's timestamp (ADR 0143).
+  private final boolean needsSnapshot;
+
   private final List<Request> requests;
   private final OwnRecord record;
 
   PointWriter(TransactionState state, Key key, byte[] program) {
     this.state = state;
     this.key = key;
-    this.header = new TransactionHeader(state.id(), key, state.gateway.self(), state.snapshot());
+    TransactionHeader offered = state.draws.offer(KeySpan.of(key), Integer.MAX_VALUE);
+    this.needsSnapshot = offered != null;
+    this.header =
+        new TransactionHeader(
+            state.id(),
+            key,
+            state.gateway.self(),
+            offered != null ? offered.readTimestamp() : state.snapshot());
     this.requests =
         List.of(
             new Request.PointWrite(
@@ -73,7 +84,8 @@ final class PointWriter {
   }
 
   private SendOutcome send(Deadline deadline) {
-    return state.gateway.sender().sendToOneRange(header, requests, deadline, state.cancellation);
+    TransactionHeader sent = needsSnapshot ? header.needingSnapshot() : header;
+    return state.gateway.sender().sendToOneRange(sent, requests, deadline, state.cancellation);
   }
 
   private PointWriteResult judge(List<Answer> answers, boolean afterLoss) {
@@ -112,6 +124,9 @@ final class PointWriter {
     }
     if (!(answer instanceof Answer.Refused refused)) {
       throw new AssertionError("a write program was answered " + answer + ", " + end);
+    }
+    if (needsSnapshot && refused.reason() == Answer.Reason.ABORTED) {
+      state.draws.discardSpareIds(); // they are older than the lease too
     }
     TransactionException why = Refusals.exception(refused);
     if (afterLoss) {

@@ -209,11 +209,15 @@ final class RangeScanCursor implements ScanCursor {
     if (spec.lock().isExclusive()) {
       state.writeThrough.limitLocks();
     }
-    ScanChunk first = mayBegin() ? beginWith(todo) : null;
+    TransactionHeader offered =
+        state.draws.areDue() && todo.equals(spec.spans())
+            ? state.draws.offer(firstPart(todo, state.deadline()).hull(), position)
+            : null;
+    ScanChunk first = mayBegin(todo) ? beginWith(todo) : null;
     if (first != null) {
       return first;
     }
-    TransactionHeader header = header(todo.hull());
+    TransactionHeader header = offered != null ? offered : header(todo.hull());
     PrefetchQueue.Prefetched early = early(todo.hull().start(), header.readTimestamp());
     if (early != null) {
       state.writeThrough.requireAlive();
@@ -256,11 +260,8 @@ final class RangeScanCursor implements ScanCursor {
     ReclaimHistory.Moment sent = state.gateway.registry().now();
     long step = state.step();
     SendOutcome outcome =
-        state
-            .gateway
-            .sender()
-            .sendToOneRange(
-                header, List.of(request(part, pageRows, overlay)), deadline, state.cancellation);
+        state.draws.sendToOneRange(
+            header, List.of(request(part, pageRows, overlay)), deadline, state.cancellation);
     if (spec.lock() != LockStrength.NONE) {
       part.all().forEach(span -> state.noteLocked(span, spec.lock()));
     }
@@ -285,12 +286,12 @@ final class RangeScanCursor implements ScanCursor {
     };
   }
 
-  private boolean mayBegin() {
+  private boolean mayBegin(KeySpans todo) {
     return state.idIfBegun() == null
         && (speculation == null || !speculation.locks())
         && spec.lock() == LockStrength.NONE
         && state.buffer.isEmpty()
-        && !state.gateway.sender().isOracleHere();
+        && !state.draws.isOracleNearer(todo.hull().start());
   }
 
   /// Reads a transaction's first page and lets the leaseholder allocate the begin timestamp, as a
@@ -329,14 +330,11 @@ final class RangeScanCursor implements ScanCursor {
     Request scan = request(part, rows, overlay, LockStrength.SPECULATIVE, read.waitPolicy());
     read.mayHold(part.all());
     SendOutcome outcome =
-        state
-            .gateway
-            .sender()
-            .sendToOneRange(
-                header,
-                List.of(scan),
-                Deadline.in(state.gateway.clock(), read.budget()),
-                state.cancellation);
+        state.draws.sendToOneRange(
+            header,
+            List.of(scan),
+            Deadline.in(state.gateway.clock(), read.budget()),
+            state.cancellation);
     switch (outcome) {
       case SendOutcome.Answered(List<Answer> answers, boolean _, var _) -> {
         Answer answer = answers.getFirst();

@@ -66,7 +66,8 @@ final class ReadAhead {
   /// Returns false, and keeps nothing, if the prefetch would have had to wait.
   boolean fetch(List<KeyRead> reads) {
     Map<Key, LockStrength> wanted = new LinkedHashMap<>();
-    if (!isCurrent()) {
+    boolean drawnByRead = state.draws.areDue();
+    if (drawnByRead || !isCurrent()) {
       fetched.forEach((key, old) -> {
         if (!old.used) {
           wanted.put(key, old.lock);
@@ -75,7 +76,8 @@ final class ReadAhead {
       fetched.clear();
       bytes = 0;
       since = state.gateway.registry().now();
-      readAt = state.snapshot();
+      // No cached row belongs to a snapshot that has yet to be drawn.
+      readAt = drawnByRead ? Timestamp.MAX : state.snapshot();
       flushes = state.buffer.flushes();
       position = state.writeThrough.hasBegun() ? state.buffer.position() : 0;
     }
@@ -90,6 +92,9 @@ final class ReadAhead {
       }
     }
     if (wanted.isEmpty() || send(wanted)) {
+      if (drawnByRead) {
+        readAt = state.snapshot();
+      }
       return true;
     }
     end();
@@ -142,10 +147,8 @@ final class ReadAhead {
     Duration timeout = state.lockTimeout;
     Duration budget = timeout.isZero() || timeout.compareTo(BUDGET) > 0 ? BUDGET : timeout;
     List<RoutedAnswer> answers =
-        state
-            .gateway
-            .sender()
-            .sendAcross(state.header(Integer.MAX_VALUE), requests, budget, state.cancellation);
+        state.draws.sendAcross(
+            state.draws.header(requests, Integer.MAX_VALUE), requests, budget, state.cancellation);
     state.writeThrough.requireAlive();
     for (RoutedAnswer routed : answers) {
       if (routed.answer() instanceof Answer.Value(byte[] value, var _)) {
@@ -232,6 +235,9 @@ final class ReadAhead {
     active = false;
     kept = false;
     fetched.clear();
+    if (state.idIfBegun() == null) {
+      unclaimedLocks.clear(); // the transaction failed to begin, so nothing was sent
+    }
     unclaimedLocks.removeIf(state.locked::containsKey);
     if (unclaimedLocks.isEmpty()) {
       return;

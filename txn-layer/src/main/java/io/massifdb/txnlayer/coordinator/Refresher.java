@@ -16,6 +16,7 @@ import io.massifdb.txnlayer.footprint.PartialReads;
 import io.massifdb.txnlayer.footprint.ReadSpans.ReadSpan;
 import io.massifdb.txnlayer.footprint.WriteBuffer;
 import io.massifdb.txnlayer.routing.Cancellation;
+import io.massifdb.txnlayer.routing.RangeSender;
 import io.massifdb.txnlayer.routing.RoutedAnswer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,6 +39,9 @@ import org.jspecify.annotations.Nullable;
 final class Refresher {
   private static final Duration ASKING = Duration.ofMillis(200);
 
+  /// So few releases surely share a batch with the confirmations of their locks.
+  private static final int RELEASED_MAX = 64;
+
   private final TransactionState state;
 
   Refresher(TransactionState state) {
@@ -57,6 +61,29 @@ final class Refresher {
   /// Like [#refresh], but skips the rows that their writes validate. The range refuses those writes
   /// if a newer version exists.
   boolean refreshForCommit(Timestamp to) {
+    return refreshForCommit(to, List.of());
+  }
+
+  /// Returns whether a transaction without writes should end with [#refreshAndRelease]. If that
+  /// round is resent after a lost reply, it finds its locks gone and fails. So it is used only
+  /// where a second round would be slow.
+  boolean releasesInSameRound() {
+    return !state.locked.isEmpty()
+        && state.locked.size() <= RELEASED_MAX
+        && state.gateway.sender().leaseholderDistanceNanos(state.locked.firstKey())
+            >= RangeSender.DISTANT_NANOS
+        && state.held.needConfirmation()
+        && state.held.confirmations().size() + state.validatedReads().size() <= 2 * RELEASED_MAX;
+  }
+
+  /// Like [#refreshForCommit]. Each range releases the transaction's locks once it has confirmed
+  /// them.
+  boolean refreshAndRelease(Timestamp to) {
+    return refreshForCommit(
+        to, state.locked.values().stream().<Request>map(Request.ReleaseLocks::new).toList());
+  }
+
+  private boolean refreshForCommit(Timestamp to, List<Request> releases) {
     if (!areUnchanged(state.checks.reads(), to)) {
       state.checks.repeatAt(to);
     }
@@ -69,10 +96,12 @@ final class Refresher {
     }
     parents.spans.allValidAt(to);
     state.held.confirmUnlisted();
+    List<Request> confirmations = state.held.confirmations();
+    confirmations.addAll(releases);
     return refresh(
         to,
         true,
-        state.held.confirmations(),
+        confirmations,
         isPatient() ? state.cancellation : null,
         List.of(),
         new TreeMap<>());

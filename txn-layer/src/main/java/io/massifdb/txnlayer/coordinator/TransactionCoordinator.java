@@ -4,12 +4,14 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.txnlayer.ExportedSnapshot;
 import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.RecentTime;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionOutcome;
 import io.massifdb.txnlayer.TransactionToken;
 import io.massifdb.txnlayer.ingest.Ingester;
 import java.util.Optional;
 import java.util.function.LongUnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /// Begins transactions at this gateway. Thread-safe.
 public interface TransactionCoordinator {
@@ -21,8 +23,9 @@ public interface TransactionCoordinator {
   /// @throws IllegalArgumentException when `millis` is not below the oracle's present
   Transaction beginAsOf(long millis);
 
-  /// Like [#beginAsOf(long)]. `chosen` computes the snapshot's millisecond from that of a fresh
-  /// timestamp, which becomes the transaction's id.
+  /// Like [#beginAsOf(long)]. `chosen` computes the snapshot's millisecond from that of the
+  /// present. It may be called twice: with the estimate of [#recentTime], and then with a fresh
+  /// timestamp.
   Transaction beginAsOf(LongUnaryOperator chosen);
 
   /// Begins a read-only transaction at a snapshot that any gateway has exported. Returns empty if
@@ -42,6 +45,9 @@ public interface TransactionCoordinator {
 
   /// Returns a fresh oracle timestamp, which is the current time for `now()`, expiry and TTL.
   Timestamp now();
+
+  /// Returns null unless the oracle is far away and has answered lately. Does not block.
+  @Nullable RecentTime recentTime();
 
   /// Returns a handle that reads for a transaction of any gateway, at its snapshot. That
   /// transaction must have no writes, and must record the spans itself ([Transaction#addReads]).

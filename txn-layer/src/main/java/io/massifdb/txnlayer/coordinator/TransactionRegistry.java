@@ -8,6 +8,7 @@ import io.massifdb.kvapi.port.ReclaimedLock;
 import io.massifdb.kvapi.port.TransactionStatusSource;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Transport;
+import io.massifdb.txnlayer.RecentTime;
 import io.massifdb.txnlayer.footprint.ReclaimHistory;
 import io.massifdb.txnlayer.leader.MessageCodec;
 import java.util.ArrayList;
@@ -15,6 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The live transactions of this gateway, each with the oldest snapshot that it may still read.
 /// Lock tables ask whether a holder is among them (F34), and garbage collection asks for the oldest
@@ -26,6 +30,12 @@ public final class TransactionRegistry {
   private final Map<TransactionId, HeldLocks> locking = new ConcurrentSkipListMap<>();
   private final PendingBegins beginnings = new PendingBegins();
   private final ReclaimHistory reclaims = new ReclaimHistory();
+  private volatile Supplier<@Nullable RecentTime> spareIds = () -> null;
+
+  /// Makes [#oldestNeeded] cover the ids that future transactions may get.
+  void cover(Supplier<@Nullable RecentTime> spares) {
+    spareIds = spares;
+  }
 
   void register(TransactionId id, Timestamp oldestSnapshot) {
     live.put(id, oldestSnapshot);
@@ -80,8 +90,11 @@ public final class TransactionRegistry {
   /// Returns the oldest begin timestamp or snapshot of a live transaction. Garbage collection must
   /// not pass it.
   public Optional<Timestamp> oldestNeeded() {
-    return live.entrySet().stream()
-        .map(entry -> Timestamp.min(entry.getKey().begin(), entry.getValue()))
+    RecentTime spares = spareIds.get();
+    return Stream.concat(
+            spares == null ? Stream.<Timestamp>empty() : Stream.of(spares.issued()),
+            live.entrySet().stream()
+                .map(entry -> Timestamp.min(entry.getKey().begin(), entry.getValue())))
         .min(Timestamp::compareTo);
   }
 

@@ -112,6 +112,7 @@ final class TransactionState {
   final LockedRows lockedRows = new LockedRows();
   final FoundRows found = new FoundRows(this);
   final ReadAhead ahead = new ReadAhead(this);
+  final RangeDraws draws = new RangeDraws(this);
 
   private @Nullable TransactionId id;
   private @Nullable Timestamp snapshot;
@@ -259,6 +260,25 @@ final class TransactionState {
     moveSnapshot(allocated);
     gateway.registry().register(id, allocated);
     watcher.begun(id);
+  }
+
+  /// Adopts an id that is older than the transaction, and so cannot be its snapshot (R6).
+  void beginWithoutSnapshot(TransactionId spare) {
+    var _ = withinLimit(spare.begin());
+    id = spare;
+    gateway.registry().register(spare, spare.begin());
+    watcher.begun(spare);
+  }
+
+  /// Returns whether [#snapshot] would allocate a timestamp for the running statement.
+  boolean needsSnapshot() {
+    return (snapshot == null || snapshotStale) && !hasSnapshotOverride();
+  }
+
+  /// Adopts the snapshot that a leaseholder has allocated in place of [#snapshot].
+  void adoptSnapshot(Timestamp allocated) {
+    snapshot = withinLimit(allocated);
+    snapshotStale = false;
   }
 
   /// Returns the read timestamp, and allocates one if necessary.
@@ -592,7 +612,7 @@ final class TransactionState {
       }
       List<Request> waiting = new ArrayList<>();
       List<Integer> waitingIndexes = new ArrayList<>();
-      for (RoutedAnswer answer : gateway.sender().sendAcross(header, open, budget, cancellable)) {
+      for (RoutedAnswer answer : draws.sendAcross(header, open, budget, cancellable)) {
         boolean waited =
             answer.answer() instanceof Answer.Refused(Answer.Reason reason, String _)
                 && reason == Answer.Reason.LOCK_TIMEOUT;

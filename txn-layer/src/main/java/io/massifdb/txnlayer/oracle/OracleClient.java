@@ -99,6 +99,16 @@ public final class OracleClient implements TimestampSource, EvictionService, Aut
     }
   }
 
+  /// Draws consecutive timestamps that no caller waits for, and returns the first, or null if the
+  /// oracle did not answer.
+  @Nullable Timestamp reserve(int count, Deadline deadline) throws InterruptedException {
+    return call(new DrawRequest(count, contact.round(), true, null), deadline)
+                instanceof LeaderReply.Allocated block
+            && block.count() >= count
+        ? block.first()
+        : null;
+  }
+
   /// Sets who is told of this node's eviction, perhaps more than once. It must not block.
   public void whenEvicted(Consumer<Eviction> listener) {
     contact.whenEvicted(listener);

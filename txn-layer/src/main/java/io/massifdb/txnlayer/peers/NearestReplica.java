@@ -109,4 +109,14 @@ public final class NearestReplica implements ReplicaChoice {
   public boolean seemsSilent(NodeId node) {
     return peers.seemsSilent(node);
   }
+
+  @Override
+  public long distanceNanos(NodeId node) {
+    return peers.distanceNanos(node);
+  }
+
+  @Override
+  public long farthestNanos() {
+    return peers.farthestNanos();
+  }
 }

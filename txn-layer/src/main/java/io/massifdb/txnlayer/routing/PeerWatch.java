@@ -4,9 +4,12 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Transport;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /// Pings other nodes and measures their response times. A partitioned node refuses nothing, so only
 /// missing replies reveal it. There is no timer: a ping is sent when a waiting caller asks. The
@@ -21,6 +24,7 @@ public final class PeerWatch {
   private static final long RECENT_NANOS = Duration.ofMillis(600).toNanos();
   private static final long NEVER = Long.MIN_VALUE;
   private static final int SMOOTHING = 4;
+  private static final int SAMPLES = 4;
 
   /// @param silentSince when the first ping since the last answer was sent
   /// @param earlierPing when the ping before the last was sent
@@ -46,9 +50,23 @@ public final class PeerWatch {
     }
   }
 
+  /// Load and pauses only ever lengthen a round trip, so the shortest of several is the distance.
+  private record Distance(List<Long> samples, long nanos) {
+    static Distance of(long took) {
+      return new Distance(List.of(took), took);
+    }
+
+    Distance with(Distance next) {
+      List<Long> last =
+          Stream.concat(next.samples.stream(), samples.stream()).limit(SAMPLES).toList();
+      return new Distance(last, Collections.min(last));
+    }
+  }
+
   private final Transport transport;
   private final Clock clock;
   private final Map<NodeId, Peer> peers = new ConcurrentHashMap<>();
+  private final Map<NodeId, Distance> distances = new ConcurrentHashMap<>();
 
   public PeerWatch(Transport transport, Clock clock) {
     this.transport = transport;
@@ -62,8 +80,13 @@ public final class PeerWatch {
     peers.put(node, of(node).pinged(sent));
     CompletableFuture<byte[]> answer =
         transport.call(node, Transport.Channel.WALL_CLOCK, new byte[0], TIMEOUT);
-    var _ = answer.thenRun(() -> peers.put(node, of(node).answered(clock.monotonicNanos() - sent)));
+    var _ = answer.thenRun(() -> answered(node, clock.monotonicNanos() - sent));
     return answer;
+  }
+
+  private void answered(NodeId node, long took) {
+    peers.put(node, of(node).answered(took));
+    distances.merge(node, Distance.of(took), Distance::with);
   }
 
   private Peer of(NodeId node) {
@@ -106,5 +129,20 @@ public final class PeerWatch {
   /// Negative while unknown.
   public long roundTripNanos(NodeId node) {
     return of(node).roundTrip;
+  }
+
+  /// Returns the shortest of the last few round trips. It is negative until there are that many,
+  /// since the first ones include the start of a connection or of a process.
+  public long distanceNanos(NodeId node) {
+    Distance distance = distances.get(node);
+    return distance == null || distance.samples.size() < SAMPLES ? -1 : distance.nanos;
+  }
+
+  public long farthestNanos() {
+    long farthest = -1;
+    for (NodeId node : distances.keySet()) {
+      farthest = Math.max(farthest, distanceNanos(node));
+    }
+    return farthest;
   }
 }

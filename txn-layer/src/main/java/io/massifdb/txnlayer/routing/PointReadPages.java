@@ -2,8 +2,11 @@ package io.massifdb.txnlayer.routing;
 
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.TransactionHeader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /// Fetches the point reads that a range left out of an answer because it was full.
@@ -12,7 +15,23 @@ final class PointReadPages {
 
   /// @param send sends a batch to the range, which answers at least one of its reads
   static SendOutcome fetchAll(List<Request> requests, Function<List<Request>, SendOutcome> send) {
-    SendOutcome outcome = send.apply(requests);
+    return fetchRest(send.apply(requests), requests, send);
+  }
+
+  /// Like [#fetchAll], when the range draws the snapshot. Later pages are read at that of the
+  /// first.
+  static SendOutcome fetchAtOneSnapshot(
+      TransactionHeader header,
+      List<Request> requests,
+      BiFunction<TransactionHeader, List<Request>, SendOutcome> send) {
+    SendOutcome first = send.apply(header, requests);
+    return first instanceof SendOutcome.Answered(var _, boolean _, Timestamp drawn) && drawn != null
+        ? fetchRest(first, requests, page -> send.apply(header.at(drawn), page))
+        : first;
+  }
+
+  private static SendOutcome fetchRest(
+      SendOutcome outcome, List<Request> requests, Function<List<Request>, SendOutcome> send) {
     if (!(outcome instanceof SendOutcome.Answered first)) {
       return outcome;
     }

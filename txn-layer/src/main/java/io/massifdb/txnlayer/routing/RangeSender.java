@@ -44,6 +44,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A batch never changes between attempts. Calls block the calling virtual thread. Thread-safe.
 public final class RangeSender implements KvSender {
+  /// From this round trip on, a node counts as far away.
+  public static final long DISTANT_NANOS = Duration.ofMillis(5).toNanos();
+
   /// How long a range may keep one attempt waiting for locks. The batch is then sent again.
   private static final Duration TRY_BUDGET = Duration.ofSeconds(3);
 
@@ -104,6 +107,30 @@ public final class RangeSender implements KvSender {
     return self.equals(cache.system().leaseholder());
   }
 
+  @Override
+  public long distanceNanos(NodeId node) {
+    return node.equals(self) ? 0 : choice.distanceNanos(node);
+  }
+
+  public boolean hasDistantNodes() {
+    return choice.farthestNanos() >= DISTANT_NANOS;
+  }
+
+  /// Negative while unknown.
+  public long oracleDistanceNanos() {
+    return distanceNanos(cache.system());
+  }
+
+  /// Negative while unknown.
+  public long leaseholderDistanceNanos(Key key) {
+    return distanceNanos(cache.find(key));
+  }
+
+  private long distanceNanos(@Nullable RangeLocation range) {
+    NodeId leaseholder = range == null ? null : range.leaseholder();
+    return leaseholder == null ? -1 : distanceNanos(leaseholder);
+  }
+
   /// Replaces one observer of the cost of a transaction's requests by another. Either may be null.
   public void observe(
       TransactionId transaction,
@@ -148,7 +175,7 @@ public final class RangeSender implements KvSender {
         : toAnswers(outcome, requests.size());
   }
 
-  static List<Answer> toAnswers(SendOutcome outcome, int count) {
+  public static List<Answer> toAnswers(SendOutcome outcome, int count) {
     return switch (outcome) {
       case SendOutcome.Answered answered -> answered.answers();
       case SendOutcome.Split(boolean maybeDone) ->
@@ -248,6 +275,12 @@ public final class RangeSender implements KvSender {
       @Nullable Cancellation cancellation) {
     Cancellation.enter(cancellation);
     try {
+      if (transaction != null && transaction.needsSnapshot()) {
+        return PointReadPages.fetchAtOneSnapshot(
+            transaction,
+            requests,
+            (header, page) -> new OneBatch(header, page, deadline, cancellation).run());
+      }
       return PointReadPages.fetchAll(
           requests, page -> new OneBatch(transaction, page, deadline, cancellation).run());
     } finally {

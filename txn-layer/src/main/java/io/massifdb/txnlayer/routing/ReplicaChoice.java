@@ -17,6 +17,16 @@ public interface ReplicaChoice {
     return false;
   }
 
+  /// Returns the shortest of the last round trips to another node. It is negative while unknown.
+  default long distanceNanos(NodeId node) {
+    return -1;
+  }
+
+  /// Returns the largest [#distanceNanos] of all nodes.
+  default long farthestNanos() {
+    return -1;
+  }
+
   /// Returns a choice that only ever picks this node's own replica.
   static ReplicaChoice own(NodeId self) {
     return (range, _) -> range.replicaOn(self).isPresent() ? self : null;

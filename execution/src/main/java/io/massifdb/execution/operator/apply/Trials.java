@@ -44,6 +44,14 @@ final class Trials {
       OuterRow outer,
       BatchedReads reads,
       BiFunction<DataAccess, ScopedEvaluation, Operator> copies) {
+    this(outer, reads, copies, STEPS_AFTER_MISS_MAX);
+  }
+
+  Trials(
+      ScopedEvaluation outer,
+      BatchedReads reads,
+      BiFunction<DataAccess, ScopedEvaluation, Operator> copies,
+      int stepsAfterMissMax) {
     this.reads = reads;
     this.copies = copies;
     this.evaluation =
@@ -55,7 +63,7 @@ final class Trials {
 
           @Override
           public void checkCancelled() {
-            steps += reads.misses() == missesBefore ? 1 : STEPS_MAX / STEPS_AFTER_MISS_MAX;
+            steps += reads.misses() == missesBefore ? 1 : STEPS_MAX / stepsAfterMissMax;
             if (steps > STEPS_MAX) {
               throw new TrialEnded();
             }
