@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# Measures the figures of the manual, and writes them into docs/performance.md and README.md. Needs an idle machine.
+# Measures the figures of the manual, and writes them into its pages and README.md. Needs an idle machine.
 #
-#   measure.sh [--smoke] [sql] [tpch] [bulk] [backup] [encryption] [start-up] [embedded]     (all, in this order)
+#   measure.sh [--smoke] [sql] [tpch] [bulk] [backup] [encryption] [start-up] [embedded] [regions]     (all, in this order)
 #   measure.sh bulk-large     the large writes on ten million rows, which take most of an hour
 #   measure.sh --from FILE PART     takes the figures of one part from a script's earlier output, and measures nothing
 #   measure.sh readme     only computes the README's ratios from docs/performance.md, as every run does at its end
 #
-# --smoke uses tiny sizes, and writes into copies of both files under benchmarks/target/smoke.
+# --smoke uses tiny sizes, and writes into copies of those files under benchmarks/target/smoke.
 # A part that fails leaves its figures as they were and makes the exit code 1; the others go on.
 set -euo pipefail
 scripts=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -24,6 +24,7 @@ declare -A commands=(
   [encryption]='encryption.sh 3000000 4 7'
   [start-up]='start-up.sh 3'
   [embedded]='embedded-start.sh 5'
+  [regions]='regions.sh 40'
 )
 if [ "${1:-}" = --smoke ]; then
   shift
@@ -36,12 +37,14 @@ if [ "${1:-}" = --smoke ]; then
     [encryption]='encryption.sh 1000 1 1'
     [start-up]='start-up.sh 1'
     [embedded]='embedded-start.sh 1'
+    [regions]='regions.sh 3'
   )
   manual=$root/benchmarks/target/smoke
   results=$manual/figures
-  mkdir -p "$manual/docs"
+  mkdir -p "$manual/docs/operations"
   cp "$root/README.md" "$manual"
   cp "$root/docs/performance.md" "$manual/docs"
+  cp "$root/docs/operations/regions.md" "$manual/docs/operations"
 fi
 from=
 if [ "${1:-}" = --from ]; then
@@ -50,7 +53,8 @@ if [ "${1:-}" = --from ]; then
   shift 2
 fi
 page=$manual/docs/performance.md
-read -ra parts <<<"${*:-sql tpch bulk backup encryption start-up embedded}"
+declare -A other_pages=([regions]=$manual/docs/operations/regions.md)
+read -ra parts <<<"${*:-sql tpch bulk backup encryption start-up embedded regions}"
 [ "${parts[*]}" != readme ] || parts=()
 for part in "${parts[@]}"; do
   [ -n "${commands[$part]:-}" ] || { sed -n '2,10s/^# \{0,1\}//p' "$0" >&2; exit 2; }
@@ -119,7 +123,7 @@ headline_table() {
 failed=()
 for part in "${parts[@]}"; do
   echo "== $part, after $SECONDS s"
-  { measure "$part" && publish "$part" "$page"; } || failed+=("$part")
+  { measure "$part" && publish "$part" "${other_pages[$part]:-$page}"; } || failed+=("$part")
 done
 headline_table >"$results/readme.md"
 publish readme "$manual/README.md"

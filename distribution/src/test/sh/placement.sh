@@ -1,21 +1,23 @@
 #!/usr/bin/env bash
 # Six nodes in three zones, each node in a network namespace, with delay between the zones.
 #
-#   distribution/src/test/sh/placement.sh [STEP...]     all steps if none is named
+#   distribution/src/test/sh/placement.sh [STEP...]     cut, kill and load if none is named
 #
 #   cut    clients in all zones make transfers; zone a, which has the oracle and the accounts' leases, is cut off silently
 #   kill   the same, but the zone's nodes get SIGKILL
 #   load   reads of which nine in ten go to 2 % of a table must even out over the nodes, and then nothing may move
+#   regions   runs alone: each zone is a region; measures statements from each, and the loss of one (placement/regions.sh)
 #
 # Needs root, psql, pgbench, and netem or the packages vde-switch and vde-wirefilter; skipped without.
-# ZONE_DELAY_MS: from a zone to the middle of the network (2); a round trip between zones takes four times that.
+# ZONE_DELAY_MS: from a zone to the middle of the network (2, or 7.5 for regions); a round trip between zones takes four times that.
 # STALL_MS_MAX: the longest that one transfer in another zone may take, retries included (3000).
 # MASSIF names another massif script. MASSIF_KEEP_LOGS=1 keeps the logs of a run that passed.
 set -euo pipefail
 steps=${*:-load cut kill}
 for name in $steps; do
-  [[ $name =~ ^(cut|kill|load)$ ]] || { echo "unknown step: $name" >&2; exit 2; }
+  [[ $name =~ ^(cut|kill|load)$ || $steps = regions ]] || { echo "unknown step, or one that runs alone: $name" >&2; exit 2; }
 done
+[ "$steps" != regions ] || ZONE_DELAY_MS=${ZONE_DELAY_MS:-7.5}
 if [ -z "${PLACEMENT_OWN_NETWORK:-}" ]; then
   for program in ip psql pgbench; do
     command -v $program >/dev/null || { echo "SKIPPED: $program is missing"; exit 0; }
@@ -34,6 +36,8 @@ export MASSIF_JAVA_OPTS=${MASSIF_JAVA_OPTS:--Xmx400m -XX:TieredStopAtLevel=1}
 . "$(dirname "${BASH_SOURCE[0]}")/cluster.sh"
 # shellcheck source=distribution/src/test/sh/placement/network.sh
 . "$root/distribution/src/test/sh/placement/network.sh"
+# shellcheck source=distribution/src/test/sh/placement/regions.sh
+. "$root/distribution/src/test/sh/placement/regions.sh"
 
 nodes=(1 2 3 4 5 6)
 accounts=100
@@ -41,9 +45,11 @@ stall_max=${STALL_MS_MAX:-3000}
 export PGUSER=massif PGDATABASE=massif PGPORT=7432 PGSSLMODE=disable PGOPTIONS='-c client_min_messages=warning'
 
 start_node() { # NUMBER
+  local region=eu
+  [ "$steps" != regions ] || region=$(zone_of "$1")
   runs[$1]=$((${runs[$1]:-0} + 1))
   MASSIF_INSECURE_LISTEN=yes ip netns exec "zone-node$1" "$massif" start --data "$work/data$1" --sql "${sql[$1]}" \
-    --rpc "${rpc[$1]}" --http "${http[$1]}" --join "$(join_list)" --locality "region=eu,zone=$(zone_of "$1")" \
+    --rpc "${rpc[$1]}" --http "${http[$1]}" --join "$(join_list)" --locality "region=$region,zone=$(zone_of "$1")" \
     --log-level warn,cluster.allocator=info "${security[@]}" >"$work/node$1.${runs[$1]}.log" 2>&1 &
   pid[$1]=$!
 }
@@ -198,5 +204,9 @@ for name in $steps; do
   step "$name"
   start_nodes
   for i in "${nodes[@]}"; do wait_ready "$i"; done
-  if [ "$name" = load ]; then skewed_load; else lose_zone "$name"; fi
+  case $name in
+    load) skewed_load ;;
+    regions) measure_regions ;;
+    *) lose_zone "$name" ;;
+  esac
 done

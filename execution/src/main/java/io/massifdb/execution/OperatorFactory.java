@@ -240,7 +240,8 @@ public final class OperatorFactory implements OperatorBuilder {
   }
 
   private Operator partitions(PhysicalPlan.Append plan) {
-    return appended(plan, new ChosenPartitions(plan, this::partition, evaluation), plan.mergeKeys());
+    return appended(
+        plan, new ChosenPartitions(plan, this::partition, evaluation), plan.mergeKeys());
   }
 
   private boolean readsAhead(PhysicalPlan.Append plan) {

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 /// @param earlierReads if not null, everything that the transaction has read, all valid at S. The
 ///   batch must be one locking read by key. If that finds a newer version, the leaseholder may
 ///   allocate a new S, refresh these spans, and return the row and the new S
-/// @param needsSnapshot whether the leaseholder allocates a new S when the batch arrives, uses it in
-///   place of `readTimestamp`, and returns it
+/// @param needsSnapshot whether the leaseholder allocates a new S when the batch arrives, uses it
+///   in place of `readTimestamp`, and returns it
 public record TransactionHeader(
     TransactionId id,
     @Nullable Key anchor,

@@ -175,7 +175,8 @@ class RegionRoundTripsTest {
   }
 
   private void measureFrom(String region, Way way) {
-    expect(way, "a login", 0, regions.roundTripsOf(() -> regions.connect(region).query("SELECT 1")));
+    expect(
+        way, "a login", 0, regions.roundTripsOf(() -> regions.connect(region).query("SELECT 1")));
     // The first run tells the node where the ranges are, and the followers that they are read.
     SimulatedClient first = regions.connect(region);
     for (Kind kind : KINDS) {

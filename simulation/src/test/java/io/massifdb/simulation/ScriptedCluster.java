@@ -63,8 +63,7 @@ final class ScriptedCluster {
     scheduler = new SimulatedScheduler(timeline, "test");
     clock = new VirtualClock(timeline, scheduler);
     cluster =
-        new SimulatedCluster(
-            timeline, random.split("cluster"), places, settings, InjectedBug.NONE);
+        new SimulatedCluster(timeline, random.split("cluster"), places, settings, InjectedBug.NONE);
   }
 
   SimulatedCluster cluster() {
