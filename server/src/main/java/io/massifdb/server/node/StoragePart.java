@@ -233,7 +233,7 @@ final class StoragePart {
                 holds),
             failure);
     localRanges.set(store, transactions.withDelegatedCommits(store));
-    this.placements = new CatalogPlacements(catalog::latest);
+    this.placements = new CatalogPlacements(catalog::latest, clusterSettings::isActive);
     store.keepBoundaries(placements::isBoundary);
     holds.retainBy(placements::retention);
     this.dropped =
