@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The placements of the node's catalog, recomputed lazily after a change. Thread-safe.
 public final class CatalogPlacements {
-  private record Computed(CatalogSnapshot catalog, SpanPlacements placements, boolean configured, boolean joins) {}
+  private record Computed(
+      CatalogSnapshot catalog, SpanPlacements placements, boolean configured, boolean joins) {}
 
   private final Supplier<CatalogSnapshot> catalogs;
   private final Predicate<FormatFeature> isActive;
@@ -45,7 +46,10 @@ public final class CatalogPlacements {
                   .anyMatch(change -> !Zones.own(change.after()).isInherited());
       last =
           new Computed(
-              catalog, configured ? ZoneSpans.of(catalog, joins) : SpanPlacements.DEFAULT, configured, joins);
+              catalog,
+              configured ? ZoneSpans.of(catalog, joins) : SpanPlacements.DEFAULT,
+              configured,
+              joins);
       computed = last;
     }
     return last.placements;
