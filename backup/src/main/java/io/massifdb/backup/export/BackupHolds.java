@@ -3,6 +3,8 @@ package io.massifdb.backup.export;
 import io.massifdb.backup.manifest.BackupScope;
 import io.massifdb.backup.manifest.BackupSpec;
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.TenantGroups;
 import io.massifdb.cluster.holds.Hold;
 import io.massifdb.cluster.holds.HoldBound;
 import io.massifdb.cluster.holds.HoldLostException;
@@ -13,12 +15,17 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.StorageId;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.GroupKeys;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.sqlengine.state.history.History;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /// Manages the holds that protect a backup's history from garbage collection. A job holds the
 /// history that it exports. A finished backup holds the history after its end for the next
@@ -37,11 +44,13 @@ public final class BackupHolds {
   private final Holds holds;
   private final TransactionCoordinator transactions;
   private final CatalogStore catalog;
+  private final History history;
 
   public BackupHolds(BackupServices services) {
     this.holds = services.history().holds();
     this.transactions = services.transactions();
     this.catalog = services.catalog();
+    this.history = services.history();
   }
 
   void take(BackupSpec spec) {
@@ -130,27 +139,50 @@ public final class BackupHolds {
 
   /// Holds the history of the scope's objects, and of the tables that may join them.
   public void create(String name, String owner, BackupScope scope, Timestamp at, HoldBound bound) {
+    List<KeySpan> spans = spans(scope, at);
     try {
-      holds.create(new Hold(name, owner, spans(scope), at, bound));
+      holds.create(new Hold(name, owner, spans, at, bound));
     } catch (RuntimeException e) {
-      CatalogSnapshot now = catalog.latest();
-      if (!isTooOld(e) || !scope.hasPartitionedTable(now)) {
+      if (!isTooOld(e) || scope.kind() != BackupScope.Kind.TABLES) {
         throw e;
       }
       // The lost history may be that of an unrelated table, which must not stop this backup.
-      holds.create(new Hold(name, owner, tableSpans(scope), at, bound));
+      List<KeySpan> own = ownSpans(scope, at);
+      if (own.equals(spans)) {
+        throw e;
+      }
+      holds.create(new Hold(name, owner, own, at, bound));
     }
   }
 
   /// A database can gain tables, and a partitioned table can gain partitions, anywhere in the key
-  /// space.
-  public List<KeySpan> spans(BackupScope scope) {
-    return scope.kind() != BackupScope.Kind.TABLES || scope.hasPartitionedTable(catalog.latest())
-        ? List.of(Holds.EVERYTHING)
-        : tableSpans(scope);
+  /// space. In a database with tenant groups, any table can move into any group.
+  public List<KeySpan> spans(BackupScope scope, Timestamp at) {
+    CatalogSnapshot now = catalog.latest();
+    if (scope.kind() != BackupScope.Kind.TABLES || scope.hasPartitionedTable(now)) {
+      return List.of(Holds.EVERYTHING);
+    }
+    List<KeySpan> spans = new ArrayList<>(ownSpans(scope, at));
+    if (mayJoinGroups(scope, now)) {
+      spans.add(GroupKeys.ALL);
+    }
+    return spans;
   }
 
-  private static List<KeySpan> tableSpans(BackupScope scope) {
-    return Each.map(scope.ids(), id -> StorageId.ungrouped(id).span());
+  private static boolean mayJoinGroups(BackupScope scope, CatalogSnapshot catalog) {
+    return scope.ids().stream()
+        .flatMap(id -> catalog.table(id).stream())
+        .map(TableDescriptor::databaseId)
+        .distinct()
+        .anyMatch(id -> !TenantGroups.sets(catalog, id).isEmpty());
+  }
+
+  /// Returns where the tables were at a time, where they are, and where they would be in no group.
+  private List<KeySpan> ownSpans(BackupScope scope, Timestamp at) {
+    Set<StorageId> places = new TreeSet<>(Each.map(scope.ids(), StorageId::ungrouped));
+    for (CatalogSnapshot version : List.of(history.catalogAt(at), catalog.latest())) {
+      scope.ids().forEach(id -> version.table(id).ifPresent(it -> places.add(it.storageId())));
+    }
+    return Each.map(places, StorageId::span);
   }
 }

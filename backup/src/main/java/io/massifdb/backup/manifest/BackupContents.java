@@ -9,6 +9,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.codec.StorageId;
+import io.massifdb.kvapi.GroupKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
@@ -101,6 +102,13 @@ public final class BackupContents {
           .forEach(index -> prefixes.add(KeyCodec.indexPrefix(table.storageId(), index.id())));
     }
     return prefixes;
+  }
+
+  /// Whether the object is the root of a set of tenant groups, or has its keys in a group.
+  public static boolean isGrouped(Descriptor descriptor) {
+    return descriptor instanceof TableDescriptor table
+        && (!table.tenancy().groupName().isEmpty()
+            || table.tenancy().groupNumber() != GroupKeys.NONE);
   }
 
   /// Returns the spans that no checkpoint covers, in key order.

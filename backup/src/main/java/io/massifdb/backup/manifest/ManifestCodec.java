@@ -7,6 +7,7 @@ import io.massifdb.backup.proto.BackupProto;
 import io.massifdb.backup.proto.BackupProto.BackupManifest;
 import io.massifdb.catalog.codec.DescriptorCodec;
 import io.massifdb.catalog.descriptor.Descriptor;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeyValue;
@@ -16,14 +17,19 @@ import java.util.Objects;
 
 /// Encodes and decodes a [Manifest].
 final class ManifestCodec {
-  private static final int FORMAT = 5;
+  /// Release 0.2.0 reads up to this format, so a backup has it whenever it can.
+  private static final int WITHOUT_GROUPS = 5;
+
+  /// A release that knows no tenant groups must refuse the backup, since it would not find the rows.
+  private static final int FORMAT = 6;
 
   private ManifestCodec() {}
 
   static byte[] encode(Manifest manifest) {
+    boolean grouped = Each.any(manifest.catalog().descriptors(), BackupContents::isGrouped);
     BackupManifest.Builder message =
         BackupManifest.newBuilder()
-            .setFormat(FORMAT)
+            .setFormat(grouped ? FORMAT : WITHOUT_GROUPS)
             .setChain(manifest.chain())
             .setName(manifest.name())
             .setParent(Objects.requireNonNullElse(manifest.parent(), ""))

@@ -9,6 +9,7 @@ import io.massifdb.backup.restore.catalog.IdMap;
 import io.massifdb.backup.restore.catalog.PastCatalog;
 import io.massifdb.backup.restore.catalog.PastPolicies;
 import io.massifdb.backup.restore.catalog.Restoration;
+import io.massifdb.backup.restore.catalog.RestoredGroups;
 import io.massifdb.backup.restore.catalog.Selection;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.codec.DescriptorCodec;
@@ -142,13 +143,15 @@ final class HistorySource {
     return changes;
   }
 
-  /// Allocates the new ids.
+  /// Allocates the new ids, and chooses the tenant groups.
   IdMap ids(Selection selection) {
     IdMap ids = IdAssignment.of(selection, today, 0, /* sameCluster= */ true);
-    return ids.renumbered().isEmpty()
-        ? ids
-        : ids.startingAt(
-            IdCounter.take(services.catalog().entries(), ids.renumbered().size(), ids.first() - 1));
+    if (ids.renumbered().isEmpty()) {
+      return ids;
+    }
+    long first =
+        IdCounter.take(services.catalog().entries(), ids.renumbered().size(), ids.first() - 1);
+    return RestoredGroups.assigned(selection, ids.startingAt(first), today);
   }
 
   /// Restores whole databases, which touches no existing table. Returns the id of the job.

@@ -11,6 +11,7 @@ import io.massifdb.catalog.descriptor.TableTriggers;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.partition.PartitionScheme;
 import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.catalog.partition.TenantGroups;
 import io.massifdb.cluster.job.JobErrors;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.definition.Definitions;
@@ -21,12 +22,15 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.CanonicalText;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.GroupKeys;
 import io.massifdb.sqlengine.statement.job.JobTransaction;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// A dropped partition whose parent still exists. It is restored as a table of its own, gets the
@@ -61,6 +65,21 @@ record Orphan(TableDescriptor old, CatalogSnapshot then) {
                           : table.partitioning()));
     }
     return catalog;
+  }
+
+  /// Returns the tenant group that ATTACH PARTITION will give the partition and the tables below
+  /// it, by their old ids. Rows that are ingested there need not be copied a second time.
+  Map<Long, Long> groups(CatalogSnapshot today) {
+    TableDescriptor parent = today.table(oldParent().id()).orElseThrow();
+    long group =
+        parent.tenancy().groupName().isEmpty()
+            ? TenantGroups.wantedNumber(today::table, parent)
+            : TenantGroups.number(parent, oldParent().partitioning().boundOf(old.id()));
+    Map<Long, Long> groups = new TreeMap<>();
+    if (group != GroupKeys.NONE) {
+      PartitionTree.subtree(then, old).forEach(it -> groups.put(it.id(), group));
+    }
+    return groups;
   }
 
   private boolean isInherited(Trigger trigger) {

@@ -6,6 +6,7 @@ import io.massifdb.execution.spill.EntrySorter;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.kvapi.GroupKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeyValue;
@@ -40,7 +41,7 @@ final class PieceLoad {
     try (EntrySorter reordered = bulk.sorter(2);
         Ingester ascending = ingester();
         Ingester rest = ingester()) {
-      SortedEntries.Visitor direct = ascending::add;
+      SortedEntries.Visitor direct = new Batches(ascending);
       SortedEntries.Visitor sorted = reordered::add;
       source.accept((key, value) -> {
         EntryRewriter index = indexOf(key);
@@ -52,12 +53,13 @@ final class PieceLoad {
       });
       ascending.finish();
       Key[] last = {Key.MIN};
+      SortedEntries.Visitor late = new Batches(rest);
       reordered.drain((key, value) -> {
         if (key.equals(last[0])) {
           collide(new KeyValue(key, value));
         }
         last[0] = key;
-        rest.add(key, value);
+        late.visit(key, value);
       });
       rest.finish();
     }
@@ -76,6 +78,30 @@ final class PieceLoad {
       }
     }
     return null;
+  }
+
+  /// Ends a batch where the keys go back, as they do between tables whose tenant groups have new
+  /// numbers. It also ends one at each group, or the batch would span and latch the groups between,
+  /// which are in use.
+  private static final class Batches implements SortedEntries.Visitor {
+    private final Ingester ingester;
+    private Key last = Key.MIN;
+    private long group = GroupKeys.NONE;
+
+    Batches(Ingester ingester) {
+      this.ingester = ingester;
+    }
+
+    @Override
+    public void visit(Key key, byte[] value) {
+      long next = GroupKeys.group(key);
+      if (next != group || key.compareTo(last) < 0) {
+        ingester.finish();
+      }
+      group = next;
+      last = key;
+      ingester.add(key, value);
+    }
   }
 
   private Ingester ingester() {

@@ -149,7 +149,7 @@ final class Publishing {
 
   private void moveLargeObjects(Transaction writer, DatabaseDescriptor database, JobRun run) {
     requireNoLargeObjects(writer, database);
-    byte[] staged = KeyCodec.tablePrefix(StorageId.ungrouped(ids.storageId(database.id())));
+    byte[] staged = KeyCodec.tablePrefix(ids.storageId(database.id()));
     Key place = new Key(KeyCodec.tablePrefix(StorageId.ungrouped(ids.id(database.id()))));
     forEach(
         writer,
@@ -166,10 +166,9 @@ final class Publishing {
   }
 
   /// Schedules the data under a storage id for removal as dropped data.
-  static void drop(BackupServices services, Transaction writer, long storageId) {
+  static void drop(BackupServices services, Transaction writer, StorageId storageId) {
     writer.put(
-        DroppedKeys.of(
-            KeyCodec.tablePrefix(new StorageId(storageId)), services.settings()::isActive),
+        DroppedKeys.of(KeyCodec.tablePrefix(storageId), services.settings()::isActive),
         new byte[0],
         null);
   }

@@ -7,6 +7,7 @@ import io.massifdb.backup.archive.Seal;
 import io.massifdb.backup.export.BackupServices;
 import io.massifdb.backup.manifest.BackupChain;
 import io.massifdb.backup.manifest.BackupCollection;
+import io.massifdb.backup.manifest.BackupContents;
 import io.massifdb.backup.manifest.BackupNames;
 import io.massifdb.backup.manifest.BackupScope;
 import io.massifdb.backup.manifest.Coverage;
@@ -24,6 +25,7 @@ import io.massifdb.backup.restore.catalog.RestoreRequest.Skipped;
 import io.massifdb.backup.restore.catalog.RestoreSource;
 import io.massifdb.backup.restore.catalog.RestoreTargets;
 import io.massifdb.backup.restore.catalog.RestoreTasks;
+import io.massifdb.backup.restore.catalog.RestoredGroups;
 import io.massifdb.backup.restore.catalog.Selection;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.Descriptor;
@@ -214,9 +216,11 @@ public final class RestoreCommand {
               "a detached restore cannot validate foreign keys to existing tables")
           .withHint("Leave out detached, or use WITH skip_missing_foreign_keys.");
     }
+    requireFormatOfGroups(selection);
+    long highestId = IdCounter.highest(chain.last().systemEntries());
     IdMap ids =
-        IdAssignment.of(
-            selection, target, IdCounter.highest(chain.last().systemEntries()), sameCluster);
+        RestoredGroups.assigned(
+            selection, IdAssignment.of(selection, target, highestId, sameCluster), target);
     Restoration restoration = new Publishing(services, selection, ids).check();
     CatalogSnapshot restored = restoration.catalog();
     Set<String> remarks = new LinkedHashSet<>(restoration.remarks());
@@ -253,7 +257,7 @@ public final class RestoreCommand {
 
     long first =
         IdCounter.take(services.catalog().entries(), ids.renumbered().size(), ids.first() - 1);
-    RestoreDetails planned = details.apply(ids.startingAt(first));
+    RestoreDetails planned = details.apply(RestoredGroups.assigned(selection, ids.startingAt(first), target));
     String description = description(name, destination, moment);
     remarks.forEach(rows::warn);
     if (selection.refersToLiveTables()) {
@@ -288,6 +292,17 @@ public final class RestoreCommand {
                     details,
                     cancelled,
                     publishing -> ending.run(run, publishing, List.of(), () -> {})));
+  }
+
+  /// An older node would accept the tasks, look for the rows under other keys and find none.
+  private void requireFormatOfGroups(Selection selection) {
+    if (Each.any(selection.storedTables(), BackupContents::isGrouped)
+        && !attended.transaction().context().values().isActive(FormatFeature.TENANT_GROUPS)) {
+      throw new SqlException(
+              SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+              "tables in tenant groups cannot be restored until the upgrade is finalized")
+          .withHint("When all nodes run this build, finalize the upgrade with: massif node finalize");
+    }
   }
 
   /// An older node that took the job over would do neither.

@@ -24,6 +24,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.codec.StorageId;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.GroupKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Keys;
@@ -38,6 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /// Runs a RESTORE job. It checks every file, splits ranges, ingests the pieces, sets sequences and
@@ -139,7 +141,7 @@ public final class RestoreRunner implements JobRunner {
     dispatch(progress.checks(), cancelled);
     for (RestoreTask task : progress.loads().open().values()) {
       cancelled.run();
-      splitPoint(task).ifPresent(key -> changeSplitPoints(() -> restore.ranges().splitAt(key)));
+      splitPoint(task).ifPresent(this::split);
     }
     dispatch(progress.loads(), cancelled);
     if (Each.any(tasks.loads(), it -> splitPoint(it).isPresent())) {
@@ -167,6 +169,16 @@ public final class RestoreRunner implements JobRunner {
     return Optional.ofNullable(task.load()).map(RestoreTask.Load::splitPoint);
   }
 
+  /// A tenant group is also cut off at its end. Its range is about to move, and the next group
+  /// belongs to another database.
+  private void split(Key key) {
+    changeSplitPoints(() -> restore.ranges().splitAt(key));
+    long group = GroupKeys.group(key);
+    if (group != GroupKeys.NONE) {
+      changeSplitPoints(() -> restore.ranges().splitAt(GroupKeys.span(group).end()));
+    }
+  }
+
   /// Removes the restore's split points. They were made as manual splits, so that the empty ranges
   /// were not merged again.
   private void removeSplitPoints(IdMap ids) {
@@ -174,6 +186,15 @@ public final class RestoreRunner implements JobRunner {
     Key end =
         new Key(KeyCodec.tablePrefix(StorageId.ungrouped(ids.first() + ids.renumbered().size())));
     changeSplitPoints(() -> restore.ranges().unsplitAll(new KeySpan(start, end)));
+    for (long group : new TreeSet<>(ids.groups().values())) {
+      if (group != GroupKeys.NONE) {
+        // Within the group, a user may have split the tables that are not restored.
+        KeySpan span = GroupKeys.span(group);
+        for (Key edge : List.of(span.start(), span.end())) {
+          changeSplitPoints(() -> restore.ranges().unsplitAll(KeySpan.of(edge)));
+        }
+      }
+    }
   }
 
   /// A range refuses only while it is busy or unavailable, so the job tries again.

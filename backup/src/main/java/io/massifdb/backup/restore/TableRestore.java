@@ -76,7 +76,7 @@ final class TableRestore {
         Selection.of(
             catalog,
             LiveObjects.offeredTo(request, catalog, source.today(), /* sameCluster= */ true));
-    IdMap ids = source.ids(selection);
+    IdMap ids = source.ids(selection).withGroups(groupsOfOrphans());
     Publishing publishing = new Publishing(job.services(), selection, ids);
     Restoration restoration = publishing.addedTo(source.today());
     List<Refill> truncated = List.copyOf(refills.values());
@@ -118,6 +118,12 @@ final class TableRestore {
                             })));
     remarks.forEach(warn);
     return id;
+  }
+
+  private Map<Long, Long> groupsOfOrphans() {
+    Map<Long, Long> groups = new TreeMap<>();
+    orphans.forEach(it -> groups.putAll(it.groups(source.today())));
+    return groups;
   }
 
   /// Ties the restored tables to the existing objects, and returns warnings of what stays apart.

@@ -46,8 +46,8 @@ final class ScheduleHolds {
     String name = name(schedule.id());
     Timestamp end = BackupNames.end(backup);
     BackupScope scope = schedule.task().scope().withPartitions(catalog.latest().relations());
-    List<KeySpan> spans = SpanUnion.of(backups.spans(scope));
     try {
+      List<KeySpan> spans = SpanUnion.of(backups.spans(scope, end));
       if (holds.find(name).filter(hold -> !hold.lost() && hold.spans().equals(spans)).isPresent()) {
         var _ = holds.advance(name, name, end, bound);
       } else {

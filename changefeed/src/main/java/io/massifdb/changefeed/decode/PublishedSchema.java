@@ -85,7 +85,7 @@ record PublishedSchema(Source source, CatalogSnapshot catalog, Map<Long, TableSh
   }
 
   /// Both TRUNCATE and a rewrite give a table a new primary index. Only a rewrite changes its
-  /// columns or its key. A transaction that does both counts as a rewrite, which gives the same
+  /// columns, its key or its tenant group. A transaction that does both counts as a rewrite, which gives the same
   /// rows.
   Move moveTo(TableShape after) {
     TableDescriptor table = after.descriptor();
@@ -99,7 +99,8 @@ record PublishedSchema(Source source, CatalogSnapshot catalog, Map<Long, TableSh
     if (old.primary().id() == table.primary().id() || !tables.containsKey(table.id())) {
       return Move.NONE;
     }
-    return columnIds(old).equals(columnIds(table))
+    return old.storageId().equals(table.storageId())
+            && columnIds(old).equals(columnIds(table))
             && old.primary().columns().equals(table.primary().columns())
             && old.columns().stream().allMatch(it -> it.type().equals(table.column(it.id()).type()))
         ? Move.TRUNCATED

@@ -49,6 +49,11 @@ class RestoreClusterTest {
           "ALTER TABLE documents REPLICA IDENTITY FULL",
           "ALTER ROLE alice IN DATABASE other SET work_mem = '8MB'",
           "SET CLUSTER SETTING restore.concurrency = 3",
+          "CREATE TABLE rooms (hotel int PRIMARY KEY) PARTITION BY LIST (hotel)"
+              + " WITH (tenant_group = 'hotels')",
+          "CREATE TABLE rooms_1 PARTITION OF rooms FOR VALUES IN (1)",
+          "CREATE TABLE rooms_rest PARTITION OF rooms DEFAULT",
+          "INSERT INTO rooms VALUES (1), (2)",
           "CREATE TEMPORARY TABLE fleeting (a int)",
           "CREATE DATABASE defined");
 
@@ -61,6 +66,7 @@ class RestoreClusterTest {
           "SELECT relreplident FROM pg_class WHERE relname = 'documents'",
           "SELECT datname, pg_get_userbyid(setrole), setconfig FROM pg_db_role_setting"
               + " JOIN pg_database d ON d.oid = setdatabase ORDER BY 1, 2",
+          "SELECT hotel, reloptions FROM rooms, pg_class WHERE relname = 'rooms' ORDER BY 1",
           "SHOW CLUSTER SETTING drain.timeout",
           "SHOW CLUSTER SETTING restore.concurrency",
           "SELECT last_value, is_called FROM tickets");

@@ -84,7 +84,7 @@ public final class Ingester implements AutoCloseable {
     inFlightMax = batches;
   }
 
-  /// The key must be greater than all keys added before.
+  /// The key must be greater than all keys added since the last [#finish].
   public void add(Key key, byte[] value) {
     sender.writeGate().requireOpen(key);
     long size = (long) key.length() + value.length;

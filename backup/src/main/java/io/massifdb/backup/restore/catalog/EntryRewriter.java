@@ -97,7 +97,7 @@ public final class EntryRewriter {
     KeySpan entries = LargeObjectKeys.entries(databaseId);
     return new EntryRewriter(
         KeyCodec.tablePrefix(StorageId.ungrouped(databaseId)),
-        KeyCodec.tablePrefix(StorageId.ungrouped(ids.storageId(databaseId))),
+        KeyCodec.tablePrefix(ids.storageId(databaseId)),
         false,
         null,
         (key, value) -> entries.contains(key) ? withNewOwner(value, ids) : value);
@@ -138,7 +138,7 @@ public final class EntryRewriter {
       rewriters.add(
           new EntryRewriter(
               KeyCodec.indexPrefix(table.storageId(), index.indexId()),
-              KeyCodec.indexPrefix(new StorageId(ids.storageId(table.id())), index.indexId()),
+              KeyCodec.indexPrefix(ids.storageId(table.id()), index.indexId()),
               index.primary(),
               inKey || inValue ? new Columns(index, changed, inValue, keepsOrder) : null,
               (_, value) -> value));

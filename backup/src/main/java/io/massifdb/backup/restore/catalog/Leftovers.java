@@ -1,6 +1,7 @@
 package io.massifdb.backup.restore.catalog;
 
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.expression.codec.StorageId;
 import io.massifdb.expression.collect.Each;
 import java.util.List;
 
@@ -10,7 +11,7 @@ import java.util.List;
 /// @param sequenceIds the new ids of sequences
 /// @param attended whether only the job's statement can run it, so that other nodes only clean up
 public record Leftovers(
-    IdMap ids, List<Long> storageIds, List<Long> sequenceIds, boolean attended) {
+    IdMap ids, List<StorageId> storageIds, List<Long> sequenceIds, boolean attended) {
   public static Leftovers of(Selection selection, IdMap ids, boolean attended) {
     return new Leftovers(
         ids,

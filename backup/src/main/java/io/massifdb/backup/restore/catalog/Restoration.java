@@ -39,6 +39,10 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
   /// @throws SqlException if a name is in use, or an existing object that replaces one of the
   ///   backup is gone or differs
   public static Restoration of(Selection selection, IdMap ids, CatalogSnapshot target) {
+    return RestoredGroups.applied(withOldGroups(selection, ids, target), selection, ids, target);
+  }
+
+  static Restoration withOldGroups(Selection selection, IdMap ids, CatalogSnapshot target) {
     Renumbering renumbering =
         new Renumbering(
             ids::id,

@@ -10,6 +10,7 @@ import io.massifdb.backup.proto.RestoreProto.RestoreIds;
 import io.massifdb.backup.proto.RestoreProto.RestoreJob;
 import io.massifdb.backup.proto.RestoreProto.RestoreWork;
 import io.massifdb.catalog.codec.DescriptorCodec;
+import io.massifdb.expression.codec.StorageId;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
@@ -50,7 +51,7 @@ public final class RestoreCodec {
   private static RestoreJob.Builder message(Leftovers leftovers) {
     return RestoreJob.newBuilder()
         .setIds(encode(leftovers.ids()))
-        .addAllStorageIds(leftovers.storageIds())
+        .addAllStorageIds(Each.map(leftovers.storageIds(), StorageId::value))
         .addAllSequenceIds(leftovers.sequenceIds())
         .setAttended(leftovers.attended());
   }
@@ -88,6 +89,7 @@ public final class RestoreCodec {
     RestoreIds.Builder message =
         RestoreIds.newBuilder().addAllRenumbered(ids.renumbered()).setFirst(ids.first());
     ids.existing().forEach((old, present) -> message.addExisting(old).addExisting(present));
+    ids.groups().forEach((old, group) -> message.addGroups(old).addGroups(group));
     return message.build();
   }
 
@@ -106,7 +108,7 @@ public final class RestoreCodec {
   private static Leftovers leftovers(RestoreJob message) {
     return new Leftovers(
         ids(message.getIds()),
-        message.getStorageIdsList(),
+        Each.map(message.getStorageIdsList(), StorageId::new),
         message.getSequenceIdsList(),
         message.getAttended());
   }
@@ -162,7 +164,7 @@ public final class RestoreCodec {
 
   private static IdMap ids(RestoreIds message) {
     return new IdMap(
-        message.getRenumberedList(), message.getFirst(), pairs(message.getExistingList()));
+        message.getRenumberedList(), message.getFirst(), pairs(message.getExistingList()), pairs(message.getGroupsList()));
   }
 
   private static SortedMap<Long, Long> pairs(List<Long> ids) {

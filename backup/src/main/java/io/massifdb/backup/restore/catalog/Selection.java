@@ -180,7 +180,7 @@ public record Selection(
     return request.isOfTables() ? List.of() : List.copyOf(chosen.databases());
   }
 
-  /// Returns the objects under whose ids data is stored, in key order.
+  /// Returns the objects under whose ids data is stored, in the order of those ids.
   public List<Descriptor> owners() {
     List<Descriptor> owners =
         new ArrayList<>(Each.map(storedTables(), new RestoredBounds(this)::forRows));
