@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.logging.LogManager;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -62,6 +63,12 @@ public final class Import {
   @Mixin private final Addresses addresses = new Addresses();
 
   @Mixin private final Omissions omissions = new Omissions();
+
+  @Option(
+      names = "--tenant-group",
+      paramLabel = "NAME",
+      description = "Give the partitioned tables this tenant_group, as far as their keys agree.")
+  private @Nullable String tenantGroup;
 
   @Option(
       names = "--pg-dump",
@@ -138,6 +145,9 @@ public final class Import {
     if (Stream.of(check, cutOver, abandon).filter(given -> given).count() > 1) {
       throw new ShellException("--check, --cut-over and --abandon exclude each other");
     }
+    if (tenantGroup != null && tenantGroup.isEmpty()) {
+      throw new ShellException("--tenant-group needs a name");
+    }
     Output out = new Output(surroundings.out());
     Servers.Address source = addresses.source(surroundings.environment());
     Servers.Address target =
@@ -152,6 +162,7 @@ public final class Import {
             addresses.sourceForNodes(),
             new ImportState.Choices(omissions.scope(), omissions.fewerRights()),
             omissions.trustedRoutines(),
+            tenantGroup == null ? null : new TenantGrouping(tenantGroup),
             decision);
     Prompter passwords = neverAsk ? Prompter.NOBODY : surroundings.terminal();
     try (Servers servers = Servers.logIn(source, target, abandon, passwords, errors)) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// The steps of an import, in their order. Each run begins at the target's [Phase], so the same
 /// code serves a first run, a repeated command and a retry after the loss of a node.
@@ -40,6 +41,7 @@ final class Steps {
       Map<String, String> sourceForNodes,
       ImportState.Choices choices,
       Set<String> trustedRoutines,
+      @Nullable TenantGrouping grouping,
       Decision decision) {}
 
   /// What the report was made from, and what the target is then given.
@@ -141,6 +143,12 @@ final class Steps {
                           .sorted()
                           .collect(Collectors.joining(" ", "with ", ""))));
     }
+    TenantGrouping grouping = plan.grouping();
+    if (grouping != null && !grouping.isApplied(servers.target())) {
+      throw new ImportException(
+          "this import has begun without that --tenant-group; leave it out and use ALTER TABLE"
+              + " afterwards, or start again after --abandon");
+    }
     servers.source().limitTo(first.scope());
     fewerRights |= first.fewerRights();
   }
@@ -179,7 +187,7 @@ final class Steps {
         globals,
         dump,
         probe,
-        plan.trustedRoutines(),
+        plan,
         report);
     report.conclude(out);
     return new Checked(schema, dump, globals);
@@ -220,6 +228,10 @@ final class Steps {
       if (lastProgress.isDue(Output.PROGRESS_INTERVAL)) {
         out.line("  %s of %s".formatted(i + 1, Output.count(statements.size(), "statement")));
       }
+    }
+    TenantGrouping grouping = plan.grouping();
+    if (grouping != null) {
+      grouping.apply(target, _ -> {});
     }
     target.run("COMMIT");
   }

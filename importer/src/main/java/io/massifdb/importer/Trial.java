@@ -40,7 +40,7 @@ final class Trial {
       Globals globals,
       SchemaDump dump,
       String probe,
-      Set<String> trustedRoutines,
+      Steps.Plan plan,
       Report report)
       throws ImportException {
     Server admin = servers.targetAdmin();
@@ -56,7 +56,11 @@ final class Trial {
       Constants constants = new Constants(servers.source(), trial);
       trial.run(globals, dump, constants);
       if (!dump.first().isEmpty()) {
-        RoutineBodies.check(servers.source(), trial, constants, trustedRoutines, report);
+        RoutineBodies.check(servers.source(), trial, constants, plan.trustedRoutines(), report);
+      }
+      TenantGrouping grouping = plan.grouping();
+      if (grouping != null) {
+        trial.group(grouping);
       }
       target.run("ROLLBACK");
     } finally {
@@ -105,6 +109,18 @@ final class Trial {
     if (consequences > 0) {
       report.block(
           Output.count(consequences, "further statement") + " would fail for lack of those");
+    }
+  }
+
+  /// Comes last, since its failure leaves the transaction unusable.
+  private void group(TenantGrouping grouping) throws ImportException {
+    try {
+      grouping.apply(target, report::warn);
+    } catch (ImportException e) {
+      if (e.isPassing()) {
+        throw e;
+      }
+      report.block(e.text());
     }
   }
 

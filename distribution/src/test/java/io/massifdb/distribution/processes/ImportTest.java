@@ -303,6 +303,40 @@ class ImportTest {
   }
 
   @Test
+  void thePartitionedTablesOfTenantsAreGrouped() throws Exception {
+    createLedger("tenants");
+    assertThat(run("tenants", "--tenant-group=").failed(2)).contains("needs a name");
+    assertThat(run("tenants", "--check", "--tenant-group=x").out()).contains("there is none");
+    source.sql(
+        "tenants",
+        """
+        CREATE TABLE audit (day date PRIMARY KEY) PARTITION BY RANGE (day);
+        CREATE TABLE audit_2 (LIKE audit INCLUDING ALL) PARTITION BY RANGE (day);
+        CREATE TABLE audit_3 (LIKE audit INCLUDING ALL) PARTITION BY RANGE (day);
+        CREATE TABLE "Orders" (tenant int, id int, PRIMARY KEY (tenant, id)) PARTITION BY HASH (tenant);
+        CREATE TABLE lines (tenant bigint, id int, PRIMARY KEY (tenant, id),
+          FOREIGN KEY (tenant, id) REFERENCES "Orders") PARTITION BY HASH (tenant);
+        CREATE TABLE orders_0 PARTITION OF "Orders" FOR VALUES WITH (MODULUS 1, REMAINDER 0);
+        CREATE TABLE lines_0 PARTITION OF lines FOR VALUES WITH (MODULUS 1, REMAINDER 0);
+        INSERT INTO "Orders" SELECT id, id FROM ledger; INSERT INTO lines TABLE "Orders"\
+        """);
+
+    assertThat(run("tenants", "--tenant-group=it's").succeeded())
+        .contains("public.audit stays out of the tenant groups", "The checksums are equal");
+    assertThat(run("tenants", "--tenant-group=other").failed(1)).contains("begun without that");
+    source.sql("tenants", "DELETE FROM lines WHERE id = 1");
+    run("tenants", "--cut-over", "--tenant-group=it's").succeeded();
+
+    assertThat(target("tenants", "SELECT count(*) FROM lines")).isEqualTo("9");
+    assertThat(
+            target(
+                "tenants",
+                "SELECT relname FROM pg_class WHERE 'tenant_group=it''s' = ANY (reloptions)"
+                    + " ORDER BY 1"))
+        .isEqualTo("Orders\nlines");
+  }
+
+  @Test
   void badUsageShowsNoPassword() {
     for (List<String> arguments :
         List.of(

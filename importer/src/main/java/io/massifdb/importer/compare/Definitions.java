@@ -148,7 +148,8 @@ final class Definitions {
         FROM (SELECT *, CASE WHEN setrole <> 0
             THEN 'role ' || quote_ident(pg_get_userbyid(setrole)) END AS role
           FROM pg_db_role_setting) s, unnest(setconfig) item
-        WHERE setdatabase IN (0, (SELECT oid FROM pg_database WHERE datname = current_database()))\
+        WHERE setdatabase IN (0, (SELECT oid FROM pg_database WHERE datname = current_database()))
+          AND item !~* '^default_tenant_group='\
         """);
   }
 
@@ -211,7 +212,8 @@ final class Definitions {
             .formatted(rights("typowner", "typacl", "'T'"), inSchemas("pg_type", "typnamespace")));
   }
 
-  /// The list of columns has their order, on which `SELECT *` and `INSERT` rely.
+  /// The list of columns has their order, on which `SELECT *` and `INSERT` rely. Tenant groups and
+  /// local reads change no answer, and a primary that is PostgreSQL cannot have them.
   private static Kind relations() {
     return new Kind(
         "relations",
@@ -227,7 +229,7 @@ final class Definitions {
             WHERE attrelid = r.oid AND attnum > 0 AND NOT attisdropped),
           relpersistence,
           (SELECT string_agg(item, ' ' ORDER BY item) FROM unnest(reloptions) item
-            WHERE item !~ '^security_(invoker|barrier)=false$'),
+            WHERE item !~ '^security_(invoker|barrier)=false$|^(tenant_group|local_reads)='),
           relrowsecurity, relforcerowsecurity, relreplident,
           CASE relkind WHEN 'p' THEN pg_get_partkeydef(oid) END,
           (SELECT inhparent::regclass FROM pg_inherits WHERE inhrelid = r.oid),
