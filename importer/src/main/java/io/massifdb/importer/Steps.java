@@ -180,15 +180,7 @@ final class Steps {
       report.block(e.text());
     }
     String probe = subscription.probe(conninfo());
-    Trial.run(
-        servers,
-        inPlace,
-        slot.name() + "_trial",
-        globals,
-        dump,
-        probe,
-        plan,
-        report);
+    Trial.run(servers, inPlace, slot.name() + "_trial", globals, dump, probe, plan, report);
     report.conclude(out);
     return new Checked(schema, dump, globals);
   }

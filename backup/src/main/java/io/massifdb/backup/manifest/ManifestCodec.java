@@ -20,7 +20,8 @@ final class ManifestCodec {
   /// Release 0.2.0 reads up to this format, so a backup has it whenever it can.
   private static final int WITHOUT_GROUPS = 5;
 
-  /// A release that knows no tenant groups must refuse the backup, since it would not find the rows.
+  /// A release that knows no tenant groups must refuse the backup, since it would not find the
+  /// rows.
   private static final int FORMAT = 6;
 
   private ManifestCodec() {}

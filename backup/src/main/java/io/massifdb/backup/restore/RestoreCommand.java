@@ -257,7 +257,8 @@ public final class RestoreCommand {
 
     long first =
         IdCounter.take(services.catalog().entries(), ids.renumbered().size(), ids.first() - 1);
-    RestoreDetails planned = details.apply(RestoredGroups.assigned(selection, ids.startingAt(first), target));
+    RestoreDetails planned =
+        details.apply(RestoredGroups.assigned(selection, ids.startingAt(first), target));
     String description = description(name, destination, moment);
     remarks.forEach(rows::warn);
     if (selection.refersToLiveTables()) {
@@ -301,7 +302,8 @@ public final class RestoreCommand {
       throw new SqlException(
               SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
               "tables in tenant groups cannot be restored until the upgrade is finalized")
-          .withHint("When all nodes run this build, finalize the upgrade with: massif node finalize");
+          .withHint(
+              "When all nodes run this build, finalize the upgrade with: massif node finalize");
     }
   }
 

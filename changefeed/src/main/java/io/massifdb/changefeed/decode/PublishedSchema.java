@@ -85,8 +85,8 @@ record PublishedSchema(Source source, CatalogSnapshot catalog, Map<Long, TableSh
   }
 
   /// Both TRUNCATE and a rewrite give a table a new primary index. Only a rewrite changes its
-  /// columns, its key or its tenant group. A transaction that does both counts as a rewrite, which gives the same
-  /// rows.
+  /// columns, its key or its tenant group. A transaction that does both counts as a rewrite, which
+  /// gives the same rows.
   Move moveTo(TableShape after) {
     TableDescriptor table = after.descriptor();
     TableDescriptor old = catalog.table(table.id()).orElse(null);

@@ -111,7 +111,10 @@ class GroupedCopiesTest {
   @ValueSource(strings = {"clone", "database", "history", "tables"})
   void aCopyInAnotherDatabaseHasGroupsOfItsOwn(String kind) throws SQLException {
     // The detached table keeps its group here. Its copy has none, and so comes before lower ids.
-    run(session, "ALTER TABLE orders DETACH PARTITION orders_3", "CREATE TABLE later AS TABLE item");
+    run(
+        session,
+        "ALTER TABLE orders DETACH PARTITION orders_3",
+        "CREATE TABLE later AS TABLE item");
     backUp("DATABASE " + database, "");
     String renamed = " WITH new_db_name = '" + copy + "'";
     switch (kind) {
@@ -242,7 +245,10 @@ class GroupedCopiesTest {
 
   @Test
   void aFailedRestoreGivesUpItsRowsInEachGroupAndNoOthers() throws SQLException {
-    run(session, "UPDATE lines SET id = 1", "ALTER TABLE lines ADD FOREIGN KEY (id) REFERENCES item");
+    run(
+        session,
+        "UPDATE lines SET id = 1",
+        "ALTER TABLE lines ADD FOREIGN KEY (id) REFERENCES item");
     backUp("TABLE lines", "");
     run(session, "DROP TABLE lines", "DELETE FROM item");
     Set<Key> earlier = keys(KeySpan.prefix(CatalogKeys.DROPPED));
@@ -337,7 +343,9 @@ class GroupedCopiesTest {
   private static TableDescriptor table(String database, String name) {
     CatalogSnapshot catalog = node().services().catalog().latest();
     return (TableDescriptor)
-        catalog.relation(catalog.database(database).orElseThrow().id(), "public", name).orElseThrow();
+        catalog
+            .relation(catalog.database(database).orElseThrow().id(), "public", name)
+            .orElseThrow();
   }
 
   private static Node node() {

@@ -33,10 +33,15 @@ record PublishedHistory(Map<String, List<String>> parts) {
   private static final Pattern MARK = Pattern.compile("I \\{public\\.mark .*} N\\[(\\w+)]");
 
   /// Plays the history in a new database of the server on this port of the loopback address.
-  static PublishedHistory play(History history, int port) throws SQLException {
+  ///
+  /// @param grouped whether MassifDB puts the partitioned tables into tenant groups
+  static PublishedHistory play(History history, int port, boolean grouped) throws SQLException {
     try (Connection admin = connect(port, "massif")) {
       run(admin, "CREATE DATABASE " + DATABASE);
       try (Connection session = connect(port, DATABASE)) {
+        if (grouped) {
+          run(session, "SET default_tenant_group = 'bands'");
+        }
         return play(history, session);
       } finally {
         run(admin, "DROP DATABASE " + DATABASE + " WITH (FORCE)");

@@ -25,7 +25,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Plays generated histories here and on PostgreSQL 15, and compares their [PublishedHistory]. A
-/// history that differs is shrunk, and written to `target/histories` as a script for psql.
+/// history that differs is shrunk, and written to `target/histories` as a script for psql. Those of
+/// even seeds run here with a `default_tenant_group`.
 ///
 /// | property | meaning |
 /// |---|---|
@@ -49,6 +50,7 @@ class PublisherFuzzTest {
   private int postgresPort;
   private int massifPort;
   private long changes;
+  private boolean grouped;
 
   /// @param part of the [PublishedHistory]
   private record Difference(History history, String part, String text) {}
@@ -80,6 +82,8 @@ class PublisherFuzzTest {
     List<Long> differing = new ArrayList<>();
     long seed = SEED;
     for (; seed < SEED + HISTORIES_MIN || Instant.now().isBefore(end); seed++) {
+      // Another build may have no tenant groups.
+      grouped = seed % 2 == 0 && System.getProperty("massif.launcher") == null;
       Difference difference =
           compare(HistoryGenerator.generate(seed, HistoryGenerator.Scope.SCHEMA, EPISODES));
       if (difference != null) {
@@ -94,8 +98,8 @@ class PublisherFuzzTest {
   }
 
   private @Nullable Difference compare(History history) throws SQLException {
-    var expected = PublishedHistory.play(history, postgresPort).parts();
-    var actual = PublishedHistory.play(history, massifPort).parts();
+    var expected = PublishedHistory.play(history, postgresPort, false).parts();
+    var actual = PublishedHistory.play(history, massifPort, grouped).parts();
     for (var part : expected.entrySet()) {
       List<String> left = part.getValue();
       List<String> right = actual.getOrDefault(part.getKey(), List.of());

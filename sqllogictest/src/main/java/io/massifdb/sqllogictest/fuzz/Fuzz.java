@@ -368,10 +368,9 @@ public final class Fuzz implements Callable<Integer> {
   }
 
   private Pair pair(int batch, String postgres) {
-    return new Pair(
-        new Server(postgres, Server.properties()),
-        new Server(url, Server.properties()),
-        timeZone(batch));
+    Server massif = new Server(url, Server.properties());
+    massif.useTenantGroups(seed % 2 == 0);
+    return new Pair(new Server(postgres, Server.properties()), massif, timeZone(batch));
   }
 
   private static String timeZone(int batch) {

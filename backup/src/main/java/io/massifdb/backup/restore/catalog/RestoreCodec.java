@@ -164,7 +164,10 @@ public final class RestoreCodec {
 
   private static IdMap ids(RestoreIds message) {
     return new IdMap(
-        message.getRenumberedList(), message.getFirst(), pairs(message.getExistingList()), pairs(message.getGroupsList()));
+        message.getRenumberedList(),
+        message.getFirst(),
+        pairs(message.getExistingList()),
+        pairs(message.getGroupsList()));
   }
 
   private static SortedMap<Long, Long> pairs(List<Long> ids) {

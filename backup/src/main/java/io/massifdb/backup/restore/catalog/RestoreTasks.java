@@ -79,9 +79,7 @@ public record RestoreTasks(List<RestoreTask> checks, List<RestoreTask> loads) {
       return details.request().isOfTables() ? null : GroupKeys.span(copy.group()).start();
     }
     boolean beginsTable = reached.compareTo(new Key(KeyCodec.tablePrefix(owner))) < 0;
-    return beginsTable
-        ? new Key(KeyCodec.tablePrefix(copy))
-        : index.splitPoint(start);
+    return beginsTable ? new Key(KeyCodec.tablePrefix(copy)) : index.splitPoint(start);
   }
 
   public List<DataFile> files() {

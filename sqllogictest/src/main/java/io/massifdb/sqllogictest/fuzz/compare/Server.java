@@ -45,6 +45,12 @@ public final class Server implements AutoCloseable {
     open.execute("SET TimeZone = '" + timeZone + "'");
   }
 
+  /// Chooses whether MassifDB puts the partitioned tables that this connection creates into tenant
+  /// groups. A release without them goes on as before.
+  public void useTenantGroups(boolean grouped) {
+    var _ = run("SET default_tenant_group = '" + (grouped ? "fuzz" : "") + "'");
+  }
+
   /// Never throws: a broken connection is a failure of class 08.
   public Outcome run(String sql) {
     return run(sql, true);

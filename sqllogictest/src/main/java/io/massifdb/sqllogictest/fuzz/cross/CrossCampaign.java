@@ -102,7 +102,8 @@ public final class CrossCampaign {
   private boolean batch(CrossServers servers, int batch) {
     Copy copy = copy(batch);
     List<Tree> steps = new CrossGenerator(Choices.of(seed, batch)).steps(copy);
-    CrossRun run = new CrossRun(servers, this::count);
+    boolean grouped = seed % 2 == 0;
+    CrossRun run = new CrossRun(servers, grouped, this::count);
     Optional<Finding> found = run.play(steps);
     if (found.isEmpty()) {
       if (run.hasDiverged()) {
@@ -117,7 +118,7 @@ public final class CrossCampaign {
     if (kinds.matcher(kind).find()) {
       Finding small =
           new CrossShrinker(
-                  fewer -> new CrossRun(servers, _ -> {}).play(fewer),
+                  fewer -> new CrossRun(servers, grouped, _ -> {}).play(fewer),
                   found.get(),
                   shrinks ? options.attempts : 0)
               .shrink();

@@ -19,10 +19,20 @@ final class CrossDump {
   /// number within the object, so that only rows and whole objects may come in another order.
   static List<String> lines(String program, CrossServers.Site site, String... arguments)
       throws CrossDifference {
+    return lines(run(program, site, arguments));
+  }
+
+  /// Leaves out the parameter `tenant_group`, which PostgreSQL lacks.
+  static List<String> linesWithoutGroups(String program, CrossServers.Site site, String database)
+      throws CrossDifference {
+    return lines(run(program, site, database).replaceAll("\nWITH \\(tenant_group='?\\w+'?\\)", ""));
+  }
+
+  private static List<String> lines(String dump) {
     List<String> lines = new ArrayList<>();
     String object = "";
     int number = 0;
-    for (String line : run(program, site, arguments).lines().toList()) {
+    for (String line : dump.lines().toList()) {
       if (line.startsWith("-- Name: ") || line.startsWith("-- Data for Name: ")) {
         object = line.substring("-- ".length(), line.indexOf(';'));
         number = 0;

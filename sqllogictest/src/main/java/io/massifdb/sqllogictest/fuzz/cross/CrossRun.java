@@ -35,6 +35,8 @@ final class CrossRun {
   private final CrossBackup backup;
   private final CrossSubscriber subscriber;
   private final CrossPast past;
+  private final CrossGroups groups;
+  private final boolean grouped;
   private final StringBuilder script = new StringBuilder();
   private boolean hasSequences;
   private boolean inTransaction;
@@ -45,13 +47,15 @@ final class CrossRun {
   private String role = SUPERUSER;
 
   /// @param count receives a label for each statement and each allowed difference
-  CrossRun(CrossServers servers, Consumer<String> count) {
+  CrossRun(CrossServers servers, boolean grouped, Consumer<String> count) {
+    this.grouped = grouped;
     this.servers = servers;
     this.count = count;
     expected = servers.postgres().connect(DATABASE);
     actual = servers.massif().connect(DATABASE);
     backup = new CrossBackup(servers, actual, this::print);
     subscriber = new CrossSubscriber(servers, actual);
+    groups = new CrossGroups(servers.massif(), line -> script.append(line).append('\n'));
     past = new CrossPast(actual, line -> script.append(line).append('\n'));
   }
 
@@ -60,7 +64,8 @@ final class CrossRun {
     List<Tree> effective = new ArrayList<>();
     try (expected;
         actual;
-        subscriber) {
+        subscriber;
+        groups) {
       prepare();
       for (Tree step : steps) {
         played.add(step);
@@ -73,6 +78,9 @@ final class CrossRun {
           CrossContents.check(actual, CrossContents.tables(actual), "CHECK TABLE");
           requireOfBoth("ROLLBACK; " + SUPERUSER);
           return Optional.empty();
+        }
+        if (grouped && !inTransaction) {
+          groups.maybeMoveAfter(step.text(), count);
         }
       }
       finish();
@@ -99,6 +107,10 @@ final class CrossRun {
     servers.clear();
     require(servers.postgres().admin(), "CREATE DATABASE " + DATABASE);
     require(servers.massif().admin(), "CREATE DATABASE " + DATABASE);
+    if (grouped) {
+      script.append("-- Only in MassifDB: " + CrossGroups.BY_DEFAULT + "\n");
+      require(servers.massif().admin(), CrossGroups.BY_DEFAULT);
+    }
     requireOfBoth(
         "CREATE ROLE "
             + String.join("; CREATE ROLE ", CrossDraft.ROLES)
@@ -135,7 +147,7 @@ final class CrossRun {
           "PostgreSQL",
           CrossDump.lines(servers.pgDump(), servers.postgres(), DATABASE),
           "MassifDB",
-          CrossDump.lines(servers.pgDump(), servers.massif(), DATABASE));
+          CrossDump.linesWithoutGroups(servers.pgDump(), servers.massif(), DATABASE));
     } else {
       return statements(text.replaceFirst("^SET ROLE .*\n", ""));
     }

@@ -63,7 +63,10 @@ public final class UndoCampaign {
         new UndoRun(
             site, pgDump, backups.resolve("case" + number), choices.aside().aside(), this::count);
     try {
-      run.play(new CrossGenerator(choices).stepsBeforeMistakes(), it -> report(it, number, run));
+      run.play(
+          new CrossGenerator(choices).stepsBeforeMistakes(),
+          seed % 2 == 0,
+          it -> report(it, number, run));
     } catch (CrossDifference difference) {
       report(difference, number, run);
     }

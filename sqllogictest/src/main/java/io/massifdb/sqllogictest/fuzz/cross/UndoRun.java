@@ -61,10 +61,15 @@ final class UndoRun {
     return script.toString();
   }
 
+  /// @param grouped whether the partitioned tables are in tenant groups, as far as they fit
   /// @param unnamed gets each difference between two dumps; the case goes on after it
-  void play(List<Tree> steps, Consumer<CrossDifference> unnamed) throws CrossDifference {
+  void play(List<Tree> steps, boolean grouped, Consumer<CrossDifference> unnamed)
+      throws CrossDifference {
     try (server) {
       require(site.admin(), "CREATE DATABASE " + DATABASE);
+      if (grouped) {
+        run("SET default_tenant_group = 'first'");
+      }
       run("CREATE ROLE " + String.join("; CREATE ROLE ", CrossDraft.ROLES));
       run("GRANT CREATE ON SCHEMA public TO PUBLIC");
       for (Tree step : steps) {

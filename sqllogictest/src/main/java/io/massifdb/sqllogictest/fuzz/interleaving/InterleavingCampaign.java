@@ -48,6 +48,7 @@ public final class InterleavingCampaign {
     boolean passed = true;
     for (int batch = firstBatch; batch < firstBatch + cases; batch++) {
       String name = "seed " + seed + " batch " + batch;
+      massif.observer().useTenantGroups(seed % 2 == 0);
       try {
         List<Finding> found =
             play(new InterleavingGenerator(Choices.of(seed, batch)).draw(), this::count);

@@ -36,7 +36,10 @@ final class MeteredPair implements AutoCloseable {
   }
 
   /// Empties the schema `fuzz` of both.
-  void clear() throws SQLException {
+  ///
+  /// @param grouped whether MassifDB puts the next partitioned tables into tenant groups
+  void clear(boolean grouped) throws SQLException {
+    massif.useTenantGroups(grouped);
     postgres.clear("UTC");
     massif.clear("UTC");
   }

@@ -114,7 +114,7 @@ public final class OrmCampaign {
       throws SQLException {
     OrmSchema schema = new OrmSchema(Choices.of(seed, batch * 1000L));
     List<String> splits = batch % 2 == 1 ? schema.splits() : List.of();
-    pair.clear();
+    pair.clear(seed % 2 == 0);
     pair.prepare(schema.script(), splits);
     Set<String> seen = new HashSet<>();
     for (int i = 0; i < cases; i++) {
