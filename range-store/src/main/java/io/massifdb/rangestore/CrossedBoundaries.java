@@ -1,13 +1,14 @@
 package io.massifdb.rangestore;
 
 import io.massifdb.kvapi.FormatFeature;
+import io.massifdb.kvapi.GroupKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
-import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.RangeStatistics;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.rangestore.load.CommitSample;
+import io.massifdb.rangestore.load.GroupBlocks;
 import io.massifdb.rangestore.load.LoadSettings;
 import io.massifdb.rangestore.replica.Replica;
 import java.util.HashMap;
@@ -45,10 +46,10 @@ final class CrossedBoundaries {
 
   /// Returns the part of the two ranges that should become one range, or null if their boundary
   /// should stay. Ranges with different leaseholders stay apart, since one node may not handle
-  /// their load.
+  /// their load. So do tenant groups, which the allocator would split again.
   @Nullable KeySpan spanToJoin(Neighbours pair) throws InterruptedException {
-
     if (!settings.isLoaded()
+        || GroupKeys.isEdge(pair.boundary())
         || !settings.isActive(FormatFeature.LARGE_RANGES)
         || !pair.right().isLeaseholder()
         || pair.statistics().isEstimate()) {
@@ -77,10 +78,10 @@ final class CrossedBoundaries {
     return writes >= WRITES_MIN && writes * WRITES_PART >= reads ? crossing : List.of();
   }
 
-  /// Widens the span to whole tables, because later commits will write other rows of them.
+  /// Widens the span to whole tables and groups, because later commits will write other rows of
+  /// them.
   private static KeySpan wholeTables(KeySpan keys) {
-    return new KeySpan(
-        Keys.tablePrefix(keys.start()), KeySpan.prefix(Keys.tablePrefix(keys.end())).end());
+    return GroupBlocks.groupOrTable(keys.start()).hull(GroupBlocks.groupOrTable(keys.end()));
   }
 
   private boolean tryStartMeasurement(Neighbours pair) {

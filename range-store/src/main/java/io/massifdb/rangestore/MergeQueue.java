@@ -2,6 +2,7 @@ package io.massifdb.rangestore;
 
 import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.BatchResult;
+import io.massifdb.kvapi.GroupKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.RangeDescriptor;
@@ -16,6 +17,7 @@ import io.massifdb.rangestore.replica.Replica;
 import io.massifdb.rangestore.services.StoreServices;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -38,6 +40,9 @@ final class MergeQueue {
 
   private static final int LEASE_POLLS_MAX = 40;
 
+  /// A range that was just split off or has a new leaseholder has measured no load yet.
+  private static final Duration GROUP_WATCH = Duration.ofSeconds(30);
+
   private final StoreServices services;
   private final Supplier<Collection<Replica>> replicas;
   private final CrossedBoundaries crossedBoundaries;
@@ -45,6 +50,10 @@ final class MergeQueue {
   private final PeriodicTask recovery;
   private final PeriodicTask merging;
   private volatile Predicate<Key> isBoundary = _ -> false;
+
+  /// Since when each edge of a tenant group has been seen between small, quiet ranges. Confined to
+  /// the thread that merges.
+  private Map<Key, Long> quietEdges = Map.of();
 
   /// @param merges if false, the queue only rolls back unfinished merges
   MergeQueue(
@@ -104,12 +113,14 @@ final class MergeQueue {
 
   private void mergeAll() throws InterruptedException {
     List<Replica> ordered = List.copyOf(byStart().values());
+    Map<Key, Long> stillQuiet = new HashMap<>();
     for (int i = 1; i < ordered.size() && !merging.isClosed(); i++) {
       Neighbours pair = Neighbours.of(ordered.get(i - 1), ordered.get(i));
       if (pair != null && mayMerge(pair)) {
-        consider(pair);
+        consider(pair, stillQuiet);
       }
     }
+    quietEdges = stillQuiet;
   }
 
   private Map<Key, Replica> byStart() {
@@ -129,15 +140,24 @@ final class MergeQueue {
         && !isBoundary.test(pair.boundary());
   }
 
-  private void consider(Neighbours pair) throws InterruptedException {
+  private void consider(Neighbours pair, Map<Key, Long> stillQuiet) throws InterruptedException {
     if (isSmall(pair.statistics()) && !pair.left().wasBusy() && !pair.right().wasBusy()) {
-      merge(pair);
+      if (!GroupKeys.isEdge(pair.boundary()) || wasWatched(pair.boundary(), stillQuiet)) {
+        merge(pair);
+      }
       return;
     }
     KeySpan wanted = crossedBoundaries.spanToJoin(pair);
     if (wanted != null) {
       join(pair, wanted);
     }
+  }
+
+  private boolean wasWatched(Key edge, Map<Key, Long> stillQuiet) {
+    long now = services.clock().monotonicNanos();
+    long since = quietEdges.getOrDefault(edge, now);
+    stillQuiet.put(edge, since);
+    return now - since >= GROUP_WATCH.toNanos();
   }
 
   private boolean isSmall(RangeStatistics together) {

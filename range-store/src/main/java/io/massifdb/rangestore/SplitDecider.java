@@ -1,25 +1,31 @@
 package io.massifdb.rangestore;
 
+import io.massifdb.kvapi.GroupKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.rangestore.load.CommitSample;
+import io.massifdb.rangestore.load.GroupBlocks;
 import io.massifdb.rangestore.mvcc.ScanPacer;
 import io.massifdb.rangestore.mvcc.StatisticsScan;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Chooses the split key of a range that has grown too large. Within the middle half of its bytes
-/// it takes the key that the fewest commits cross, since those become two-phase commits. Ties go to
-/// a table boundary, which keeps rows and indexes together, and then to the key nearest the middle.
+/// Chooses the split key of a range that has grown too large. Any edge of a tenant group comes
+/// first, so that a group is cut only when it is too large by itself.
+///
+/// Otherwise, within the middle half of the range's bytes, it takes the key that the fewest commits
+/// cross, since those become two-phase commits. Ties go to a table boundary, which keeps rows and
+/// indexes together, and then to the key nearest the middle.
 ///
 /// It counts uncompressed bytes, including old versions and intents, in an engine snapshot. A split
-/// key is the first key of a row or of a table.
+/// key is the first key of a row, a table or a group.
 final class SplitDecider {
   /// Each side gets at least the range's bytes divided by this, if the rows allow it.
   private static final int SIDE_PART = 4;
@@ -53,19 +59,31 @@ final class SplitDecider {
     }
     try (Engine.Snapshot snapshot = engine.snapshot();
         StatisticsScan scan = new StatisticsScan(snapshot, range)) {
-      return best(scan, bytes, commits);
+      return best(
+          scan, bytes, commits, from -> StatisticsScan.firstRow(snapshot, from, range.end()));
     }
   }
 
-  private @Nullable Key best(StatisticsScan scan, long bytes, CommitSample commits)
+  /// @param rowFrom the range's first row at or after a key
+  private @Nullable Key best(
+      StatisticsScan scan, long bytes, CommitSample commits, Function<Key, @Nullable Key> rowFrom)
       throws InterruptedException {
     ScanPacer pacer = new ScanPacer(clock);
     List<Candidate> candidates = new ArrayList<>();
+    List<Candidate> edges = new ArrayList<>();
+    KeySpan block = null;
     long side = bytes / SIDE_PART;
     long consideredStep = -1;
     Key previous = null;
     Key lastResort = null;
     for (Key row = scan.nextRow(); row != null; row = scan.nextRow()) {
+      if (block == null || !block.contains(row)) {
+        if (block != null) {
+          long offMiddle = Math.abs(scan.counted().totalBytes() - bytes / 2);
+          edges.add(new Candidate(edge(block, row), 0, false, offMiddle));
+        }
+        block = GroupBlocks.around(row);
+      }
       if (previous != null && !row.equals(previous)) {
         lastResort = row;
         long before = scan.counted().totalBytes();
@@ -88,9 +106,22 @@ final class SplitDecider {
       previous = row;
       pacer.step(scan);
     }
+    if (!edges.isEmpty()) {
+      return Collections.min(edges, Candidate.BEST_FIRST).key();
+    }
+    Key beyond = block == null ? null : rowFrom.apply(block.end());
+    if (block != null && beyond != null) {
+      return edge(block, beyond);
+    }
     return candidates.isEmpty()
         ? lastResort
         : Collections.min(candidates, Candidate.BEST_FIRST).key();
+  }
+
+  /// The edge between a block and a later row. The keys of all groups go to the right of tables
+  /// that have none, so that no later group lands among those.
+  private static Key edge(KeySpan block, Key row) {
+    return GroupKeys.ALL.contains(block) ? GroupBlocks.around(row).start() : block.end();
   }
 
   /// The start of the row's table, if the previous row lies in another.

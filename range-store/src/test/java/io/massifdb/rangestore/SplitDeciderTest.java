@@ -2,6 +2,7 @@ package io.massifdb.rangestore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.kvapi.GroupKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Keys;
@@ -96,6 +97,35 @@ class SplitDeciderTest {
     writeRows(Key.of(241, 3, 231), 40);
     writeRows(Key.of(241, 3, 232), 20); // table 1000
     assertThat(splitKey(TABLES)).isEqualTo(Key.of(241, 3, 232));
+  }
+
+  /// Returns the table's prefix.
+  private Key fillInGroup(long group, int table, int rows) {
+    byte[] prefix = GroupKeys.span(group).start().bytes().clone();
+    prefix[prefix.length - 1] = (byte) table;
+    writeRows(new Key(prefix), rows);
+    return new Key(prefix);
+  }
+
+  @Test
+  void theEdgeOfAGroupBeatsTheMiddleAndTheCommitsThatCrossIt() {
+    Key first = fillInGroup(7, 100, 3);
+    fillInGroup(9, 101, 20);
+    fillInGroup(9, 102, 20);
+    fillInGroup(12, 103, 30);
+    assertThat(splitKey(GroupKeys.ALL, new KeySpan(first, GroupKeys.ALL.end())))
+        .isEqualTo(GroupKeys.span(12).start());
+  }
+
+  @Test
+  void aGroupIsCutOnlyOnceItIsAlone() {
+    fill(100, 2);
+    fillInGroup(7, 100, 40);
+    Key second = fillInGroup(7, 101, 40);
+    fillInGroup(9, 102, 2);
+    assertThat(splitKey(TABLES)).isEqualTo(GroupKeys.ALL.start());
+    assertThat(splitKey(GroupKeys.ALL)).isEqualTo(GroupKeys.span(9).start());
+    assertThat(splitKey(GroupKeys.span(7))).isEqualTo(second);
   }
 
   @Test

@@ -37,6 +37,7 @@ final class AllocationDraft {
   private final Map<NodeId, Integer> coming = new HashMap<>();
   private final Loads loads;
   private final Disks disks;
+  private final boolean isAnyNodeAway;
   private int transfers;
 
   AllocationDraft(ClusterView view, AllocatorSettings settings, Map<Long, Move> underWay) {
@@ -48,6 +49,10 @@ final class AllocationDraft {
     this.live = view.live();
     this.loads = new Loads(view);
     this.disks = new Disks(view);
+    this.isAnyNodeAway =
+        live.stream().anyMatch(view::isCold)
+            || view.nodes().values().stream()
+                .anyMatch(it -> it.isInTrouble() || it == Health.DRAINING);
     this.workable = view.ranges().stream().filter(view::hasQuorum).toList();
     view.ranges().forEach(range -> ranges.put(range.id(), range));
     for (Range range : workable) {
@@ -78,6 +83,21 @@ final class AllocationDraft {
 
   boolean isFree(Range range) {
     return !moves.containsKey(range.id());
+  }
+
+  /// The node to which a move in flight or of this round gives the lease.
+  Optional<NodeId> nextLeaseholder(Range range) {
+    return Optional.ofNullable(moves.get(range.id())).map(Move::leader);
+  }
+
+  /// The voters after the moves in flight and those of this round.
+  Set<NodeId> nextVoters(Range range) {
+    return moves.get(range.id()) instanceof Move.Change change ? change.wanted() : range.voters();
+  }
+
+  /// While a node is away for a short time, the others only share its leases.
+  boolean mayMoveReplicasOfGroups() {
+    return !isAnyNodeAway;
   }
 
   Map<NodeId, Integer> replicas() {

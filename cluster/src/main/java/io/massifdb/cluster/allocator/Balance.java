@@ -53,6 +53,7 @@ final class Balance {
     List<Range> ranges =
         draft.freeOn(giver).stream()
             .filter(range -> !giver.equals(draft.view().nearest(range)))
+            .filter(range -> !draft.view().groups().ranges().contains(range.id()))
             .filter(range ->
                 !giver.equals(range.leaseholder())
                     || (draft.view().isLoose(range)

@@ -30,7 +30,32 @@ record ClusterView(
     Thresholds thresholds,
     Map<Long, Homes.Home> homes,
     Set<Long> resting,
-    Set<Long> scanned) {
+    Set<Long> scanned,
+    GroupView groups) {
+  /// A cluster without tenant groups.
+  ClusterView(
+      Map<NodeId, Health> nodes,
+      Map<NodeId, Site> sites,
+      List<Range> ranges,
+      @Nullable NodeId oracleTarget,
+      Set<NodeId> overloaded,
+      Thresholds thresholds,
+      Map<Long, Homes.Home> homes,
+      Set<Long> resting,
+      Set<Long> scanned) {
+    this(
+        nodes,
+        sites,
+        ranges,
+        oracleTarget,
+        overloaded,
+        thresholds,
+        homes,
+        resting,
+        scanned,
+        GroupView.NONE);
+  }
+
   /// @param disk null if unknown
   /// @param isCold whether the node has just restarted, and would serve more slowly than the others
   record Site(Locality locality, Disk.@Nullable Space disk, boolean isCold) {}
@@ -119,12 +144,17 @@ record ClusterView(
 
   ClusterView withOverloaded(Set<NodeId> lasting) {
     return new ClusterView(
-        nodes, sites, ranges, oracleTarget, lasting, thresholds, homes, resting, scanned);
+        nodes, sites, ranges, oracleTarget, lasting, thresholds, homes, resting, scanned, groups);
   }
 
   ClusterView withAims(Map<Long, Homes.Home> decided, @Nullable NodeId oracle, Set<Long> inUse) {
     return new ClusterView(
-        nodes, sites, ranges, oracle, overloaded, thresholds, decided, inUse, scanned);
+        nodes, sites, ranges, oracle, overloaded, thresholds, decided, inUse, scanned, groups);
+  }
+
+  ClusterView withGroups(GroupView inUse) {
+    return new ClusterView(
+        nodes, sites, ranges, oracleTarget, overloaded, thresholds, homes, resting, scanned, inUse);
   }
 
   /// Returns the node where the range's requests cost the fewest messages; null if any will do. A
@@ -152,7 +182,8 @@ record ClusterView(
   boolean isLoose(Range range) {
     return range.id != RangeId.SYSTEM.value()
         && nearest(range) == null
-        && !resting.contains(range.id);
+        && !resting.contains(range.id)
+        && !groups.ranges().contains(range.id);
   }
 
   /// Whether the range's zone configuration ranks the node at least as high as the leaseholder.

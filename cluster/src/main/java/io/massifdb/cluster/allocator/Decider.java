@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 /// Turns the reports of the nodes into moves, round after round:
 ///
 /// ```
-/// Survey -> Homes -> OraclePlace -> Allocation
+/// Survey -> GroupSurvey -> Homes -> OraclePlace -> Allocation
 /// ```
 ///
 /// It holds all that the allocator remembers of the load, and serves for one lease of the system
@@ -34,6 +34,7 @@ final class Decider {
   private final AllocatorSettings settings;
   private final AllocatorInputs inputs;
   private final Survey survey;
+  private final GroupSurvey groupSurvey;
   private final Homes homes = new Homes();
   private final OraclePlace oracle = new OraclePlace();
 
@@ -41,6 +42,7 @@ final class Decider {
     this.settings = settings;
     this.inputs = inputs;
     this.survey = new Survey(inputs);
+    this.groupSurvey = new GroupSurvey(inputs);
   }
 
   /// @param isDead whether a node has been silent for too long
@@ -53,11 +55,16 @@ final class Decider {
       Map<Long, Move> underWay,
       long nowNanos) {
     ClusterView view = survey.view(report, placements, isDead, nowNanos);
+    GroupView groups =
+        Thresholds.spreadsGroups(inputs.settings())
+            ? groupSurvey.round(
+                view, survey::memory, report.nodes(), demand.elsewherePerSecond(), nowNanos)
+            : GroupView.NONE;
     Map<String, UnitLoad> units =
         inputs.isActive().test(FormatFeature.HOME_NODES) ? survey.units(view) : Map.of();
     Homes.Decision decision = homes.round(view, units, limits(), nowNanos);
-    Set<Long> unwatched =
-        survey.newerThan(decision.together().isEmpty() ? Verdict.NEXT_ROUND : WATCH, nowNanos);
+    boolean isInUse = !decision.together().isEmpty() || !groups.ranges().isEmpty();
+    Set<Long> unwatched = survey.newerThan(isInUse ? WATCH : Verdict.NEXT_ROUND, nowNanos);
     Set<Long> resting = new HashSet<>(decision.together());
     resting.addAll(unwatched);
 
@@ -66,17 +73,20 @@ final class Decider {
             .filter(range -> range.id() == RangeId.SYSTEM.value())
             .findFirst()
             .map(Range::leaseholder)
-            .flatMap(holder -> oracle.round(holder, units.values(), decision, demand, nowNanos))
+            .flatMap(
+                holder -> oracle.round(holder, units.values(), decision, groups, demand, nowNanos))
             .orElse(null);
     Map<Long, Homes.Home> ofRanges = new TreeMap<>(decision.ofRanges());
     if (target != null && target.home() != null) {
       ofRanges.put(RangeId.SYSTEM.value(), target.home());
     }
     ClusterView aimed = view.withAims(ofRanges, target == null ? null : target.node(), resting);
+    List<Move> moves = Allocation.decide(aimed.withGroups(groups), settings, underWay);
+    groupSurvey.decided(moves, view);
     return new Outcome(
-        Allocation.decide(aimed, settings, underWay),
+        moves,
         decision.ofUnits(),
-        !resting.isEmpty() || survey.isWatching(view));
+        !resting.isEmpty() || survey.isWatching(view) || groupSurvey.isWatching());
   }
 
   private HomeChoice.Limits limits() {

@@ -31,7 +31,7 @@ final class HomeChoice {
   private static final double STAYING_AGAIN_PART = 0.75;
 
   /// A unit that uses more needs the caches and disks of several nodes.
-  private static final long BYTES_MAX = 16L << 30;
+  static final long BYTES_MAX = 16L << 30;
 
   private static final Duration LASTING = Duration.ofSeconds(30);
   private static final Duration SCANS_LASTING = Duration.ofMinutes(2);

@@ -48,7 +48,8 @@ final class LoadBalance {
     for (Range range : draft.free()) {
       if (draft.loads().isWarm(range)
           && range.id() != RangeId.SYSTEM.value()
-          && !draft.view().homes().containsKey(range.id())) {
+          && !draft.view().homes().containsKey(range.id())
+          && !draft.view().groups().ranges().contains(range.id())) {
         byHolder
             .computeIfAbsent(Objects.requireNonNull(range.leaseholder()), _ -> new ArrayList<>())
             .add(range);

@@ -16,6 +16,9 @@ sealed interface Move {
 
   String why();
 
+  /// The node that gets the lease; null if the move names none.
+  @Nullable NodeId leader();
+
   /// Changes the range's voters and removes learners that are not among them.
   ///
   /// @param leader gets the lease afterwards
@@ -43,8 +46,18 @@ sealed interface Move {
   }
 
   /// Each of the keys starts a range.
-  record Split(long range, Key start, List<Key> keys, String why) implements Move {}
+  record Split(long range, Key start, List<Key> keys, String why) implements Move {
+    @Override
+    public @Nullable NodeId leader() {
+      return null;
+    }
+  }
 
   /// Moves the lease to another voter.
-  record Transfer(long range, Key start, NodeId to, String why) implements Move {}
+  record Transfer(long range, Key start, NodeId to, String why) implements Move {
+    @Override
+    public NodeId leader() {
+      return to;
+    }
+  }
 }

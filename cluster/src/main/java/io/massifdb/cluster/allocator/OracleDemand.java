@@ -34,6 +34,7 @@ final class OracleDemand {
   private @Nullable NodeId seen;
   private @Nullable NodeId target;
   private boolean isClear;
+  private double elsewherePerSecond;
 
   /// Returns the node that the oracle should move to, or null if it should stay.
   ///
@@ -56,6 +57,10 @@ final class OracleDemand {
     isInUse =
         issued.here() - before.here() + counts.values().stream().mapToLong(Long::longValue).sum()
             > IN_USE_PER_SECOND * seconds;
+    elsewherePerSecond =
+        counts.values().stream().mapToLong(Long::longValue).sum()
+            * 1e9
+            / Math.max(1, nowNanos - beforeNanos);
     boolean again = most != null && most.equals(seen);
     before = issued;
     beforeNanos = nowNanos;
@@ -69,6 +74,11 @@ final class OracleDemand {
   /// What the last [#sample] returned.
   @Nullable NodeId target() {
     return target;
+  }
+
+  /// The timestamps that all other nodes drew in a second of the last sample.
+  double elsewherePerSecond() {
+    return elsewherePerSecond;
   }
 
   /// Whether the last sample lay far from the thresholds.

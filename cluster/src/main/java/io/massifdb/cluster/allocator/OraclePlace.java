@@ -13,10 +13,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// - to a home that can serve nearly all short requests of the cluster;
 /// - else nowhere, if its node serves half of them;
+/// - else nowhere, if several tenant groups are in use. They leave the oracle's node, so it would
+///   chase them for ever;
 /// - else to the node that needs timestamps most ([OracleDemand]).
 ///
-/// The second rule needs no memory. So the allocator that starts at a home does not send the oracle
-/// away again before it has found that home itself. Confined to the allocator's thread.
+/// The second and third rules need no memory. So the allocator that starts at a home does not send
+/// the oracle away again before it has found that home itself. Confined to the allocator's thread.
 final class OraclePlace {
   private static final double SHARE_TO_GET = 0.9;
   private static final double SHARE_TO_KEEP = 0.5;
@@ -38,9 +40,10 @@ final class OraclePlace {
       NodeId holder,
       Collection<UnitLoad> units,
       Homes.Decision homes,
+      GroupView groups,
       OracleDemand demand,
       long nowNanos) {
-    double all = units.stream().mapToDouble(UnitLoad::shortRequests).sum();
+    double all = units.stream().mapToDouble(UnitLoad::shortRequests).sum() + groups.shortRequests();
     Gathering largest =
         homes.gatherings().values().stream()
             .max(Comparator.comparingDouble(Gathering::shortRequests))
@@ -63,7 +66,10 @@ final class OraclePlace {
                     it -> holder.equals(it.leaseholder()) && homes.together().contains(it.id())))
             .sum();
     // Another node's allocator would not know that a unit has outgrown a home, and gather it again.
-    boolean stays = served > SHARE_TO_KEEP * all || (homes.hasOutgrownUnit() && !demand.isClear());
+    boolean stays =
+        served > SHARE_TO_KEEP * all
+            || groups.bundles().size() > 1
+            || (homes.hasOutgrownUnit() && !demand.isClear());
     NodeId needy = stays ? null : demand.target();
     boolean isClear =
         demand.isClear()

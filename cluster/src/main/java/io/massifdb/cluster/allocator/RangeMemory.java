@@ -51,9 +51,6 @@ final class RangeMemory {
 
   /// @param unitOf see [AllocatorInputs#unitOf]
   void round(RangeReport report, Function<Key, @Nullable String> unitOf, long nowNanos) {
-    if (end != null && report.end().compareTo(end) < 0) {
-      scans.halve();
-    }
     end = report.end();
     boolean hasMoved = leaseholder == null || !leaseholder.equals(report.leaseholder());
     leaseholder = report.leaseholder();
@@ -137,6 +134,16 @@ final class RangeMemory {
   /// The last load that was measured, which may be that of the previous leaseholder.
   RangeLoad load() {
     return load;
+  }
+
+  /// Whether [#load] is carried over a move of the lease.
+  boolean isBridging() {
+    return bridged > 0;
+  }
+
+  /// Called after [#round].
+  Key end() {
+    return Objects.requireNonNull(end);
   }
 
   ScanMemory scans() {

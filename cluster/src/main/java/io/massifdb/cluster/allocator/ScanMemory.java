@@ -1,6 +1,7 @@
 package io.massifdb.cluster.allocator;
 
 import java.time.Duration;
+import java.util.List;
 
 /// The load that large scans put on one range. It comes in bursts, since each query reads other
 /// tables, so it is averaged over minutes. Confined to the allocator's thread.
@@ -47,10 +48,19 @@ final class ScanMemory {
     isScanned = recent() >= (isScanned ? STILL_SCANNED : SCANNED);
   }
 
-  /// Called when the range was split, and has passed some of its rows on.
-  void halve() {
-    average /= 2;
-    smooth /= 2;
+  /// Shares the load out evenly when the range was split. New ranges would otherwise take minutes
+  /// to reach their weight, and be moved as if they were light.
+  ///
+  /// @param parts the ranges that were split off
+  void shareWith(List<ScanMemory> parts) {
+    average /= parts.size() + 1;
+    smooth /= parts.size() + 1;
+    for (ScanMemory part : parts) {
+      part.average = average;
+      part.smooth = smooth;
+      part.lastNanos = lastNanos;
+      part.seenNanos = seenNanos;
+    }
   }
 
   /// The load of the last seconds.

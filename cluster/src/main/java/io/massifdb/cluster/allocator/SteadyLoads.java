@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// The loads of the ranges by which the allocator decides. While leases move, they are the latest
 /// measurements. After a minute without a move they are frozen at their averages, until a lease
@@ -13,6 +14,11 @@ import java.util.TreeMap;
 /// decision, so noise cannot end a rest. Confined to the allocator's thread.
 final class SteadyLoads {
   private static final long REST_NANOS = Duration.ofMinutes(1).toNanos();
+
+  /// The average of scans may still be rising when it is frozen, and end up just short of a change.
+  /// Noise would then end the rest at any time. So changes count from the loads after this time.
+  private static final long LEVEL_NANOS = Duration.ofMinutes(3).toNanos();
+
   private static final double MEMORY_SECONDS = 20;
 
   /// A smaller part of a node's load is no change.
@@ -24,6 +30,7 @@ final class SteadyLoads {
   private Map<Long, Optional<NodeId>> leaseholders = Map.of();
   private Map<Long, Double> averages = Map.of();
   private Map<Long, Double> loads = Map.of();
+  private @Nullable Map<Long, Double> level;
   private boolean isFrozen;
   private long lastNanos;
   private long restSinceNanos;
@@ -45,6 +52,10 @@ final class SteadyLoads {
       leaseholders = holders;
       restSinceNanos = nowNanos;
       isFrozen = false;
+      level = null;
+    }
+    if (level == null && nowNanos - restSinceNanos >= LEVEL_NANOS) {
+      level = averages;
     }
     if (!isFrozen) {
       isFrozen = nowNanos - restSinceNanos >= REST_NANOS;
@@ -53,7 +64,7 @@ final class SteadyLoads {
   }
 
   private boolean hasChanged() {
-    Map<NodeId, Double> frozen = byNode(loads);
+    Map<NodeId, Double> frozen = byNode(level == null ? loads : level);
     return byNode(averages).entrySet().stream()
         .anyMatch(node -> differ(node.getValue(), frozen.getOrDefault(node.getKey(), 0.0)));
   }

@@ -9,6 +9,7 @@ import io.massifdb.cluster.membership.ClusterReply.StatusReport;
 import io.massifdb.cluster.membership.NodeReport;
 import io.massifdb.cluster.membership.NodeReport.Start;
 import io.massifdb.cluster.membership.NodeStanding;
+import io.massifdb.kvapi.GroupKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeDescriptor;
@@ -16,13 +17,17 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.placement.SpanPlacements;
 import io.massifdb.rangestore.load.RangeLoad;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// Makes the [ClusterView] of a round from what the nodes report and what earlier rounds have seen.
 /// Confined to the allocator's thread.
@@ -68,10 +73,9 @@ final class Survey {
 
   private void remember(StatusReport report, long nowNanos) {
     memories.keySet().retainAll(report.ranges().stream().map(RangeReport::id).collect(toSet()));
+    addNewRanges(report, nowNanos);
     for (RangeReport range : report.ranges()) {
-      memories
-          .computeIfAbsent(range.id(), _ -> new RangeMemory(nowNanos))
-          .round(range, surroundings.unitOf(), nowNanos);
+      memory(range.id()).round(range, this::unitOf, nowNanos);
     }
     Map<String, Double> scans = new HashMap<>();
     for (RangeMemory memory : memories.values()) {
@@ -87,7 +91,36 @@ final class Survey {
     loads.round(memories, nowNanos);
   }
 
-  private RangeMemory memory(long range) {
+  /// A new range that begins within the former span of the known one before it was split off that.
+  private void addNewRanges(StatusReport report, long nowNanos) {
+    Map<RangeMemory, List<ScanMemory>> splits = new LinkedHashMap<>();
+    RangeMemory before = null;
+    for (RangeReport range : report.ranges()) {
+      RangeMemory known = memories.get(range.id());
+      if (known != null) {
+        before = known;
+        continue;
+      }
+      RangeMemory added = new RangeMemory(nowNanos);
+      memories.put(range.id(), added);
+      if (before != null && range.start().compareTo(before.end()) < 0) {
+        splits.computeIfAbsent(before, _ -> new ArrayList<>()).add(added.scans());
+      }
+    }
+    splits.forEach((range, parts) -> range.scans().shareWith(parts));
+  }
+
+  private @Nullable String unitOf(Key key) {
+    return isOfGroup(key) ? null : surroundings.unitOf().apply(key);
+  }
+
+  /// Whether the rules of tenant groups apply to the key, instead of homes, main gateways and
+  /// splits by load.
+  private boolean isOfGroup(Key key) {
+    return GroupKeys.ALL.contains(key) && Thresholds.spreadsGroups(surroundings.settings());
+  }
+
+  RangeMemory memory(long range) {
     return Objects.requireNonNull(memories.get(range));
   }
 
@@ -149,9 +182,12 @@ final class Survey {
         .collect(toSet());
   }
 
-  /// Whether the next round may decide otherwise although the load stays the same.
+  /// Whether the next round may decide otherwise although the load stays the same. Rare looks at
+  /// scans would keep meeting the same bursts, and miss others.
   boolean isWatching(ClusterView view) {
-    return overloads.isWatching() || view.live().stream().anyMatch(view::isCold);
+    return overloads.isWatching()
+        || !view.scanned().isEmpty()
+        || view.live().stream().anyMatch(view::isCold);
   }
 
   private static Health health(
@@ -185,12 +221,15 @@ final class Survey {
         voters,
         new TreeSet<>(report.learners()),
         report.leaseholder(),
-        memory(report.id()).mainGateway(),
+        isOfGroup(report.start()) ? null : memory(report.id()).mainGateway(),
         report.sizeBytes(),
         placements.at(report.start()),
         placements.boundariesIn(span),
         loads.of(report.id()),
-        splitKey != null && span.contains(splitKey) && !splitKey.equals(span.start())
+        splitKey != null
+                && span.contains(splitKey)
+                && !splitKey.equals(span.start())
+                && !isOfGroup(splitKey)
             ? splitKey
             : null);
   }

@@ -28,7 +28,7 @@ public record Thresholds(
           "auto",
           List.of("auto", "on", "off"),
           "whether load splits ranges and moves leases and replicas; auto is off if all nodes share"
-              + " one host and no load threshold is set");
+              + " one host and no load threshold is set, except for tenant groups");
 
   public static final ClusterSetting<Long> LOAD =
       ClusterSetting.integer(
@@ -102,6 +102,12 @@ public record Thresholds(
         settings.get(LOAD_TOLERANCE),
         settings.get(DISK),
         settings.get(DISK_TOLERANCE));
+  }
+
+  /// Whether tenant groups have rules of their own. Their owner has asked for that, so it also
+  /// holds on one host.
+  static boolean spreadsGroups(ClusterSettings settings) {
+    return !settings.get(BALANCE_LOAD).equals("off");
   }
 
   private static boolean isTuned(ClusterSettings settings) {

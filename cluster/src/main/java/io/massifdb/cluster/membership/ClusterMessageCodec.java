@@ -41,6 +41,7 @@ import io.massifdb.kvapi.seam.Disk;
 import io.massifdb.rangestore.load.RangeLoad;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -341,6 +342,7 @@ public final class ClusterMessageCodec {
         .setMostlyOneKey(load.mostlyOneKey())
         .setScansPerSecond(load.scans())
         .setLargeWritesPerSecond(load.largeWrites())
+        .putAllGroups(load.groups())
         .setSplitKey(split == null ? ByteString.EMPTY : ByteString.copyFrom(split.bytes()))
         .build();
   }
@@ -356,7 +358,8 @@ public final class ClusterMessageCodec {
         load.getSplitKey().isEmpty() ? null : new Key(load.getSplitKey().toByteArray()),
         gateways,
         load.getScansPerSecond(),
-        load.getLargeWritesPerSecond());
+        load.getLargeWritesPerSecond(),
+        new TreeMap<>(load.getGroupsMap()));
   }
 
   private static ClusterReply status(StatusReply reply) {
@@ -405,6 +408,7 @@ public final class ClusterMessageCodec {
         .setDiskAvailableBytes(disk == null ? 0 : disk.availableBytes())
         .setCatchingUp(report.start() == NodeReport.Start.CATCHING_UP)
         .setWarmingUp(report.start() == NodeReport.Start.WARMING_UP)
+        .setProcessorUse((float) report.processorUse().orElse(0))
         .build();
   }
 
@@ -419,7 +423,10 @@ public final class ClusterMessageCodec {
         node.getStoreKey().isEmpty()
             ? null
             : new NodeEncryption(node.getStoreKey(), node.getPlainBytes()),
-        start(node));
+        start(node),
+        node.getProcessorUse() > 0
+            ? OptionalDouble.of(node.getProcessorUse())
+            : OptionalDouble.empty());
   }
 
   private static NodeReport.Start start(StatusReply.Node node) {

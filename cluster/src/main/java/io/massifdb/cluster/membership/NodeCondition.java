@@ -1,6 +1,7 @@
 package io.massifdb.cluster.membership;
 
 import io.massifdb.kvapi.seam.Disk;
+import java.util.OptionalDouble;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,7 @@ public final class NodeCondition {
   private volatile boolean rebuilding;
   private volatile NodeReport.Start start = NodeReport.Start.DONE;
   private volatile Supplier<@Nullable NodeEncryption> encryption = () -> null;
+  private volatile Supplier<OptionalDouble> processorUse = OptionalDouble::empty;
 
   /// The node gets nothing new and loses its leases. It keeps its replicas.
   public void setDraining(boolean now) {
@@ -43,7 +45,13 @@ public final class NodeCondition {
     encryption = state;
   }
 
+  /// Sets where reports get [NodeReport#processorUse].
+  public void setProcessorUse(Supplier<OptionalDouble> meter) {
+    processorUse = meter;
+  }
+
   public NodeReport report(Disk.@Nullable Space disk) {
-    return new NodeReport(draining, full, damaged, rebuilding, disk, encryption.get(), start);
+    return new NodeReport(
+        draining, full, damaged, rebuilding, disk, encryption.get(), start, processorUse.get());
   }
 }

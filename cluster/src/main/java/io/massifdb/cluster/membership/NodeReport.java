@@ -1,6 +1,7 @@
 package io.massifdb.cluster.membership;
 
 import io.massifdb.kvapi.seam.Disk;
+import java.util.OptionalDouble;
 import org.jspecify.annotations.Nullable;
 
 /// The state that a node reports to the allocator.
@@ -11,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 /// @param rebuilding it waits for replicas that it has lost with a corrupt file
 /// @param disk null when it does not know
 /// @param encryption null if it has no store key
+/// @param processorUse the part of its processors that its process has used in the last seconds;
+///   empty if that says nothing about the node's load
 public record NodeReport(
     boolean draining,
     boolean full,
@@ -18,7 +21,8 @@ public record NodeReport(
     boolean rebuilding,
     Disk.@Nullable Space disk,
     @Nullable NodeEncryption encryption,
-    Start start) {
+    Start start,
+    OptionalDouble processorUse) {
   /// How far a node has come since a restart. Until it is done, it would serve leases slowly.
   public enum Start {
     DONE,
@@ -38,10 +42,15 @@ public record NodeReport(
       boolean rebuilding,
       Disk.@Nullable Space disk,
       @Nullable NodeEncryption encryption) {
-    this(draining, full, damaged, rebuilding, disk, encryption, Start.DONE);
+    this(draining, full, damaged, rebuilding, disk, encryption, Start.DONE, OptionalDouble.empty());
   }
 
   public NodeReport withStart(Start other) {
-    return new NodeReport(draining, full, damaged, rebuilding, disk, encryption, other);
+    return new NodeReport(
+        draining, full, damaged, rebuilding, disk, encryption, other, processorUse);
+  }
+
+  public NodeReport withProcessorUse(OptionalDouble other) {
+    return new NodeReport(draining, full, damaged, rebuilding, disk, encryption, start, other);
   }
 }

@@ -134,7 +134,15 @@ final class MeteredRange {
     Key median = key(sorted[sorted.length / 2]);
     Key splitKey = requests + surplusRate + scanRate >= 2_500 ? key((start + end) / 2) : null;
     return new RangeLoad(
-        requests, 0, median, false, splitKey, gateways, (float) scanRate, (float) surplusRate);
+        requests,
+        0,
+        median,
+        false,
+        splitKey,
+        gateways,
+        (float) scanRate,
+        (float) surplusRate,
+        new TreeMap<>());
   }
 
   private RangeReport report(

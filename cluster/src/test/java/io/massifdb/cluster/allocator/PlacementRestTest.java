@@ -13,8 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Under a steady load, however near a threshold, no lease or replica moves after a settling time.
-/// `-Dmassif.loads=N` draws more loads, and `-Dmassif.loads.first=SEED` other ones. About one load
-/// in thirty, with heavy scans in bursts, still makes a single late move.
+/// `-Dmassif.loads=N` draws more loads, and `-Dmassif.loads.first=SEED` other ones.
 @Tag("slow")
 class PlacementRestTest {
   private static final int LOADS = Integer.getInteger("massif.loads", 20);

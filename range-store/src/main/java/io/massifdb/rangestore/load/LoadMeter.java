@@ -1,6 +1,7 @@
 package io.massifdb.rangestore.load;
 
 import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.GroupKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Request;
@@ -52,11 +53,16 @@ public final class LoadMeter {
   private final DoubleAdder scans = new DoubleAdder();
   private final DoubleAdder largeWrites = new DoubleAdder();
   private final Map<NodeId, LongAdder> gateways = new ConcurrentHashMap<>(2);
+  private final GroupMeter groups = new GroupMeter();
   private final ReentrantLock lock = new ReentrantLock();
   private final @Nullable Key[] sample = new @Nullable Key[SAMPLE_KEYS];
 
   /// Not guarded: a lost update only delays a sample.
   private int untilSample;
+
+  /// Whether a sample has shown a tenant group; other ranges need not look at each key. Not guarded
+  /// for readers, who may miss a few batches.
+  private boolean hasGroups;
 
   private int sampled;
   private long sinceNanos;
@@ -86,6 +92,7 @@ public final class LoadMeter {
       scans.reset();
       largeWrites.reset();
       gateways.clear();
+      groups.clear();
       weight = 0;
       sinceNanos = nowNanos;
       load = next(0, 0, 0, 0, RangeLoad.NONE.gateways(), nowNanos);
@@ -129,12 +136,17 @@ public final class LoadMeter {
     if (--untilSample < 0 && lock.tryLock()) {
       try {
         untilSample = SAMPLE_EVERY - 1;
-        sample[sampled] = batch.getFirst().span().start();
+        Key key = batch.getFirst().span().start();
+        sample[sampled] = key;
+        hasGroups |= GroupKeys.ALL.contains(key);
         finder.sample(batch, !readOnly);
         sampled = (sampled + 1) % SAMPLE_KEYS;
       } finally {
         lock.unlock();
       }
+    }
+    if (hasGroups) {
+      groups.note(batch.getFirst().span().start());
     }
   }
 
@@ -164,6 +176,7 @@ public final class LoadMeter {
         sinceNanos = nowNanos;
         double fresh = 1 - StrictMath.exp(-seconds / MEMORY_SECONDS);
         weight += (1 - weight) * fresh;
+        groups.advance(seconds, fresh / weight);
         load =
             next(
                 average(load.reads(), (double) reads.sumThenReset(), seconds, fresh / weight),
@@ -195,7 +208,7 @@ public final class LoadMeter {
     return Collections.unmodifiableSortedMap(rates);
   }
 
-  private static float average(float before, double count, double seconds, double share) {
+  static float average(float before, double count, double seconds, double share) {
     if (count == 0 && before == 0) {
       return 0;
     }
@@ -233,14 +246,20 @@ public final class LoadMeter {
     }
     Key median = keys.get(keys.size() / 2);
     long hits = keys.stream().filter(median::equals).count();
-    return new RangeLoad(
-        readRate,
-        writeRate,
-        median,
-        hits > SAMPLE_KEYS / 2,
-        splitKey,
-        byGateway,
-        scanRate,
-        largeWriteRate);
+    RangeLoad next =
+        new RangeLoad(
+            readRate,
+            writeRate,
+            median,
+            hits > SAMPLE_KEYS / 2,
+            splitKey,
+            byGateway,
+            scanRate,
+            largeWriteRate,
+            groups.loads(work / requests));
+    if (next.ofGroups() >= LoadSettings.groupInUseLoad(settings)) {
+      busyNanos = nowNanos;
+    }
+    return next;
   }
 }

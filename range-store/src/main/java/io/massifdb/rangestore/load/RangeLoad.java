@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 /// @param gateways the commits and reads by key that each node sends; older nodes leave it empty
 /// @param scans what large reads cost beyond one request each ([BatchWeight]); 0 from older nodes
 /// @param largeWrites the same for large writes
+/// @param groups the weighted load of the tenant groups in the range, by their numbers. An entry
+///   may also hold that of small groups up to the next entry
 public record RangeLoad(
     float reads,
     float writes,
@@ -23,7 +25,8 @@ public record RangeLoad(
     @Nullable Key splitKey,
     SortedMap<NodeId, Float> gateways,
     float scans,
-    float largeWrites) {
+    float largeWrites,
+    SortedMap<Long, Float> groups) {
   public static final RangeLoad NONE = new RangeLoad(0, 0, null, false, null);
 
   public RangeLoad(
@@ -32,11 +35,25 @@ public record RangeLoad(
       @Nullable Key medianKey,
       boolean mostlyOneKey,
       @Nullable Key splitKey) {
-    this(reads, writes, medianKey, mostlyOneKey, splitKey, Collections.emptySortedMap(), 0, 0);
+    this(
+        reads,
+        writes,
+        medianKey,
+        mostlyOneKey,
+        splitKey,
+        Collections.emptySortedMap(),
+        0,
+        0,
+        Collections.emptySortedMap());
   }
 
   public float requests() {
     return reads + writes;
+  }
+
+  /// The weighted load of all tenant groups in the range.
+  public double ofGroups() {
+    return groups.values().stream().mapToDouble(Float::doubleValue).sum();
   }
 
   /// The commits and reads by key per second.

@@ -1,11 +1,13 @@
 package io.massifdb.rangestore.replica;
 
 import io.massifdb.kvapi.BatchRequest;
+import io.massifdb.kvapi.GroupKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.rangestore.evaluation.WriteEvaluation;
+import io.massifdb.rangestore.load.GroupBlocks;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -32,12 +34,25 @@ final class AppendSplit {
     }
     Key first = firstKeyOfLoad(batch);
     KeySpan range = replica.state().span();
-    if (first != null
-        && range.contains(first)
-        && replica.reader().holdsNothing(new KeySpan(first, range.end()))
-        && tried.compareAndSet(false, true)) {
-      var _ = new SplitExecution(replica, new Request.Split(first, false), deadline).run();
+    if (first == null
+        || !range.contains(first)
+        || !replica.reader().holdsNothing(new KeySpan(first, range.end()))) {
+      return;
     }
+    Key at = splitPoint(first, range);
+    if (at != null && tried.compareAndSet(false, true)) {
+      var _ = new SplitExecution(replica, new Request.Split(at, false), deadline).run();
+    }
+  }
+
+  /// A tenant group that is still whole leaves its neighbours instead, and may then fill the range.
+  private @Nullable Key splitPoint(Key first, KeySpan range) {
+    Key edge = GroupBlocks.around(first).start();
+    if (!GroupKeys.ALL.contains(first) || edge.compareTo(range.start()) < 0) {
+      return first;
+    }
+    KeySpan neighbours = range.before(edge);
+    return neighbours == null || replica.reader().holdsNothing(neighbours) ? null : edge;
   }
 
   private static @Nullable Key firstKeyOfLoad(BatchRequest batch) {

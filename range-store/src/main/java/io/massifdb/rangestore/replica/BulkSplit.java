@@ -7,6 +7,7 @@ import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.rangestore.evaluation.WriteEvaluation;
+import io.massifdb.rangestore.load.GroupBlocks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Splits a table that is being bulk loaded off from neighbours whose short writes would wait
 /// behind each of its large commands. It does so only if all those writes are on one side, so that
-/// none of them becomes a two-phase commit. Thread-safe.
+/// none of them becomes a two-phase commit. A table of a tenant group takes its whole group along.
+/// Thread-safe.
 final class BulkSplit {
   private static final int BULK_REQUESTS_MIN = 1_000;
   private static final int SHORT_REQUESTS_MAX = 16;
@@ -80,7 +82,7 @@ final class BulkSplit {
     Key splitPoint =
         watch == null || watch.writes < DELAYED_MIN
             ? null
-            : splitPoint(KeySpan.prefix(table), watch);
+            : splitPoint(GroupBlocks.groupOrTable(table), watch);
     if (splitPoint != null && byTable.remove(table) != null) {
       replica.delayMerges();
       var _ = new SplitExecution(replica, new Request.Split(splitPoint, false), deadline).run();

@@ -4,6 +4,7 @@ import io.massifdb.cluster.metrics.JvmSource;
 import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.cluster.metrics.Scrape;
 import io.massifdb.server.seam.machine.MachineMeter;
+import io.massifdb.server.seam.machine.ProcessorUse;
 import io.massifdb.sqlengine.session.resources.Version;
 import java.util.function.DoubleSupplier;
 
@@ -21,6 +22,9 @@ public final class NodeGauges {
         "massif_process_shared",
         "1 if the node shares its process with other nodes or an application",
         () -> sharesProcess ? 1 : 0);
+    if (!sharesProcess) {
+      node.condition().setProcessorUse(new ProcessorUse()::read);
+    }
   }
 
   private static void report(Scrape scrape, Node node, double connections) {
