@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 ///   allocate a new S, refresh these spans, and return the row and the new S
 /// @param needsSnapshot whether the leaseholder allocates a new S when the batch arrives, uses it
 ///   in place of `readTimestamp`, and returns it
+/// @param patient whether the leaseholder may wait to share its call for B with other nodes
 public record TransactionHeader(
     TransactionId id,
     @Nullable Key anchor,
@@ -32,10 +33,23 @@ public record TransactionHeader(
     int readSequence,
     List<Integer> liveSequences,
     @Nullable List<KeySpan> earlierReads,
-    boolean needsSnapshot) {
+    boolean needsSnapshot,
+    boolean patient) {
   public TransactionHeader {
     liveSequences = List.copyOf(liveSequences);
     earlierReads = earlierReads == null ? null : List.copyOf(earlierReads);
+  }
+
+  public TransactionHeader(
+    TransactionId id,
+    @Nullable Key anchor,
+    NodeId gateway,
+    Timestamp readTimestamp,
+    int readSequence,
+    List<Integer> liveSequences,
+    @Nullable List<KeySpan> earlierReads,
+    boolean needsSnapshot) {
+    this(id, anchor, gateway, readTimestamp, readSequence, liveSequences, earlierReads, needsSnapshot, false);
   }
 
   public TransactionHeader(
@@ -66,6 +80,10 @@ public record TransactionHeader(
   public static TransactionHeader beginning(NodeId gateway) {
     return new TransactionHeader(
         new TransactionId(Timestamp.ZERO), null, gateway, Timestamp.ZERO, Integer.MAX_VALUE);
+  }
+
+  public TransactionHeader withPatience(boolean mayWait) {
+    return new TransactionHeader(id, anchor, gateway, readTimestamp, readSequence, liveSequences, earlierReads, needsSnapshot, mayWait);
   }
 
   public boolean isBeginning() {

@@ -24,6 +24,7 @@ public enum Probe {
   STATUS_INQUIRY("the gateway of a lock's holder was asked"),
   RELAYED_CALL("the lane of requests took a detour through a third node"),
   EVICTION("a gateway learned that it was evicted, and rejoined"),
+  COMBINED_DRAW("a node asked another one to draw timestamps for it"),
   LEASE_TRANSFER("a lease was handed over on request"),
   RUN_WRITTEN("a replica stored a new run of intents"),
   RUN_SHADOWED("a single intent was written over a key of a run"),

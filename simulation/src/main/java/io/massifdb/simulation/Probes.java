@@ -11,6 +11,7 @@ import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.seam.Transport.Channel;
 import io.massifdb.rangestore.ReplicaStatus;
+import io.massifdb.txnlayer.leader.MessageCodec;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -58,6 +59,8 @@ final class Probes {
       count(Probe.SNAPSHOT, 1);
     } else if (channel == Channel.RELAY_KV) {
       count(Probe.RELAYED_CALL, 1);
+    } else if (channel == Channel.ORACLE) {
+      count(Probe.COMBINED_DRAW, MessageCodec.drawRequest(payload).pace() == null ? 0 : 1);
     } else if (channel == Channel.WAITS) {
       count(Probe.WAIT, 1);
     } else if (channel == Channel.TRANSACTION_STATUS) {

@@ -90,6 +90,10 @@ public final class Simulation {
     if (WAIT_FOR_GATEWAYS.contains(settings.workload()) && random.split("evictions").chance(0.5)) {
       focus = focus.with(Focus.TinyLimit.CATALOG_LEASE);
     }
+    // Shared calls add waits, which would move the seeds that are known to find injected bugs.
+    if (settings.bug() == InjectedBug.NONE && random.split("oracle calls").chance(0.3)) {
+      focus = focus.with(Focus.TinyLimit.ORACLE_CALLS);
+    }
     StallTrial.Kind single = StallTrial.drawKind(random.split("single fault"));
     if (boundsStalls()) {
       cluster =
@@ -97,7 +101,10 @@ public final class Simulation {
               timeline,
               random.split("cluster"),
               Collections.nCopies(StallTrial.drawSize(single, random.split("size")), Locality.NONE),
-              NodeSettings.DEFAULT.withAdmission(AdmissionSettings.forProcessors(2)),
+              TinyLimits.withOracleCalls(
+                  NodeSettings.DEFAULT.withAdmission(AdmissionSettings.forProcessors(2)),
+                  random,
+                  focus),
               settings.bug());
     } else if (hasZones()) {
       cluster =

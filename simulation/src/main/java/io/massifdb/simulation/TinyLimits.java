@@ -19,6 +19,7 @@ import io.massifdb.simulation.fault.Focus.TinyLimit;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.txnlayer.TransactionLimits;
 import io.massifdb.txnlayer.changes.ChangeReader;
+import io.massifdb.txnlayer.oracle.OracleSettings;
 import java.time.Duration;
 import java.util.Set;
 
@@ -36,8 +37,17 @@ final class TinyLimits {
 
   /// In every run, the caches compare their answers with the engine.
   static NodeSettings draw(SeededRandom random, Focus focus) {
-    NodeSettings settings = limits(random, focus);
+    NodeSettings settings = withOracleCalls(limits(random, focus), random, focus);
     return settings.withRows(settings.rows().withChecks());
+  }
+
+  /// A pool's combiner calls the oracle at most every 1 to 16 ms.
+  static NodeSettings withOracleCalls(NodeSettings settings, SeededRandom random, Focus focus) {
+    return focus.limits().contains(TinyLimit.ORACLE_CALLS)
+        ? settings
+            .withDefault(OracleSettings.COMBINE_DRAWS, "on")
+            .withDefault(OracleSettings.CALLS_MAX, 1_000L >> random.split("oracle").nextInt(5))
+        : settings;
   }
 
   private static NodeSettings limits(SeededRandom random, Focus focus) {

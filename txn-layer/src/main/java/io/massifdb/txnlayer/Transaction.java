@@ -57,6 +57,10 @@ public interface Transaction {
   /// all timestamps that the transaction has used.
   void limitTo(Supplier<Timestamp> limit);
 
+  /// Lets the begin timestamp wait some milliseconds to share a call to a busy oracle (ADR 0140).
+  /// That suits a transaction of several statements.
+  void beginPatiently();
+
   /// Advances to a fresh read timestamp after validating the earlier reads there, if the isolation
   /// level allows it.
   void moveSnapshot();

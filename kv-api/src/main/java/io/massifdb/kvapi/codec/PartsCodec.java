@@ -90,6 +90,7 @@ final class PartsCodec {
             .setBegin(header.id().begin().value())
             .setGateway(header.gateway().value())
             .setReadTimestamp(header.readTimestamp().value())
+            .setPatient(header.patient())
             .addAllLiveSequences(header.liveSequences())
             .setNeedsSnapshot(header.needsSnapshot());
     Key anchor = header.anchor();
@@ -118,7 +119,8 @@ final class PartsCodec {
         header.getMovable()
             ? header.getEarlierReadsList().stream().map(PartsCodec::span).toList()
             : null,
-        header.getNeedsSnapshot());
+        header.getNeedsSnapshot(),
+        header.getPatient());
   }
 
   static KvProto.Contention contention(Contention contention) {

@@ -11,6 +11,12 @@ public interface TimestampSource {
   /// @throws TimestampUnavailableException if the oracle did not answer within `budget`
   Timestamp allocate(Duration budget);
 
+  /// As [#allocate], for a caller that holds up nobody else and can spare some milliseconds. While
+  /// the oracle is busy, it waits to share a call with other nodes.
+  default Timestamp allocatePatiently(Duration budget) {
+    return allocate(budget);
+  }
+
   /// Returns the evictions that came with any timestamp that [#allocate] has returned (R13).
   default Evictions evictions() {
     return Evictions.NONE;

@@ -346,7 +346,10 @@ public final class Replica {
       return notLeaseholder();
     }
     long since = services.clock().monotonicNanos();
-    Timestamp begin = services.timestamps().allocate(deadline.remaining());
+    Timestamp begin =
+        header.patient()
+            ? services.timestamps().allocatePatiently(deadline.remaining())
+            : services.timestamps().allocate(deadline.remaining());
     long oracleNanos = services.clock().monotonicNanos() - since;
     if (services.timestamps().evictions().concern(header.gateway(), begin)) {
       // The gateway then draws B itself, and so learns of its eviction (R13).

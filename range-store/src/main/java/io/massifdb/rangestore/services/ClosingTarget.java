@@ -41,7 +41,7 @@ public final class ClosingTarget {
   /// @throws io.massifdb.kvapi.port.TimestampUnavailableException if the oracle did not answer in
   ///   time
   public Timestamp advance(Duration budget) {
-    Timestamp allocated = timestamps.allocate(budget).minusMillis(lagMillis);
+    Timestamp allocated = timestamps.allocatePatiently(budget).minusMillis(lagMillis);
     return target.accumulateAndGet(allocated, Timestamp::max);
   }
 }

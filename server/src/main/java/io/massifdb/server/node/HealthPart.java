@@ -114,6 +114,10 @@ final class HealthPart {
         "Times that this node was evicted while it ran, which ended its open transactions",
         storage.catalog::timesEvicted);
     metrics.counter(
+        "massif_oracle_calls_total",
+        "Calls of other nodes to this node's oracle, each for one or more timestamps",
+        storage.oracleServer::calls);
+    metrics.counter(
         "massif_oracle_draws_total",
         "Timestamps asked of this node's oracle",
         () -> {

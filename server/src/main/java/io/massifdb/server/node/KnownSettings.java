@@ -13,6 +13,7 @@ import io.massifdb.rangestore.StoreSettings;
 import io.massifdb.rangestore.changes.StoreHistory;
 import io.massifdb.sqlengine.state.DefaultIsolation;
 import io.massifdb.txnlayer.changes.ChangeReader;
+import io.massifdb.txnlayer.oracle.OracleSettings;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,6 +27,7 @@ public final class KnownSettings {
     all.addAll(MemberSettings.ALL);
     all.addAll(FeedServices.SETTINGS);
     all.add(ChangeReader.PAGE_BYTES);
+    all.addAll(OracleSettings.ALL);
     all.add(StoreHistory.LOG_BYTES);
     all.addAll(BackupSettings.ALL);
     all.add(Schedules.INTERVAL);

@@ -45,9 +45,12 @@ import io.massifdb.txnlayer.coordinator.SnapshotHandover;
 import io.massifdb.txnlayer.coordinator.TransactionRegistry;
 import io.massifdb.txnlayer.deadlock.DeadlockClient;
 import io.massifdb.txnlayer.deadlock.DeadlockServer;
+import io.massifdb.txnlayer.oracle.DrawCombiner;
 import io.massifdb.txnlayer.oracle.EvictionTiming;
 import io.massifdb.txnlayer.oracle.OracleClient;
 import io.massifdb.txnlayer.oracle.OracleServer;
+import io.massifdb.txnlayer.oracle.PoolMember;
+import io.massifdb.txnlayer.oracle.PoolPlanner;
 import io.massifdb.txnlayer.oracle.SpareIds;
 import io.massifdb.txnlayer.oracle.VoterClocks;
 import io.massifdb.txnlayer.peers.LockLosses;
@@ -98,6 +101,7 @@ final class StoragePart {
   private final RangeCache ranges;
   private final SpareIds spareIds;
   private final VoterClocks clocks;
+  private final DrawCombiner combiner;
   private final DeadlockServer deadlockServer;
   private final TransactionRegistry liveTransactions;
   private final SnapshotServer snapshotServer;
@@ -148,7 +152,10 @@ final class StoragePart {
     EvictionTiming timing =
         EvictionTiming.of(settings.catalogLease(), settings.loop().lease()::length);
     this.oracleServer = new OracleServer(localRanges, sender, clock, clocks, scheduler, timing);
-    this.oracle = new OracleClient(transport, clock, scheduler, ranges, oracleServer, timing);
+    this.combiner = new DrawCombiner(transport, clock, ranges);
+    PoolMember member = new PoolMember(transport, clock, peers, combiner);
+    this.oracle =
+        new OracleClient(transport, clock, scheduler, ranges, oracleServer, timing, peers, member);
     this.deadlockServer = new DeadlockServer(localRanges, clock);
     this.liveTransactions = new TransactionRegistry();
     this.snapshotServer = new SnapshotServer(localRanges, clock, settings.snapshotLease());
@@ -332,7 +339,8 @@ final class StoragePart {
         () -> store.leaderOf(RangeId.SYSTEM).orElseGet(this::systemLeaderElsewhere);
     new RangeCallServer(localRanges, admission, seams.clock(), seams.scheduler(), seams.tracer())
         .register(transport);
-    transport.register(Channel.ORACLE, oracleServer.handler(systemLeader));
+    PoolPlanner planner = new PoolPlanner(seams.clock(), clusterSettings, addresses::locality);
+    transport.register(Channel.ORACLE, oracleServer.handler(systemLeader, planner, combiner));
     transport.register(Channel.WALL_CLOCK, clocks.handler());
     transport.register(Channel.WAITS, deadlockServer.handler(systemLeader));
     transport.register(Channel.PROTECTED_SNAPSHOTS, snapshotServer.handler(systemLeader));

@@ -2,20 +2,40 @@ package io.massifdb.simulation.bugs;
 
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.port.LeaseView;
+import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.rangestore.intents.RunDirectory;
+import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.WeakHashMap;
+import java.util.concurrent.CompletableFuture;
 
 /// Wrong answers that take more than a constant, for [Mutation.Redirects].
 public final class Mistakes {
   /// The last term in which each node held the lease that it asked for.
   private static final Map<LeaseView, OptionalLong> SEEN = new WeakHashMap<>();
 
+  private static final Map<Transport, Prefetched> PREFETCHED = new WeakHashMap<>();
+
+  private record Prefetched(byte[] request, CompletableFuture<byte[]> answer) {}
+
   private Mistakes() {}
+
+  /// A call is sent a second time, and that answer serves the next call if it is equal.
+  public static CompletableFuture<byte[]> call(
+      Transport transport, NodeId to, Transport.Channel channel, byte[] request, Duration timeout) {
+    Prefetched earlier =
+        PREFETCHED.put(
+            transport, new Prefetched(request, transport.call(to, channel, request, timeout)));
+    return earlier != null && Arrays.equals(earlier.request(), request)
+        ? earlier.answer()
+        : transport.call(to, channel, request, timeout);
+  }
 
   /// A node that once held the lease believes that it still does.
   public static OptionalLong leaseTerm(LeaseView lease, RangeId range) {

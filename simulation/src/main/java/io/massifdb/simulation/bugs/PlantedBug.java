@@ -77,6 +77,15 @@ public enum PlantedBug {
   ORACLE_STARTS_AT_CLOCK(
       "a new oracle begins at its clock and not at the durable end",
       without("txnlayer.oracle.TimestampOracle", "grant", "max", false)),
+  COMBINER_PREFETCHES(
+      "a combiner hands out timestamps that it asked for before the callers came",
+      new Redirects("io.massifdb.txnlayer.oracle.DrawCombiner", "callOracle", "call")),
+  COMBINED_SHARES_OVERLAP(
+      "the callers that share a call get the same timestamp",
+      without("txnlayer.oracle.PacedDraws", "distribute", "addExact", false)),
+  COMBINED_EVICTION_LOST(
+      "a node ignores the evictions that come through its combiner",
+      without("txnlayer.oracle.OracleClient", "allocatePatiently", "learn", false)),
   NO_LOW_WATER_MARK(
       "a new leaseholder knows nothing of the reads before it",
       no("rangestore.lease.LeaseStateKeeper", "lowWaterMark")),
@@ -544,6 +553,8 @@ public enum PlantedBug {
               .with(TinyLimit.LOGS, TinyLimit.VERSIONS);
       case RUN_NOT_CUT -> Focus.on(Fault.SPLIT, Fault.MERGE);
       case RUNS_FORGOTTEN -> Focus.on(Fault.CRASH, Fault.SPLIT, Fault.MERGE);
+      case COMBINER_PREFETCHES, COMBINED_SHARES_OVERLAP, COMBINED_EVICTION_LOST ->
+          Focus.NONE.with(TinyLimit.ORACLE_CALLS);
       case READS_OF_COLLECTED_VERSIONS -> Focus.NONE.with(TinyLimit.VERSIONS);
       case EXPIRY_NOT_CHECKED -> Focus.NONE.with(TinyLimit.CATALOG_LEASE).withSlowClients();
       case EVICTION_IGNORED, EVICTED_CATALOG_USED, ADVISORY_LOCK_EVICTED ->
@@ -671,6 +682,10 @@ public enum PlantedBug {
           "rangestore.replica.LockHandOverTest#aLeaseThatIsLostTakesItsLocksAlong";
       case ORACLE_WITHOUT_LEASE_CHECK ->
           "txnlayer.oracle.OracleTest#anOracleThatLostItsLeaseAllocatesNothing";
+      case COMBINER_PREFETCHES, COMBINED_SHARES_OVERLAP ->
+          "txnlayer.oracle.CombinedDrawsTest#aBusyOracleGetsFewCallsUntilTheLoadEnds";
+      case COMBINED_EVICTION_LOST ->
+          "txnlayer.oracle.CombinedDrawsTest#anEvictionComesWithTheCombinersTimestamps";
       case HOLD_NOT_FENCED ->
           "rangestore.replica.HistoryGuardTest#aCollectorWhoReadTheHoldsEarlierIsTurnedAway";
       case CHANGE_DOES_NOT_WAIT, BARRIER_IGNORED, LOCK_GRANTED_TWICE ->

@@ -41,6 +41,8 @@ public record Focus(Set<Fault> faults, Set<TinyLimit> limits, boolean slowClient
     ADMISSION,
     /// No seed draws it by itself.
     CHECK_INTERVAL,
+    /// Even three nodes share their calls to the oracle.
+    ORACLE_CALLS,
     /// No lease is trusted.
     READ_INDEX
   }

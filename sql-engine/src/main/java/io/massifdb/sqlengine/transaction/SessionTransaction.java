@@ -323,6 +323,9 @@ public final class SessionTransaction {
       open = coordinator.begin(isolation(), isReadOnly() && !schema.isChanged());
       open.watch(shown.watcher());
       open.limitTo(() -> locks.limit(held));
+      if (status == Status.BLOCK) {
+        open.beginPatiently();
+      }
       transaction = open;
       applyLockTimeout();
     }

@@ -124,6 +124,11 @@ final class BufferedTransaction implements Transaction {
   }
 
   @Override
+  public void beginPatiently() {
+    state.isPatient = true;
+  }
+
+  @Override
   public void moveSnapshot() {
     if ((state.isolation == IsolationLevel.SERIALIZABLE && !state.exported)
         || (state.isolation == IsolationLevel.REPEATABLE_READ && !state.hasRead)) {

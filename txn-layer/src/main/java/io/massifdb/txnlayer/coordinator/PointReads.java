@@ -321,7 +321,7 @@ final class PointReads {
               .gateway
               .sender()
               .sendToOneRange(
-                  TransactionHeader.beginning(state.gateway.self()),
+                  TransactionHeader.beginning(state.gateway.self()).withPatience(state.isPatient),
                   List.of(get),
                   state.deadline(),
                   state.cancellation);

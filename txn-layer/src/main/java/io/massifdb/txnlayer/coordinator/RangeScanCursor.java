@@ -305,7 +305,7 @@ final class RangeScanCursor implements ScanCursor {
               .gateway
               .sender()
               .sendToOneRange(
-                  TransactionHeader.beginning(state.gateway.self()),
+                  TransactionHeader.beginning(state.gateway.self()).withPatience(state.isPatient),
                   List.of(request(part, pageRows, List.of())),
                   state.deadline(),
                   state.cancellation);

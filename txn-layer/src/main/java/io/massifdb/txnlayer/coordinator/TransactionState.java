@@ -150,6 +150,9 @@ final class TransactionState {
   /// from.
   private final TreeMap<Integer, Integer> marks = new TreeMap<>();
 
+  /// See [Transaction#beginPatiently].
+  boolean isPatient;
+
   /// Whether any statement has read anything.
   boolean hasRead;
 
@@ -400,7 +403,11 @@ final class TransactionState {
     long since = gateway.clock().monotonicNanos();
     try {
       failIfCancelled();
-      return gateway.oracle().allocate(gateway.limits().requestBudget());
+      Duration budget = gateway.limits().requestBudget();
+      // Once it has begun, a transaction may hold locks that others wait for.
+      return isPatient && id == null
+          ? gateway.oracle().allocatePatiently(budget)
+          : gateway.oracle().allocate(budget);
     } catch (TimestampUnavailableException e) {
       failIfCancelled();
       throw new TransactionUnavailableException(

@@ -10,7 +10,14 @@ import org.jspecify.annotations.Nullable;
 /// The reply of a service on the system range's leaseholder.
 public sealed interface LeaderReply {
   /// Consecutive timestamps, issued to the caller alone, with the evictions that are in force.
-  record Allocated(Timestamp first, int count, Evictions evictions) implements LeaderReply {}
+  ///
+  /// @param pool in which the caller should share its calls from now on
+  record Allocated(Timestamp first, int count, Evictions evictions, @Nullable DrawPool pool)
+      implements LeaderReply {
+    public Allocated(Timestamp first, int count, Evictions evictions) {
+      this(first, count, evictions, null);
+    }
+  }
 
   /// The waiters that were chosen as deadlock victims.
   record Victims(Set<TransactionId> waiters) implements LeaderReply {}

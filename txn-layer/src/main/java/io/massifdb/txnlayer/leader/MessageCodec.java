@@ -14,10 +14,13 @@ import io.massifdb.kvapi.codec.MalformedMessageException;
 import io.massifdb.kvapi.port.ReclaimedLock;
 import io.massifdb.kvapi.port.WaitsForSink;
 import io.massifdb.txnlayer.proto.TxnLayerProto;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Encodes the messages of the channels ORACLE, WAITS and TRANSACTION_STATUS
@@ -43,6 +46,15 @@ public final class MessageCodec {
     if (lease != null) {
       builder.setEvicts(eviction(new Eviction(lease.gateway(), Timestamp.ZERO, lease.expiry())));
     }
+    Duration pace = request.pace();
+    if (pace != null) {
+      builder.setPaceMicros(micros(pace));
+    }
+    request
+        .shares()
+        .forEach((node, count) ->
+            builder.addShares(
+                TxnLayerProto.Share.newBuilder().setNode(node.value()).setCount(count)));
     return builder.build().toByteArray();
   }
 
@@ -54,8 +66,35 @@ public final class MessageCodec {
           request.getCount(),
           request.getRound(),
           request.getUnused(),
-          wanted == null ? null : new DrawRequest.Lease(wanted.gateway(), wanted.until()));
+          wanted == null ? null : new DrawRequest.Lease(wanted.gateway(), wanted.until()),
+          request.hasPaceMicros() ? pace(request.getPaceMicros()) : null,
+          shares(request));
     });
+  }
+
+  private static Map<NodeId, Integer> shares(TxnLayerProto.DrawRequest request) {
+    if (request.getSharesCount() == 0) {
+      return Map.of();
+    }
+    Map<NodeId, Integer> shares = new TreeMap<>();
+    request.getSharesList().forEach(it -> shares.put(new NodeId(it.getNode()), it.getCount()));
+    return shares;
+  }
+
+  private static int micros(Duration pace) {
+    return Math.toIntExact(pace.toNanos() / 1_000);
+  }
+
+  private static Duration pace(int micros) {
+    return Duration.ofNanos(1_000 * Integer.toUnsignedLong(micros));
+  }
+
+  private static @Nullable DrawPool pool(TxnLayerProto.Drawn drawn) {
+    return drawn.hasPool()
+        ? new DrawPool(
+            drawn.getPool().getMembersList().stream().map(NodeId::new).toList(),
+            pace(drawn.getPool().getPaceMicros()))
+        : null;
   }
 
   private static TxnLayerProto.Eviction eviction(Eviction eviction) {
@@ -102,10 +141,16 @@ public final class MessageCodec {
   public static byte[] encode(LeaderReply reply) {
     TxnLayerProto.LeaderReply.Builder builder = TxnLayerProto.LeaderReply.newBuilder();
     switch (reply) {
-      case LeaderReply.Allocated(Timestamp first, int count, Evictions evictions) -> {
+      case LeaderReply.Allocated(Timestamp first, int count, Evictions evictions, DrawPool pool) -> {
         TxnLayerProto.Drawn.Builder drawn =
             TxnLayerProto.Drawn.newBuilder().setFirst(first.value()).setCount(count);
         evictions.all().forEach(it -> drawn.addEvictions(eviction(it)));
+        if (pool != null) {
+          drawn.setPool(
+              TxnLayerProto.Pool.newBuilder()
+                  .addAllMembers(pool.members().stream().map(NodeId::value).toList())
+                  .setPaceMicros(micros(pool.pace())));
+        }
         builder.setDrawn(drawn);
       }
       case LeaderReply.Victims(Set<TransactionId> waiters) -> {
@@ -137,7 +182,8 @@ public final class MessageCodec {
           new LeaderReply.Allocated(
               new Timestamp(reply.getDrawn().getFirst()),
               reply.getDrawn().getCount(),
-              evictions(reply.getDrawn()));
+              evictions(reply.getDrawn()),
+              pool(reply.getDrawn()));
       case VICTIMS -> {
         Set<TransactionId> waiters = new LinkedHashSet<>();
         reply.getVictims().getWaitersList().forEach(waiter -> waiters.add(transaction(waiter)));

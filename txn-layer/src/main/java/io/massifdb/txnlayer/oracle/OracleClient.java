@@ -16,6 +16,7 @@ import io.massifdb.txnlayer.leader.DrawRequest;
 import io.massifdb.txnlayer.leader.LeaderCalls;
 import io.massifdb.txnlayer.leader.LeaderReply;
 import io.massifdb.txnlayer.leader.MessageCodec;
+import io.massifdb.txnlayer.routing.PeerWatch;
 import io.massifdb.txnlayer.routing.RangeCache;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,12 +33,17 @@ import org.slf4j.LoggerFactory;
 /// Concurrent callers share a request. A batch is closed when its request is sent, so a timestamp
 /// goes only to a caller that was already waiting then (F13). Each caller gets a distinct timestamp
 /// (F14), and unused ones are discarded. On the oracle's own node an allocation is a plain method
-/// call.
+/// call. While the oracle is busy, patient callers also share calls with other nodes
+/// ([PoolMember]).
 ///
 /// The node learns the evictions that an answer names before any caller gets its timestamps (R13).
 public final class OracleClient implements TimestampSource, EvictionService, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(OracleClient.class);
   private static final int REQUESTS_IN_FLIGHT_MAX = 2;
+
+  /// Far from the oracle, a caller would wait up to a round trip for one of two requests to return.
+  private static final int DISTANT_REQUESTS_IN_FLIGHT_MAX = 64;
+
   private static final int BATCH_MAX = 10_000;
 
   private final Transport transport;
@@ -47,6 +53,8 @@ public final class OracleClient implements TimestampSource, EvictionService, Aut
   private final OracleServer local;
   private final LeaderCalls leader;
   private final OracleContact contact;
+  private final PeerWatch peers;
+  private final PoolMember member;
   private final PeriodicTask calls;
   private final ReentrantLock lock = new ReentrantLock();
   private List<CompletableFuture<Timestamp>> waiting = new ArrayList<>();
@@ -58,7 +66,11 @@ public final class OracleClient implements TimestampSource, EvictionService, Aut
       Scheduler scheduler,
       RangeCache cache,
       OracleServer local,
-      EvictionTiming timing) {
+      EvictionTiming timing,
+      PeerWatch peers,
+      PoolMember member) {
+    this.peers = peers;
+    this.member = member;
     this.transport = transport;
     this.clock = clock;
     this.scheduler = scheduler;
@@ -138,10 +150,12 @@ public final class OracleClient implements TimestampSource, EvictionService, Aut
   }
 
   private LeaderReply call(DrawRequest request, Deadline deadline) throws InterruptedException {
+    long sentNanos = clock.monotonicNanos();
     LeaderReply reply = leader.call(MessageCodec.encode(request), deadline);
     if (reply instanceof LeaderReply.Allocated allocated) {
       contact.learn(allocated.evictions());
       contact.answered(request.round());
+      member.follow(allocated, sentNanos);
     }
     return reply;
   }
@@ -153,9 +167,30 @@ public final class OracleClient implements TimestampSource, EvictionService, Aut
     }
   }
 
+  @Override
+  public Timestamp allocatePatiently(Duration budget) {
+    try (Span _ = Span.child("oracle timestamp")) {
+      Deadline deadline = Deadline.in(clock, budget);
+      // A node that has lost contact must call by itself, which also tells it its present pool.
+      LeaderReply.Allocated shared =
+          isOracleHere() || !contact.isTrusted() ? null : member.draw(deadline);
+      if (shared == null) {
+        return allocateBy(deadline);
+      }
+      contact.learn(shared.evictions());
+      return shared.first();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw new TimestampUnavailableException("interrupted while waiting for the oracle");
+    }
+  }
+
+  private boolean isOracleHere() {
+    return transport.self().equals(cache.system().leaseholder());
+  }
+
   private Timestamp allocateBy(Deadline deadline) {
-    if (transport.self().equals(cache.system().leaseholder())
-        && local.allocate(1, deadline) instanceof LeaderReply.Allocated here) {
+    if (isOracleHere() && local.allocate(1, deadline) instanceof LeaderReply.Allocated here) {
       contact.learn(here.evictions());
       return here.first();
     }
@@ -189,7 +224,7 @@ public final class OracleClient implements TimestampSource, EvictionService, Aut
     lock.lock();
     try {
       waiting.add(mine);
-      if (inFlight == REQUESTS_IN_FLIGHT_MAX) {
+      if (inFlight >= requestsInFlightMax()) {
         return null;
       }
       inFlight++;
@@ -197,6 +232,13 @@ public final class OracleClient implements TimestampSource, EvictionService, Aut
     } finally {
       lock.unlock();
     }
+  }
+
+  private int requestsInFlightMax() {
+    NodeId oracle = cache.system().leaseholder();
+    return oracle != null && peers.roundTripNanos(oracle) > PoolMember.NEAR_NANOS
+        ? DISTANT_REQUESTS_IN_FLIGHT_MAX
+        : REQUESTS_IN_FLIGHT_MAX;
   }
 
   private List<CompletableFuture<Timestamp>> takeBatch() {
@@ -216,7 +258,7 @@ public final class OracleClient implements TimestampSource, EvictionService, Aut
     try {
       LeaderReply reply =
           call(new DrawRequest(batch.size(), contact.round(), false, null), deadline);
-      if (reply instanceof LeaderReply.Allocated(Timestamp first, int count, var _)
+      if (reply instanceof LeaderReply.Allocated(Timestamp first, int count, var _, var _)
           && count >= batch.size()) {
         for (int i = 0; i < batch.size(); i++) {
           batch.get(i).complete(new Timestamp(first.value() + i));

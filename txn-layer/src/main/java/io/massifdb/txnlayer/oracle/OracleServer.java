@@ -14,6 +14,7 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.task.Deadline;
+import io.massifdb.txnlayer.leader.DrawPool;
 import io.massifdb.txnlayer.leader.DrawRequest;
 import io.massifdb.txnlayer.leader.LeaderReply;
 import io.massifdb.txnlayer.leader.MessageCodec;
@@ -50,7 +51,7 @@ public final class OracleServer {
   public static final long JUMP_MILLIS_MAX = Duration.ofDays(366).toMillis();
 
   /// A larger batch can only come from a broken client.
-  private static final int COUNT_MAX = 100_000;
+  static final int COUNT_MAX = 100_000;
 
   /// A longer lease can only come from a broken client. Its eviction would stay in force for as
   /// long.
@@ -70,6 +71,7 @@ public final class OracleServer {
   private final ReentrantLock windowLock = new ReentrantLock();
   private final LongAdder issuedHere = new LongAdder();
   private final Map<NodeId, LongAdder> issuedElsewhere = new ConcurrentHashMap<>();
+  private final LongAdder calls = new LongAdder();
   private final GatewaySilence silence;
   private final LongAdder evicted = new LongAdder();
 
@@ -107,8 +109,10 @@ public final class OracleServer {
     this(lease, sender, clock, voters, scheduler, timing, WINDOW_MILLIS, JUMP_MILLIS_MAX);
   }
 
-  /// Serves channel ORACLE; `leaderHint` guesses where the lease is.
-  public Transport.Handler handler(Supplier<@Nullable NodeId> leaderHint) {
+  /// Serves channel ORACLE; `leaderHint` guesses where the lease is. Requests for this node as a
+  /// combiner go to `combiner`.
+  public Transport.Handler handler(
+      Supplier<@Nullable NodeId> leaderHint, PoolPlanner planner, DrawCombiner combiner) {
     return (from, payload, reply) -> {
       DrawRequest request;
       try {
@@ -117,28 +121,56 @@ public final class OracleServer {
         reply.error("malformed timestamp request");
         return;
       }
-      silence.heard(from, request.round());
-      if (!request.unused()) {
-        issuedElsewhere.computeIfAbsent(from, _ -> new LongAdder()).add(request.count());
+      Duration pace = request.pace();
+      if (pace != null) {
+        var _ =
+            combiner
+                .draw(from, request.count(), pace)
+                .thenAccept(drawn -> reply.ok(MessageCodec.encode(drawn)));
+        return;
       }
+      note(from, request);
+      DrawPool pool = planner.called(from, request);
       CompletableFuture<LeaderReply> fast =
           request.evicts() == null ? tryAllocate(request.count()) : null;
       if (fast != null) {
         var _ =
             fast.thenAccept(
-                allocated -> reply.ok(MessageCodec.encode(withHint(allocated, leaderHint))));
+                allocated -> reply.ok(MessageCodec.encode(withAdvice(allocated, leaderHint, pool))));
         return;
       }
       scheduler.spawn(
           "oracle-draw",
           () -> {
             LeaderReply allocated = answer(from, request, Deadline.in(clock, WINDOW_BUDGET));
-            reply.ok(MessageCodec.encode(withHint(allocated, leaderHint)));
+            reply.ok(MessageCodec.encode(withAdvice(allocated, leaderHint, pool)));
           });
     };
   }
 
-  private static LeaderReply withHint(LeaderReply reply, Supplier<@Nullable NodeId> leaderHint) {
+  /// A combiner's call is no contact of any node with the oracle, since each node relies only on
+  /// the answers to its own calls (R13).
+  private void note(NodeId from, DrawRequest request) {
+    calls.increment();
+    if (!request.shares().isEmpty()) {
+      request.shares().forEach(this::noteDemand);
+      return;
+    }
+    silence.heard(from, request.round());
+    if (!request.unused()) {
+      noteDemand(from, request.count());
+    }
+  }
+
+  private void noteDemand(NodeId node, int count) {
+    issuedElsewhere.computeIfAbsent(node, _ -> new LongAdder()).add(count);
+  }
+
+  private static LeaderReply withAdvice(
+      LeaderReply reply, Supplier<@Nullable NodeId> leaderHint, @Nullable DrawPool pool) {
+    if (pool != null && reply instanceof LeaderReply.Allocated drawn) {
+      return new LeaderReply.Allocated(drawn.first(), drawn.count(), drawn.evictions(), pool);
+    }
     return reply instanceof LeaderReply.NotLeader
         ? new LeaderReply.NotLeader(leaderHint.get())
         : reply;
@@ -225,6 +257,11 @@ public final class OracleServer {
   /// Returns how many silent gateways this node has evicted since it started.
   public long evicted() {
     return evicted.sum();
+  }
+
+  /// Returns how many calls of other nodes the oracle here has received since the node started.
+  public long calls() {
+    return calls.sum();
   }
 
   /// Returns the counts by node. The oracle is best placed on the node that requests the most.

@@ -154,7 +154,7 @@ class OracleTest {
   }
 
   private static Timestamp allocated(LeaderReply reply) {
-    if (reply instanceof LeaderReply.Allocated(Timestamp first, int _, var _)) {
+    if (reply instanceof LeaderReply.Allocated(Timestamp first, int _, var _, var _)) {
       return first;
     }
     throw new AssertionError("not allocated: " + reply);

@@ -6,6 +6,7 @@ import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Keys;
+import io.massifdb.kvapi.Locality;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeEpoch;
@@ -19,24 +20,29 @@ import io.massifdb.kvapi.port.LeaseView;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.seam.Transport;
+import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.SimulatedNetwork;
 import io.massifdb.testkit.SimulatedScheduler;
 import io.massifdb.testkit.SimulatedTransport;
 import io.massifdb.testkit.Timeline;
 import io.massifdb.testkit.VirtualClock;
+import io.massifdb.txnlayer.routing.PeerWatch;
 import io.massifdb.txnlayer.routing.RangeCache;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/// Three nodes whose lease of the system range moves; clocks that disagree; messages that are lost.
+/// Three voters whose lease of the system range moves, and perhaps more nodes; clocks that
+/// disagree; messages that are lost.
 final class OracleWorld {
   static final int NODES = 3;
   private static final EvictionTiming TIMING =
@@ -46,6 +52,8 @@ final class OracleWorld {
   final Timeline timeline;
   final SimulatedNetwork network;
   final List<OracleNode> nodes = new ArrayList<>();
+  final ClusterSettings settings = ClusterSettings.standalone();
+  final Map<NodeId, Locality> localities = new HashMap<>();
 
   /// What Raft keeps: the window, and who holds the lease in which term.
   private byte @Nullable [] window;
@@ -54,10 +62,14 @@ final class OracleWorld {
   long term = 1;
 
   OracleWorld(long seed) {
+    this(seed, NODES);
+  }
+
+  OracleWorld(long seed, int size) {
     random = new SeededRandom(seed);
     timeline = new Timeline(random.split("timeline"));
     network = new SimulatedNetwork(timeline, random.split("network"));
-    for (int i = 0; i < NODES; i++) {
+    for (int i = 0; i < size; i++) {
       nodes.add(new OracleNode(i));
     }
   }
@@ -85,6 +97,7 @@ final class OracleWorld {
     final VirtualClock clock;
     final OracleServer server;
     final OracleClient client;
+    final PeerWatch peers;
 
     OracleNode(int index) {
       this.index = index;
@@ -98,9 +111,16 @@ final class OracleWorld {
               () -> system().replicas().stream().map(ReplicaDescriptor::node).toList());
       transport.register(Transport.Channel.WALL_CLOCK, voters.handler());
       server = new OracleServer(this, this, clock, voters, scheduler, TIMING, 200, 1_000_000);
-      client =
-          new OracleClient(transport, clock, scheduler, new RangeCache(system()), server, TIMING);
-      transport.register(Transport.Channel.ORACLE, server.handler(() -> new NodeId(leader + 1)));
+      RangeCache cache = new RangeCache(system());
+      peers = new PeerWatch(transport, clock);
+      DrawCombiner combiner = new DrawCombiner(transport, clock, cache);
+      PoolMember member = new PoolMember(transport, clock, peers, combiner);
+      client = new OracleClient(transport, clock, scheduler, cache, server, TIMING, peers, member);
+      PoolPlanner planner =
+          new PoolPlanner(clock, settings, it -> localities.getOrDefault(it, Locality.NONE));
+      transport.register(
+          Transport.Channel.ORACLE,
+          server.handler(() -> new NodeId(leader + 1), planner, combiner));
     }
 
     @Override
