@@ -127,6 +127,9 @@ public enum FormatFeature {
   /// A node passes on the messages between two others whose link has failed.
   MESSAGE_RELAY(15),
 
+  /// A node keeps the queue of an advisory lock in its memory, until another one asks for it.
+  KEPT_LOCKS(15),
+
   /// The timestamp oracle ends the catalog lease of a silent gateway early.
   GATEWAY_EVICTION(15),
   /// A gateway hands a commit over several ranges to the node that leads them all.

@@ -29,6 +29,9 @@ final class Acquisition {
   private final long sinceNanos;
   private Retreat retreat;
 
+  /// A keeper that appears after a recall proves that the lock was held meanwhile.
+  private boolean hasRecalled;
+
   /// A claim that meets silence leaves the queue and returns to the roll call. It does so only
   /// once, since a gateway that always answers late would otherwise starve it.
   private enum Retreat {
@@ -92,13 +95,17 @@ final class Acquisition {
   /// Enqueues the claims in one command, and returns how many leading ones are granted at once.
   int enter(List<LocalClaim> batch, boolean waits) {
     List<QueueWriter.Change> entries = Each.map(batch, it -> entry(it, waits));
-    await(localClaims.writer().submit(entries));
+    await(localClaims.kept().enter(batch, entries));
     List<LocalClaim> strong = new ArrayList<>();
     for (int i = 0; i < batch.size(); i++) {
       LocalClaim localClaim = batch.get(i);
       LockQueue queue = entries.get(i).done().join();
       if (queue.find(localClaim.claim.id()) == null) {
         if (removeDead(localClaim.name(), queue.claims())) {
+          return enter(batch, waits);
+        }
+        if (!hasRecalled && manager.recalls.recall(localClaim.name(), queue, this::check)) {
+          hasRecalled = true;
           return enter(batch, waits);
         }
         break;
@@ -198,8 +205,8 @@ final class Acquisition {
     Map<NodeId, List<Claim>> blockers = new TreeMap<>();
     for (Claim claim : localClaim.blockers()) {
       // A waiter in the same mode has the same blockers, and edges to all of a long queue would be
-      // too many.
-      if (claim.isGranted() || claim.mode() != localClaim.claim.mode()) {
+      // too many. A keeper is about to leave by itself.
+      if (!claim.isKeeper() && (claim.isGranted() || claim.mode() != localClaim.claim.mode())) {
         blockers.computeIfAbsent(claim.node(), _ -> new ArrayList<>()).add(claim);
       }
     }

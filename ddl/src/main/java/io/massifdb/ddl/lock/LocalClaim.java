@@ -22,6 +22,12 @@ final class LocalClaim {
 
   volatile LockQueue queue = LockQueue.EMPTY;
 
+  /// When the node learned of the grant.
+  volatile long grantedNanos;
+
+  /// Whether the claim has been granted in a queue in the node's memory.
+  volatile boolean wasKept;
+
   LocalClaim(LockRequest request, Claim claim, NodeLease lease) {
     this.request = request;
     this.claim = claim;

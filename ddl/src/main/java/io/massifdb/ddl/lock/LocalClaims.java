@@ -15,18 +15,22 @@ import java.util.function.BiFunction;
 /// Tracks this node's claims in the lock queues until they are removed. Thread-safe.
 final class LocalClaims {
   private final NodeId self;
+  private final LockServices services;
   private final Gateways gateways;
   private final QueueWriter writer;
+  private final KeptQueues kept;
   private final AtomicLong numbers = new AtomicLong();
   private final Map<Claim.Id, LocalClaim> live = new ConcurrentHashMap<>();
   private volatile long incarnation;
 
   LocalClaims(LockServices services, Gateways gateways) {
     this.self = services.self();
+    this.services = services;
     this.gateways = gateways;
     this.writer =
         new QueueWriter(
             services.sender(), services.scheduler(), services.waits(), this::newId, this::applied);
+    this.kept = new KeptQueues(services, writer, this::newId, this::isLive, it -> see(it, true));
   }
 
   void start(Timestamp allocated) {
@@ -50,6 +54,10 @@ final class LocalClaims {
     return writer;
   }
 
+  KeptQueues kept() {
+    return kept;
+  }
+
   private Claim.Id newId() {
     return new Claim.Id(incarnation, numbers.incrementAndGet());
   }
@@ -69,19 +77,23 @@ final class LocalClaims {
   }
 
   boolean isLive(Claim claim) {
+    if (claim.isKeeper()) {
+      return kept.isLive(claim);
+    }
     LocalClaim localClaim = live.get(claim.id());
     return localClaim != null && !localClaim.lease.hasEnded();
   }
 
   CompletableFuture<Void> change(
       List<LocalClaim> localClaims, BiFunction<LockQueue, Claim.Id, LockQueue> function) {
-    return writer.submit(
+    return kept.change(
         Each.map(
             localClaims,
             it ->
                 new QueueWriter.Change(it.name(), queue -> function.apply(queue, it.claim.id()))));
   }
 
+  /// Removes claims that nobody relies on from the stored queue.
   CompletableFuture<Void> remove(LockName name, List<Claim> claims) {
     return writer.submit(
         Each.map(claims, it -> new QueueWriter.Change(name, queue -> queue.without(it.id()))));
@@ -90,12 +102,15 @@ final class LocalClaims {
   CompletableFuture<Void> withdraw(List<LocalClaim> localClaims) {
     localClaims.forEach(it -> live.remove(it.claim.id()));
     gateways.lift(localClaims);
-    return change(localClaims, LockQueue::without);
+    return kept.withdraw(localClaims);
   }
 
   private void applied(QueueWriter.Step step) {
-    see(step.after());
+    see(step.after(), false);
     byte[] stored = step.stored();
+    if (stored != null) {
+      tellKeepers(step.name(), step.after().claims(), stored);
+    }
     if (stored != null && step.writes()) {
       Set<Claim> before = Set.copyOf(step.before().claims());
       step.after().claims().stream()
@@ -106,19 +121,40 @@ final class LocalClaims {
     }
   }
 
+  /// A waiter reads its queue in each round, so a lost call is repeated.
+  private void tellKeepers(LockName name, List<Claim> claims, byte[] stored) {
+    for (Claim claim : claims) {
+      if (claim.isKeeper()
+          && !claim.node().equals(self)
+          && Each.any(claims, it -> !it.isGranted() && isLive(it))) {
+        gateways.tellGranted(claim.node(), name, stored);
+      }
+    }
+  }
+
   /// Processes a queue that another node has written.
   void granted(LockName name, byte[] stored) {
     writer.guess(name, stored);
-    see(LockCodec.queue(stored));
+    LockQueue queue = LockCodec.queue(stored);
+    see(queue, false);
+    for (Claim claim : queue.claims()) {
+      if (claim.isKeeper() && queue.hasWaitersBehind(claim)) {
+        kept.waitedFor(claim);
+      }
+    }
   }
 
   /// A stale queue is harmless, since a grant is never revoked from a live node.
-  private void see(LockQueue queue) {
+  private void see(LockQueue queue, boolean isKept) {
     for (Claim claim : queue.claims()) {
       LocalClaim localClaim = live.get(claim.id());
       if (localClaim != null) {
         localClaim.queue = queue;
-        if (claim.isGranted()) {
+        if (claim.isGranted() && isKept) {
+          localClaim.wasKept = true;
+        }
+        if (claim.isGranted() && !localClaim.granted.isDone()) {
+          localClaim.grantedNanos = services.nanos();
           localClaim.granted.complete(null);
         }
       }

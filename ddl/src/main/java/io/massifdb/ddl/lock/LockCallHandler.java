@@ -1,5 +1,6 @@
 package io.massifdb.ddl.lock;
 
+import io.massifdb.ddl.lease.Waits;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -61,6 +62,10 @@ record LockCallHandler(LockManager manager) {
   }
 
   private List<OwnerLocks> ownerOf(Claim claim) {
+    if (claim.isKeeper()) {
+      var _ = manager.services.waits().await(manager.localClaims.kept().recall(claim), Waits.CALL);
+      return List.of();
+    }
     if (manager.localClaims.isLive(claim)) {
       return manager.local.numbered(claim.owner());
     }

@@ -34,6 +34,7 @@ public final class LockManager implements AutoCloseable {
   final Gateways gateways;
   final LocalClaims localClaims;
   final LockSweeper sweeper;
+  final Recalls recalls;
 
   /// Sessions use their process ids as owner numbers. Other owners get negative numbers from this
   /// counter.
@@ -47,6 +48,7 @@ public final class LockManager implements AutoCloseable {
     this.local = new LocalLocks(services.self());
     this.gateways = new Gateways(services, this::answer);
     this.localClaims = new LocalClaims(services, gateways);
+    this.recalls = new Recalls(services);
     this.sweeper = new LockSweeper(this);
   }
 

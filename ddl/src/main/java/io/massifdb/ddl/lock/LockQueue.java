@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +59,56 @@ record LockQueue(List<Claim> claims) {
   LockQueue withFirst(Claim.Id id) {
     return granting(
         claims.stream().sorted(Comparator.comparing(it -> !it.id().equals(id))).toList());
+  }
+
+  /// Adds a keeper for the process whose claim `holder` is granted in the keeper's mode. That
+  /// process's claims stay, so that repeating the changes before this one has no effect.
+  ///
+  /// @param passes whether other processes may be waiting
+  LockQueue withKeeper(Claim keeper, Claim.Id holder, boolean passes) {
+    Claim held = find(holder);
+    if (find(keeper.id()) != null
+        || held == null
+        || !held.isGranted()
+        || (!passes && hasWaitersBehind(keeper))
+        || Each.any(claims, it -> it.isOfSameProcess(keeper) && !keeper.covers(it))) {
+      return this;
+    }
+    return new LockQueue(Stream.concat(Stream.of(keeper), claims.stream()).toList());
+  }
+
+  boolean hasWaitersBehind(Claim keeper) {
+    return Each.any(claims, it -> !it.isGranted() && !it.isOfSameProcess(keeper));
+  }
+
+  /// Returns the queue that the keeper's process begins with.
+  LockQueue keptBy(Claim keeper, Predicate<Claim> isLive) {
+    return granting(
+        Each.filter(claims, it -> it.isOfSameProcess(keeper) && !it.isKeeper() && isLive.test(it)));
+  }
+
+  /// Replaces the keeper, and the outdated claims of its process, by the claims in that process's
+  /// memory. If the keeper is gone, so is the lease of those claims, or this change has applied.
+  ///
+  /// @param waitersLast whether the memory's waiters go behind those of other processes
+  LockQueue withoutKeeper(Claim keeper, LockQueue memory, boolean waitersLast) {
+    if (find(keeper.id()) == null) {
+      return this;
+    }
+    List<Claim> next = new ArrayList<>(Each.filter(claims, it -> !it.isOfSameProcess(keeper)));
+    next.addAll(0, Each.filter(memory.claims, it -> it.isGranted() || !waitersLast));
+    LockQueue queue = granting(next);
+    for (Claim waiter : Each.filter(memory.claims, it -> !it.isGranted())) {
+      queue = queue.with(waiter, memory.modesHeldBy(waiter.owner()));
+    }
+    return queue;
+  }
+
+  private Set<LockMode> modesHeldBy(int owner) {
+    return claims.stream()
+        .filter(it -> it.isGranted() && it.owner() == owner)
+        .map(Claim::mode)
+        .collect(Collectors.toSet());
   }
 
   /// Returns the conflicting claims that are granted or ahead in the queue.

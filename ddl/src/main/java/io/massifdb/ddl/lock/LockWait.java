@@ -144,7 +144,9 @@ final class LockWait implements AutoCloseable {
         request,
         sinceMillis,
         false,
-        localClaim.granted.isDone() ? List.of() : Each.map(localClaim.blockers(), Claim::owner));
+        localClaim.granted.isDone()
+            ? List.of()
+            : Each.map(Each.filter(localClaim.blockers(), it -> !it.isKeeper()), Claim::owner));
   }
 
   @Override

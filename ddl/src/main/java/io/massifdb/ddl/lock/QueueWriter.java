@@ -115,6 +115,10 @@ final class QueueWriter {
     }
   }
 
+  LockQueue guessed(LockName name) {
+    return LockCodec.queue(guesses.get(name));
+  }
+
   boolean isClosed() {
     return closed;
   }

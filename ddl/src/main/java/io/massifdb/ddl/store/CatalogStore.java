@@ -110,7 +110,8 @@ public final class CatalogStore implements AutoCloseable {
                 peers,
                 deadlocks,
                 cache,
-                evictor));
+                evictor,
+                () -> formats.get().isActive(FormatFeature.KEPT_LOCKS)));
     this.renewal =
         new LeaseRenewal(
             self,

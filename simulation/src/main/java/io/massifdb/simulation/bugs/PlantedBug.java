@@ -374,6 +374,16 @@ public enum PlantedBug {
   ADVISORY_LOCK_EVICTED(
       "an eviction frees a gateway's advisory locks",
       without("ddl.lock.Gateways$Sighting", "mayHold", "isAdvisory", false)),
+  KEPT_HOLDERS_FORGOTTEN(
+      "a node gives a lock's queue back without the holders in its memory",
+      without("ddl.lock.LockQueue", "withoutKeeper", "addAll", false)),
+  SHARED_KEEPER_GRANTS_ALL(
+      "a node that keeps a shared lock grants it exclusively", yes("ddl.lock.Claim", "covers")),
+  KEEPER_SWEPT(
+      "a node takes the keeper of its own queue for a leftover",
+      no("ddl.lock.KeptQueues", "isLive")),
+  KEPT_LOCK_NOT_RECALLED(
+      "a lock that another node keeps counts as held", no("ddl.lock.Recalls", "recall")),
   TRUSTED_RECORD_ABORTED(
       "a large transaction is aborted while its gateway relies on a heartbeat",
       yes("rangestore.lease.RecordLiveness", "isPastTrust")),
@@ -474,6 +484,11 @@ public enum PlantedBug {
           case EXPIRY_NOT_CHECKED, OLD_DEFINITION_USED -> List.of(DDL);
           case CHANGE_DOES_NOT_WAIT, BARRIER_IGNORED -> List.of(WorkloadKind.MIGRATIONS);
           case LOCK_GRANTED_TWICE, EVICTION_IGNORED, ADVISORY_LOCK_EVICTED ->
+              List.of(WorkloadKind.MUTEX);
+          case KEPT_HOLDERS_FORGOTTEN,
+              SHARED_KEEPER_GRANTS_ALL,
+              KEEPER_SWEPT,
+              KEPT_LOCK_NOT_RECALLED ->
               List.of(WorkloadKind.MUTEX);
           case EVICTED_CATALOG_USED -> List.of(WorkloadKind.CATALOG);
           case SCANNED_ROWS_NOT_GUARDED -> List.of(WorkloadKind.QUEUE);
@@ -697,6 +712,9 @@ public enum PlantedBug {
       case EVICTION_IGNORED -> silent + "anEvictedNodeNeitherReadsNorCommitsAndRejoinsEachTime";
       case EVICTED_CATALOG_USED -> silent + "anEvictedNodeDoesNotAnswerFromItsOldCatalog";
       case ADVISORY_LOCK_EVICTED -> silent + "advisoryLocksOutlastAnEviction";
+      case KEPT_HOLDERS_FORGOTTEN, SHARED_KEEPER_GRANTS_ALL, KEPT_LOCK_NOT_RECALLED ->
+          "simulation.KeptLocksTest#otherNodesSeeWhatIsHeldAndWhatIsFree";
+      case KEEPER_SWEPT -> "simulation.KeptLocksTest#aLockThatStaysInUseCostsNoCommands";
       case PUSHED_PAST_EVICTION -> evicted + "noFormOfCommitIsPushedPastTheEviction";
       case BEGUN_PAST_EVICTION ->
           evicted + "theGatewayDrawsItsOwnBeginsUntilItsOldLeaseWouldHaveExpired";

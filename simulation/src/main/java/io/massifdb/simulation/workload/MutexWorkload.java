@@ -22,6 +22,9 @@ final class MutexWorkload implements Workload {
   /// More rows than a run with tiny limits locks one by one.
   private static final int GATE_ROWS = 40;
 
+  private static final String MANY_LOCKS =
+      "SELECT count(pg_try_advisory_xact_lock_shared(3, i)) FROM generate_series(1, 16) i";
+
   private final Counter advised = new Counter("advised");
   private final Counter locked = new Counter("locked");
   private final Counter gated = new Counter("gated");
@@ -54,6 +57,10 @@ final class MutexWorkload implements Workload {
 
   @Override
   public void act(Actor actor) {
+    if (actor.random().chance(0.2)) {
+      // A node whose sessions take many locks keeps their queues in its memory.
+      var _ = actor.alone(_ -> {}, MANY_LOCKS);
+    }
     switch (actor.random().nextInt(4)) {
       case 0 -> underSessionLock(actor);
       case 1 -> underLock(actor, advised, "SELECT pg_advisory_xact_lock(1)");
