@@ -41,15 +41,24 @@ public record TransactionHeader(
   }
 
   public TransactionHeader(
-    TransactionId id,
-    @Nullable Key anchor,
-    NodeId gateway,
-    Timestamp readTimestamp,
-    int readSequence,
-    List<Integer> liveSequences,
-    @Nullable List<KeySpan> earlierReads,
-    boolean needsSnapshot) {
-    this(id, anchor, gateway, readTimestamp, readSequence, liveSequences, earlierReads, needsSnapshot, false);
+      TransactionId id,
+      @Nullable Key anchor,
+      NodeId gateway,
+      Timestamp readTimestamp,
+      int readSequence,
+      List<Integer> liveSequences,
+      @Nullable List<KeySpan> earlierReads,
+      boolean needsSnapshot) {
+    this(
+        id,
+        anchor,
+        gateway,
+        readTimestamp,
+        readSequence,
+        liveSequences,
+        earlierReads,
+        needsSnapshot,
+        false);
   }
 
   public TransactionHeader(
@@ -83,7 +92,16 @@ public record TransactionHeader(
   }
 
   public TransactionHeader withPatience(boolean mayWait) {
-    return new TransactionHeader(id, anchor, gateway, readTimestamp, readSequence, liveSequences, earlierReads, needsSnapshot, mayWait);
+    return new TransactionHeader(
+        id,
+        anchor,
+        gateway,
+        readTimestamp,
+        readSequence,
+        liveSequences,
+        earlierReads,
+        needsSnapshot,
+        mayWait);
   }
 
   public boolean isBeginning() {

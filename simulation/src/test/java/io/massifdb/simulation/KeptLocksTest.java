@@ -44,8 +44,7 @@ class KeptLocksTest {
   }
 
   private static void makeBusy(Client client) {
-    client.run(
-        "SELECT pg_advisory_lock(-1), pg_advisory_unlock(-1) FROM generate_series(1, 20)");
+    client.run("SELECT pg_advisory_lock(-1), pg_advisory_unlock(-1) FROM generate_series(1, 20)");
   }
 
   private static boolean gets(Client client, String call) {

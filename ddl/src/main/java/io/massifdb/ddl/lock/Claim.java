@@ -43,7 +43,6 @@ record Claim(Claim.Id id, NodeId node, int owner, LockMode mode, Claim.State sta
 
   /// An owner never waits for itself.
   boolean conflictsWith(Claim other) {
-    return mode.conflictsWith(other.mode)
-        && (owner != other.owner || !isOfSameProcess(other));
+    return mode.conflictsWith(other.mode) && (owner != other.owner || !isOfSameProcess(other));
   }
 }

@@ -279,7 +279,8 @@ final class KeptQueues {
 
   private void giveBackDue(long overdueNanos, List<Change> forWriter) {
     long now = services.nanos();
-    Each.filter(byName.values(), it -> now - it.dueNanos >= overdueNanos || it.hasOutlastedTurn(now))
+    Each.filter(
+            byName.values(), it -> now - it.dueNanos >= overdueNanos || it.hasOutlastedTurn(now))
         .forEach(it -> giveBack(it, forWriter));
   }
 

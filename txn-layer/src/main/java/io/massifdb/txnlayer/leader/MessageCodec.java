@@ -141,7 +141,11 @@ public final class MessageCodec {
   public static byte[] encode(LeaderReply reply) {
     TxnLayerProto.LeaderReply.Builder builder = TxnLayerProto.LeaderReply.newBuilder();
     switch (reply) {
-      case LeaderReply.Allocated(Timestamp first, int count, Evictions evictions, DrawPool pool) -> {
+      case LeaderReply.Allocated(
+              Timestamp first,
+              int count,
+              Evictions evictions,
+              DrawPool pool) -> {
         TxnLayerProto.Drawn.Builder drawn =
             TxnLayerProto.Drawn.newBuilder().setFirst(first.value()).setCount(count);
         evictions.all().forEach(it -> drawn.addEvictions(eviction(it)));

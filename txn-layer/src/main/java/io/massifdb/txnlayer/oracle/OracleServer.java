@@ -135,8 +135,8 @@ public final class OracleServer {
           request.evicts() == null ? tryAllocate(request.count()) : null;
       if (fast != null) {
         var _ =
-            fast.thenAccept(
-                allocated -> reply.ok(MessageCodec.encode(withAdvice(allocated, leaderHint, pool))));
+            fast.thenAccept(allocated ->
+                reply.ok(MessageCodec.encode(withAdvice(allocated, leaderHint, pool))));
         return;
       }
       scheduler.spawn(

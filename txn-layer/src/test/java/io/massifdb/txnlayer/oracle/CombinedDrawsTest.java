@@ -195,8 +195,7 @@ class CombinedDrawsTest {
     world = new OracleWorld(3, 3);
     Duration delay = Duration.ofMillis(30);
     world.network.set(new NodeId(1), new NodeId(2), new SimulatedNetwork.Link(delay, delay, 0, 0));
-    play(() ->
-        assertThat(load(Collections.nCopies(8, node(2)), 300).getMax()).isLessThan(45_000));
+    play(() -> assertThat(load(Collections.nCopies(8, node(2)), 300).getMax()).isLessThan(45_000));
   }
 
   @Test
