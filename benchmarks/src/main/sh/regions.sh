@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Reads, writes and stale reads from three regions with 30 ms between them, and the loss of a region. Prints two tables.
+# Reads, writes and stale reads from three regions with about 30 ms between them, and the loss of a region. Prints two tables.
 #
 #   regions.sh [SECONDS]     of the warm-up, and again of the measurement (40); the rest takes about two minutes
 #

@@ -9,7 +9,7 @@
 #   regions   runs alone: each zone is a region; measures statements from each, and the loss of one (placement/regions.sh)
 #
 # Needs root, psql, pgbench, and netem or the packages vde-switch and vde-wirefilter; skipped without.
-# ZONE_DELAY_MS: from a zone to the middle of the network (2, or 7.5 for regions); a round trip between zones takes four times that.
+# ZONE_DELAY_MS: from a zone to the middle of the network (2, or 8 for regions); a round trip between zones takes four times that.
 # STALL_MS_MAX: the longest that one transfer in another zone may take, retries included (3000).
 # MASSIF names another massif script. MASSIF_KEEP_LOGS=1 keeps the logs of a run that passed.
 set -euo pipefail
@@ -17,7 +17,7 @@ steps=${*:-load cut kill}
 for name in $steps; do
   [[ $name =~ ^(cut|kill|load)$ || $steps = regions ]] || { echo "unknown step, or one that runs alone: $name" >&2; exit 2; }
 done
-[ "$steps" != regions ] || ZONE_DELAY_MS=${ZONE_DELAY_MS:-7.5}
+[ "$steps" != regions ] || ZONE_DELAY_MS=${ZONE_DELAY_MS:-8}
 if [ -z "${PLACEMENT_OWN_NETWORK:-}" ]; then
   for program in ip psql pgbench; do
     command -v $program >/dev/null || { echo "SKIPPED: $program is missing"; exit 0; }

@@ -69,6 +69,6 @@ round_trip_millis() {
   least=$(ip netns exec zone-node6 bash -c 'for _ in 1 2 3 4 5; do
     begun=${EPOCHREALTIME/./}; : <>"/dev/tcp/$0/7480"; echo $(((${EPOCHREALTIME/./} - begun) / 1000)); done' "$subnet.1" |
     sort -n | sed -n 1p)
-  [ "$least" -ge $((3 * ${delay%.*})) ] || fail "a round trip between zones takes only $least ms"
+  [ "$least" -ge $((3 * delay)) ] || fail "a round trip between zones takes only $least ms"
   echo "$least"
 }
