@@ -25,6 +25,8 @@ public enum Probe {
   RELAYED_CALL("the lane of requests took a detour through a third node"),
   EVICTION("a gateway learned that it was evicted, and rejoined"),
   COMBINED_DRAW("a node asked another one to draw timestamps for it"),
+  COPY_LOADED("a gateway loaded its copy of a table"),
+  COPY_READ("a gateway answered a read from its copy of a table"),
   LEASE_TRANSFER("a lease was handed over on request"),
   RUN_WRITTEN("a replica stored a new run of intents"),
   RUN_SHADOWED("a single intent was written over a key of a run"),

@@ -65,6 +65,7 @@ public final class Simulation {
       Set.of(
           WorkloadKind.MUTEX,
           WorkloadKind.MIGRATIONS,
+          WorkloadKind.LOCAL_READS,
           WorkloadKind.CATALOG,
           WorkloadKind.DDL_COLUMNS,
           WorkloadKind.TRUNCATE);

@@ -9,6 +9,8 @@ import io.massifdb.kvapi.RowOutcome;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.WaitPolicy;
+import io.massifdb.txnlayer.copy.CopiedIndex;
+import io.massifdb.txnlayer.copy.CopyLocks;
 import io.massifdb.txnlayer.speculation.Speculation;
 import java.time.Duration;
 import java.util.List;
@@ -217,6 +219,20 @@ public interface Transaction {
 
   /// Whether the commit validates a read of some key in the span.
   boolean validatesReadIn(KeySpan span);
+
+  // ---- local copies
+
+  /// Lets the transaction read the gateway's copies of tables, and write those tables (R14).
+  void useCopies(CopyLocks locks);
+
+  /// Runs reads that must see what the ranges store.
+  void withoutCopies(Runnable reads);
+
+  /// Whether a plain scan of the spans would now be answered from the gateway's copy.
+  boolean hasCopyOf(KeySpans spans);
+
+  /// Declares that the commit ends the copying of a table, which it then treats as written.
+  void retireCopies(CopiedIndex primary);
 
   // ---- reading ahead
 

@@ -2,8 +2,10 @@ package io.massifdb.ddl.lock;
 
 import io.massifdb.kvapi.NodeId;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
@@ -25,6 +27,8 @@ final class LocalLocks {
 
   /// For each table, the catalog version below which this node has reported that it has no users.
   private final Map<Long, Long> settled = new ConcurrentHashMap<>();
+
+  private final Map<LockName, Set<BarrierWatch>> watches = new LinkedHashMap<>();
 
   private @Nullable CompletableFuture<Void> released;
 
@@ -108,7 +112,29 @@ final class LocalLocks {
   }
 
   void raise(LockName name, Claim claim) {
-    run(() -> barriers.computeIfAbsent(name, _ -> new LinkedHashMap<>()).put(claim.id(), claim));
+    run(() -> {
+      barriers.computeIfAbsent(name, _ -> new LinkedHashMap<>()).put(claim.id(), claim);
+      watches.getOrDefault(name, Set.of()).forEach(BarrierWatch::trip);
+    });
+  }
+
+  /// Returns false, and adds nothing, if the lock has a barrier.
+  boolean addWatch(LockName name, BarrierWatch watch) {
+    return get(() ->
+        !hasBarrier(name) && watches.computeIfAbsent(name, _ -> new LinkedHashSet<>()).add(watch));
+  }
+
+  private boolean hasBarrier(LockName name) {
+    return barriers.containsKey(name);
+  }
+
+  void removeWatch(LockName name, BarrierWatch watch) {
+    run(() -> {
+      Set<BarrierWatch> ofName = watches.get(name);
+      if (ofName != null && ofName.remove(watch) && ofName.isEmpty()) {
+        watches.remove(name);
+      }
+    });
   }
 
   /// The owners whose fast-path locks conflict with the claim.

@@ -67,13 +67,14 @@ public record TransactionAccess(
   }
 
   /// Uses no flows if the transaction has writes, which only the gateway knows, or reads a past
-  /// timestamp, which the gateway reads from its own replicas.
+  /// timestamp, which the gateway reads from its own replicas, or has a copy of the index.
   @Override
   public @Nullable FlowTargets flows(KeySpans spans) {
     if (flows == null
         || guards
         || transaction.hasWrites()
-        || transaction.readTimestamp().isChosen()) {
+        || transaction.readTimestamp().isChosen()
+        || transaction.hasCopyOf(spans)) {
       return null;
     }
     List<RangePart> parts = flows.inPieces(transaction.parts(spans));

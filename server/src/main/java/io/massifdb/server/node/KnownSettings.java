@@ -12,6 +12,7 @@ import io.massifdb.kvapi.settings.ClusterSetting;
 import io.massifdb.rangestore.StoreSettings;
 import io.massifdb.rangestore.changes.StoreHistory;
 import io.massifdb.sqlengine.state.DefaultIsolation;
+import io.massifdb.sqlengine.state.localreads.NodeCopies;
 import io.massifdb.txnlayer.changes.ChangeReader;
 import io.massifdb.txnlayer.oracle.OracleSettings;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ public final class KnownSettings {
     all.add(StoreHistory.LOG_BYTES);
     all.addAll(BackupSettings.ALL);
     all.add(Schedules.INTERVAL);
+    all.add(NodeCopies.MEMORY);
     all.addAll(RestoreSettings.ALL);
     all.addAll(RepairSettings.ALL);
     all.addAll(Thresholds.SETTINGS);

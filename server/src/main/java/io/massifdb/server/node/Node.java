@@ -41,6 +41,7 @@ import io.massifdb.server.placement.CatalogPlacements;
 import io.massifdb.server.placement.Leaseholders;
 import io.massifdb.sqlengine.session.services.SqlServices;
 import io.massifdb.sqlengine.state.DefaultIsolation;
+import io.massifdb.sqlengine.state.localreads.NodeCopies;
 import io.massifdb.sqlengine.state.monitor.ClusterBackends;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.io.IOException;
@@ -212,6 +213,10 @@ public final class Node implements ClusterService, AutoCloseable {
 
   public ClusterBackends backends() {
     return sql.services.backends();
+  }
+
+  public NodeCopies copies() {
+    return sql.copies;
   }
 
   public Flows flows() {

@@ -23,6 +23,7 @@ import io.massifdb.execution.flow.Flows;
 import io.massifdb.execution.flow.worker.FragmentFlow;
 import io.massifdb.execution.memory.MemoryPool;
 import io.massifdb.execution.spill.SpillSpace;
+import io.massifdb.expression.program.ScanProgramEvaluator;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
@@ -36,6 +37,7 @@ import io.massifdb.rangestore.versions.SpanCuts;
 import io.massifdb.sqlengine.session.Session;
 import io.massifdb.sqlengine.session.services.SqlServices;
 import io.massifdb.sqlengine.state.history.History;
+import io.massifdb.sqlengine.state.localreads.NodeCopies;
 import io.massifdb.sqlengine.state.notification.NotificationHub;
 import io.massifdb.sqlengine.state.plancache.PlanCache;
 import io.massifdb.sqlengine.state.plancache.StatementPlanner;
@@ -58,6 +60,7 @@ final class SqlPart {
   final StreamServices streams;
   final BackupServices backups;
   final SqlServices services;
+  final NodeCopies copies;
   final SubscriptionMetrics subscriptionMetrics;
   private final StoragePart storage;
   private final NodeSeams seams;
@@ -80,6 +83,16 @@ final class SqlPart {
     CatalogStore catalog = storage.catalog;
     MemoryPool memory = new MemoryPool(settings.queryMemoryBytes());
     SpillSpace spill = SpillSpace.open(seams.disk(), SpillSpace.DEFAULT_LIMIT_BYTES);
+    this.copies =
+        new NodeCopies(
+            transactions,
+            catalog,
+            new ScanProgramEvaluator(),
+            () -> Math.min(storage.clusterSettings.get(NodeCopies.MEMORY), memory.limitBytes() / 4),
+            clock,
+            scheduler);
+    copies.reportTo(metrics);
+    transactions.useCopies(copies);
     StatisticsStore tableStatistics = new StatisticsStore(catalog.entries());
     History history = new History(self, transactions, catalog, storage.holds, storage.changes);
     this.streams =
@@ -286,6 +299,7 @@ final class SqlPart {
 
   void close() {
     statistics.close();
+    copies.close();
     indexJobs.close();
     slotUpkeep.close();
     schedules.close();

@@ -349,6 +349,35 @@ public enum PlantedBug {
   LOCK_GRANTED_TWICE(
       "a lock queue grants conflicting claims", no("ddl.lock.Claim", "conflictsWith")),
 
+  // ---- local reads
+  COPY_NOT_REVOKED(
+      "a writer's barrier leaves a gateway its copy", no("ddl.lock.BarrierWatch", "trip")),
+  POINT_WRITE_KEEPS_COPIES(
+      "a point write commits without revoking the copies",
+      without(
+          "txnlayer.coordinator.BufferedTransaction", "writeAndCommit", "mustBeRevoked", false)),
+  COPY_BEHIND_BARRIER(
+      "a gateway loads a copy while a writer commits", no("ddl.lock.LocalLocks", "hasBarrier")),
+  COPY_OUTLIVES_LEASE(
+      "a gateway that writers have passed over keeps its copy",
+      yes("ddl.lock.BarrierWatch", "isWithinLease")),
+  COPY_FROM_THE_FUTURE(
+      "a snapshot reads a copy that is newer", yes("txnlayer.copy.IndexCopy", "isOldEnough")),
+  COPY_HIDES_OWN_WRITES(
+      "a writer of a table reads its copy", no("txnlayer.coordinator.CopyReads", "hasWritten")),
+  WRITE_BELOW_COPY_READ(
+      "a writer commits at a snapshot below reads from copies",
+      no("txnlayer.coordinator.CopyReads", "moveAboveReadsOfCopies")),
+  WRITE_BELOW_RETIRED_COPY(
+      "a writer commits below reads from copies that a table no longer has",
+      no("txnlayer.coordinator.CopyReads", "markRetired")),
+  ANY_COPY_VOUCHES(
+      "a refresh trusts a copy that was revoked or loaded after the read",
+      without("txnlayer.coordinator.CopyReads", "vouchFor", "isValid", true)),
+  COPY_NOT_PINNED(
+      "a writer does not wait for the commits that rely on a copy",
+      yes("sqlengine.transaction.SessionCopyLocks", "pin")),
+
   // ---- evictions
   EVICTION_NOT_STORED(
       "the oracle's next leader does not know of an eviction",
@@ -491,6 +520,17 @@ public enum PlantedBug {
               KEPT_LOCK_NOT_RECALLED ->
               List.of(WorkloadKind.MUTEX);
           case EVICTED_CATALOG_USED -> List.of(WorkloadKind.CATALOG);
+          case COPY_NOT_REVOKED,
+              POINT_WRITE_KEEPS_COPIES,
+              COPY_BEHIND_BARRIER,
+              COPY_OUTLIVES_LEASE,
+              COPY_FROM_THE_FUTURE,
+              COPY_HIDES_OWN_WRITES,
+              WRITE_BELOW_COPY_READ,
+              WRITE_BELOW_RETIRED_COPY,
+              ANY_COPY_VOUCHES,
+              COPY_NOT_PINNED ->
+              List.of(WorkloadKind.LOCAL_READS);
           case SCANNED_ROWS_NOT_GUARDED -> List.of(WorkloadKind.QUEUE);
           case BACKUP_WITHOUT_REVISIONS -> List.of(WorkloadKind.BACKUP);
           case CHANGES_NOT_SEALED,
@@ -572,6 +612,8 @@ public enum PlantedBug {
           Focus.NONE.with(TinyLimit.ORACLE_CALLS);
       case READS_OF_COLLECTED_VERSIONS -> Focus.NONE.with(TinyLimit.VERSIONS);
       case EXPIRY_NOT_CHECKED -> Focus.NONE.with(TinyLimit.CATALOG_LEASE).withSlowClients();
+      case COPY_OUTLIVES_LEASE ->
+          Focus.on(Fault.PAUSE, Fault.ISOLATION).with(TinyLimit.CATALOG_LEASE);
       case EVICTION_IGNORED, EVICTED_CATALOG_USED, ADVISORY_LOCK_EVICTED ->
           Focus.on(Fault.PAUSE, Fault.ISOLATION).with(TinyLimit.CATALOG_LEASE).withSlowClients();
       case CHANGE_DOES_NOT_WAIT, OLD_DEFINITION_USED -> Focus.NONE.withSlowClients();
@@ -598,6 +640,7 @@ public enum PlantedBug {
     String evictions = "txnlayer.oracle.EvictionTest#";
     String evicted = "rangestore.replica.EvictedGatewayTest#";
     String silent = "simulation.SilentGatewayTest#";
+    String local = "simulation.LocalReadsTest#";
 
     return switch (this) {
       case SCANNED_ROWS_NOT_GUARDED ->
@@ -705,6 +748,15 @@ public enum PlantedBug {
           "rangestore.replica.HistoryGuardTest#aCollectorWhoReadTheHoldsEarlierIsTurnedAway";
       case CHANGE_DOES_NOT_WAIT, BARRIER_IGNORED, LOCK_GRANTED_TWICE ->
           "simulation.TableLocksTest#modesConflictAsInPostgresql";
+      case COPY_NOT_REVOKED, POINT_WRITE_KEEPS_COPIES -> local + "aPointWriteIsSeenAtOnce";
+      case COPY_BEHIND_BARRIER, COPY_NOT_PINNED ->
+          local + "aWriterWaitsForACommitThatReliesOnACopy";
+      case COPY_OUTLIVES_LEASE -> local + "aCopyEndsWithTheLeaseOfItsNode";
+      case COPY_FROM_THE_FUTURE -> local + "anOldSnapshotDoesNotSeeANewCopy";
+      case COPY_HIDES_OWN_WRITES -> local + "aWriterSeesItsOwnWrites";
+      case WRITE_BELOW_COPY_READ -> local + "aWriterCommitsAboveTheReadsOfCopies";
+      case WRITE_BELOW_RETIRED_COPY -> local + "aWriterAfterTheResetCommitsAboveTheReadsOfCopies";
+      case ANY_COPY_VOUCHES -> local + "aReadOfARevokedCopyIsValidatedAtTheRange";
       case EVICTION_NOT_STORED ->
           evictions + "theNextLeaderTellsTheGatewayAndForgetsOnceTheLeaseHasExpired";
       case ISSUED_DURING_EVICTION -> evictions + "everyTimestampFromTheEvictionOnComesWithIt";

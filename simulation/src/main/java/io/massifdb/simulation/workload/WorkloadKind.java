@@ -65,6 +65,8 @@ public enum WorkloadKind {
   BULK,
   /// The same, with backups and restores to chosen moments.
   BULK_BACKUP,
+  /// Lists and parent rows that gateways read from their own copies, and that are rarely written.
+  LOCAL_READS,
   /// The bank under a single fault, beside clients whose waits are bounded.
   STALLS;
 
@@ -107,6 +109,8 @@ public enum WorkloadKind {
       case SUBSCRIPTIONS -> new SubscriptionWorkload(isolation, random);
       case PLACEMENT -> new PlacementWorkload(isolation, random);
       case CATALOG -> new CatalogWorkload(isolation);
+      case LOCAL_READS ->
+          new LocalReadsWorkload(isolation, /* deletesParents= */ !readCommitted, random);
       case MUTEX -> new MutexWorkload();
       case MIGRATIONS ->
           new MigrationWorkload(random.chance(0.5) ? Isolation.READ_COMMITTED : isolation);

@@ -56,6 +56,7 @@ public final class SessionTransaction {
   private volatile @Nullable Transaction transaction;
   private final TransactionSchema schema;
   private final TransactionLocks locks;
+  private final SessionCopyLocks copyLocks = new SessionCopyLocks(this);
 
   /// The session's auxiliary transaction that is waiting for an advisory lock, if any.
   private volatile @Nullable Transaction waitingAside;
@@ -326,6 +327,7 @@ public final class SessionTransaction {
       if (status == Status.BLOCK) {
         open.beginPatiently();
       }
+      open.useCopies(copyLocks);
       transaction = open;
       applyLockTimeout();
     }
@@ -460,6 +462,7 @@ public final class SessionTransaction {
       locks.beforeCommit();
       if (schema.isChanged()) {
         ddlCommits.forEach(Runnable::run);
+        copyLocks.beforeDdlCommit();
       }
       CatalogCommit written = schema.isChanged() ? schema.write(open()) : null;
       if (written != null) {

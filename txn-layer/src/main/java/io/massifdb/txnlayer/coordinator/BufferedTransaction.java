@@ -31,12 +31,17 @@ import io.massifdb.txnlayer.TransactionLimits;
 import io.massifdb.txnlayer.TransactionToken;
 import io.massifdb.txnlayer.TransactionWatcher;
 import io.massifdb.txnlayer.WriteBufferFullException;
+import io.massifdb.txnlayer.copy.CopiedIndex;
+import io.massifdb.txnlayer.copy.CopyLocks;
+import io.massifdb.txnlayer.copy.LocalCopies;
 import io.massifdb.txnlayer.footprint.LockedRows;
 import io.massifdb.txnlayer.footprint.WriteBuffer;
 import io.massifdb.txnlayer.routing.RangeLocation;
 import io.massifdb.txnlayer.speculation.Speculation;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -59,14 +64,21 @@ final class BufferedTransaction implements Transaction {
   private final SnapshotMover mover;
   private final SpeculativeLocks speculative;
   private final Committer committer;
+  private final CopyReads copies;
   private @Nullable HeldWrites heldWrites;
   private boolean hasSetSavepoint;
   private boolean ended;
   private boolean committedAtOnce;
 
+  /// Creates a read-only transaction that knows no copies.
   BufferedTransaction(TransactionState state) {
+    this(state, null);
+  }
+
+  BufferedTransaction(TransactionState state, @Nullable LocalCopies localCopies) {
     this.state = state;
-    Refresher refresher = new Refresher(state);
+    this.copies = new CopyReads(state, localCopies);
+    Refresher refresher = new Refresher(state, copies::vouchFor);
     this.mover = new SnapshotMover(state, refresher);
     this.speculative = new SpeculativeLocks(state, mover);
     this.points = new PointReads(state, mover, speculative);
@@ -258,6 +270,11 @@ final class BufferedTransaction implements Transaction {
 
   @Override
   public List<byte @Nullable []> get(List<Key> keys, LockStrength lock, WaitPolicy waitPolicy) {
+    List<byte @Nullable []> copied =
+        lock == LockStrength.NONE ? copies.get(keys, null, false) : null;
+    if (copied != null) {
+      return copied;
+    }
     if (lock == LockStrength.NONE && !behind.isEmpty() && !speculative.wouldLock(keys)) {
       speculative.watch(keys);
       return behind.get(keys, rest -> points.get(rest, lock, waitPolicy, false));
@@ -267,17 +284,22 @@ final class BufferedTransaction implements Transaction {
 
   @Override
   public List<byte @Nullable []> getPart(List<Key> keys, PartOfRow part) {
-    return points.getPart(keys, part);
+    List<byte @Nullable []> copied = copies.get(keys, part, false);
+    return copied != null ? copied : points.getPart(keys, part);
   }
 
   @Override
   public List<byte @Nullable []> check(List<Key> keys, LockStrength lock, WaitPolicy waitPolicy) {
-    return points.get(keys, lock, waitPolicy, true);
+    List<byte @Nullable []> copied =
+        lock == LockStrength.NONE ? copies.get(keys, null, true) : null;
+    return copied != null ? copied : points.get(keys, lock, waitPolicy, true);
   }
 
   @Override
   public List<Boolean> arePresent(List<Key> keys) {
-    return points.arePresent(keys);
+    return copies.areAllPresent(keys)
+        ? Collections.nCopies(keys.size(), true)
+        : points.arePresent(keys);
   }
 
   @Override
@@ -377,6 +399,14 @@ final class BufferedTransaction implements Transaction {
 
   @Override
   public ScanCursor scan(ScanSpec spec) {
+    boolean isPlain = spec.lock() == LockStrength.NONE && spec.waitPolicy() == WaitPolicy.WAIT;
+    CopiedIndex index = isPlain ? copies.indexOf(spec.spans().hull()) : null;
+    return index == null
+        ? scanRanges(spec)
+        : new CopyScanCursor(state, copies, index, spec, this::scanRanges);
+  }
+
+  private ScanCursor scanRanges(ScanSpec spec) {
     if (spec.lock() != LockStrength.NONE) {
       state.ahead.end();
     }
@@ -386,7 +416,25 @@ final class BufferedTransaction implements Transaction {
 
   @Override
   public List<@Nullable ScanPage> firstPages(List<ScanSpec> specs) {
-    return new FirstPages(state, specs).read();
+    @Nullable ScanPage[] pages = new @Nullable ScanPage[specs.size()];
+    List<Integer> remote = new ArrayList<>();
+    for (int i = 0; i < specs.size(); i++) {
+      ScanSpec spec = specs.get(i);
+      CopiedIndex index = copies.indexOf(spec.spans().hull());
+      if (index != null && copies.willAnswer(index)) {
+        pages[i] = new CopyScanCursor(state, copies, index, spec, this::scanRanges).firstPage();
+      } else {
+        remote.add(i);
+      }
+    }
+    if (!remote.isEmpty()) {
+      List<@Nullable ScanPage> read =
+          new FirstPages(state, remote.stream().map(specs::get).toList()).read();
+      for (int i = 0; i < remote.size(); i++) {
+        pages[remote.get(i)] = read.get(i);
+      }
+    }
+    return Arrays.asList(pages);
   }
 
   @Override
@@ -422,8 +470,29 @@ final class BufferedTransaction implements Transaction {
   }
 
   @Override
+  public void useCopies(CopyLocks locks) {
+    copies.lockWith(locks);
+  }
+
+  @Override
+  public void withoutCopies(Runnable reads) {
+    copies.bypass(reads);
+  }
+
+  @Override
+  public boolean hasCopyOf(KeySpans spans) {
+    CopiedIndex index = copies.indexOf(spans.hull());
+    return index != null && copies.willAnswer(index);
+  }
+
+  @Override
+  public void retireCopies(CopiedIndex primary) {
+    copies.retire(primary);
+  }
+
+  @Override
   public boolean readAhead(List<KeyRead> reads) {
-    return state.ahead.fetch(reads);
+    return state.ahead.fetch(copies.toFetch(reads));
   }
 
   @Override
@@ -525,6 +594,7 @@ final class BufferedTransaction implements Transaction {
       throw new AssertionError("a write after the end");
     }
     state.writeThrough.failIfDoomed();
+    copies.noteWrite(key);
     state.watcher.writes(key);
     state.held.changes(key);
   }
@@ -625,6 +695,9 @@ final class BufferedTransaction implements Transaction {
     }
     releaseHeldWrites();
     state.keptSnapshot = null;
+    if (hasWrites()) {
+      copies.beforeCommit();
+    }
     ended = true;
     try {
       state.ahead.end();
@@ -651,6 +724,9 @@ final class BufferedTransaction implements Transaction {
       throw new AssertionError("a write program is the whole of its transaction");
     }
     state.failIfCancelled();
+    if (copies.mustBeRevoked()) {
+      return new PointWriteResult.Declined();
+    }
     if (!state.gateway.sender().writeGate().isOpen(key)) {
       return new PointWriteResult.Declined(); // the regular path still admits deletes
     }

@@ -19,6 +19,7 @@ import io.massifdb.txnlayer.TransactionOutcome;
 import io.massifdb.txnlayer.TransactionToken;
 import io.massifdb.txnlayer.TransactionUnavailableException;
 import io.massifdb.txnlayer.cleanup.Cleanup;
+import io.massifdb.txnlayer.copy.LocalCopies;
 import io.massifdb.txnlayer.ingest.Ingester;
 import io.massifdb.txnlayer.oracle.SpareIds;
 import io.massifdb.txnlayer.routing.RangeSender;
@@ -34,6 +35,7 @@ public final class GatewayTransactions implements TransactionCoordinator {
   private final SnapshotHandover handover;
   private volatile Predicate<FormatFeature> isActive = _ -> false;
   private volatile @Nullable SpareIds spareIds;
+  private volatile @Nullable LocalCopies copies;
 
   public GatewayTransactions(
       NodeId self,
@@ -72,7 +74,12 @@ public final class GatewayTransactions implements TransactionCoordinator {
     if (spares != null && spares.isInUse()) {
       state.draws.allow(spares);
     }
-    return new BufferedTransaction(state);
+    return new BufferedTransaction(state, copies);
+  }
+
+  /// Must be called before any transaction reads or writes a table.
+  public void useCopies(LocalCopies ofNode) {
+    copies = ofNode;
   }
 
   /// Sets the test by which new transactions learn which features all nodes support.

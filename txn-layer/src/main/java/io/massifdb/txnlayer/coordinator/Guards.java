@@ -82,6 +82,13 @@ final class Guards {
     guards.computeIfPresent(KeySpan.of(key), (_, guard) -> guard.step > step ? null : guard);
   }
 
+  /// Drops the guards within the span that were valid at `since` or later.
+  void forget(KeySpan span, Timestamp since) {
+    guards
+        .entrySet()
+        .removeIf(it -> span.contains(it.getKey()) && !it.getValue().validAt.isBefore(since));
+  }
+
   void forgetSince(long step) {
     while (!guards.isEmpty() && guards.lastEntry().getValue().step > step) {
       guards.pollLastEntry();

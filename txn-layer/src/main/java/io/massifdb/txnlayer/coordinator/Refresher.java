@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -44,8 +45,16 @@ final class Refresher {
 
   private final TransactionState state;
 
+  /// Tells, without a request, that a read is valid at a timestamp.
+  private final BiPredicate<ReadSpan, Timestamp> isKnownValid;
+
   Refresher(TransactionState state) {
+    this(state, (_, _) -> false);
+  }
+
+  Refresher(TransactionState state, BiPredicate<ReadSpan, Timestamp> isKnownValid) {
     this.state = state;
+    this.isKnownValid = isKnownValid;
   }
 
   /// Returns whether every read is valid at `to`, and throws if that cannot be determined.
@@ -113,10 +122,18 @@ final class Refresher {
     return state.isolation == IsolationLevel.READ_COMMITTED;
   }
 
+  private boolean mayHaveChanged(ReadSpan read, Timestamp to) {
+    return read.validAt().isBefore(to) && !isKnownValid.test(read, to);
+  }
+
+  private boolean mayHaveChanged(Key key, Timestamp validAt, Timestamp to) {
+    return validAt.isBefore(to) && mayHaveChanged(new ReadSpan(KeySpan.of(key), validAt), to);
+  }
+
   private boolean areUnchanged(List<ReadSpan> reads, Timestamp to) {
     List<Request> requests = new ArrayList<>();
     for (ReadSpan read : reads) {
-      if (read.validAt().isBefore(to)) {
+      if (mayHaveChanged(read, to)) {
         requests.add(new Request.Refresh(read.span(), read.validAt(), to));
       }
     }
@@ -145,21 +162,21 @@ final class Refresher {
       Map<Key, byte @Nullable []> rows) {
     List<Request> requests = new ArrayList<>(confirmations);
     for (ReadSpan read : state.validatedReads()) {
-      if (read.validAt().isBefore(to) && !(writesValidate && isValidatedByWrite(read))) {
+      if (mayHaveChanged(read, to) && !(writesValidate && isValidatedByWrite(read))) {
         requests.add(
             new Request.Refresh(read.span(), read.validAt(), to, /* ofLock= */ false, isPatient()));
       }
     }
     List<PartialReads.Read> parts = new ArrayList<>();
     for (PartialReads.Read read : state.partialReads.all()) {
-      if (read.validAt().isBefore(to)
+      if (mayHaveChanged(read.key(), read.validAt(), to)
           && !(writesValidate && isValidatedByWrite(read.key(), read.validAt()))) {
         parts.add(read);
       }
     }
     List<Key> parents = new ArrayList<>();
     state.present.forEach((key, seen) -> {
-      if (seen.isBefore(to)) {
+      if (mayHaveChanged(key, seen, to)) {
         parents.add(key);
       }
     });
@@ -180,7 +197,7 @@ final class Refresher {
       state.reads.allValidAt(to);
       state.guards.allValidAt(to);
       state.partialReads.allValidAt(to);
-      parents.forEach(key -> state.present.put(key, to));
+      state.present.replaceAll((_, seen) -> Timestamp.max(seen, to));
     }
     return true;
   }

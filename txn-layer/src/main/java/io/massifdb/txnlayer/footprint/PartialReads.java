@@ -1,6 +1,7 @@
 package io.massifdb.txnlayer.footprint;
 
 import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.txnlayer.PartOfRow;
 import java.util.ArrayList;
@@ -40,6 +41,12 @@ public final class PartialReads {
   public void allValidAt(Timestamp at) {
     reads.replaceAll(
         it -> new Read(it.key(), it.seen(), it.part(), Timestamp.max(it.validAt(), at)));
+  }
+
+  /// Drops the reads within the span that were valid at `since` or later, without making room for
+  /// others.
+  public void forget(KeySpan span, Timestamp since) {
+    reads.removeIf(read -> span.contains(read.key()) && !read.validAt().isBefore(since));
   }
 
   public void clear() {

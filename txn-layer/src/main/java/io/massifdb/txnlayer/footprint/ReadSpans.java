@@ -98,6 +98,14 @@ public final class ReadSpans {
     return before != null && before.getValue().span().contains(key);
   }
 
+  /// Drops the reads within the span that were valid at `since` or later.
+  public void forget(KeySpan span, Timestamp since) {
+    byStart
+        .subMap(span.start(), span.end())
+        .values()
+        .removeIf(read -> span.contains(read.span()) && !read.validAt().isBefore(since));
+  }
+
   public void clear() {
 
     byStart.clear();

@@ -163,7 +163,9 @@ public final class CheckTableCommand {
                   });
       executor
           .internal()
-          .run(RunAs.ownerOf(table, transaction.catalog()), _ -> check(table, report));
+          .run(
+              RunAs.ownerOf(table, transaction.catalog()),
+              _ -> transaction.open().withoutCopies(() -> check(table, report)));
     }
     if (transaction.inBlock()) {
       transaction.markSeenByClient();

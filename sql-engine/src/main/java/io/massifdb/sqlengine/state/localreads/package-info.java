@@ -1,0 +1,5 @@
+/// A node's copies of the tables that have `local_reads`: which there may be, and their loading.
+@NullMarked
+package io.massifdb.sqlengine.state.localreads;
+
+import org.jspecify.annotations.NullMarked;

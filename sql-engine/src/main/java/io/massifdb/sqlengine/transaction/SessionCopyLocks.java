@@ -1,0 +1,54 @@
+package io.massifdb.sqlengine.transaction;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.DescriptorChange;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.ddl.lock.LockMode;
+import io.massifdb.ddl.lock.LockName;
+import io.massifdb.ddl.lock.LockRequest;
+import io.massifdb.txnlayer.copy.CopiedIndex;
+import io.massifdb.txnlayer.copy.CopyLocks;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/// Takes the locks of a session's commit on the copies of tables (R14). Writers share a strong
+/// mode, and a pin is the weak mode that conflicts with it.
+final class SessionCopyLocks implements CopyLocks {
+  private final SessionTransaction transaction;
+
+  SessionCopyLocks(SessionTransaction transaction) {
+    this.transaction = transaction;
+  }
+
+  @Override
+  public void revoke(Set<Long> tableIds) {
+    var _ =
+        lock(tableIds.stream().map(id -> LockName.copies(id).in(LockMode.SHARE)).toList(), true);
+  }
+
+  @Override
+  public boolean pin(long tableId) {
+    return lock(List.of(LockName.copies(tableId).in(LockMode.ROW_EXCLUSIVE)), false);
+  }
+
+  private boolean lock(List<LockRequest> requests, boolean waits) {
+    TransactionLocks locks = transaction.locks();
+    return locks.owner().lock(requests, locks.usableLease(), waits) == null;
+  }
+
+  /// Has the commit revoke the copies of the tables from which its DDL takes `local_reads`.
+  void beforeDdlCommit() {
+    CatalogSnapshot before = Objects.requireNonNull(transaction.schema().catalogBefore());
+    for (DescriptorChange change : transaction.catalog().changesSince(before)) {
+      if (change.before() instanceof TableDescriptor old
+          && old.readsLocally()
+          && change.after() instanceof TableDescriptor table
+          && !table.readsLocally()) {
+        transaction
+            .open()
+            .retireCopies(new CopiedIndex(old.id(), old.storageId().span(old.primary().id())));
+      }
+    }
+  }
+}

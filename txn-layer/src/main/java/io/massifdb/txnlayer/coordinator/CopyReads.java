@@ -1,0 +1,261 @@
+package io.massifdb.txnlayer.coordinator;
+
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.port.ScanEvaluator;
+import io.massifdb.txnlayer.KeyRead;
+import io.massifdb.txnlayer.PartOfRow;
+import io.massifdb.txnlayer.copy.CopiedIndex;
+import io.massifdb.txnlayer.copy.CopyLocks;
+import io.massifdb.txnlayer.copy.IndexCopy;
+import io.massifdb.txnlayer.copy.LocalCopies;
+import io.massifdb.txnlayer.footprint.ReadSpans.ReadSpan;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/// Answers a transaction's reads from the gateway's copies, and keeps those copies true when it
+/// writes (R14).
+///
+/// A read from a copy is recorded like any other. So a transaction whose copy is revoked needs no
+/// notice: it validates the read at the range, as if it had read there. Confined to the
+/// transaction's thread.
+final class CopyReads {
+  private final TransactionState state;
+  private final @Nullable LocalCopies copies;
+
+  /// Null in a transaction that reads no copies, and must not write their tables.
+  private @Nullable CopyLocks locks;
+
+  /// The copies themselves are not kept, so that a long transaction holds no revoked one in memory.
+  private final Set<CopiedIndex> used = new LinkedHashSet<>();
+
+  /// It includes the tables whose writes were rolled back to a savepoint.
+  private final Set<Long> writtenTables = new TreeSet<>();
+
+  private final List<KeySpan> retired = new ArrayList<>();
+  private boolean isBypassed;
+
+  CopyReads(TransactionState state, @Nullable LocalCopies copies) {
+    this.state = state;
+    this.copies = copies;
+  }
+
+  void lockWith(CopyLocks newLocks) {
+    locks = newLocks;
+  }
+
+  // ---- reads
+
+  void bypass(Runnable reads) {
+    boolean before = isBypassed;
+    isBypassed = true;
+    try {
+      reads.run();
+    } finally {
+      isBypassed = before;
+    }
+  }
+
+  /// Returns the index of the span if a copy of it might answer this transaction.
+  @Nullable CopiedIndex indexOf(KeySpan span) {
+    CopiedIndex index = indexOf(span.start());
+    return index != null && index.span().contains(span) ? index : null;
+  }
+
+  private @Nullable CopiedIndex indexOf(Key key) {
+    return copies == null || locks == null || isBypassed ? null : copies.indexOf(key);
+  }
+
+  /// Returns a copy that shows the index as the transaction sees it now. Without a copy it draws no
+  /// timestamp, since the range of a first read can do that.
+  private @Nullable IndexCopy current(CopiedIndex index) {
+    IndexCopy copy = hasWritten(index) ? null : Objects.requireNonNull(copies).copyOf(index);
+    if (copy == null) {
+      return null;
+    }
+    Timestamp snapshot = state.snapshot();
+    return copy.isValid(snapshot, snapshot) ? copy : null;
+  }
+
+  private boolean hasWritten(CopiedIndex index) {
+    return writtenTables.contains(index.tableId());
+  }
+
+  /// Like [#current], for a read that is about to happen.
+  @Nullable IndexCopy toRead(CopiedIndex index) {
+    state.failIfCancelled();
+    IndexCopy copy = current(index);
+    count(index, copy != null);
+    return copy;
+  }
+
+  private void count(CopiedIndex index, boolean answered) {
+    if (answered) {
+      used.add(index);
+    }
+    // A writer is about to revoke whatever it would have loaded.
+    if (!hasWritten(index)) {
+      Objects.requireNonNull(copies).noteRead(index, answered);
+    }
+  }
+
+  /// Whether a copy would answer a read now. If not, the caller reads elsewhere, which counts.
+  boolean willAnswer(CopiedIndex index) {
+    boolean answers = current(index) != null;
+    if (!answers) {
+      count(index, false);
+    }
+    return answers;
+  }
+
+  private @Nullable CopiedIndex indexOfAll(List<Key> keys) {
+    CopiedIndex index = keys.isEmpty() ? null : indexOf(keys.getFirst());
+    return index != null && keys.stream().allMatch(index.span()::contains) ? index : null;
+  }
+
+  /// Reads without locks. Returns null if the ranges must be asked.
+  ///
+  /// @param part the columns that the caller uses, or null for all
+  @Nullable List<byte @Nullable []> get(List<Key> keys, @Nullable PartOfRow part, boolean guard) {
+    CopiedIndex index = indexOfAll(keys);
+    IndexCopy copy = index == null ? null : toRead(index);
+    if (copy == null) {
+      return null;
+    }
+    List<byte @Nullable []> values = new ArrayList<>(keys.size());
+    for (Key key : keys) {
+      byte[] value = copy.get(key);
+      values.add(value);
+      if (guard) {
+        state.noteRead(KeySpan.of(key), true);
+      } else {
+        state.noteRow(key, value, part);
+      }
+    }
+    return values;
+  }
+
+  /// Returns whether a copy has all the parent rows, which must then still exist at the commit.
+  /// They get no lock. A missing parent is left to the range, where it may be newer than the
+  /// snapshot or about to be committed.
+  boolean areAllPresent(List<Key> keys) {
+    CopiedIndex index = indexOfAll(keys);
+    if (index == null) {
+      return false;
+    }
+    state.failIfCancelled();
+    IndexCopy copy = current(index);
+    boolean present = copy != null && keys.stream().allMatch(key -> copy.get(key) != null);
+    count(index, present);
+    if (present) {
+      keys.forEach(state::notePresent);
+    }
+    return present;
+  }
+
+  /// Leaves out the reads that a copy will answer.
+  List<KeyRead> toFetch(List<KeyRead> reads) {
+    return reads.stream().filter(read -> !isLocal(read)).toList();
+  }
+
+  private boolean isLocal(KeyRead read) {
+    CopiedIndex index = indexOf(read.key());
+    return index != null
+        && (read.presenceOnly() || read.lock() == LockStrength.NONE)
+        && current(index) != null;
+  }
+
+  ScanEvaluator programs() {
+    return Objects.requireNonNull(copies).programs();
+  }
+
+  /// Whether a copy proves that the read is still valid at `to`, and stays so.
+  boolean vouchFor(ReadSpan read, Timestamp to) {
+    CopiedIndex index = used.isEmpty() ? null : indexOf(read.span());
+    IndexCopy copy = index == null ? null : Objects.requireNonNull(copies).copyOf(index);
+    return copy != null && copy.isValid(read.validAt(), to);
+  }
+
+  // ---- writes
+
+  /// Must be called before every write.
+  void noteWrite(Key key) {
+    CopiedIndex index = copies == null ? null : copies.indexOf(key);
+    if (index == null) {
+      return;
+    }
+    if (locks == null) {
+      throw new IllegalStateException(
+          "a transaction that cannot revoke copies writes table " + index.tableId());
+    }
+    writtenTables.add(index.tableId());
+  }
+
+  boolean mustBeRevoked() {
+    return !writtenTables.isEmpty();
+  }
+
+  /// See [io.massifdb.txnlayer.Transaction#retireCopies].
+  void retire(CopiedIndex primary) {
+    writtenTables.add(primary.tableId());
+    retired.add(primary.span());
+  }
+
+  /// Must be called before a commit that has writes. It may throw, and the transaction can then
+  /// still roll back.
+  void beforeCommit() {
+    if (mustBeRevoked()) {
+      Objects.requireNonNull(locks).revoke(writtenTables);
+      markRetired();
+      moveAboveReadsOfCopies();
+    }
+    used.forEach(this::pinAndForgetReads);
+  }
+
+  /// Later writers revoke nothing, and one of them may have a snapshot below a read from a copy.
+  /// The refresh of these spans puts the commit timestamp into the timestamp cache, which pushes
+  /// such a writer (R4).
+  private void markRetired() {
+    if (!retired.isEmpty()) {
+      Timestamp now = state.allocateTimestamp();
+      retired.forEach(span -> state.reads.add(span, now));
+    }
+  }
+
+  /// No timestamp cache knows the reads from copies, but all their timestamps were issued before
+  /// this one. The commit validates the transaction's own reads there, at every isolation level.
+  private void moveAboveReadsOfCopies() {
+    var _ = state.id(); // first, since beginning sets the read timestamp
+    state.moveSnapshot(state.allocateTimestamp());
+  }
+
+  /// A range may push a commit and finish it by itself, at a timestamp that the gateway learns too
+  /// late. While the copy is pinned no write of its table commits, so its reads need no validation.
+  private void pinAndForgetReads(CopiedIndex index) {
+    IndexCopy copy = Objects.requireNonNull(copies).copyOf(index);
+    if (copy == null
+        || !isUnrevoked(copy)
+        || !Objects.requireNonNull(locks).pin(index.tableId())
+        // A writer may have come and gone just before the pin.
+        || !isUnrevoked(copy)) {
+      return;
+    }
+    KeySpan span = index.span();
+    Timestamp since = copy.readAt();
+    state.reads.forget(span, since);
+    state.guards.forget(span, since);
+    state.partialReads.forget(span, since);
+    state.present.subMap(span.start(), span.end()).values().removeIf(at -> !at.isBefore(since));
+  }
+
+  private static boolean isUnrevoked(IndexCopy copy) {
+    return copy.isValid(copy.readAt(), copy.readAt());
+  }
+}

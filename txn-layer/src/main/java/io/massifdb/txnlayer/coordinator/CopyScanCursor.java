@@ -1,0 +1,254 @@
+package io.massifdb.txnlayer.coordinator;
+
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.KeySpans;
+import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.kvapi.port.RowBlock;
+import io.massifdb.kvapi.port.ScanEvaluator;
+import io.massifdb.txnlayer.ProgramFailedException;
+import io.massifdb.txnlayer.ScanChunk;
+import io.massifdb.txnlayer.ScanCursor;
+import io.massifdb.txnlayer.ScanPage;
+import io.massifdb.txnlayer.ScanSpec;
+import io.massifdb.txnlayer.copy.CopiedIndex;
+import io.massifdb.txnlayer.copy.IndexCopy;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Scans an index without locks, page by page, in the gateway's copy. From the first page for which
+/// there is no valid copy, it leaves the rest of the scan to the ranges.
+final class CopyScanCursor implements ScanCursor {
+  /// A page ends after this many rows, so that a reader who wants few does not pay for all.
+  private static final int VISITED_MAX = 8_192;
+
+  private final TransactionState state;
+  private final CopyReads copies;
+  private final CopiedIndex index;
+  private final ScanSpec spec;
+  private final Function<ScanSpec, ScanCursor> ranges;
+
+  /// The scan sees the transaction's writes up to here, however late it turns to the ranges.
+  private final int statementStart;
+
+  /// The spans that are left, in the order of the scan.
+  private final Deque<KeySpan> rest;
+
+  private long rowsLeft;
+  private long visited;
+  private @Nullable ScanCursor atRanges;
+
+  CopyScanCursor(
+      TransactionState state,
+      CopyReads copies,
+      CopiedIndex index,
+      ScanSpec spec,
+      Function<ScanSpec, ScanCursor> ranges) {
+    this.state = state;
+    this.copies = copies;
+    this.index = index;
+    this.spec = spec;
+    this.ranges = ranges;
+    this.statementStart = state.statementStart;
+    List<KeySpan> spans = spec.spans().all();
+    this.rest = new ArrayDeque<>(spec.reverse() ? spans.reversed() : spans);
+    this.rowsLeft = spec.rowLimit();
+  }
+
+  @Override
+  public @Nullable ScanChunk next(long rowsMax) {
+    while (!rest.isEmpty()) {
+      long rows = rowsMax == 0 || (rowsLeft > 0 && rowsLeft < rowsMax) ? rowsLeft : rowsMax;
+      ScanChunk chunk =
+          spec.seesOwnStatement()
+              ? state.<@Nullable ScanChunk>atPresent(() -> page(rows))
+              : page(rows);
+      if (chunk != null) {
+        return chunk;
+      }
+    }
+    return atRanges == null ? null : atRanges.next(rowsMax);
+  }
+
+  /// Reads one page and ends the scan. Returns null if the caller must scan again.
+  @Nullable ScanPage firstPage() {
+    try {
+      ScanChunk chunk = page(rowsLeft);
+      return atRanges != null
+          ? null
+          : new ScanPage(
+              chunk == null ? new ScanChunk.Pairs(List.of()) : chunk,
+              visited,
+              rest.isEmpty() ? null : restInKeyOrder());
+    } catch (ProgramFailedException _) {
+      return null; // the caller may never need this page
+    } finally {
+      close();
+    }
+  }
+
+  private KeySpans restInKeyOrder() {
+    List<KeySpan> spans = List.copyOf(rest);
+    return new KeySpans(spec.reverse() ? spans.reversed() : spans);
+  }
+
+  /// Returns null if the page has no pairs, or if the ranges have taken over.
+  private @Nullable ScanChunk page(long rowsMax) {
+    IndexCopy copy = copies.toRead(index);
+    if (copy == null) {
+      turnToRanges();
+      return null;
+    }
+    byte[] program = spec.program();
+    try {
+      Page page =
+          new Page(
+              program == null ? null : copies.programs().begin(program, rowsMax, rowsMax > 0),
+              rowsMax);
+      while (!rest.isEmpty() && !page.isFull()) {
+        readFrom(copy, page);
+      }
+      ScanChunk chunk = page.finish();
+      rowsLeft -= spec.rowLimit() > 0 ? page.rows() : 0;
+      if (spec.rowLimit() > 0 && rowsLeft <= 0) {
+        rest.clear();
+      }
+      return chunk;
+    } catch (ScanEvaluator.ProgramFailure failure) {
+      rest.forEach(this::noteRead); // the failure depends on the data
+      throw new ProgramFailedException(failure.error());
+    }
+  }
+
+  /// Reads from the next span until a block or the page ends.
+  private void readFrom(IndexCopy copy, Page page) {
+    Work.checkpoint();
+    KeySpan span = rest.getFirst();
+    IndexCopy.Rows rows = copy.nextRows(span, spec.reverse());
+    KeySpan read = span;
+    KeySpan left = null;
+    if (rows != null) {
+      Key last = new Key(rows.block().key(page.take(rows)));
+      read = spec.reverse() ? span.from(last) : span.before(last.next());
+      left = spec.reverse() ? span.before(last) : span.from(last.next());
+    }
+    rest.removeFirst();
+    if (left != null) {
+      rest.addFirst(left);
+    }
+    if (read != null) {
+      noteRead(read);
+    }
+  }
+
+  private void noteRead(KeySpan span) {
+    state.noteRead(span, spec.guard());
+  }
+
+  private void turnToRanges() {
+    KeySpans spans = restInKeyOrder();
+    rest.clear();
+    ScanSpec others =
+        new ScanSpec(
+            spans,
+            spec.reverse(),
+            spec.program(),
+            rowsLeft,
+            spec.chunkBytes(),
+            spec.lock(),
+            spec.waitPolicy(),
+            spec.seesOwnStatement(),
+            spec.guard(),
+            spec.rowKeys());
+    int running = state.statementStart;
+    state.statementStart = statementStart;
+    try {
+      atRanges = ranges.apply(others);
+    } finally {
+      state.statementStart = running;
+    }
+  }
+
+  @Override
+  public long visited() {
+    return visited + (atRanges == null ? 0 : atRanges.visited());
+  }
+
+  @Override
+  public void close() {
+    rest.clear();
+    if (atRanges != null) {
+      atRanges.close();
+    }
+  }
+
+  /// Collects rows as raw pairs or through a program.
+  private final class Page {
+    private final ScanEvaluator.@Nullable Evaluation evaluation;
+    private final long rowsMax;
+    private final long bytesMax =
+        spec.chunkBytes() > 0 ? spec.chunkBytes() : state.gateway.limits().pageBytesMax();
+    private final long visitedBefore = visited;
+    private final List<KeyValue> pairs = new ArrayList<>();
+    private long pairBytes;
+
+    Page(ScanEvaluator.@Nullable Evaluation evaluation, long rowsMax) {
+      this.evaluation = evaluation;
+      this.rowsMax = rowsMax;
+    }
+
+    /// Takes at least one of the rows, and returns the number of the last that it took.
+    int take(IndexCopy.Rows rows) {
+      RowBlock block = rows.block();
+      if (evaluation != null && rowsMax == 0 && !spec.reverse()) {
+        evaluation.accept(block, rows.from(), rows.to());
+        visited += rows.to() - rows.from();
+        return rows.to() - 1;
+      }
+      int step = spec.reverse() ? -1 : 1;
+      int last = spec.reverse() ? rows.from() : rows.to() - 1;
+      int row = spec.reverse() ? rows.to() - 1 : rows.from();
+      for (take(block, row); row != last && !isFull(); take(block, row)) {
+        row += step;
+      }
+      return row;
+    }
+
+    private void take(RowBlock block, int row) {
+      Work.checkpoint();
+      visited++;
+      byte[] key = block.key(row);
+      byte[] value = block.value(row);
+      if (evaluation != null) {
+        var _ = evaluation.accept(key, value);
+      } else {
+        pairs.add(new KeyValue(new Key(key), value));
+        pairBytes += (long) key.length + value.length;
+      }
+    }
+
+    long rows() {
+      return evaluation == null ? pairs.size() : evaluation.rows();
+    }
+
+    boolean isFull() {
+      long taken = visited - visitedBefore;
+      return taken >= VISITED_MAX
+          || (rowsMax > 0 && rows() >= rowsMax)
+          || (taken > 0 && (evaluation == null ? pairBytes : evaluation.outputBytes()) >= bytesMax);
+    }
+
+    @Nullable ScanChunk finish() {
+      if (evaluation == null) {
+        return pairs.isEmpty() ? null : new ScanChunk.Pairs(pairs);
+      }
+      byte[] output = evaluation.finish();
+      return new ScanChunk.Output(output, evaluation.rows());
+    }
+  }
+}
