@@ -12,9 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tables that change their tenant groups, against real garbage collection.
+@Tag("slow")
 class GroupHistoryTest {
   /// Longer than the history, a catalog lease and some rounds of collection together.
   private static final Duration SWEPT = Duration.ofSeconds(14);

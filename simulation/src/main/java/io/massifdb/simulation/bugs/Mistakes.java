@@ -1,5 +1,7 @@
 package io.massifdb.simulation.bugs;
 
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.codec.StorageId;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeId;
@@ -11,9 +13,11 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
 
 /// Wrong answers that take more than a constant, for [Mutation.Redirects].
 public final class Mistakes {
@@ -45,6 +49,22 @@ public final class Mistakes {
       return present;
     }
     return SEEN.getOrDefault(lease, present);
+  }
+
+  /// No table is in a tenant group.
+  public static StorageId storageId(TableDescriptor table) {
+    return StorageId.ungrouped(table.id());
+  }
+
+  /// The indexes keep their ids.
+  public static TableDescriptor emptied(TableDescriptor table) {
+    return table.withVersion(table.version() + 1);
+  }
+
+  /// A table belongs in the tenant group that it has.
+  public static long wantedNumber(
+      LongFunction<Optional<TableDescriptor>> tables, TableDescriptor table) {
+    return table.tenancy().groupNumber();
   }
 
   /// No two keys are equal, so a merge returns the entries of both its sources.

@@ -422,6 +422,21 @@ public enum PlantedBug {
       "an incremental backup promises every moment and has only the newest versions",
       without("backup.export.PartVersions", "changesOf", "revisions", false)),
 
+  // ---- tenant groups
+  DROPPED_OUTSIDE_GROUP(
+      "the removal of dropped data looks for a table's rows outside of its tenant group",
+      new Redirects("io.massifdb.ddl.store.DroppedKeys", "prefixesBetween", "storageId")),
+  REGROUPED_WITH_OLD_INDEXES(
+      "a table keeps the ids of its indexes when it moves to another tenant group",
+      new Redirects("io.massifdb.ddl.partition.Regrouping", "moved", "emptied")),
+  COPY_KEEPS_GROUP(
+      "a clone or a restored database lies in the tenant groups of its original",
+      new Redirects(
+          "io.massifdb.backup.restore.catalog.RestoredGroups", "assigned", "wantedNumber")),
+  GROUPS_NOT_HELD(
+      "the hold of a table's backup misses the tenant group that the table joins later",
+      no("backup.export.BackupHolds", "mayJoinGroups")),
+
   // ---- placement
   VOTERS_NEVER_EXCHANGED(
       "the allocator keeps voters although others would suit the zones better",
@@ -533,6 +548,8 @@ public enum PlantedBug {
               List.of(WorkloadKind.LOCAL_READS);
           case SCANNED_ROWS_NOT_GUARDED -> List.of(WorkloadKind.QUEUE);
           case BACKUP_WITHOUT_REVISIONS -> List.of(WorkloadKind.BACKUP);
+          case COPY_KEEPS_GROUP -> List.of(WorkloadKind.CLONES);
+          case REGROUPED_WITH_OLD_INDEXES -> List.of(WorkloadKind.PARTITIONS);
           case CHANGES_NOT_SEALED,
               CHANGES_PASS_INTENTS,
               CHANGE_LOG_WITHOUT_FLOOR,
@@ -744,6 +761,11 @@ public enum PlantedBug {
           "txnlayer.oracle.CombinedDrawsTest#aBusyOracleGetsFewCallsUntilTheLoadEnds";
       case COMBINED_EVICTION_LOST ->
           "txnlayer.oracle.CombinedDrawsTest#anEvictionComesWithTheCombinersTimestamps";
+      case DROPPED_OUTSIDE_GROUP, REGROUPED_WITH_OLD_INDEXES ->
+          "simulation.GroupHistoryTest#onlyThePresentRowsOfGroupsOutliveTheHistory";
+      case COPY_KEEPS_GROUP -> "simulation.GroupHistoryTest#aCloneSharesNoGroupWithItsOriginal";
+      case GROUPS_NOT_HELD ->
+          "simulation.GroupHistoryTest#aBackupHoldsTheHistoryOfATableThatJoinsAGroupLater";
       case HOLD_NOT_FENCED ->
           "rangestore.replica.HistoryGuardTest#aCollectorWhoReadTheHoldsEarlierIsTurnedAway";
       case CHANGE_DOES_NOT_WAIT, BARRIER_IGNORED, LOCK_GRANTED_TWICE ->

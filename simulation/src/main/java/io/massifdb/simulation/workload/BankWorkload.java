@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class BankWorkload implements Restorable {
   private static final long TRANSFERS_MAX = 1_000_000;
   private static final int PAST_MILLIS_MAX = 6_000;
+  private static final double REGROUPING_CHANCE = 0.02;
 
   private final Banks banks;
   private final Isolation isolation;
@@ -47,7 +48,9 @@ final class BankWorkload implements Restorable {
 
   @Override
   public void act(Actor actor) {
-    if (actor.random().chance(0.2)) {
+    if (banks == Banks.GROUPED && actor.random().chance(REGROUPING_CHANCE)) {
+      Groups.regroup(actor, actor.random().chance(0.5) ? "accounts0" : "transfers");
+    } else if (actor.random().chance(0.2)) {
       if (actor.random().chance(0.2)) {
         auditThePast(actor);
       } else {
@@ -56,6 +59,10 @@ final class BankWorkload implements Restorable {
     } else {
       transfer(actor);
     }
+  }
+
+  Banks banks() {
+    return banks;
   }
 
   BankHistory history() {
@@ -224,6 +231,9 @@ final class BankWorkload implements Restorable {
                               row.get(3))));
               return true;
             });
+    if (banks == Banks.GROUPED) {
+      Groups.check(actor);
+    }
     return outcome == ClientOutcome.COMMITTED ? new Snapshot(balances, transfers) : null;
   }
 

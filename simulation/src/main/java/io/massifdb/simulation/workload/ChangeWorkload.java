@@ -38,11 +38,15 @@ final class ChangeWorkload implements Workload {
   /// In some runs only: with a node down, everybody waits for a TRUNCATE.
   private final boolean reloads;
 
+  /// In some runs each table is the only partition of a parent, and moves between tenant groups.
+  private final boolean grouped;
+
   private long lastTag;
   private long finalTag;
 
   ChangeWorkload(Isolation isolation, SeededRandom random) {
     this.isolation = isolation;
+    grouped = Groups.areUsed(random);
     reloads = random.chance(0.35);
     consumerChance = random.chance(0.25) ? 0.01 : 0.08;
   }
@@ -51,10 +55,21 @@ final class ChangeWorkload implements Workload {
   public List<String> setup() {
     List<String> statements = new ArrayList<>();
     for (String table : TABLES) {
-      statements.add(
-          "CREATE TABLE IF NOT EXISTS %s (id BIGINT PRIMARY KEY, tag BIGINT)".formatted(table));
+      String create = "CREATE TABLE IF NOT EXISTS %s (id BIGINT PRIMARY KEY, tag BIGINT)";
+      if (grouped) {
+        statements.add(create.formatted(parent(table)) + " PARTITION BY LIST (id)" + Groups.CLAUSE);
+        statements.add(
+            "CREATE TABLE IF NOT EXISTS %s PARTITION OF %s DEFAULT"
+                .formatted(table, parent(table)));
+      } else {
+        statements.add(create.formatted(table));
+      }
     }
     return statements;
+  }
+
+  private static String parent(String table) {
+    return "all_" + table;
   }
 
   @Override
@@ -80,6 +95,9 @@ final class ChangeWorkload implements Workload {
     if (random.chance(consumerChance)) {
       actor.reconnect();
       slotConsumer.consume(actor, 1 << random.nextInt(12));
+    }
+    if (grouped && random.chance(0.02)) {
+      Groups.regroup(actor, parent(TABLES.get(random.nextInt(TABLES.size()))));
     }
     long tag = ++lastTag;
     Written writes = new Written(actor.tick());

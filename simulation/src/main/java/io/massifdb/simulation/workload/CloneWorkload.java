@@ -30,8 +30,7 @@ final class CloneWorkload implements Workload {
   private record Clone(String database, Moment moment) {}
 
   CloneWorkload(Isolation isolation, SeededRandom random) {
-    Banks banks = List.of(Banks.values()).get(random.nextInt(Banks.values().length));
-    this.bank = new BankWorkload(banks, isolation, random);
+    this.bank = new BankWorkload(Banks.draw(random), isolation, random);
   }
 
   @Override
@@ -93,8 +92,11 @@ final class CloneWorkload implements Workload {
     return undone;
   }
 
-  private static boolean undo(Actor actor) {
+  private boolean undo(Actor actor) {
     String table = actor.random().chance(0.5) ? "accounts0" : "transfers";
+    if (bank.banks() == Banks.GROUPED && actor.random().chance(0.5)) {
+      table = bank.banks().leaf(table, actor.random());
+    }
     String before = clauseOfNow(actor);
     return before != null
         && succeeds(actor, (actor.random().chance(0.5) ? "DROP TABLE " : "TRUNCATE ") + table)

@@ -48,6 +48,9 @@ final class FeedConsumer implements FeedScope {
   private Delivered open = new Delivered();
   private Map<KeySpan, TableDescriptor> tables = Map.of();
 
+  /// Whether the open transaction only moves a table to another tenant group.
+  private boolean regroups;
+
   private FeedConsumer(StreamServices node, ChangeHistory checker) {
     this.node = node;
     this.history = node.history();
@@ -135,17 +138,25 @@ final class FeedConsumer implements FeedScope {
     switch (event) {
       case FeedEvent.Begin(Timestamp commit, boolean triggered) -> {
         open = new Delivered();
+        regroups = false;
         if (triggered) {
           Map<KeySpan, TableDescriptor> before = tables;
           tables = tablesAt(commit);
           tables.forEach((span, table) -> {
-            if (!before.containsKey(span)) {
+            if (before.values().stream()
+                .noneMatch(it -> it.storageId().equals(table.storageId()))) {
+              regroups = true;
+            } else if (!before.containsKey(span)) {
               open.truncated().add(table.name());
             }
           });
         }
       }
-      case FeedEvent.Row(Change change) -> add(change);
+      case FeedEvent.Row(Change change) -> {
+        if (!regroups) {
+          add(change);
+        }
+      }
       case FeedEvent.Commit(Timestamp commit) -> {
         if (open.isEmpty()) {
           checker.resolve(position.value(), commit.value());
@@ -191,7 +202,9 @@ final class FeedConsumer implements FeedScope {
     Map<KeySpan, TableDescriptor> found = new LinkedHashMap<>();
     CatalogSnapshot catalog = history.catalogAt(at);
     for (TableDescriptor table : catalog.tables(catalog.database("massif").orElseThrow().id())) {
-      found.put(primary(table).span(), table);
+      if (!table.isPartitioned()) {
+        found.put(primary(table).span(), table);
+      }
     }
     return found;
   }
@@ -206,7 +219,7 @@ final class FeedConsumer implements FeedScope {
     return List.copyOf(tablesAt(at).keySet());
   }
 
-  /// Only TRUNCATE gives a table of this workload another span.
+  /// Only TRUNCATE and a change of its tenant group give a table of this workload another span.
   @Override
   public List<KeySpan> filledAt(Timestamp commit) {
     return spansAfter(commit);

@@ -7,7 +7,8 @@ import java.util.List;
 /// Items move between the partitions of their lanes, while one lane's partition is made and
 /// dissolved into the default partition. A trigger keeps a census, and an inverted index finds
 /// items by lane. In every snapshot each item is there once, and census and index agree with the
-/// rows.
+/// rows. In some runs the lanes are tenant groups, so that ATTACH moves rows, and the table changes
+/// its set.
 final class PartitionWorkload implements Workload {
   private static final int ITEMS = 8;
   private static final int LANES = 4;
@@ -47,9 +48,11 @@ final class PartitionWorkload implements Workload {
           "REINDEX TABLE items_0");
 
   private final Isolation isolation;
+  private final boolean grouped;
 
-  PartitionWorkload(Isolation isolation) {
+  PartitionWorkload(Isolation isolation, boolean grouped) {
     this.isolation = isolation;
+    this.grouped = grouped;
   }
 
   @Override
@@ -60,7 +63,8 @@ final class PartitionWorkload implements Workload {
             + (LANES - 1)
             + "), 0 ON CONFLICT DO NOTHING",
         "CREATE TABLE IF NOT EXISTS items (id INT, lane INT, tags INT[], PRIMARY KEY (id, lane))"
-            + " PARTITION BY LIST (lane)",
+            + " PARTITION BY LIST (lane)"
+            + (grouped ? Groups.CLAUSE : ""),
         "CREATE INDEX IF NOT EXISTS items_tags ON items USING gin (tags)",
         "CREATE TABLE IF NOT EXISTS items_0 PARTITION OF items FOR VALUES IN (0)",
         "CREATE TABLE IF NOT EXISTS items_rest PARTITION OF items DEFAULT",
@@ -86,7 +90,9 @@ final class PartitionWorkload implements Workload {
 
   @Override
   public void act(Actor actor) {
-    if (actor.random().chance(0.25)) {
+    if (grouped && actor.random().chance(0.04)) {
+      Groups.regroup(actor, "items");
+    } else if (actor.random().chance(0.25)) {
       var _ = finish(actor);
     } else if (actor.random().chance(0.1)) {
       List<String> steps = actor.random().chance(0.5) ? CARVE_OUT : DISSOLVE;
@@ -131,6 +137,9 @@ final class PartitionWorkload implements Workload {
 
   @Override
   public boolean finish(Actor actor) {
+    if (grouped) {
+      Groups.check(actor);
+    }
     return actor.alone(PartitionWorkload::expectNone, DISAGREEMENTS) == ClientOutcome.COMMITTED
         && actor.alone(PartitionWorkload::expectNone, "CHECK TABLE items")
             == ClientOutcome.COMMITTED;

@@ -49,8 +49,7 @@ final class SubscriptionWorkload implements Workload {
   private record Mark(String lsn, Set<Long> transfers, long entry) {}
 
   SubscriptionWorkload(Isolation isolation, SeededRandom random) {
-    Banks banks = List.of(Banks.values()).get(random.nextInt(Banks.values().length));
-    this.bank = new BankWorkload(banks, isolation, random);
+    this.bank = new BankWorkload(Banks.draw(random), isolation, random);
   }
 
   @Override

@@ -2,7 +2,6 @@ package io.massifdb.simulation.workload;
 
 import io.massifdb.simulation.workload.InsertWorkload.Reading;
 import io.massifdb.testkit.SeededRandom;
-import java.util.List;
 
 /// The workloads by name.
 public enum WorkloadKind {
@@ -95,14 +94,12 @@ public enum WorkloadKind {
       case REFERENCES -> new ReferenceWorkload(isolation);
       case PARCELS -> new ParcelWorkload(isolation);
       case LARGE -> new LargeTransactionWorkload(random);
-      case PARTITIONS -> new PartitionWorkload(isolation);
+      case PARTITIONS -> new PartitionWorkload(isolation, Groups.areUsed(random));
       case CHANGES -> new ChangeWorkload(isolation, random);
       case INGESTION -> new IngestionWorkload();
       case SEQUENCES -> new SequenceWorkload(isolation, random);
-      case BACKUP -> {
-        Banks banks = List.of(Banks.values()).get(random.nextInt(Banks.values().length));
-        yield new BackupWorkload(new BankWorkload(banks, isolation, random), random);
-      }
+      case BACKUP ->
+          new BackupWorkload(new BankWorkload(Banks.draw(random), isolation, random), random);
       case BULK -> new BulkWorkload(readCommitted, random);
       case BULK_BACKUP -> new BackupWorkload(new BulkWorkload(readCommitted, random), random);
       case CLONES -> new CloneWorkload(isolation, random);
