@@ -19,6 +19,7 @@ public enum Probe {
   ANNOUNCEMENT("a commit was announced to another node"),
   DELEGATED_COMMIT("a commit over several ranges was handed to another node"),
   ONE_PHASE_COMMIT("a transaction committed in one phase from another node"),
+  RANGE_SNAPSHOT("a gateway far from the oracle let a range draw its snapshot"),
   HEARTBEAT("a coordinator sent a heartbeat"),
   WAIT("a wait was reported to the deadlock detector"),
   STATUS_INQUIRY("the gateway of a lock's holder was asked"),

@@ -50,6 +50,8 @@ final class Probes {
     if (channel == Channel.KV) {
       BatchRequest batch = CallCodec.batch(payload);
       batch.requests().forEach(this::received);
+      TransactionHeader header = batch.transaction();
+      count(Probe.RANGE_SNAPSHOT, header != null && header.needsSnapshot() ? 1 : 0);
       for (Request request : batch.requests()) {
         if (request instanceof Request.WriteRun run && isResent(batch, run)) {
           count(Probe.RUN_RESENT, 1);
