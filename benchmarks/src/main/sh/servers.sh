@@ -87,7 +87,6 @@ postgres_stop() { # DIRECTORY
 }
 
 # Starts nodes and sets 'hosts' to their SQL addresses, with commas between, and 'pages' to their HTTP addresses.
-# If 'zone_per_node' is set, each node gets a zone of its own.
 massif_start() { # COUNT
   local i addresses=() join=() ports=() started
   pages=()
@@ -100,7 +99,6 @@ massif_start() { # COUNT
     pages+=("127.0.0.1:$http")
     join+=("127.0.0.1:$rpc")
     ports[i]="--sql 127.0.0.1:$sql --rpc 127.0.0.1:$rpc --http 127.0.0.1:$http"
-    [ -z "${zone_per_node:-}" ] || ports[i]+=" --zone $(printf 'z%03d' $((i + 1)))"
   done
   local IFS=,
   local joined="${join[*]}"

@@ -48,7 +48,7 @@ public final class Population {
     for (int i = 0; i < parts.size(); i++) {
       parts.get(i).load(new Population(connection, scale, i));
     }
-    Schema.finish(connection, scale, layout);
+    Schema.finish(connection);
   }
 
   /// Drops the tables, makes them anew and fills them over several connections.
@@ -73,7 +73,7 @@ public final class Population {
       for (Future<Void> each : executor.invokeAll(Collections.nCopies(connections, loader))) {
         each.get();
       }
-      Schema.finish(connection, scale, layout);
+      Schema.finish(connection);
     } catch (ExecutionException e) {
       throw e.getCause() instanceof SQLException cause ? cause : new SQLException(e.getCause());
     }

@@ -5,6 +5,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /// The tables of clause 1.3, with a prefix that keeps them apart from an application's. History has
 /// one more column, the number of the customer's payment, since some servers demand a primary key.
@@ -114,40 +115,49 @@ final class Schema {
     return !name(table).equals("tpcc_item");
   }
 
-  private static String partitioning(String table, Layout layout) {
+  /// What follows the table's columns in the grouped layout.
+  private static String grouping(String table) {
     String column = name(table.substring(table.indexOf('(') + 1));
-    return layout != Layout.PLAIN && isByWarehouse(table)
-        ? " PARTITION BY LIST (" + column + ")"
-        : "";
+    return isByWarehouse(table)
+        ? " PARTITION BY LIST (%s) WITH (tenant_group = '%s')"
+            .formatted(column, Layout.TENANT_GROUP)
+        : " WITH (local_reads = true)";
+  }
+
+  /// The statements share a transaction, since each change of the catalog waits for all nodes.
+  private static String partitions(int warehouse) {
+    return TABLES.stream()
+        .filter(Schema::isByWarehouse)
+        .map(Schema::name)
+        .map(table ->
+            "CREATE TABLE %1$s_%2$s PARTITION OF %1$s FOR VALUES IN (%2$s)"
+                .formatted(table, warehouse))
+        .collect(Collectors.joining("; "));
   }
 
   static void create(Connection connection, Scale scale, Layout layout) throws SQLException {
     try (Statement statement = connection.createStatement()) {
-      // A cluster that cannot hold the layout keeps its tables.
-      List<String> zones = layout == Layout.PLAIN ? List.of() : Groups.zones(statement);
       for (String table : TABLES) {
         statement.execute("DROP TABLE IF EXISTS " + name(table));
       }
       for (String table : TABLES) {
-        statement.execute("CREATE TABLE " + table + partitioning(table, layout));
+        statement.execute(
+            "CREATE TABLE " + table + (layout == Layout.GROUPED ? grouping(table) : ""));
       }
       for (String index : INDEXES) {
         statement.execute("CREATE INDEX " + index);
       }
-      if (layout != Layout.PLAIN) {
-        List<String> partitioned =
-            TABLES.stream().filter(Schema::isByWarehouse).map(Schema::name).toList();
-        Groups.create(statement, partitioned, zones, scale.warehouses(), layout);
+      if (layout == Layout.GROUPED) {
+        for (int warehouse = 1; warehouse <= scale.warehouses(); warehouse++) {
+          statement.execute(partitions(warehouse));
+        }
       }
     }
   }
 
   /// Statistics and foreign keys, once the rows are there.
-  static void finish(Connection connection, Scale scale, Layout layout) throws SQLException {
+  static void finish(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement()) {
-      if (layout == Layout.COPIED) {
-        Groups.copyItems(statement, scale.warehouses());
-      }
       if (Endpoint.speaksPostgres(connection)) {
         for (String table : TABLES) {
           statement.execute("ANALYZE " + name(table));

@@ -71,9 +71,8 @@ public final class TpccCommand implements Callable<Integer> {
       names = "--layout",
       paramLabel = "NAME",
       description =
-          "PLAIN (the default); GROUPED pins each warehouse to a node of MassifDB, and COPIED also"
-              + " a copy of the items. Both need a zone for each node, and the URLs in the order"
-              + " of the zones")
+          "PLAIN (the default), or GROUPED, which makes each warehouse a tenant group of MassifDB;"
+              + " with a jdbc:massif: URL, its transactions go to its node")
   private Layout layout = Layout.PLAIN;
 
   @Option(
@@ -260,7 +259,7 @@ public final class TpccCommand implements Callable<Integer> {
 
   private Connection connect(Endpoint endpoint, int warehouse) throws SQLException {
     Connection connection = endpoint.connect();
-    layout.enter(connection, warehouse);
+    layout.enter(connection, endpoint.url(), warehouse);
     if (isolation != null) {
       connection.setTransactionIsolation(isolation.level);
     }

@@ -78,7 +78,7 @@ final class GroupSurvey {
       oracle = new Weight(1);
       return GroupView.resting(Set.of(), splits);
     }
-    oracle.measure(WorkModel.ofOracle(timestamps), seconds);
+    oracle.measure(WorkModel.ofOracle(timestamps, inputs.settings()), seconds);
     Map<NodeId, Double> corrections =
         WorkModel.corrections(view, memories, atOracle(view, oracle.rate().latest()), reports);
     inUse.forEach((id, range) -> {

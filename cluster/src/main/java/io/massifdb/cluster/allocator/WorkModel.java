@@ -3,6 +3,8 @@ package io.massifdb.cluster.allocator;
 import io.massifdb.cluster.allocator.ClusterView.Range;
 import io.massifdb.cluster.membership.NodeReport;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.settings.ClusterSettings;
+import io.massifdb.txnlayer.oracle.OracleSettings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,9 +45,11 @@ final class WorkModel {
         FOLLOW_MIN * range.work());
   }
 
+  /// Beyond the oracle's limit of calls, further timestamps share them.
+  ///
   /// @param timestamps those that other nodes draw in a second
-  static double ofOracle(double timestamps) {
-    return TIMESTAMP * timestamps;
+  static double ofOracle(double timestamps, ClusterSettings settings) {
+    return TIMESTAMP * Math.min(timestamps, settings.get(OracleSettings.CALLS_MAX).doubleValue());
   }
 
   /// Returns by which factor the measured processor time of each node exceeds the estimate, if it

@@ -10,9 +10,18 @@ import java.util.stream.IntStream;
 ///
 /// @param busy while the transactions ran; the cluster's background work is part of it
 /// @param idle afterwards
-record Measurement(Terminals.Done done, Window busy, Window idle, Map<Long, String> rangeNames) {
+record Measurement(
+    Settling.Result settled,
+    Terminals.Done done,
+    Window busy,
+    Window idle,
+    Map<Long, String> rangeNames) {
   int transactions() {
     return done.transactions();
+  }
+
+  double responseMillis() {
+    return done.nanos() / 1e6 / transactions();
   }
 
   double at(int node, Count count) {

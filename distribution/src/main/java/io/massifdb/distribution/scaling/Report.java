@@ -21,7 +21,7 @@ final class Report {
   }
 
   String summary() {
-    StringBuilder text = new StringBuilder(heading());
+    StringBuilder text = new StringBuilder(settling()).append(heading());
     text.append("| for each transaction | all nodes | busiest | ratio | next | which, and why |\n")
         .append("|---|--:|--:|--:|--:|---|\n");
     for (Count count : Count.values()) {
@@ -54,6 +54,17 @@ final class Report {
     return text.toString();
   }
 
+  private String settling() {
+    Settling.Result settled = measured.settled();
+    return String.format(
+        Locale.ROOT,
+        "The placement %s after %d s, beside %d transactions with %d retries.\n",
+        settled.isAtRest() ? "came to rest" : "was NOT yet at rest, and last changed",
+        settled.lastMove().toSeconds(),
+        settled.done().transactions(),
+        settled.done().retries());
+  }
+
   private String heading() {
     Window idle = measured.idle();
     double idleRate =
@@ -72,7 +83,7 @@ final class Report {
         measured.rangeNames().size(),
         measured.transactions(),
         measured.rate(),
-        measured.done().nanos() / 1e6 / measured.transactions(),
+        measured.responseMillis(),
         measured.done().retries(),
         measured.busy().movedLeases(),
         figure((double) first.busy().nodes() / idle.nodes()),
@@ -101,7 +112,7 @@ final class Report {
     return parts.isEmpty() ? "" : ": " + String.join(", ", parts);
   }
 
-  private static String row(List<String> cells) {
+  static String row(List<String> cells) {
     return "| " + String.join(" | ", cells) + " |\n";
   }
 

@@ -3,6 +3,7 @@ package io.massifdb.distribution.scaling;
 import io.massifdb.benchmarks.tpcc.Layout;
 import io.massifdb.simulation.AdditionalSimulation;
 import java.io.PrintWriter;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
@@ -40,15 +41,21 @@ public final class ScalingCommand implements AdditionalSimulation {
 
   @Option(
       names = "--layout",
+      split = ",",
       paramLabel = "NAME",
-      description = "${COMPLETION-CANDIDATES}, as for massif workload tpcc; default PLAIN.")
-  private Layout layout = Layout.PLAIN;
+      description = "${COMPLETION-CANDIDATES}, as for massif workload tpcc; default both.")
+  private List<Layout> layouts = List.of(Layout.values());
+
+  @Option(
+      names = "--tied",
+      description = "Terminals keep their node, instead of going to that of their tenant group.")
+  private boolean isTied;
 
   @Option(
       names = "--warehouses",
       paramLabel = "N",
-      description = "For each node, up to 4; default ${DEFAULT-VALUE}.")
-  private int warehouses = 1;
+      description = "For each node: 1, 2 or 4; default ${DEFAULT-VALUE}.")
+  private int warehouses = 2;
 
   @Option(
       names = "--rate",
@@ -64,10 +71,11 @@ public final class ScalingCommand implements AdditionalSimulation {
 
   @Option(
       names = "--settle",
-      paramLabel = "N",
+      paramLabel = "S",
       description =
-          "Runs so many decks first, slowly, while ranges move; default ${DEFAULT-VALUE}.")
-  private int settlingDecks = 1;
+          "Runs slowly first, until no range moves or for so many simulated seconds; default"
+              + " ${DEFAULT-VALUE}.")
+  private int settlingSeconds = 120;
 
   @Option(
       names = "--range-mib",
@@ -91,10 +99,17 @@ public final class ScalingCommand implements AdditionalSimulation {
       throw new ParameterException(command, mistake);
     }
     long rangeBytes = ((long) rangeMib << 20) / Experiment.SHRINK;
-    Experiment experiment =
-        new Experiment(seed, layout, warehouses, rate, decks, settlingDecks, rangeBytes);
+    Duration settling = Duration.ofSeconds(settlingSeconds);
+    Comparison comparison = new Comparison();
     try {
-      play(experiment, command.getOut());
+      for (Layout layout : layouts) {
+        play(
+            new Experiment(seed, layout, warehouses, isTied, rate, decks, settling, rangeBytes),
+            comparison,
+            command.getOut());
+      }
+      command.getOut().print(comparison.table());
+      command.getOut().flush();
       return 0;
     } catch (ExecutionException e) {
       command.getErr().println("massif simulate: " + e.getMessage());
@@ -102,13 +117,16 @@ public final class ScalingCommand implements AdditionalSimulation {
     }
   }
 
-  private void play(Experiment experiment, PrintWriter output)
+  private void play(Experiment experiment, Comparison comparison, PrintWriter output)
       throws ExecutionException, InterruptedException {
-    output.printf("TPC-C, layout %s, seed %s, warehouses a node: %s%n%n", layout, seed, warehouses);
+    output.printf(
+        "TPC-C, layout %s, seed %s, warehouses a node: %s, oracle.calls_max: %s%n%n",
+        experiment.layout(), seed, warehouses, experiment.oracleCallsMax());
     Measurement first = null;
     for (int nodes : sizes) {
       Measurement measured = ScalingRun.of(experiment, nodes);
       first = first == null ? measured : first;
+      comparison.add(experiment.layout(), measured, first);
       Report report = new Report(measured, first);
       output.println(report.summary());
       if (eachNode) {
@@ -122,13 +140,13 @@ public final class ScalingCommand implements AdditionalSimulation {
     if (sizes.stream().anyMatch(nodes -> nodes < NODES_MIN || nodes > NODES_MAX)) {
       return "--nodes takes sizes from " + NODES_MIN + " to " + NODES_MAX;
     }
-    if (warehouses < 1 || warehouses > Terminals.PER_NODE) {
-      return "--warehouses takes 1 to " + Terminals.PER_NODE;
+    if (warehouses < 1 || Terminals.PER_NODE % warehouses != 0) {
+      return "--warehouses takes 1, 2 or 4";
     }
     if (rangeMib < 1 || rangeMib > RANGE_MIB_MAX) {
       return "--range-mib takes 1 to " + RANGE_MIB_MAX;
     }
-    return rate < 1 || decks < 1 || settlingDecks < 0
+    return rate < 1 || decks < 1 || settlingSeconds < 0
         ? "--rate and --decks take 1 or more, --settle 0 or more"
         : null;
   }

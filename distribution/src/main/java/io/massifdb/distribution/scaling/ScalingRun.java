@@ -2,6 +2,7 @@ package io.massifdb.distribution.scaling;
 
 import io.massifdb.benchmarks.tpcc.Consistency;
 import io.massifdb.benchmarks.tpcc.Population;
+import io.massifdb.benchmarks.tpcc.Scale;
 import io.massifdb.simulation.MeteredCluster;
 import io.massifdb.simulation.NodeCounters;
 import java.net.SocketException;
@@ -19,15 +20,11 @@ import java.util.concurrent.ExecutionException;
 /// One experiment on one size of cluster: load, let the placement settle, count, and check the
 /// data.
 final class ScalingRun {
-  /// The allocator needs tens of seconds, which would take too long to simulate at the full rate.
-  /// So it settles at this part of the rate, with its thresholds lowered in proportion.
-  static final int SETTLING_PART = 50;
+  /// From this size on, the nodes' calls to the oracle exceed [Experiment#oracleCallsMax].
+  private static final int COMBINING_NODES = 6;
 
-  private static final List<String> THRESHOLDS =
-      List.of("allocator.load_threshold", "range.split_load");
-
-  private static final Duration POLL = Duration.ofSeconds(2);
-  private static final int POLLS_MAX = 300;
+  /// All nodes know of a new setting after this time.
+  private static final Duration SETTING_KNOWN = Duration.ofSeconds(2);
 
   /// Ranges fall asleep in this time.
   private static final Duration REST = Duration.ofSeconds(2);
@@ -40,15 +37,14 @@ final class ScalingRun {
   private final int nodes;
   private final Connection admin;
 
-  /// Loads the tables and waits until they lie where the layout wants them.
+  /// Loads the tables.
   ScalingRun(MeteredCluster cluster, Experiment experiment, int nodes)
-      throws SQLException, SocketException, InterruptedException {
+      throws SQLException, SocketException {
     this.cluster = cluster;
     this.experiment = experiment;
     this.nodes = nodes;
     this.admin = SimulatedSockets.connect(cluster, 0);
     Population.load(admin, experiment.scale(nodes), experiment.layout());
-    awaitPlacement();
   }
 
   /// @throws ExecutionException with the failure of a statement or of the check
@@ -58,22 +54,13 @@ final class ScalingRun {
     return cluster.run(() -> new ScalingRun(cluster, experiment, nodes).measure());
   }
 
-  private void awaitPlacement() throws SQLException, InterruptedException {
-    String query = "SELECT violation FROM massif_internal.massif_placement_violations";
-    for (int polls = 0; !rows(query).isEmpty(); polls++) {
-      if (polls == POLLS_MAX) {
-        throw new SQLException("ranges do not reach their nodes: " + rows(query));
-      }
-      cluster.sleep(POLL);
-    }
-  }
-
   Measurement measure()
       throws SQLException, SocketException, ExecutionException, InterruptedException {
-    Terminals terminals =
-        new Terminals(
-            cluster, nodes, experiment.scale(nodes), experiment.layout(), experiment.seed());
-    settle(terminals);
+    Scale scale = experiment.scale(nodes);
+    Terminals terminals = new Terminals(cluster, nodes, scale, experiment.seed());
+    Settling.Result settled =
+        new Settling(cluster, experiment, admin, terminals).run(scale.warehouses());
+    warmUp();
     long begun = cluster.nanos();
     List<NodeCounters> before = cluster.counters();
     Terminals.Done done = terminals.run(experiment.decks(), experiment.rate());
@@ -87,21 +74,25 @@ final class ScalingRun {
     if (!violations.isEmpty()) {
       throw new SQLException(String.join("; ", violations));
     }
-    return new Measurement(done, busy, idle, names);
+    return new Measurement(settled, done, busy, idle, names);
   }
 
-  private void settle(Terminals terminals)
-      throws SQLException, ExecutionException, InterruptedException {
+  /// Brings about what a longer run at the full rate would, which takes too long to simulate. Each
+  /// node learns where all warehouses are, and a large cluster combines its calls to the oracle.
+  private void warmUp() throws SQLException, SocketException, InterruptedException {
     try (Statement statement = admin.createStatement()) {
-      for (String setting : THRESHOLDS) {
-        long usual = Long.parseLong(rows("SHOW CLUSTER SETTING " + setting).getFirst().getFirst());
-        statement.execute("SET CLUSTER SETTING " + setting + " = " + usual / SETTLING_PART);
-      }
-      var _ = terminals.run(experiment.settlingDecks(), (double) experiment.rate() / SETTLING_PART);
-      for (String setting : THRESHOLDS) {
-        statement.execute("RESET CLUSTER SETTING " + setting);
+      statement.execute("SET CLUSTER SETTING oracle.calls_max = " + experiment.oracleCallsMax());
+      if (nodes >= COMBINING_NODES) {
+        statement.execute("SET CLUSTER SETTING oracle.combine_draws = 'on'");
       }
     }
+    for (int node = 0; node < nodes; node++) {
+      try (Connection connection = SimulatedSockets.connect(cluster, node);
+          Statement statement = connection.createStatement()) {
+        statement.execute("SELECT count(*) FROM tpcc_warehouse");
+      }
+    }
+    cluster.sleep(SETTING_KNOWN);
   }
 
   /// Names each range after the table in which it begins, unless it holds items.

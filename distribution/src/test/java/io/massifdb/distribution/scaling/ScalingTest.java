@@ -14,32 +14,40 @@ import io.massifdb.simulation.Simulate;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
 class ScalingTest {
   private static final int NODES = 4;
-  private static final Experiment COPIED = new Experiment(1, Layout.COPIED, 1, 100, 1, 0, 5 << 20);
+  private static final Experiment GROUPED =
+      new Experiment(1, Layout.GROUPED, 1, false, 100, 1, Duration.ofMinutes(2), 5 << 20);
 
   @Test
-  void pinnedWarehousesShareTheWorkAndCommitInOneRange() throws Exception {
-    MeteredCluster cluster = new MeteredCluster(COPIED.seed(), NODES, COPIED.rangeBytes());
+  void groupedWarehousesShareTheWorkAndCommitInOneRange() throws Exception {
+    MeteredCluster cluster = new MeteredCluster(GROUPED.seed(), NODES, GROUPED.rangeBytes());
     Measurement measured =
         cluster.run(() -> {
-          Measurement result = new ScalingRun(cluster, COPIED, NODES).measure();
+          Measurement result = new ScalingRun(cluster, GROUPED, NODES).measure();
           localTransactionsUseOneRange(cluster);
           return result;
         });
 
+    assertThat(measured.settled().isAtRest()).isTrue();
     assertThat(measured.transactions()).isEqualTo(NODES * 92);
     assertThat(measured.rate()).isBetween(90.0, 105.0);
     // 21 of 23 transactions write, and an eighth of those in two ranges.
     assertThat(measured.inAll(Count.PROPOSED)).isBetween(0.95, 1.4);
-    assertThat(measured.inAll(Count.APPLIED) / measured.inAll(Count.PROPOSED)).isBetween(2.9, 3.1);
+    // Commands that are under way when the last transaction ends are applied afterwards.
+    Window untilIdle = new Window(measured.busy().before(), measured.idle().before(), Duration.ZERO);
+    assertThat(inAll(untilIdle, Count.APPLIED) / inAll(untilIdle, Count.PROPOSED))
+        .isBetween(2.9, 3.1);
     assertThat(measured.busiest(Count.TIMESTAMPS)).isBetween(1.0, 2.0);
     assertThat(measured.busiest(Count.ORACLE_MESSAGES)).isBetween(1.0, 3.0);
     for (Count count : List.of(Count.REQUESTS, Count.STATEMENTS)) {
@@ -51,10 +59,14 @@ class ScalingTest {
         .containsPattern("\\| messages .* n\\d \\(oracle\\): ");
   }
 
+  private static double inAll(Window window, Count count) {
+    return IntStream.range(0, NODES).mapToLong(node -> count.of(window.of(node))).sum();
+  }
+
   /// A terminal that knows of only one warehouse makes no remote transactions.
   private static void localTransactionsUseOneRange(MeteredCluster cluster) throws Exception {
-    Connection connection = SimulatedSockets.connect(cluster, 0);
-    Layout.COPIED.enter(connection, 1);
+    int node = nodeOfFirstWarehouse(cluster);
+    Connection connection = SimulatedSockets.connect(cluster, node);
     Session session = new Session(connection);
     Terminal terminal = new Terminal(Scale.of(1, Experiment.SHRINK), 0, new SplittableRandom(1));
     List<NodeCounters> before = cluster.counters();
@@ -66,10 +78,28 @@ class ScalingTest {
       writers += session.run(transaction) && !reads ? 1 : 0;
     }
     NodeCounters home =
-        new Window(before, cluster.counters(), Duration.ofNanos(cluster.nanos() - begun)).of(0);
+        new Window(before, cluster.counters(), Duration.ofNanos(cluster.nanos() - begun)).of(node);
     // The node may also lead ranges of the system, which have a little work of their own.
     assertThat(home.requests().values().stream().filter(count -> count > 20)).hasSize(1);
     assertThat(home.proposed()).isBetween((long) writers, writers + 8L);
+  }
+
+  private static int nodeOfFirstWarehouse(MeteredCluster cluster) throws Exception {
+    try (Connection connection = SimulatedSockets.connect(cluster, 0);
+        Statement statement = connection.createStatement();
+        ResultSet found =
+            statement.executeQuery("SELECT node_id FROM massif_tenant_node('tpcc', '1')")) {
+      assertThat(found.next()).isTrue();
+      return found.getInt(1) - 1;
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void theBusiestOfNineNodesDoesLessThanHalfTheWorkOfOneInThree() throws Exception {
+    Measurement three = ScalingRun.of(GROUPED, 3);
+    Measurement nine = ScalingRun.of(GROUPED, 9);
+    assertThat(nine.busiest(Count.SUM) / three.busiest(Count.SUM)).isLessThanOrEqualTo(0.45);
   }
 
   @Test
