@@ -97,6 +97,17 @@ class TenantPlacementTest {
         .collect(Collectors.groupingBy(node -> node, Collectors.counting()));
   }
 
+  /// Followers move after the leases, two at a time.
+  private void awaitRest() {
+    PlacementCheck check = new PlacementCheck(world.cluster());
+    String layout = "";
+    for (int looks = 0; !layout.equals(check.layout()); looks++) {
+      assertThat(looks).as("looks before the placement rests").isLessThan(5);
+      layout = check.layout();
+      sleep(20);
+    }
+  }
+
   private void assertRestFor(int seconds) {
     PlacementCheck check = new PlacementCheck(world.cluster());
     String layout = check.layout();
@@ -127,7 +138,7 @@ class TenantPlacementTest {
           sleep(25);
           // The transactions are so small that the oracle weighs as much as a tenant.
           assertThat(tenantsByNode()).containsOnlyKeys("1", "2", "3", "4").containsEntry("4", 3L);
-          assertRestFor(20);
+          awaitRest();
 
           stopWork();
           assertThat(admin.query("SELECT sum(n) FROM credit").rows().getFirst().getFirst())

@@ -85,7 +85,8 @@ final class Settling {
         }
         statement.execute("SET CLUSTER SETTING " + setting + " = " + usual / PART);
       }
-      // The allocator weighs the oracle by this limit. Keeping to it would make each draw wait long.
+      // The allocator weighs the oracle by this limit. Keeping to it would make each draw wait
+      // long.
       statement.execute("SET CLUSTER SETTING oracle.combine_draws = 'off'");
       statement.execute(
           "SET CLUSTER SETTING oracle.calls_max = "

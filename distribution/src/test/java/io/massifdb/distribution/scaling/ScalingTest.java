@@ -45,7 +45,8 @@ class ScalingTest {
     // 21 of 23 transactions write, and an eighth of those in two ranges.
     assertThat(measured.inAll(Count.PROPOSED)).isBetween(0.95, 1.4);
     // Commands that are under way when the last transaction ends are applied afterwards.
-    Window untilIdle = new Window(measured.busy().before(), measured.idle().before(), Duration.ZERO);
+    Window untilIdle =
+        new Window(measured.busy().before(), measured.idle().before(), Duration.ZERO);
     assertThat(inAll(untilIdle, Count.APPLIED) / inAll(untilIdle, Count.PROPOSED))
         .isBetween(2.9, 3.1);
     assertThat(measured.busiest(Count.TIMESTAMPS)).isBetween(1.0, 2.0);
