@@ -33,8 +33,9 @@ public final class GroupKeys {
       id = id << 8 | (i < bytes.length ? bytes[i] & 0xFF : 0);
     }
     // The start of a range may end within the id, and then sorts before the id that was padded.
-    if (count > 1 && id < 1L << 8 * (count - 1)) {
-      return (1L << 8 * (count - 1) >>> TABLE_ID_BITS) - 1;
+    long leastOfLength = 1L << (8 * (count - 1));
+    if (id < leastOfLength) {
+      return (leastOfLength >>> TABLE_ID_BITS) - 1;
     }
     long group = id >>> TABLE_ID_BITS;
     return bytes.length <= count && key.compareTo(start(group)) < 0 ? group - 1 : group;

@@ -38,9 +38,11 @@ class GroupKeysTest {
       Key key = new Key(Arrays.copyOf(bytes, 1 + random.nextInt(bytes.length)));
       long group = GroupKeys.group(key);
       assertThat(
-          group == GroupKeys.NONE
-              ? !GroupKeys.ALL.contains(key)
-              : GroupKeys.span(group).contains(key)).as("%s", key).isTrue();
+              group == GroupKeys.NONE
+                  ? !GroupKeys.ALL.contains(key)
+                  : GroupKeys.span(group).contains(key))
+          .as("%s", key)
+          .isTrue();
     }
   }
 }
