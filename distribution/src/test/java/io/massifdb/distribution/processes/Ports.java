@@ -1,34 +1,28 @@
 package io.massifdb.distribution.processes;
 
+import io.massifdb.cluster.rpc.HostAndPort;
+import io.massifdb.server.embedded.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.util.concurrent.ThreadLocalRandom;
+import java.io.UncheckedIOException;
+import java.util.List;
 
-/// Free ports on loopback, below those that the kernel gives to outgoing connections.
+/// Free ports in a row. They come from a block that this process has claimed, so a test or a demo
+/// in another process does not pick them meanwhile.
 final class Ports {
-  /// `-Dmassif.firstPort` fixes where the search begins.
-  private static int next =
-      Integer.getInteger("massif.firstPort", ThreadLocalRandom.current().nextInt(20_000, 30_000));
-
   private Ports() {}
 
   /// The first of so many in a row.
-  static synchronized int reserve(int count) {
-    int first = next;
-    while (next < first + count) {
-      if (!isFree(next++)) {
-        first = next;
+  static int reserve(int count) {
+    try {
+      while (true) {
+        List<String> addresses = FreePorts.addresses(count);
+        int first = HostAndPort.parse(addresses.getFirst()).port();
+        if (HostAndPort.parse(addresses.getLast()).port() == first + count - 1) {
+          return first;
+        }
       }
-    }
-    return first;
-  }
-
-  private static boolean isFree(int port) {
-    try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-      return true;
-    } catch (IOException _) {
-      return false;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 }

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -84,7 +85,8 @@ public final class EmbeddedCluster implements AutoCloseable {
       ClusterFolder folder = new ClusterFolder(root);
       List<String> stored = storedAddresses(count, folder);
       lock = folder.lock();
-      List<String> join = rpcAddresses(count, rpcPort, stored, folder);
+      IntPredicate isWanted = portsFrom(sqlPort, count).or(portsFrom(httpPort, count));
+      List<String> join = rpcAddresses(count, rpcPort, isWanted, stored, folder);
       for (int i = 0; i < count; i++) {
         nodes.add(
             starter.apply(
@@ -143,6 +145,10 @@ public final class EmbeddedCluster implements AutoCloseable {
     return "127.0.0.1:" + (firstPort == 0 ? 0 : firstPort + node);
   }
 
+  private static IntPredicate portsFrom(int first, int count) {
+    return port -> first != 0 && port >= first && port < first + count;
+  }
+
   private static Path temporaryDirectory() {
     try {
       return Files.createTempDirectory("massif-");
@@ -165,12 +171,12 @@ public final class EmbeddedCluster implements AutoCloseable {
 
   /// The folder keeps the addresses for the next start, so a port that is taken must not get in.
   private static List<String> rpcAddresses(
-      int count, int firstPort, List<String> stored, ClusterFolder folder) {
+      int count, int firstPort, IntPredicate isWanted, List<String> stored, ClusterFolder folder) {
     if (firstPort == 0 && !stored.isEmpty()) {
       return stored;
     }
     try {
-      List<String> addresses = firstPort == 0 ? FreePorts.addresses(count) : new ArrayList<>();
+      List<String> addresses = firstPort == 0 ? FreePorts.addresses(count, isWanted) : new ArrayList<>();
       for (int i = addresses.size(); i < count; i++) {
         if (!FreePorts.isFree(firstPort + i)) {
           throw new IllegalStateException(

@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.IntPredicate;
 
 /// Finds free loopback ports below the ephemeral range. A port that the operating system chooses
 /// (0) could go to an outgoing connection a moment later, even one to that very port.
@@ -31,7 +32,12 @@ public final class FreePorts {
   /// Addresses of the form `127.0.0.1:PORT`; no two calls give the same one soon.
   ///
   /// @throws IOException when no port is free
-  public static synchronized List<String> addresses(int count) throws IOException {
+  public static List<String> addresses(int count) throws IOException {
+    return addresses(count, _ -> false);
+  }
+
+  /// @param isWanted true for the ports that are still free, but that the caller is about to use
+  static synchronized List<String> addresses(int count, IntPredicate isWanted) throws IOException {
     List<String> addresses = new ArrayList<>();
     for (int tried = 0; addresses.size() < count; tried++) {
       if (tried == COUNT) {
@@ -39,8 +45,9 @@ public final class FreePorts {
       }
       int port = FIRST + next;
       boolean beginsBlock = next % BLOCK == 0;
-      next = (next + (beginsBlock && !claim(port) ? BLOCK : 1)) % COUNT;
-      if (!beginsBlock && isFree(port)) {
+      boolean skipsBlock = beginsBlock && (isWanted.test(port) || !claim(port));
+      next = (next + (skipsBlock ? BLOCK : 1)) % COUNT;
+      if (!beginsBlock && !isWanted.test(port) && isFree(port)) {
         addresses.add("127.0.0.1:" + port);
       }
     }

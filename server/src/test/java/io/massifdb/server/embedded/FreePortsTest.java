@@ -48,6 +48,22 @@ class FreePortsTest {
   }
 
   @Test
+  void aClusterDoesNotTakeItsSqlAndHttpPortsForRpc() throws Exception {
+    int next = startOfANewBlock() + 2;
+    try (EmbeddedCluster cluster = EmbeddedCluster.start(1, next, next + 1, null)) {
+      assertThat(cluster.sqlPort(0)).isEqualTo(next);
+    }
+  }
+
+  @Test
+  void aBlockIsNotClaimedByAWantedPort() throws Exception {
+    int wanted = startOfANewBlock() + FreePorts.BLOCK;
+    assertThat(FreePorts.addresses(FreePorts.BLOCK, port -> port == wanted))
+        .extracting(FreePortsTest::port)
+        .noneMatch(port -> port >= wanted && port < wanted + FreePorts.BLOCK);
+  }
+
+  @Test
   void theBlockInUseIsClaimed() throws Exception {
     InetSocketAddress first =
         new InetSocketAddress(InetAddress.getLoopbackAddress(), startOfANewBlock());
