@@ -63,11 +63,33 @@ class LargeWritesTest {
     assertThatThrownBy(() -> database.run(rows.formatted("(g % 8999)::text")))
         .hasMessageContaining("u_pkey");
     database.run(rows.formatted("g::text"));
-    // The few rows that are each above all earlier ones come first.
-    assertThat(stepsBack()).isEqualTo(1);
+    assertThat(stepsBack()).isZero();
     database.run("DELETE FROM u");
     assertThat(stepsBack()).isZero();
     assertThat(database.data().size()).isZero();
+  }
+
+  @Test
+  void rowsOfTenantsThatTakeTurnsAreSorted() {
+    database.data().checkAtCommit();
+    for (int tenants : List.of(100, 10_000)) {
+      database.run("CREATE TABLE o%d (t int, id int, PRIMARY KEY (t, id))".formatted(tenants));
+      database.run(
+          "INSERT INTO o%d SELECT g %% %<d, g FROM generate_series(1, 20000) g".formatted(tenants));
+      assertThat(stepsBack()).as("%d tenants", tenants).isZero();
+    }
+    assertThat(database.data().size()).isEqualTo(40_000);
+  }
+
+  @Test
+  void aLateRowLeavesTheOthersOfAnOrderedLoadUnsorted() {
+    database.data().checkAtCommit();
+    database.setOperatorBytes(1 << 20);
+    database.run("CREATE TABLE o (id int PRIMARY KEY)");
+    database.run(
+        "INSERT INTO o SELECT CASE g WHEN 9000 THEN 0 ELSE g END FROM generate_series(1, 20000) g");
+    assertThat(List.of(database.spilledBytes(), (long) stepsBack())).containsExactly(0L, 1L);
+    assertThat(database.data().size()).isEqualTo(20_000);
   }
 
   @Test

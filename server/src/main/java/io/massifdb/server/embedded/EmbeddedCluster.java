@@ -176,7 +176,8 @@ public final class EmbeddedCluster implements AutoCloseable {
       return stored;
     }
     try {
-      List<String> addresses = firstPort == 0 ? FreePorts.addresses(count, isWanted) : new ArrayList<>();
+      List<String> addresses =
+          firstPort == 0 ? FreePorts.addresses(count, isWanted) : new ArrayList<>();
       for (int i = addresses.size(); i < count; i++) {
         if (!FreePorts.isFree(firstPort + i)) {
           throw new IllegalStateException(

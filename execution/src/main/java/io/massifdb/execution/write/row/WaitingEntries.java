@@ -1,5 +1,6 @@
 package io.massifdb.execution.write.row;
 
+import static java.util.Comparator.comparingLong;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.layout.IndexLayout;
@@ -15,7 +16,9 @@ import io.massifdb.kvapi.KeyValue;
 import io.massifdb.txnlayer.ConditionFailedException;
 import io.massifdb.txnlayer.HeldWrites;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,6 +44,9 @@ public final class WaitingEntries implements HeldWrites, AutoCloseable {
   private static final int KEY_OVERHEAD_BYTES = 64;
   private static final long INSERT_BYTES_MAX = 1 << 20;
 
+  /// Rows must ascend for so many bytes before their order counts as the order of the load.
+  private static final long LEADING_BYTES_MAX = 4 << 20;
+
   private final DataAccess data;
 
   /// Whether the inserted keys are checked only because [#release] waits for that.
@@ -48,6 +54,7 @@ public final class WaitingEntries implements HeldWrites, AutoCloseable {
 
   private final Workspace workspace;
   private final boolean takesUniqueKeys;
+  private final long leadingBytesMax;
   private final EntrySorter writes;
 
   /// The entries whose keys must be free.
@@ -56,6 +63,7 @@ public final class WaitingEntries implements HeldWrites, AutoCloseable {
   private final Map<Long, Target> targets = new TreeMap<>();
   private final Set<Key> firstKeys = new HashSet<>();
   private long firstKeysBytes;
+  private long leadingBytes;
   private boolean released;
   private @Nullable RuntimeException failure;
 
@@ -69,9 +77,21 @@ public final class WaitingEntries implements HeldWrites, AutoCloseable {
     WAIT_WITH_CHECKS
   }
 
+  private enum RowOrder {
+    UNKNOWN,
+    ASCENDING,
+    MIXED
+  }
+
   private static final class Target {
     final TableLayout table;
     Key highestRow = Key.MIN;
+    RowOrder order = RowOrder.UNKNOWN;
+
+    /// The first rows, which ascend and wait while the order is unknown.
+    List<KeyValue> leading = new ArrayList<>();
+
+    long leadingBytes;
 
     Target(TableLayout table) {
       this.table = table;
@@ -84,6 +104,7 @@ public final class WaitingEntries implements HeldWrites, AutoCloseable {
     this.workspace = workspace;
     this.takesUniqueKeys = uniqueKeys != UniqueKeys.AT_ONCE;
     long bytes = Math.min(SORT_BYTES_MAX, workspace.memory().operatorBytes() / 4);
+    this.leadingBytesMax = Math.min(LEADING_BYTES_MAX, bytes);
     this.writes = new EntrySorter(workspace.memory(), bytes, workspace.spill());
     this.inserts = new EntrySorter(workspace.memory(), bytes, workspace.spill());
   }
@@ -129,13 +150,60 @@ public final class WaitingEntries implements HeldWrites, AutoCloseable {
         throw duplicate(key);
       }
     }
-    if (index.primary() && key.compareTo(target.highestRow) > 0) {
-      // Most loads bring their rows in order, and sorting would only copy them.
-      target.highestRow = key;
-      data.insert(List.of(entry), this::duplicate);
+    if (index.primary() && target.order != RowOrder.MIXED) {
+      insertRow(target, entry);
     } else {
       inserts.add(key, entry.value());
     }
+  }
+
+  /// Most loads bring their rows in order, and sorting would only copy them. But in a mixed load
+  /// the few rows that ascend lie far apart. Written early, they would form a run of intents across
+  /// the table, and all other rows would become single intents inside it.
+  private void insertRow(Target target, KeyValue row) {
+    if (row.key().compareTo(target.highestRow) <= 0) {
+      if (target.order == RowOrder.UNKNOWN) {
+        settle(target, RowOrder.MIXED);
+      }
+      inserts.add(row.key(), row.value());
+      return;
+    }
+    target.highestRow = row.key();
+    if (target.order == RowOrder.ASCENDING) {
+      data.insert(List.of(row), this::duplicate);
+      return;
+    }
+    long bytes = KEY_OVERHEAD_BYTES + bytesOf(row);
+    target.leading.add(row);
+    target.leadingBytes += bytes;
+    leadingBytes += bytes;
+    if (leadingBytes >= leadingBytesMax) {
+      settle(
+          Collections.max(targets.values(), comparingLong(it -> it.leadingBytes)),
+          RowOrder.ASCENDING);
+    }
+  }
+
+  private void settle(Target target, RowOrder order) {
+    Iterator<KeyValue> rows = target.leading.iterator();
+    target.order = order;
+    target.leading = List.of();
+    leadingBytes -= target.leadingBytes;
+    target.leadingBytes = 0;
+    if (order == RowOrder.MIXED) {
+      rows.forEachRemaining(row -> inserts.add(row.key(), row.value()));
+    } else {
+      forEachGroup(() -> rows.hasNext() ? rows.next() : null, this::insertGroup);
+    }
+  }
+
+  private void insertGroup(List<KeyValue> entries) {
+    data.insert(entries, this::duplicate);
+  }
+
+  private static long bytesOf(KeyValue entry) {
+    byte[] value = entry.value();
+    return entry.key().length() + (value == null ? 0L : value.length);
   }
 
   private SqlException duplicate(Key key) {
@@ -176,8 +244,12 @@ public final class WaitingEntries implements HeldWrites, AutoCloseable {
   @Override
   public void release() {
     try {
-      forEachGroup(inserts, entries -> data.insert(entries, this::duplicate));
-      forEachGroup(writes, entries -> entries.forEach(it -> data.writeEntry(it.key(), it.value())));
+      for (Target target : targets.values()) {
+        settle(target, RowOrder.ASCENDING);
+      }
+      forEachGroup(inserts.cursor(), this::insertGroup);
+      forEachGroup(
+          writes.cursor(), entries -> entries.forEach(it -> data.writeEntry(it.key(), it.value())));
       if (awaitsChecks) {
         data.awaitChecks();
       }
@@ -188,15 +260,13 @@ public final class WaitingEntries implements HeldWrites, AutoCloseable {
     }
   }
 
-  private void forEachGroup(EntrySorter sorter, Consumer<List<KeyValue>> action) {
-    Supplier<@Nullable KeyValue> sorted = sorter.cursor();
+  private void forEachGroup(Supplier<@Nullable KeyValue> sorted, Consumer<List<KeyValue>> action) {
     for (KeyValue entry = sorted.get(); entry != null; ) {
       workspace.evaluation().checkCancelled();
       List<KeyValue> group = new ArrayList<>();
       long bytes = 0;
       while (entry != null && group.size() < Batch.CAPACITY && bytes < INSERT_BYTES_MAX) {
-        byte[] value = entry.value();
-        bytes += entry.key().length() + (value == null ? 0L : value.length);
+        bytes += bytesOf(entry);
         group.add(entry);
         entry = sorted.get();
       }
