@@ -178,7 +178,7 @@ public final class OperatorFactory implements OperatorBuilder {
       case KeyLookup lookup -> new KeyLookupOperator(lookup, input(lookup), context.data(), scope);
       case PhysicalPlan.LockRows lock -> lockRows(lock);
       case PhysicalPlan.Append append ->
-          readsAhead(append) ? partitionsAhead(append) : partitions(append);
+          readsAhead(append) ? partitionsAhead(append) : partitions(append, all -> all);
       case PhysicalPlan.PartitionedWrite write -> partitionedWrite(write);
       case SystemTableScan scan -> new SystemTableOperator(scan, context, scope);
       case FunctionScan scan -> new FunctionScanOperator(scan, scope);
@@ -239,9 +239,9 @@ public final class OperatorFactory implements OperatorBuilder {
     return IncrementalOperator.of(plan, create(plan.input()), operation, evaluation);
   }
 
-  private Operator partitions(PhysicalPlan.Append plan) {
-    return appended(
-        plan, new ChosenPartitions(plan, this::partition, evaluation), plan.mergeKeys());
+  private Operator partitions(PhysicalPlan.Append plan, UnaryOperator<List<Operator>> edit) {
+    ChosenPartitions chosen = new ChosenPartitions(plan, this::partition, evaluation);
+    return appended(plan, () -> edit.apply(chosen.get()), plan.mergeKeys());
   }
 
   private boolean readsAhead(PhysicalPlan.Append plan) {
@@ -257,10 +257,11 @@ public final class OperatorFactory implements OperatorBuilder {
     OperatorFactory original = nested(context.withProfile(null), evaluation);
     return new PartitionsAheadOperator(
         plan,
-        nested(context.withData(data), evaluation).partitions(plan),
+        edit -> nested(context.withData(data), evaluation).partitions(plan, edit),
         data,
         evaluation,
-        (trialData, trialScope) -> original.forTrial(plan, trialData, trialScope));
+        (trialData, trialScope, edit) ->
+            original.forTrial(trialData, trialScope).partitions(plan, edit));
   }
 
   private Operator appended(
@@ -313,15 +314,15 @@ public final class OperatorFactory implements OperatorBuilder {
         inner.create(plan.right()),
         outer,
         data,
-        (trialData, trialScope) -> original.forTrial(plan.right(), trialData, trialScope),
+        (trialData, trialScope) -> original.forTrial(trialData, trialScope).create(plan.right()),
         context);
   }
 
-  private Operator forTrial(PhysicalPlan plan, DataAccess data, ScopedEvaluation scope) {
+  private OperatorFactory forTrial(DataAccess data, ScopedEvaluation scope) {
     OperatorFactory trial = nested(context.withData(data), scope);
     trial.foreignCtes.addAll(ctes.values());
     trial.read = new HashSet<>();
-    return trial.create(plan);
+    return trial;
   }
 
   /// Returns a factory for a subquery, which can read the CTEs and recursions in scope.

@@ -20,6 +20,7 @@ class RegionRoundTripsTest {
           "CREATE TABLE plain (id int PRIMARY KEY, v int)",
           "CREATE TABLE child (id int PRIMARY KEY, p int REFERENCES t, q int REFERENCES plain)",
           "CREATE TABLE numbered (id serial PRIMARY KEY, v int)",
+          "CREATE TABLE keyless (v int)",
           "CREATE TABLE halves (id int PRIMARY KEY, v int)",
           "INSERT INTO t SELECT i, 'n' || i, i, i FROM generate_series(1, 500) i",
           "INSERT INTO plain SELECT i, 0 FROM generate_series(1, 500) i",
@@ -74,7 +75,10 @@ class RegionRoundTripsTest {
           new Kind(w -> w.reads(1), "SELECT v FROM t WHERE k = #"),
           new Kind(w -> w.reads(1), "SELECT v FROM t WHERE id BETWEEN # AND 500"),
           new Kind(w -> w.reads(1), "SELECT count(*) FROM plain"),
-          new Kind(w -> w.reads(2), "SELECT sum(v) FROM halves"),
+          // Reads of several ranges leave together, so they need one snapshot beforehand.
+          new Kind(w -> w.toOracle + w.toLease, "SELECT sum(v) FROM halves"),
+          new Kind(w -> w.toOracle + w.toLease, "SELECT * FROM halves"),
+          new Kind(w -> w.reads(1), "SELECT v FROM halves LIMIT 5"),
           new Kind(w -> w.toOracle + w.toLease, "SELECT v FROM halves WHERE id IN (-#, #)"),
           new Kind(w -> w.reads(2), "SELECT v FROM child c JOIN t ON t.id = p WHERE c.id = #"),
           new Kind(w -> w.reads(1), "SELECT v FROM parts WHERE id = #"),
@@ -82,9 +86,13 @@ class RegionRoundTripsTest {
           new Kind(w -> w.toOracle + w.toLease, "SELECT sum(v) FROM parts"),
           new Kind(w -> w.toOracle + w.toLease, "SELECT v FROM parts ORDER BY id LIMIT 5"),
           new Kind(w -> w.toOracle + 2 * w.toLease, "SELECT v FROM parts WHERE k = #"),
+          // The first partition may fill a limit. If it does not, the others are read together.
+          new Kind(w -> w.reads(1), "SELECT v FROM parts LIMIT 5"),
+          new Kind(w -> w.reads(2), "SELECT id FROM parts WHERE v = -# LIMIT 1"),
           new Kind(w -> w.commitAfter(0), INCREMENT),
           new Kind(w -> w.commitAfter(0), "INSERT INTO plain VALUES (-#, 0)"),
           new Kind(w -> w.commitAfter(0), "INSERT INTO t VALUES (-#, 'm#', -#, 0)"),
+          new Kind(w -> w.commitAfter(0), "INSERT INTO keyless VALUES (#)"),
           new Kind(w -> w.commitAfter(0), "DELETE FROM halves WHERE id = #"),
           new Kind(w -> w.commitAfter(1), "UPDATE t SET k = -k WHERE id = #"),
           // Only the row shows whether a unique key changes, which needs a stronger lock.

@@ -23,6 +23,8 @@ class RegionsTest {
           "INSERT INTO accounts SELECT generate_series(1, 200), 0",
           "ALTER TABLE accounts SPLIT AT VALUES (101)");
 
+  private static final int HELD_ROUND_TRIPS = 3;
+
   private ThreeRegions regions = new ThreeRegions(Duration.ofMillis(30));
   private boolean over;
   private int running;
@@ -35,9 +37,16 @@ class RegionsTest {
           aSpareIdIsNeverTheSnapshot();
           aPointWriteSurvivesANewLease();
           aHotRowTakesOneWriteInEachRoundTrip();
+          aStatementThatHasWaitedGetsTheNewRowWithItsLock();
+          aWaiterDoesNotTakeAnotherRowForItsOwn();
           partitionsThatAreReadTogetherShowOwnWrites();
+          aLimitGetsItsRowsFromAnyPartition();
           readsOfThePastKeepTheirMeaning();
           anIdleRangeStaysReadableInTheRegion();
+          noProgramCanCompareIdsWithASnapshot();
+          // The gateway is then nearer to the oracle than the range, and draws its own snapshots.
+          regions.placeLeases("TABLE accounts", "b");
+          aWaiterBesideTheOracleSeesTheHoldersWrite();
         });
   }
 
@@ -82,6 +91,43 @@ class RegionsTest {
         .isBetween(0.9, 1.0);
   }
 
+  private void aStatementThatHasWaitedGetsTheNewRowWithItsLock() {
+    for (String level : List.of("READ COMMITTED", "REPEATABLE READ")) {
+      SimulatedClient far = regions.connect("c");
+      int before = Integer.parseInt(balance(far, "WHERE id = 70"));
+      far.query("BEGIN ISOLATION LEVEL " + level);
+      commitSoon("UPDATE accounts SET balance = balance + 1 WHERE id IN (70, 71)");
+      double roundTrips =
+          regions.roundTripsOf(
+              () -> far.query("UPDATE accounts SET balance = balance + 10 WHERE id = 70"));
+      // The holder's commit takes one round trip, and the answer half of one.
+      assertThat(roundTrips - HELD_ROUND_TRIPS).as(level).isBetween(1.4, 1.8);
+      far.query("COMMIT");
+      assertThat(Integer.parseInt(balance(far, "WHERE id = 70"))).isEqualTo(before + 11);
+    }
+  }
+
+  private void aWaiterDoesNotTakeAnotherRowForItsOwn() {
+    SimulatedClient far = regions.connect("c");
+    far.query("BEGIN ISOLATION LEVEL READ COMMITTED");
+    commitSoon("DELETE FROM accounts WHERE id = 72; INSERT INTO accounts VALUES (72, 5)");
+    far.query("UPDATE accounts SET balance = balance + 10 WHERE id = 72");
+    far.query("COMMIT");
+    assertThat(balance(far, "WHERE id = 72")).isEqualTo("5");
+  }
+
+  /// Runs the statements in `a`, and holds their locks for [#HELD_ROUND_TRIPS].
+  private void commitSoon(String statements) {
+    SimulatedClient holder = regions.connect("a");
+    holder.query("BEGIN; " + statements);
+    regions.world.spawn(
+        "holder",
+        () -> {
+          regions.world.sleep(regions.roundTrip.multipliedBy(HELD_ROUND_TRIPS));
+          holder.query("COMMIT");
+        });
+  }
+
   private void partitionsThatAreReadTogetherShowOwnWrites() {
     SimulatedClient far = regions.connect("c");
     far.query(
@@ -103,6 +149,21 @@ class RegionsTest {
             SqlException.class, e -> assertThat(e.state().code()).isEqualTo("40001"));
   }
 
+  private void aLimitGetsItsRowsFromAnyPartition() {
+    SimulatedClient far = regions.connect("c");
+    far.query("CREATE TABLE tens (id int PRIMARY KEY, v int) PARTITION BY RANGE (id)");
+    for (int i = 0; i < 40; i += 10) {
+      far.query(
+          "CREATE TABLE from%d PARTITION OF tens FOR VALUES FROM (%d) TO (%d)"
+              .formatted(i, i, i + 10));
+    }
+    far.query("INSERT INTO tens VALUES (1, 1), (11, 0), (21, 1), (22, 1), (31, 1), (32, 2)");
+    String ids = "SELECT string_agg(id::text, ' ') FROM (SELECT id FROM tens WHERE ";
+    assertThat(List.of("v = 1 LIMIT 1", "v = 1 LIMIT 2", "v = 1 LIMIT 9", "v = 2 LIMIT 1"))
+        .map(it -> far.query(ids + it + ") found").rows().getFirst().getFirst())
+        .containsExactly("1", "1 21", "1 21 22 31", "32");
+  }
+
   private void readsOfThePastKeepTheirMeaning() {
     SimulatedClient far = regions.connect("c");
     far.query("UPDATE accounts SET balance = 1 WHERE id = 60");
@@ -117,6 +178,28 @@ class RegionsTest {
     regions.world.sleep(Duration.ofSeconds(2));
     assertThat(balance(far, "AS OF SYSTEM TIME '-2s' WHERE id = 60")).isEqualTo("2");
     assertThat(balance(far, "AS OF SYSTEM TIME '-2.2s' WHERE id = 60")).isEqualTo("1");
+  }
+
+  /// An outbox poller would skip the rows of a transaction whose spare id is below its horizon.
+  private void noProgramCanCompareIdsWithASnapshot() {
+    SimulatedClient far = regions.connect("c");
+    for (String function : List.of("txid_current_snapshot", "pg_current_snapshot")) {
+      assertThatThrownBy(() -> far.query("SELECT " + function + "()"))
+          .isInstanceOf(SqlException.class)
+          .hasMessageContaining(function);
+    }
+  }
+
+  private void aWaiterBesideTheOracleSeesTheHoldersWrite() {
+    SimulatedClient client = regions.connect("a");
+    for (String level : List.of("READ COMMITTED", "REPEATABLE READ")) {
+      int before = Integer.parseInt(balance(client, "WHERE id = 80"));
+      client.query("BEGIN ISOLATION LEVEL " + level);
+      commitSoon("UPDATE accounts SET balance = balance + 1 WHERE id = 80");
+      client.query("UPDATE accounts SET balance = balance + 10 WHERE id = 80");
+      client.query("COMMIT");
+      assertThat(Integer.parseInt(balance(client, "WHERE id = 80"))).isEqualTo(before + 11);
+    }
   }
 
   /// The first reads go to the leaseholder, which is quicker than to wait until it has closed.

@@ -193,6 +193,11 @@ public interface DataAccess {
   /// Writes the value, overwriting any existing one.
   void put(Key key, byte[] value);
 
+  /// Writes a new row under a hidden key, which no other row can have.
+  default void putNumbered(Key key, byte[] value) {
+    put(key, value);
+  }
+
   /// Writes entries whose keys must not exist. A key is free after this transaction or this
   /// statement has deleted it, and taken after either has inserted it. An implicit transaction may
   /// defer the check to its commit, whose failure [DuplicateKeys#error] describes.

@@ -280,6 +280,16 @@ public record TransactionAccess(
     transaction.put(key, value, transaction.readTimestamp());
   }
 
+  /// The row relies on no read. Without a snapshot, a distant range can draw the commit's.
+  @Override
+  public void putNumbered(Key key, byte[] value) {
+    if (checksAtCommit && transaction.hasDistantNodes()) {
+      transaction.put(key, value, null);
+    } else {
+      put(key, value);
+    }
+  }
+
   @Override
   public @Nullable Key insert(List<KeyValue> entries) {
     if (!checksAtCommit) {

@@ -86,6 +86,9 @@ public enum PlantedBug {
   COMBINED_EVICTION_LOST(
       "a node ignores the evictions that come through its combiner",
       without("txnlayer.oracle.OracleClient", "allocatePatiently", "learn", false)),
+  SPARE_ID_AS_SNAPSHOT(
+      "a distant gateway's transaction reads and writes at its spare id",
+      no("kvapi.TransactionHeader", "needsSnapshot")),
   NO_LOW_WATER_MARK(
       "a new leaseholder knows nothing of the reads before it",
       no("rangestore.lease.LeaseStateKeeper", "lowWaterMark")),
@@ -400,6 +403,9 @@ public enum PlantedBug {
   BEGUN_PAST_EVICTION(
       "a range begins a transaction for an evicted gateway",
       without("rangestore.replica.Replica", "begin", "concern", false)),
+  SNAPSHOT_PAST_EVICTION(
+      "a range draws a snapshot for an evicted gateway's transaction",
+      without("rangestore.replica.SnapshotDraw", "execute", "forbid", false)),
   ADVISORY_LOCK_EVICTED(
       "an eviction frees a gateway's advisory locks",
       without("ddl.lock.Gateways$Sighting", "mayHold", "isAdvisory", false)),
@@ -792,6 +798,9 @@ public enum PlantedBug {
       case PUSHED_PAST_EVICTION -> evicted + "noFormOfCommitIsPushedPastTheEviction";
       case BEGUN_PAST_EVICTION ->
           evicted + "theGatewayDrawsItsOwnBeginsUntilItsOldLeaseWouldHaveExpired";
+      case SNAPSHOT_PAST_EVICTION -> evicted + "aRangeDrawsNoSnapshotForAnIdFromBeforeTheEviction";
+      case SPARE_ID_AS_SNAPSHOT ->
+          "simulation.RegionsTest#distantClientsSeeWhatWasAcknowledgedAndWaitNoLongerThanTheyMust";
       case TRUSTED_RECORD_ABORTED ->
           evicted + "anUnreachableGatewayKeepsItsIntentsWhileItMayRelyOnAHeartbeat";
       case OLD_DEFINITION_USED ->

@@ -115,11 +115,14 @@ final class PointReads {
   List<@Nullable KeyValue> lockNewest(
       List<Key> keys, LockStrength lock, WaitPolicy waitPolicy, boolean searched) {
     Spec spec = conditional(lock, waitPolicy, false, LockCondition.IF_SAME_ROW);
+    boolean opensSnapshot = opensSnapshot(keys);
     byte[] @Nullable [] values = new byte[keys.size()] @Nullable [];
     List<Integer> open = fillKnown(keys, values, state.statementStart, spec);
     departures.clear();
     List<Integer> outdated =
-        open.isEmpty() ? open : round(keys, open, values, state.statementStart, spec, true);
+        open.isEmpty()
+            ? open
+            : round(keys, open, values, state.statementStart, spec, true, opensSnapshot);
     if (outdated.isEmpty()) {
       return KeyValue.ofPresent(keys, Arrays.asList(values));
     }
@@ -158,7 +161,7 @@ final class PointReads {
     for (boolean first = true; !open.isEmpty(); first = false) {
       state.readingAt(
           first ? state.snapshot() : state.allocateTimestamp(),
-          () -> open.retainAll(round(keys, open, values, Integer.MAX_VALUE, spec, true)));
+          () -> open.retainAll(round(keys, open, values, Integer.MAX_VALUE, spec, true, false)));
     }
     return Arrays.asList(values);
   }
@@ -167,6 +170,7 @@ final class PointReads {
     LockStrength lock = spec.lock();
     boolean check = spec.check();
     int position = check ? Integer.MAX_VALUE : state.statementStart;
+    boolean opensSnapshot = opensSnapshot(keys);
     byte[] @Nullable [] values = new byte[keys.size()] @Nullable [];
     List<Integer> open = fillKnown(keys, values, position, spec);
     if (speculative.areAllowed() && spec.isPlain() && readSpeculatively(keys, open, values, spec)) {
@@ -175,7 +179,15 @@ final class PointReads {
     while (!open.isEmpty()) {
       // Below SERIALIZABLE nothing is refreshed, so all keys are read again at the new timestamp.
       open =
-          round(keys, open, values, position, spec, state.isolation == IsolationLevel.SERIALIZABLE);
+          round(
+              keys,
+              open,
+              values,
+              position,
+              spec,
+              state.isolation == IsolationLevel.SERIALIZABLE,
+              opensSnapshot);
+      opensSnapshot = false;
       if (!open.isEmpty()) {
 
         mover.move(spec.keepsValues() ? open.stream().map(keys::get).toList() : List.of(), lock);
@@ -186,6 +198,10 @@ final class PointReads {
       }
     }
     return Arrays.asList(values);
+  }
+
+  private boolean opensSnapshot(List<Key> keys) {
+    return keys.size() == 1 && state.needsSnapshot();
   }
 
   /// Fills in the values that the gateway knows, and returns the indexes of the keys to fetch.
@@ -353,7 +369,7 @@ final class PointReads {
   byte @Nullable [] getIgnoringBuffer(Key key) {
     byte[] @Nullable [] value = new byte[1] @Nullable [];
     Spec spec = new Spec(LockStrength.NONE, WaitPolicy.WAIT, true, false);
-    round(List.of(key), List.of(0), value, Integer.MIN_VALUE, spec, true);
+    round(List.of(key), List.of(0), value, Integer.MIN_VALUE, spec, true, false);
     return value[0];
   }
 
@@ -399,9 +415,16 @@ final class PointReads {
 
     /// Whether the lock keeps others from changing the row, or from inserting it.
     boolean keepsValues() {
-      return lock != LockStrength.NONE
-          && lock != LockStrength.KEY_SHARED
-          && condition == LockCondition.ALWAYS;
+      return stopsUpdates() && condition == LockCondition.ALWAYS;
+    }
+
+    /// Whether the lock keeps others from changing a row that has stayed at its key.
+    boolean keepsSameRow() {
+      return stopsUpdates() && condition == LockCondition.IF_SAME_ROW;
+    }
+
+    private boolean stopsUpdates() {
+      return lock != LockStrength.NONE && lock != LockStrength.KEY_SHARED;
     }
 
     boolean isPlain() {
@@ -423,13 +446,15 @@ final class PointReads {
   /// timestamp.
   ///
   /// @param keepsRest whether the other keys' results stay valid in that case
+  /// @param opensSnapshot see [SnapshotMover#offerMove]
   private List<Integer> round(
       List<Key> keys,
       List<Integer> open,
       byte[] @Nullable [] values,
       int position,
       Spec spec,
-      boolean keepsRest) {
+      boolean keepsRest,
+      boolean opensSnapshot) {
     List<Request> requests = new ArrayList<>(open.size());
     for (int i : open) {
       requests.add(new Request.Get(keys.get(i), spec.lock(), spec.waitPolicy(), spec.condition()));
@@ -438,7 +463,8 @@ final class PointReads {
       // Other transactions may meet the first lock while this round still waits for the next.
       requests.forEach(request -> state.watcher.locks(request.span()));
     }
-    List<RoutedAnswer> answers = ask(requests, position < 0 ? Integer.MAX_VALUE : position, spec);
+    List<RoutedAnswer> answers =
+        ask(requests, position < 0 ? Integer.MAX_VALUE : position, spec, opensSnapshot);
     state.writeThrough.requireAlive();
     List<Integer> again = new ArrayList<>();
     List<RoutedAnswer> read = new ArrayList<>();
@@ -495,7 +521,8 @@ final class PointReads {
     state.found.add(key);
   }
 
-  private List<RoutedAnswer> ask(List<Request> requests, int position, Spec spec) {
+  private List<RoutedAnswer> ask(
+      List<Request> requests, int position, Spec spec, boolean opensSnapshot) {
 
     List<RoutedAnswer> fetched = state.ahead.answer(requests, position);
     if (fetched != null && gets.accept(fetched, state.ahead.since())) {
@@ -511,11 +538,13 @@ final class PointReads {
       }
     }
     TransactionHeader header = offered != null ? offered : state.header(position);
-    if (requests.size() != 1 || !spec.keepsValues() || spec.waitPolicy() != WaitPolicy.WAIT) {
+    boolean staysLocked = spec.keepsValues() || (opensSnapshot && spec.keepsSameRow());
+    if (requests.size() != 1 || !staysLocked || spec.waitPolicy() != WaitPolicy.WAIT) {
       return gets.send(header, requests);
     }
     List<RoutedAnswer> answers =
-        gets.send(mover.offerMove(header, requests.getFirst().span().start()), requests);
+        gets.send(
+            mover.offerMove(header, requests.getFirst().span().start(), opensSnapshot), requests);
     Timestamp movedTo = answers.getFirst().movedTo();
     if (movedTo != null) {
       mover.movedByRange(movedTo);

@@ -26,6 +26,7 @@ import io.massifdb.txnlayer.prefetch.RangePrefetcher;
 import io.massifdb.txnlayer.prefetch.ScanPart;
 import io.massifdb.txnlayer.routing.Cancellation;
 import io.massifdb.txnlayer.routing.RangeLocation;
+import io.massifdb.txnlayer.routing.RangeSender;
 import io.massifdb.txnlayer.routing.RoutingUnavailableException;
 import io.massifdb.txnlayer.routing.SendOutcome;
 import java.util.ArrayDeque;
@@ -209,6 +210,10 @@ final class RangeScanCursor implements ScanCursor {
     if (spec.lock().isExclusive()) {
       state.writeThrough.limitLocks();
     }
+    if (todo.equals(spec.spans()) && beginsWithDistantRanges(todo.hull())) {
+      rangesAhead.expectLittle();
+      readAhead(todo.hull());
+    }
     TransactionHeader offered =
         state.draws.areDue() && todo.equals(spec.spans())
             ? state.draws.offer(firstPart(todo, state.deadline()).hull(), position)
@@ -391,6 +396,21 @@ final class RangeScanCursor implements ScanCursor {
         && pageRows == 0
         && spec.lock() == LockStrength.NONE
         && (position == 0 || (state.buffer.isEmpty() && !state.writeThrough.hasBegun()));
+  }
+
+  /// Whether the scan would wait for two distant ranges in turn. It then reads ahead from its
+  /// start, which saves at least as much as the gateway's own call for the snapshot costs.
+  private boolean beginsWithDistantRanges(KeySpan all) {
+    RangeSender sender = state.gateway.sender();
+    if (!mayReadAhead()
+        || (speculation != null && speculation.locks())
+        || sender.leaseholderDistanceNanos(all.start()) < RangeSender.DISTANT_NANOS) {
+      return false;
+    }
+    RangeLocation first = sender.cache().find(all.start());
+    Key second = first == null ? all.end() : first.descriptor().span().end();
+    return second.compareTo(all.end()) < 0
+        && sender.leaseholderDistanceNanos(second) >= RangeSender.DISTANT_NANOS;
   }
 
   private void readAhead(KeySpan todo) {

@@ -13,6 +13,7 @@ import io.massifdb.txnlayer.TransactionException.Origin;
 import io.massifdb.txnlayer.TransactionRetryException;
 import io.massifdb.txnlayer.footprint.ReadSpans;
 import io.massifdb.txnlayer.routing.RangeLocation;
+import io.massifdb.txnlayer.routing.RangeSender;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -82,8 +83,16 @@ final class SnapshotMover {
 
   /// Returns the header for a locking read of the key. If the key's range can validate all earlier
   /// reads by itself, the header allows it to advance the read timestamp.
-  TransactionHeader offerMove(TransactionHeader header, Key key) {
-    if (!hasFewReadSpans() || state.buffer.visible(key, Integer.MAX_VALUE) != null) {
+  ///
+  /// @param opensSnapshot whether nothing but this read has used the read timestamp
+  TransactionHeader offerMove(TransactionHeader header, Key key, boolean opensSnapshot) {
+    if (state.buffer.visible(key, Integer.MAX_VALUE) != null) {
+      return header;
+    }
+    if (opensSnapshot && mayBeginLater(key)) {
+      return header.withEarlierReads(List.of());
+    }
+    if (!hasFewReadSpans()) {
       return header;
     }
     RangeLocation range = state.gateway.sender().cache().find(key);
@@ -99,6 +108,17 @@ final class SnapshotMover {
     return header.withEarlierReads(spans);
   }
 
+  /// Below SERIALIZABLE, a statement whose first read waits for a distant row may take its snapshot
+  /// after the wait, as if it had begun then. The guards of earlier statements keep their
+  /// timestamps.
+  private boolean mayBeginLater(Key key) {
+    return (state.isolation == IsolationLevel.READ_COMMITTED
+            || (state.isolation == IsolationLevel.REPEATABLE_READ && !state.hasRead))
+        && !state.readsPresent
+        && !state.writeThrough.hasBegun()
+        && state.gateway.sender().leaseholderDistanceNanos(key) >= RangeSender.DISTANT_NANOS;
+  }
+
   private boolean hasFewReadSpans() {
     return state.isolation == IsolationLevel.SERIALIZABLE
         && !state.readOnly
@@ -112,9 +132,11 @@ final class SnapshotMover {
 
   /// Adopts the timestamp at which the range has validated the reads of [#offerMove].
   void movedByRange(Timestamp fresh) {
-    state.reads.allValidAt(fresh);
-    state.guards.allValidAt(fresh);
-    state.lockedRows.moveTo(fresh);
+    if (state.isolation == IsolationLevel.SERIALIZABLE) {
+      state.reads.allValidAt(fresh);
+      state.guards.allValidAt(fresh);
+      state.lockedRows.moveTo(fresh);
+    }
     state.moveSnapshot(fresh);
   }
 

@@ -52,6 +52,11 @@ public final class RangePrefetcher {
     worthwhile = outputBytes <= LITTLE_BYTES;
   }
 
+  /// Prefetches although no page has shown the size of the output yet.
+  public void expectLittle() {
+    worthwhile = true;
+  }
+
   /// Returns the part of `rest` before the first prefetched range, or null if it is empty.
   public @Nullable KeySpan gap(KeySpan rest) {
     Key first = ranges.start();

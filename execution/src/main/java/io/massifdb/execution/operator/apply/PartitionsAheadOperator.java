@@ -1,11 +1,15 @@
 package io.massifdb.execution.operator.apply;
 
+import com.google.common.collect.Lists;
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.operator.ScopedEvaluation;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.PhysicalPlan;
-import java.util.function.BiFunction;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the beginnings of a table's partitions together, where each would otherwise cost a round
@@ -23,19 +27,34 @@ public final class PartitionsAheadOperator implements Operator {
   private final Trials trials;
   private boolean begun;
 
-  /// @param partitions reads from `data`
+  /// Whether the first partition is read alone, because it may have all the wanted rows.
+  private boolean firstIsAlone;
+
+  /// Creates the operator of the partitions for a trial.
+  @FunctionalInterface
+  public interface Copies {
+    Operator create(DataAccess data, ScopedEvaluation scope, UnaryOperator<List<Operator>> edit);
+  }
+
+  /// @param partitions creates an operator that reads from `data`, given a function that edits the
+  ///   list of its inputs
   /// @param data from [BatchedReads#over], outside any subquery
   /// @param copies creates further operators like `partitions`
   public PartitionsAheadOperator(
       PhysicalPlan.Append plan,
-      Operator partitions,
+      Function<UnaryOperator<List<Operator>>, Operator> partitions,
       DataAccess data,
       ScopedEvaluation evaluation,
-      BiFunction<DataAccess, ScopedEvaluation, Operator> copies) {
+      Copies copies) {
     this.plan = plan;
-    this.partitions = partitions;
+    this.partitions = partitions.apply(this::withReadOfOthers);
     this.reads = (BatchedReads) data;
-    this.trials = new Trials(evaluation, reads, copies, STEPS_AFTER_MISS_MAX);
+    this.trials =
+        new Trials(
+            evaluation,
+            reads,
+            (trialData, scope) -> copies.create(trialData, scope, this::unread),
+            STEPS_AFTER_MISS_MAX);
   }
 
   @Override
@@ -51,12 +70,50 @@ public final class PartitionsAheadOperator implements Operator {
 
   @Override
   public @Nullable Batch next(int wanted) {
-    // Under a limit, the later partitions may never be needed, unless they are merged.
-    if (!begun && (wanted == ALL || !plan.mergeKeys().isEmpty())) {
-      readAhead(wanted);
+    if (!begun) {
+      begun = true;
+      firstIsAlone = wanted != ALL && plan.mergeKeys().isEmpty();
+      if (!firstIsAlone) {
+        readAhead(wanted);
+      }
     }
-    begun = true;
     return partitions.next(wanted);
+  }
+
+  private List<Operator> unread(List<Operator> all) {
+    return firstIsAlone ? all.subList(1, all.size()) : all;
+  }
+
+  /// The list stays lazy, since a partition's operator is created on first use.
+  private List<Operator> withReadOfOthers(List<Operator> all) {
+    if (all.size() < 3 || !plan.mergeKeys().isEmpty()) {
+      return all;
+    }
+    return Lists.transform(
+        IntStream.rangeClosed(0, all.size()).boxed().toList(),
+        i -> i == 1 ? new ReadOfOthers() : all.get(Math.max(0, i - 1)));
+  }
+
+  /// Follows the first partition, and has no rows. If it is reached, that partition had too few.
+  private final class ReadOfOthers implements Operator {
+    @Override
+    public void open() {}
+
+    @Override
+    public @Nullable Batch next() {
+      return next(ALL);
+    }
+
+    @Override
+    public @Nullable Batch next(int wanted) {
+      if (firstIsAlone) {
+        readAhead(wanted);
+      }
+      return null;
+    }
+
+    @Override
+    public void close() {}
   }
 
   private void readAhead(int wanted) {

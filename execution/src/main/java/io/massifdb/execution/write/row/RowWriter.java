@@ -91,8 +91,11 @@ public final class RowWriter {
 
   private void insert(IndexLayout index, @Nullable Object[] row) {
     flushRemovals();
-    boolean mayBeTaken = index.mayConflict(row) && !(numbered && index.primary());
-    if (!mayBeTaken) {
+    if (numbered && index.primary()) {
+      data.putNumbered(index.key(row), index.value(row));
+      return;
+    }
+    if (!index.mayConflict(row)) {
       write(index, row, index.key(row), index.value(row));
       return;
     }
