@@ -52,7 +52,8 @@ class GroupHistoryTest {
 
   @Test
   void aBackupHoldsTheHistoryOfATableThatJoinsAGroupLater() {
-    play(client -> {
+    // The database has no groups yet when the chain begins.
+    play("", client -> {
       client.query("CREATE TABLE lone (LIKE t INCLUDING ALL)");
       client.query("INSERT INTO lone VALUES (3, 'old')");
       // Without a range of its own, the history of the group would be held along with the table's.
@@ -60,6 +61,7 @@ class GroupHistoryTest {
       client.query("CREATE TABLE border (id int PRIMARY KEY)");
       client.query("ALTER TABLE border SPLIT AT VALUES (0)");
       client.query("BACKUP TABLE lone INTO 'sim://lone'");
+      client.query("ALTER TABLE t SET (tenant_group = 'first')");
       client.query("ALTER TABLE t ATTACH PARTITION lone FOR VALUES IN (3)");
       client.query("UPDATE lone SET v = 'between'");
       String between = client.query("SELECT massif_cluster_time()").rows().getFirst().getFirst();
@@ -77,12 +79,15 @@ class GroupHistoryTest {
   }
 
   private void play(Consumer<SimulatedClient> script) {
+    play(" WITH (tenant_group = 'first')", script);
+  }
+
+  private void play(String parameters, Consumer<SimulatedClient> script) {
     world.play(() -> {
       try (SimulatedClient client =
           world.connect(world.cluster().machines().getFirst(), "client")) {
         client.query(
-            "CREATE TABLE t (id int PRIMARY KEY, v text) PARTITION BY LIST (id)"
-                + " WITH (tenant_group = 'first')");
+            "CREATE TABLE t (id int PRIMARY KEY, v text) PARTITION BY LIST (id)" + parameters);
         client.query("CREATE TABLE t1 PARTITION OF t FOR VALUES IN (1, 2)");
         script.accept(client);
       }

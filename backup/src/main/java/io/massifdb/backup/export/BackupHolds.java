@@ -3,8 +3,6 @@ package io.massifdb.backup.export;
 import io.massifdb.backup.manifest.BackupScope;
 import io.massifdb.backup.manifest.BackupSpec;
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.catalog.partition.TenantGroups;
 import io.massifdb.cluster.holds.Hold;
 import io.massifdb.cluster.holds.HoldBound;
 import io.massifdb.cluster.holds.HoldLostException;
@@ -156,7 +154,7 @@ public final class BackupHolds {
   }
 
   /// A database can gain tables, and a partitioned table can gain partitions, anywhere in the key
-  /// space. In a database with tenant groups, any table can move into any group.
+  /// space. Any table can move into any tenant group, also into one that does not exist yet.
   public List<KeySpan> spans(BackupScope scope, Timestamp at) {
     CatalogSnapshot now = catalog.latest();
     if (scope.kind() != BackupScope.Kind.TABLES || scope.hasPartitionedTable(now)) {
@@ -170,11 +168,7 @@ public final class BackupHolds {
   }
 
   private static boolean mayJoinGroups(BackupScope scope, CatalogSnapshot catalog) {
-    return scope.ids().stream()
-        .flatMap(id -> catalog.table(id).stream())
-        .map(TableDescriptor::databaseId)
-        .distinct()
-        .anyMatch(id -> !TenantGroups.sets(catalog, id).isEmpty());
+    return Each.any(scope.ids(), id -> catalog.table(id).filter(it -> !it.isView()).isPresent());
   }
 
   /// Returns where the tables were at a time, where they are, and where they would be in no group.
