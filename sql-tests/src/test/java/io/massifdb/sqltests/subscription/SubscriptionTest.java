@@ -5,11 +5,13 @@ import static io.massifdb.sqltests.TestCluster.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.sqltests.TestCluster;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -104,6 +106,37 @@ class SubscriptionTest {
           .filteredOn(it -> !it.equals("R"))
           .containsExactly("B", "I", "I", "U", "I", "U", "D", "C");
       run(pair.target(), "SELECT pg_drop_replication_slot('onward')");
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void appliedChangesRevokeTheCopiesForLocalReads() throws Exception {
+    try (SubscriptionPair pair = pair("copied")) {
+      pair.both("CREATE TABLE item (id int PRIMARY KEY, v int) WITH (local_reads = true)");
+      run(pair.source(), "INSERT INTO item SELECT g, g FROM generate_series(1, 1500) g");
+      awaitLocalRead(pair.target());
+      pair.subscribe("FOR ALL TABLES", "");
+      pair.assertSame("item");
+      for (String change :
+          List.of(
+              "UPDATE item SET v = 0 WHERE id = 1",
+              "BEGIN; TRUNCATE item; INSERT INTO item VALUES (7, 7); COMMIT")) {
+        awaitLocalRead(pair.target());
+        run(pair.source(), change);
+        pair.assertSame("item");
+      }
+    }
+  }
+
+  private static void awaitLocalRead(Connection session) throws Exception {
+    Metrics metrics =
+        Objects.requireNonNull(CLUSTER.running().nodes().getFirst().node()).services().metrics();
+    String hits = "massif_local_read_hits_total";
+    double before = metrics.values(hits).sum(hits);
+    while (metrics.values(hits).sum(hits) == before) {
+      Thread.sleep(20);
+      var _ = rows(session, "TABLE item");
     }
   }
 
