@@ -26,6 +26,10 @@ import org.junit.jupiter.api.Test;
 class LocalReadsTest {
   private static final String READ = "SELECT v FROM item WHERE id = 1";
   private static final String RAISE = "UPDATE item SET v = v + 1 WHERE id = 1";
+  private static final String NOW = "SELECT massif_cluster_time()";
+  private static final String BEGIN_READ_COMMITTED = "BEGIN ISOLATION LEVEL READ COMMITTED";
+  private static final String LATE =
+      "CREATE TABLE late (item int REFERENCES item DEFERRABLE INITIALLY DEFERRED)";
   private static final String HITS = "massif_local_read_hits_total";
   private static final String MISSES = "massif_local_read_misses_total";
   private static final List<String> LEVELS =
@@ -316,8 +320,97 @@ class LocalReadsTest {
         var _ = fromCopy(READ);
         s.c.run("BEGIN ISOLATION LEVEL " + level, "INSERT INTO line VALUES (5, 5)");
         s.a.run("DELETE FROM item WHERE id = 5");
-        assertThat(s.c.outcome("COMMIT")).as(level).startsWith("40001");
+        assertThat(s.c.outcome("COMMIT"))
+            .as(level)
+            .startsWith(level.equals("READ COMMITTED") ? "23503" : "40001");
       }
+    });
+  }
+
+  @Test
+  void theLoserOfARaceForAParentViolatesTheForeignKey() {
+    play(() -> {
+      s.a.run(LATE);
+      for (String child :
+          List.of(
+              "INSERT INTO line VALUES (1, 5)",
+              "INSERT INTO late VALUES (5); SET CONSTRAINTS ALL IMMEDIATE",
+              "INSERT INTO line SELECT 1, 5 FROM t WHERE id = 1",
+              // The check that was undone must not name the constraint.
+              "SAVEPOINT p; INSERT INTO late VALUES (5); SET CONSTRAINTS ALL IMMEDIATE;"
+                  + " ROLLBACK TO p; INSERT INTO line VALUES (1, 5)")) {
+        s.a.run("INSERT INTO item VALUES (5, 5)");
+        var _ = fromCopy(READ);
+        s.c.run(BEGIN_READ_COMMITTED, child);
+        s.a.run("UPDATE item SET id = 6 WHERE id = 5", "DELETE FROM item WHERE id = 6");
+        assertThat(s.c.outcome("COMMIT"))
+            .as(child)
+            .startsWith("23503")
+            .contains(child.contains("line") ? "line_item_fkey" : "late_item_fkey");
+      }
+      assertThat(s.a.rows("SELECT item FROM line UNION ALL TABLE late")).isEmpty();
+
+      var _ = fromCopy(READ);
+      s.c.run(BEGIN_READ_COMMITTED, "INSERT INTO line VALUES (1, 3)");
+      s.a.run(BEGIN_READ_COMMITTED, "DELETE FROM item WHERE id = 3");
+      s.c.run("COMMIT");
+      assertThat(s.a.outcome("COMMIT")).startsWith("23503");
+    });
+  }
+
+  @Test
+  void anUnrelatedWriteFailsNoCommitAtReadCommitted() {
+    play(() -> {
+      s.a.run(
+          LATE,
+          "CREATE TABLE near (id int PRIMARY KEY, item int REFERENCES item)",
+          "ALTER TABLE item ADD code int UNIQUE; UPDATE item SET code = id",
+          "CREATE TABLE coded (code int REFERENCES item (code))");
+      int id = 10;
+      // The first child lies in another range than its parent, and the second in the same.
+      for (String child :
+          List.of(
+              "INSERT INTO line VALUES (@, 1)",
+              "INSERT INTO near VALUES (@, 1)",
+              "INSERT INTO line VALUES (@, 1); INSERT INTO near VALUES (@, 1)",
+              "INSERT INTO late VALUES (1); SET CONSTRAINTS ALL IMMEDIATE",
+              "INSERT INTO coded VALUES (1)",
+              "UPDATE t SET v = (SELECT sum(v) FROM item)")) {
+        for (boolean reloaded : List.of(false, true)) {
+          var _ = fromCopy(READ + " UNION ALL SELECT id FROM item WHERE code = 1");
+          s.c.run(BEGIN_READ_COMMITTED, READ, child.replace("@", String.valueOf(++id)));
+          s.a.run(RAISE, "INSERT INTO item VALUES (" + id + ", 0)");
+          if (reloaded) {
+            var _ = fromCopy(s.another(2), READ);
+          }
+          s.b.run("TABLE line", "TABLE near"); // pushes the commit
+          assertThat(s.c.outcome("COMMIT")).as(child).isEqualTo("ok");
+        }
+      }
+    });
+  }
+
+  @Test
+  void restoredRowsAreSeenAtOnce() {
+    play(() -> {
+      String all = "SELECT * FROM item ORDER BY id";
+      List<String> first = fromCopy(all);
+      String before = " AS OF SYSTEM TIME '%s'".formatted(s.a.rows(NOW).getFirst());
+      s.a.run("BACKUP TABLE item INTO 'sim://item'", "TRUNCATE item CASCADE");
+      assertThat(s.c.rows(all)).isEmpty();
+      assertThat(fromCopy(all)).isEmpty();
+      s.a.run("RESTORE TABLE item" + before);
+      assertThat(s.c.rows(all)).isEqualTo(first);
+
+      for (String source : List.of(before, " FROM LATEST IN 'sim://item'")) {
+        assertThat(fromCopy(all)).isEqualTo(first);
+        s.a.run(RAISE);
+        assertThat(s.c.rows(READ)).containsExactly("2");
+        var _ = fromCopy(all);
+        s.a.run("DROP TABLE item CASCADE", "RESTORE TABLE item" + source);
+        assertThat(s.c.rows(all)).isEqualTo(first);
+      }
+      assertThat(fromCopy(all)).isEqualTo(first);
     });
   }
 

@@ -140,6 +140,11 @@ public interface Transaction {
   /// must still exist at the commit, but their values may change.
   List<Boolean> arePresent(List<Key> keys);
 
+  /// Sets the error of a READ COMMITTED commit that misses one of these rows, which [#arePresent]
+  /// has just found. It applies only to tables with copies, whose rows that check does not lock
+  /// (R14).
+  void failIfGone(List<Key> parents, Supplier<? extends RuntimeException> violation);
+
   /// Locks the rows that exist at the read timestamp. At READ COMMITTED it returns their newest
   /// versions under their current keys, which the caller must test again, and the statement keeps
   /// its snapshot. A deleted row is null, even if another row has its key now.

@@ -108,15 +108,18 @@ public final class KeyEvents implements AutoCloseable {
   /// Locks the parents of these references, and returns the references that have none.
   ///
   /// @param check over the values of an event
+  /// @param checked gets the keys of each batch of parents after their lookup
   public KeyEvents withoutParent(
-      ReferenceCheck check, DataAccess data, EvaluationContext evaluation) {
+      ReferenceCheck check, DataAccess data, EvaluationContext evaluation, Consumer<List<Key>> checked) {
     KeyEvents orphans = new KeyEvents(keyOid, kind, types, workspace);
     Consumer<Batch> search =
         rows -> {
           IntConsumer keep = row -> orphans.add(rows.datums(row));
           Map<Key, Integer> wanted = ParentKeys.of(check, rows, _ -> false, evaluation, keep);
           List<Integer> firstRows = List.copyOf(wanted.values());
-          data.requirePresent(List.copyOf(wanted.keySet()), i -> keep.accept(firstRows.get(i)));
+          List<Key> parents = List.copyOf(wanted.keySet());
+          data.requirePresent(parents, i -> keep.accept(firstRows.get(i)));
+          checked.accept(parents);
         };
     try {
       forEach(search);

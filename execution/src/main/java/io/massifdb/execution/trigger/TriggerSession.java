@@ -1,7 +1,11 @@
 package io.massifdb.execution.trigger;
 
 import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.expression.SqlException;
 import io.massifdb.expression.value.RecordValue;
+import io.massifdb.kvapi.Key;
+import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The session services needed to fire triggers.
@@ -24,6 +28,10 @@ public interface TriggerSession {
   default boolean defersParents(long keyOid, ForeignKey.Timing timing) {
     return false;
   }
+
+  /// Sets the error for the case that another transaction removes one of the parents that a check
+  /// has just found, but not locked.
+  default void failIfGone(List<Key> parents, Supplier<SqlException> violation) {}
 
   /// Runs work during which no routine may change the table's shape.
   default void using(long tableId, Runnable work) {

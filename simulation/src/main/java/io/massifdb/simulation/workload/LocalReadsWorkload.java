@@ -36,7 +36,6 @@ final class LocalReadsWorkload implements Workload {
   private final Isolation isolation;
   private final double writeShare;
   private final double changeShare;
-  private final boolean deletesParents;
   private final Histories histories = new Histories();
 
   /// For each key, the appends whose commit a client was told of.
@@ -45,11 +44,8 @@ final class LocalReadsWorkload implements Workload {
   private long lastValue;
   private long lastParent = 1;
 
-  /// @param deletesParents whether parents go, which may give their new children 40001 even at READ
-  ///   COMMITTED
-  LocalReadsWorkload(Isolation isolation, boolean deletesParents, SeededRandom random) {
+  LocalReadsWorkload(Isolation isolation, SeededRandom random) {
     this.isolation = isolation;
-    this.deletesParents = deletesParents;
     this.writeShare = 0.02 * (1 + random.nextInt(5));
     this.changeShare = random.chance(0.5) ? 0.01 : 0;
   }
@@ -219,7 +215,7 @@ final class LocalReadsWorkload implements Workload {
 
   /// No parent ever comes back, so an orphan stays until the end.
   private void refer(Actor actor) {
-    boolean replaces = deletesParents && actor.random().chance(2 * writeShare);
+    boolean replaces = actor.random().chance(2 * writeShare);
     var _ =
         actor
             .tolerating("23503")

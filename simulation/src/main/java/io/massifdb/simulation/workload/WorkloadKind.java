@@ -106,8 +106,7 @@ public enum WorkloadKind {
       case SUBSCRIPTIONS -> new SubscriptionWorkload(isolation, random);
       case PLACEMENT -> new PlacementWorkload(isolation, random);
       case CATALOG -> new CatalogWorkload(isolation);
-      case LOCAL_READS ->
-          new LocalReadsWorkload(isolation, /* deletesParents= */ !readCommitted, random);
+      case LOCAL_READS -> new LocalReadsWorkload(isolation, random);
       case MUTEX -> new MutexWorkload();
       case MIGRATIONS ->
           new MigrationWorkload(random.chance(0.5) ? Isolation.READ_COMMITTED : isolation);

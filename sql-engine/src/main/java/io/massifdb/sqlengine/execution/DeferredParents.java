@@ -2,17 +2,22 @@ package io.massifdb.sqlengine.execution;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.execution.access.TransactionAccess;
 import io.massifdb.execution.reference.KeyEvents;
 import io.massifdb.execution.reference.ParentKeys;
+import io.massifdb.execution.write.row.ForeignKeyChecker;
+import io.massifdb.expression.SqlException;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.planner.dml.References;
 import io.massifdb.planner.plan.ReferenceCheck;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.Transaction;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Finds and locks the parent rows of a deferred foreign key when it is checked at READ COMMITTED.
@@ -66,8 +71,12 @@ public record DeferredParents(
       unsettled.accept(keys);
       return;
     }
+    TableDescriptor child = catalog.tableOfForeignKey(keys.keyOid()).orElseThrow();
+    String schema = catalog.schema(child.schemaId()).orElseThrow().name();
+    Supplier<SqlException> gone = ForeignKeyChecker.parentGone(schema, child.name(), check);
+    Transaction open = transaction.open();
     try (KeyEvents orphans =
-        keys.withoutParent(check, new TransactionAccess(transaction.open(), false), evaluation)) {
+        keys.withoutParent(check, new TransactionAccess(open, false), evaluation, parents -> open.failIfGone(parents, gone))) {
       if (!orphans.isEmpty()) {
         unsettled.accept(orphans);
       }

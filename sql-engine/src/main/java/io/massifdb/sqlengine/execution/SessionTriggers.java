@@ -11,9 +11,11 @@ import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.execution.trigger.TriggerCall;
 import io.massifdb.execution.trigger.TriggerSession;
 import io.massifdb.execution.trigger.TriggerSite;
+import io.massifdb.expression.SqlException;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.RecordValue;
+import io.massifdb.kvapi.Key;
 import io.massifdb.sqlengine.execution.routine.TriggerFunction;
 import io.massifdb.sqlengine.state.authorization.RunAs;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
@@ -21,6 +23,7 @@ import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.txnlayer.IsolationLevel;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Calls trigger functions in the session's transaction.
@@ -64,6 +67,11 @@ public final class SessionTriggers implements TriggerSession {
   public boolean defersParents(long keyOid, ForeignKey.Timing timing) {
     return transaction.deferredReferences().isDeferred(keyOid, timing)
         && transaction.open().isolation() == IsolationLevel.READ_COMMITTED;
+  }
+
+  @Override
+  public void failIfGone(List<Key> parents, Supplier<SqlException> violation) {
+    transaction.open().failIfGone(parents, violation);
   }
 
   @Override

@@ -303,6 +303,11 @@ final class BufferedTransaction implements Transaction {
   }
 
   @Override
+  public void failIfGone(List<Key> parents, Supplier<? extends RuntimeException> violation) {
+    copies.failIfGone(parents, violation);
+  }
+
+  @Override
   public List<@Nullable KeyValue> followRows(
       List<Key> keys, LockStrength lock, WaitPolicy waitPolicy, boolean searched) {
     return state.isolation == IsolationLevel.READ_COMMITTED

@@ -5,6 +5,7 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.port.ScanEvaluator;
+import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.KeyRead;
 import io.massifdb.txnlayer.PartOfRow;
 import io.massifdb.txnlayer.copy.CopiedIndex;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Answers a transaction's reads from the gateway's copies, and keeps those copies true when it
@@ -158,6 +160,19 @@ final class CopyReads {
       keys.forEach(state::notePresent);
     }
     return present;
+  }
+
+  /// Clients at READ COMMITTED do not retry. So they get no conflict, but the error that their check
+  /// would have given after the parent's deletion.
+  void failIfGone(List<Key> parents, Supplier<? extends RuntimeException> violation) {
+    if (state.isolation != IsolationLevel.READ_COMMITTED || indexOfAll(parents) == null) {
+      return;
+    }
+    for (Key parent : parents) {
+      if (state.present.containsKey(parent)) {
+        state.violations.putIfAbsent(parent, violation);
+      }
+    }
   }
 
   /// Leaves out the reads that a copy will answer.

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -189,6 +190,7 @@ final class Refresher {
         return false;
       }
       if (!areStillPresent(parents, rows) || !areAlike(parts, rows)) {
+        failIfViolated(parents, rows);
         askWhoChanged(parents, parts, rows, to, cancellation);
         return false;
       }
@@ -200,6 +202,15 @@ final class Refresher {
       state.present.replaceAll((_, seen) -> Timestamp.max(seen, to));
     }
     return true;
+  }
+
+  private void failIfViolated(List<Key> parents, Map<Key, byte @Nullable []> rows) {
+    for (Key parent : parents) {
+      Supplier<? extends RuntimeException> violation = state.violations.get(parent);
+      if (violation != null && rows.get(parent) == null) {
+        throw violation.get();
+      }
+    }
   }
 
   /// The gateway found the change, so no range has reported its writer. A refresh of the row

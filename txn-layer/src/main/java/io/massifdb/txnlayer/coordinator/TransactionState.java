@@ -100,6 +100,9 @@ final class TransactionState {
   /// seen.
   final TreeMap<Key, Timestamp> present = new TreeMap<>();
 
+  /// The keys of [#present] whose loss is no conflict, each with the error that it is instead.
+  final Map<Key, Supplier<? extends RuntimeException>> violations = new TreeMap<>();
+
   final Cancellation cancellation = new Cancellation();
 
   /// The spans in which the transaction may hold in-memory locks, by start key.
@@ -376,6 +379,7 @@ final class TransactionState {
       guards.forgetSince(since);
       Map<Long, Key> parents = presentSince.tailMap(since, false);
       parents.values().forEach(present::remove);
+      parents.values().forEach(violations::remove);
       parents.clear();
     }
   }
@@ -564,6 +568,7 @@ final class TransactionState {
     partialReads.clear();
     present.clear();
     presentSince.clear();
+    violations.clear();
     guards.forgetSince(0);
     found.clear();
     hasRead = false;

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Enforces the foreign keys of a writing statement. The keys of all new rows are looked up in the
@@ -216,11 +217,24 @@ public final class ForeignKeyChecker {
       context.data().withChecks(() -> wanted.values().forEach(row -> missing(check, rows, row)));
     } else if (!wanted.isEmpty()) {
       List<Integer> firstRows = List.copyOf(wanted.values());
-      context
-          .data()
-          .requirePresent(
-              List.copyOf(wanted.keySet()), i -> missing(check, rows, firstRows.get(i)));
+      List<Key> parents = List.copyOf(wanted.keySet());
+      context.data().requirePresent(parents, i -> missing(check, rows, firstRows.get(i)));
+      Supplier<SqlException> gone = parentGone(table.schemaName(), table.name(), check);
+      context.data().withChecks(() -> context.references().session().failIfGone(parents, gone));
     }
+  }
+
+  /// Returns the error for a parent that was removed after the check had found it. It shows no
+  /// values, so that the transaction need not keep the rows.
+  public static Supplier<SqlException> parentGone(String schema, String child, ReferenceCheck check) {
+    return () ->
+        new SqlException(
+                SqlState.FOREIGN_KEY_VIOLATION,
+                "insert or update on table \"%s\" violates foreign key constraint \"%s\""
+                    .formatted(child, check.name()))
+            .withDetail(
+                "A concurrent transaction has removed the key from table \"%s\".".formatted(check.parentName()))
+            .withSubject(new Subject(schema, child, null, check.name()));
   }
 
   /// Makes new references and DETACH CONCURRENTLY exclude each other, partition by partition. Fails
