@@ -53,29 +53,33 @@ class GroupHistoryTest {
   @Test
   void aBackupHoldsTheHistoryOfATableThatJoinsAGroupLater() {
     // The database has no groups yet when the chain begins.
-    play("", client -> {
-      client.query("CREATE TABLE lone (LIKE t INCLUDING ALL)");
-      client.query("INSERT INTO lone VALUES (3, 'old')");
-      // Without a range of its own, the history of the group would be held along with the table's.
-      client.query("ALTER TABLE lone SPLIT AT VALUES (0), (9)");
-      client.query("CREATE TABLE border (id int PRIMARY KEY)");
-      client.query("ALTER TABLE border SPLIT AT VALUES (0)");
-      client.query("BACKUP TABLE lone INTO 'sim://lone'");
-      client.query("ALTER TABLE t SET (tenant_group = 'first')");
-      client.query("ALTER TABLE t ATTACH PARTITION lone FOR VALUES IN (3)");
-      client.query("UPDATE lone SET v = 'between'");
-      String between = client.query("SELECT massif_cluster_time()").rows().getFirst().getFirst();
-      world.sleep(Duration.ofMillis(50));
-      client.query("UPDATE lone SET v = 'new'");
-      client.query("ALTER TABLE t SET (tenant_group = 'other')");
-      world.sleep(SWEPT);
+    play(
+        "",
+        client -> {
+          client.query("CREATE TABLE lone (LIKE t INCLUDING ALL)");
+          client.query("INSERT INTO lone VALUES (3, 'old')");
+          // Without a range of its own, the history of the group would be held along with the
+          // table's.
+          client.query("ALTER TABLE lone SPLIT AT VALUES (0), (9)");
+          client.query("CREATE TABLE border (id int PRIMARY KEY)");
+          client.query("ALTER TABLE border SPLIT AT VALUES (0)");
+          client.query("BACKUP TABLE lone INTO 'sim://lone'");
+          client.query("ALTER TABLE t SET (tenant_group = 'first')");
+          client.query("ALTER TABLE t ATTACH PARTITION lone FOR VALUES IN (3)");
+          client.query("UPDATE lone SET v = 'between'");
+          String between =
+              client.query("SELECT massif_cluster_time()").rows().getFirst().getFirst();
+          world.sleep(Duration.ofMillis(50));
+          client.query("UPDATE lone SET v = 'new'");
+          client.query("ALTER TABLE t SET (tenant_group = 'other')");
+          world.sleep(SWEPT);
 
-      client.query("BACKUP TABLE lone INTO LATEST IN 'sim://lone'");
-      client.query(
-          "RESTORE TABLE lone FROM LATEST IN 'sim://lone' AS OF SYSTEM TIME '%s' WITH new_table_name = 'back'"
-              .formatted(between));
-      assertThat(client.query("SELECT v FROM back").rows()).containsExactly(List.of("between"));
-    });
+          client.query("BACKUP TABLE lone INTO LATEST IN 'sim://lone'");
+          client.query(
+              "RESTORE TABLE lone FROM LATEST IN 'sim://lone' AS OF SYSTEM TIME '%s' WITH new_table_name = 'back'"
+                  .formatted(between));
+          assertThat(client.query("SELECT v FROM back").rows()).containsExactly(List.of("between"));
+        });
   }
 
   private void play(Consumer<SimulatedClient> script) {

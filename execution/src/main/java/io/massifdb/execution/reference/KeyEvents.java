@@ -110,7 +110,10 @@ public final class KeyEvents implements AutoCloseable {
   /// @param check over the values of an event
   /// @param checked gets the keys of each batch of parents after their lookup
   public KeyEvents withoutParent(
-      ReferenceCheck check, DataAccess data, EvaluationContext evaluation, Consumer<List<Key>> checked) {
+      ReferenceCheck check,
+      DataAccess data,
+      EvaluationContext evaluation,
+      Consumer<List<Key>> checked) {
     KeyEvents orphans = new KeyEvents(keyOid, kind, types, workspace);
     Consumer<Batch> search =
         rows -> {

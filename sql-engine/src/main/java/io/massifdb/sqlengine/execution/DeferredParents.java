@@ -76,7 +76,11 @@ public record DeferredParents(
     Supplier<SqlException> gone = ForeignKeyChecker.parentGone(schema, child.name(), check);
     Transaction open = transaction.open();
     try (KeyEvents orphans =
-        keys.withoutParent(check, new TransactionAccess(open, false), evaluation, parents -> open.failIfGone(parents, gone))) {
+        keys.withoutParent(
+            check,
+            new TransactionAccess(open, false),
+            evaluation,
+            parents -> open.failIfGone(parents, gone))) {
       if (!orphans.isEmpty()) {
         unsettled.accept(orphans);
       }

@@ -110,7 +110,8 @@ class SubscriptionTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
+  @Tag("streams")
   void appliedChangesRevokeTheCopiesForLocalReads() throws Exception {
     try (SubscriptionPair pair = pair("copied")) {
       pair.both("CREATE TABLE item (id int PRIMARY KEY, v int) WITH (local_reads = true)");

@@ -162,8 +162,8 @@ final class CopyReads {
     return present;
   }
 
-  /// Clients at READ COMMITTED do not retry. So they get no conflict, but the error that their check
-  /// would have given after the parent's deletion.
+  /// Clients at READ COMMITTED do not retry. So they get no conflict, but the error that their
+  /// check would have given after the parent's deletion.
   void failIfGone(List<Key> parents, Supplier<? extends RuntimeException> violation) {
     if (state.isolation != IsolationLevel.READ_COMMITTED || indexOfAll(parents) == null) {
       return;

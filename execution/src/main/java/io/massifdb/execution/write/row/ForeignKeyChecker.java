@@ -226,14 +226,16 @@ public final class ForeignKeyChecker {
 
   /// Returns the error for a parent that was removed after the check had found it. It shows no
   /// values, so that the transaction need not keep the rows.
-  public static Supplier<SqlException> parentGone(String schema, String child, ReferenceCheck check) {
+  public static Supplier<SqlException> parentGone(
+      String schema, String child, ReferenceCheck check) {
     return () ->
         new SqlException(
                 SqlState.FOREIGN_KEY_VIOLATION,
                 "insert or update on table \"%s\" violates foreign key constraint \"%s\""
                     .formatted(child, check.name()))
             .withDetail(
-                "A concurrent transaction has removed the key from table \"%s\".".formatted(check.parentName()))
+                "A concurrent transaction has removed the key from table \"%s\"."
+                    .formatted(check.parentName()))
             .withSubject(new Subject(schema, child, null, check.name()));
   }
 
