@@ -43,6 +43,9 @@ final class GroupGateway {
   private int follows;
   private @Nullable Pushed pushed;
 
+  /// The lease has moved away from a gateway, and no requests have shown since that there is none.
+  private boolean hadOne;
+
   GroupGateway(long nowNanos) {
     movedNanos = nowNanos;
   }
@@ -64,6 +67,7 @@ final class GroupGateway {
     double share = counts.getOrDefault(most, 0.0) / all;
     double enough = most.equals(present) ? SHARE_TO_KEEP : SHARE_TO_GET;
     Optional<NodeId> proposal = share >= enough ? Optional.of(most) : Optional.empty();
+    hadOne &= proposal.isPresent();
     NodeId found =
         main.weigh(proposal, Math.abs(share - enough) > FAR, LASTING, nowNanos).orElse(null);
     if (found != null && pushed != null && !found.equals(pushed.from)) {
@@ -86,6 +90,7 @@ final class GroupGateway {
   void hasMoved(NodeId to, long nowNanos) {
     movedNanos = nowNanos;
     if (!to.equals(node())) {
+      hadOne |= node() != null;
       counts.clear();
       main = new Verdict<>(Optional.empty());
     }
@@ -93,6 +98,11 @@ final class GroupGateway {
 
   @Nullable NodeId node() {
     return main.value().orElse(null);
+  }
+
+  /// Whether the range has a gateway, or had one before a move and may turn out to have one again.
+  boolean isLikely() {
+    return hadOne || node() != null;
   }
 
   /// The weight that was too much for [#node], or 0. A group's clients are faster when it is near

@@ -163,7 +163,7 @@ final class GroupLeases {
   private List<Bundle> candidates(NodeId giver, NodeId taker) {
     return byHome.getOrDefault(giver, List.of()).stream()
         .filter(it -> it.isFirm() && relieves(giver, taker, it.weight()))
-        .filter(it -> it.gateway() == null || areInOneRegion(giver, taker))
+        .filter(it -> !it.staysInRegion() || areInOneRegion(giver, taker))
         .sorted(
             Comparator.comparing((Bundle it) -> giver.equals(it.gateway()))
                 .thenComparing(Bundle::hasMovedLately)

@@ -274,6 +274,7 @@ final class GroupSurvey {
     return new Bundle(
         members,
         first.gateway().node(),
+        first.gateway().isLikely(),
         first.gateway().pushedWeight(),
         first.lease().isFirm(),
         first.hasMovedLately(nowNanos));

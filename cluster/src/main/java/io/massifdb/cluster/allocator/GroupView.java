@@ -38,11 +38,13 @@ record GroupView(
   ///
   /// @param members the heaviest first, which the others follow
   /// @param gateway the node that sends nearly all requests
+  /// @param staysInRegion see [GroupGateway#isLikely]
   /// @param pushedWeight see [GroupGateway#pushedWeight]
   /// @param isFirm whether its load was watched for long enough to act on
   record Bundle(
       List<Member> members,
       @Nullable NodeId gateway,
+      boolean staysInRegion,
       double pushedWeight,
       boolean isFirm,
       boolean hasMovedLately) {

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Where tenant groups go, and that they stay there. `-Dmassif.loads=N` draws more loads.
 @Tag("slow")
@@ -93,6 +94,23 @@ class GroupPlacementTest {
     cluster.addNode(new Locality("far", ""));
     cluster.runFor(REST);
     assertThat(cluster.leases()).containsExactly(2L, 2L, 2L, 0L, 0L);
+  }
+
+  /// The gateway of a group that has just moved is in doubt for some rounds.
+  @ParameterizedTest
+  @ValueSource(ints = {6, 7, 13})
+  void aGroupThatHasLeftItsGatewayGoesOnToNoOtherRegion(int tenants) {
+    TenantCluster cluster = new TenantCluster(1, 3);
+    List<NodeId> far =
+        List.of(cluster.addNode(new Locality("far", "")), cluster.addNode(new Locality("far", "")));
+    cluster.addTenants(tenants, 20);
+    cluster.tenants.forEach(it -> it.clients = Clients.TIED);
+    cluster.runFor(REST);
+
+    assertThat(cluster.tenants.stream().flatMap(it -> it.leaseholders.stream()).distinct())
+        .as("%s", cluster.moves)
+        .doesNotContainAnyElementsOf(far);
+    assertThat(cluster.runFor(REST)).isEmpty();
   }
 
   @Test
