@@ -18,12 +18,9 @@ import org.junit.jupiter.api.Test;
 class TracesTest {
   private static final long CLIENT_SPAN = 0xabc;
 
-  /// The allocator must leave the leases where the tests put them.
-  private final ScriptedCluster world =
-      new ScriptedCluster(
-          3,
-          NodeSettings.DEFAULT.withAllocator(
-              NodeSettings.DEFAULT.allocator().withInterval(Duration.ofHours(1))));
+  /// With more nodes than replicas, the allocator would even out the numbers of replicas, and might
+  /// take one from the node to which the tests have given the leases.
+  private final ScriptedCluster world = new ScriptedCluster(3, NodeSettings.DEFAULT);
 
   private final List<SimulatedMachine> machines = world.cluster().machines();
   private final SimulatedMachine gateway = machines.get(0);

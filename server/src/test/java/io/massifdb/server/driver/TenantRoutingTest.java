@@ -101,11 +101,16 @@ class TenantRoutingTest {
     return "jdbc:massif://" + nodes.relayTo(1).address() + "/massif?" + properties;
   }
 
-  /// Returns a connection that has found all nodes.
+  /// Returns a connection at node 1 that has a spare session at node 2.
   private static Connection connect(String properties) throws Throwable {
     Connection c = DriverManager.getConnection(url(properties));
-    eventually(() -> assertThat(List.of(visit(c, 2), visit(c, 1))).containsExactly(2, 1));
+    awaitVisit(c, 2);
     return c;
+  }
+
+  /// The driver stays where it is if its first lookup, probe or login takes a second or two.
+  private static void awaitVisit(Connection c, int tenant) throws Throwable {
+    eventually(() -> assertThat(List.of(visit(c, tenant), visit(c, 1))).containsExactly(tenant, 1));
   }
 
   private static int visit(Connection c, int tenant) throws SQLException {
@@ -195,11 +200,13 @@ class TenantRoutingTest {
     config.setMaximumPoolSize(1);
     config.setAutoCommit(false);
     try (HikariDataSource pool = new HikariDataSource(config)) {
-      eventually(() -> {
-        try (Connection c = pool.getConnection()) {
-          assertThat(visit(c, 3)).isEqualTo(3);
-        }
-      });
+      for (int tenant : List.of(1, 2, 3)) {
+        eventually(() -> {
+          try (Connection c = pool.getConnection()) {
+            assertThat(visit(c, tenant)).isEqualTo(tenant);
+          }
+        });
+      }
       Set<String> sessions = new HashSet<>();
       for (int i = 0; i < 12; i++) {
         try (Connection c = pool.getConnection()) {
@@ -225,6 +232,7 @@ class TenantRoutingTest {
         PreparedStatement where =
             c.prepareStatement(
                 "SELECT ? + node_id FROM massif_internal.massif_nodes WHERE is_current")) {
+      awaitVisit(c, 3);
       where.setInt(1, 100);
       while (tenants.next()) {
         insert.setInt(1, tenants.getInt(1));

@@ -31,13 +31,14 @@ class GroupedStreamTest {
     session = CLUSTER.connect(0);
     run(
         session,
-        "SET statement_timeout = '5s'",
         """
         CREATE TABLE t (tenant int, id int, PRIMARY KEY (tenant, id))
           PARTITION BY LIST (tenant) WITH (tenant_group = 'a');
         CREATE TABLE t1 PARTITION OF t FOR VALUES IN (1); INSERT INTO t VALUES (1, 0);
         CREATE TABLE t2 (LIKE t INCLUDING ALL); INSERT INTO t2 VALUES (2, 0)\
         """);
+    // The first statements of a process load the planner, which takes seconds on a busy machine.
+    run(session, "SET statement_timeout = '5s'");
   }
 
   @AfterEach
