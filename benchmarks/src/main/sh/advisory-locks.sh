@@ -9,6 +9,7 @@ set -euo pipefail
 # shellcheck source=servers.sh
 . "$(dirname "${BASH_SOURCE[0]}")/servers.sh"
 out=$root/benchmarks/target/advisory-locks.md
+mkdir -p "${out%/*}"
 seconds=${1:-2}
 warm_up=${2:-25}
 

@@ -54,10 +54,11 @@ tpcc() { # LAYOUT OPTIONS
 placement() { sql 'SELECT range_id, leaseholder, replicas FROM massif_internal.massif_ranges ORDER BY 1'; }
 
 # Lasts up to half a minute longer, until nothing has moved for 15 s. Code on a range's new node is cold before that.
-warm_up() {
+warm_up() { # CLIENT
   local began=$SECONDS moved=$SECONDS last='' now
   while [ $((SECONDS - began)) -lt "$warm_up" ] ||
     { [ $((SECONDS - moved)) -lt 15 ] && [ $((SECONDS - began)) -lt $((warm_up + 30)) ]; }; do
+    kill -0 "$1" 2>/dev/null || { echo "the workload has ended early" >&2; exit 1; }
     now=$(placement)
     [ "$now" = "$last" ] || moved=$SECONDS
     last=$now
@@ -106,7 +107,7 @@ measure() { # LAYOUT NODES
     kill -0 "$client" 2>/dev/null || { echo "the tables could not be loaded" >&2; exit 1; }
     sleep 1
   done
-  warm_up
+  warm_up "$client"
   before=$(placement)
   sample >"$work/before"
   began=$(date +%s%6N)

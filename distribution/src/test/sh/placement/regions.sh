@@ -67,10 +67,24 @@ latency_table() {
   done
 }
 
+# A region that was cut off needs some seconds to connect again, which must not count as a pause of the next loss.
+await_gateways() {
+  local node deadline=$((SECONDS + 60))
+  for node in "${gateway_of[@]}"; do
+    until ip netns exec "zone-node$node" psql -h "$subnet.$node" -XAtq -v ON_ERROR_STOP=1 \
+      -c 'UPDATE in_a SET visits = visits + 1 WHERE id = 1' -c 'UPDATE in_b SET visits = visits + 1 WHERE id = 1' \
+      >"$work/gateway.log" 2>&1; do
+      [ "$SECONDS" -lt "$deadline" ] || fail "node $node does not write: $(cat "$work/gateway.log")"
+      sleep 1
+    done
+  done
+}
+
 # Prints a row. The clients in the other two regions use the one table, and the last seconds count as "afterwards".
 lose_region() { # REGION TABLE WHAT
   local others run=lost$1$2 lost_at longest script
   others=$(tr -d "$1" <<<'a b c')
+  await_gateways
   await_conformance
   start_mix "$run" "$others" "$2" -T 13 -c 4
   sleep 3
@@ -78,7 +92,8 @@ lose_region() { # REGION TABLE WHAT
   cut_zone "$1"
   await_mix "$others"
   join_zone "$1"
-  longest=$(LC_ALL=C awk '$3 > most { most = $3 } END { printf "%.2f", most / 1e6 }' "$work/$run"-?.*)
+  longest=$(LC_ALL=C awk -v since="$lost_at" '$5 >= since && $3 > most { most = $3 } END { printf "%.2f", most / 1e6 }' \
+    "$work/$run"-?.*)
   printf '| %s | %s |' "$3" "$longest"
   for script in "${!kinds[@]}"; do printf ' %s |' "$(percentile 50 "$script" $((lost_at + 6)) "$work/$run"-c.*)"; done
   echo
@@ -89,7 +104,7 @@ measure_regions() {
   make_regional_table a
   make_regional_table b
   await_conformance
-  sleep 5 # a stale read must find the tables
+  sleep 7 # A stale read must find the tables. It goes back 4.8 s from a time that may be a second old.
   start_mix warm 'a b c' 'a b' -T "$region_seconds" -c 8
   await_mix 'a b c'
   start_mix calm 'a b c' 'a b' -T "$region_seconds"

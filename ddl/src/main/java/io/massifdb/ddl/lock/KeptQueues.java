@@ -186,8 +186,8 @@ final class KeptQueues {
     }
   }
 
-  /// A keeper shares the claim's lease. The sweeper would remove one whose lease has ended, although
-  /// the memory may have granted the lock to a stored claim of the node's next lease.
+  /// A keeper shares the claim's lease. The sweeper would remove one whose lease has ended,
+  /// although the memory may have granted the lock to a stored claim of the node's next lease.
   private boolean mayKeep(LocalClaim claim) {
     return claim.name().isAdvisory()
         && requests >= BUSY_REQUESTS
