@@ -564,6 +564,7 @@ final class Group {
     }
     loop.post(() -> {
       machine.destroyed();
+      loop.isCleanedUp(this);
       done.complete(null);
     });
   }

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /// Opens groups from the engine and the log, and reconciles the two.
 final class GroupOpening {
@@ -169,11 +170,13 @@ final class GroupOpening {
     }
   }
 
-  /// Whether this store accepts the snapshot.
+  /// Whether this store accepts the snapshot. It does not while the range's earlier replica is
+  /// still being removed, because that one's worker would delete the new replica's data.
   boolean admits(SnapshotPart.Begin begin) {
     if (lostState.isUnderWay(begin.range())
         || begin.to() <= loop.highestRemovedReplica(begin.range())
         || loop.absorptions().of(begin.range()).isPresent()
+        || loop.anyLeftover(group -> group.range().equals(begin.range()))
         || overlapsPendingSnapshot(begin)
         || !replicas.admits(begin.descriptor(), begin.to(), begin.absorbed())) {
       return false;
@@ -191,12 +194,14 @@ final class GroupOpening {
   /// Whether a pending snapshot of another range overlaps the span, as can happen around a split or
   /// merge. That range's replica does not show its new span until the snapshot is installed.
   private boolean overlapsPendingSnapshot(SnapshotPart.Begin begin) {
-    return loop.anyGroup(group ->
-        !group.range().equals(begin.range())
-            && group
-                .arriving()
-                .filter(other -> other.span().overlaps(begin.descriptor().span()))
-                .isPresent());
+    Predicate<Group> overlaps =
+        group ->
+            !group.range().equals(begin.range())
+                && group
+                    .arriving()
+                    .filter(other -> other.span().overlaps(begin.descriptor().span()))
+                    .isPresent();
+    return loop.anyGroup(overlaps) || loop.anyLeftover(overlaps);
   }
 
   /// Hands a snapshot to its group, and creates the group if needed.

@@ -76,6 +76,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
   private final RaftActivity activity = new RaftActivity();
   private final ConcurrentSkipListMap<RangeId, Group> groups = new ConcurrentSkipListMap<>();
   private final Map<RangeId, Long> leaving = new ConcurrentHashMap<>();
+  private final Set<Group> leftovers = new LinkedHashSet<>();
   private final NavigableMap<RangeId, Group> awake = new TreeMap<>();
   private final LoopCalls calls = new LoopCalls(this);
   private final FollowerPace pace = new FollowerPace(this);
@@ -220,7 +221,18 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
 
   void leaves(Group group) {
     leaving.merge(group.range(), group.replicaId(), Math::max);
+    leftovers.add(group);
     forget(group);
+  }
+
+  /// Called once the engine holds nothing more of a group that has left.
+  void isCleanedUp(Group group) {
+    leftovers.remove(group);
+  }
+
+  /// Whether a group that has left, and whose worker may still write or delete data, matches.
+  boolean anyLeftover(Predicate<Group> condition) {
+    return leftovers.stream().anyMatch(condition);
   }
 
   Group add(Group group) {
