@@ -74,9 +74,10 @@ public final class Absorptions {
   }
 
   /// Like [#take], for a snapshot that brings all data of the merged range. Any local data of the
-  /// absorbed range is deleted.
+  /// absorbed range is deleted. A replica that is just being removed is ended too, or its worker
+  /// would later delete the snapshot's data.
   void replace(RangeId range, WriteBatch into) {
-    Group group = loop.present(range);
+    Group group = loop.presentOrLeftover(range);
     if (group == null || absorbed.containsKey(range)) {
       return;
     }

@@ -35,6 +35,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -76,7 +77,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
   private final RaftActivity activity = new RaftActivity();
   private final ConcurrentSkipListMap<RangeId, Group> groups = new ConcurrentSkipListMap<>();
   private final Map<RangeId, Long> leaving = new ConcurrentHashMap<>();
-  private final Set<Group> leftovers = new LinkedHashSet<>();
+  private final Set<Group> leftovers = new CopyOnWriteArraySet<>();
   private final NavigableMap<RangeId, Group> awake = new TreeMap<>();
   private final LoopCalls calls = new LoopCalls(this);
   private final FollowerPace pace = new FollowerPace(this);
@@ -233,6 +234,17 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
   /// Whether a group that has left, and whose worker may still write or delete data, matches.
   boolean anyLeftover(Predicate<Group> condition) {
     return leftovers.stream().anyMatch(condition);
+  }
+
+  /// Returns the range's group, or else one that has left and may still have data. Any thread.
+  @Nullable Group presentOrLeftover(RangeId range) {
+    Group group = present(range);
+    return group != null
+        ? group
+        : leftovers.stream()
+            .filter(it -> it.range().equals(range) && it.machine().descriptor().isPresent())
+            .findFirst()
+            .orElse(null);
   }
 
   Group add(Group group) {

@@ -7,6 +7,8 @@ import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeEpoch;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.ReplicaDescriptor;
+import io.massifdb.kvapi.seam.Family;
+import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.rangestore.replication.ProposalOutcome;
 import io.massifdb.rangestore.replication.ReplicaChange;
 import io.massifdb.rangestore.replication.ReplicaGroup;
@@ -17,7 +19,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/// A range leaves a store and comes back to it at once.
+/// Keys come back to a store while the replica that had them is still being removed.
 class ReturningReplicaTest {
   private static final RangeId TABLE = new RangeId(100);
   private static final RangeDescriptor ALONE = TestCluster.descriptor(TABLE, "a", "z", 1);
@@ -51,6 +53,32 @@ class ReturningReplicaTest {
 
     assertThat(second.group(TABLE).replicaId()).isEqualTo(3);
     assertThat(second.content()).isEqualTo(Map.of("kept", "v", "load", "small", "later", "v"));
+  }
+
+  @Test
+  void norDoesItDeleteTheDataOfARangeThatHasAbsorbedIt() {
+    TestStore store = cluster.store(1);
+    store.bootstrap(ALONE);
+    cluster.stores.forEach(TestStore::start);
+    cluster.put(TABLE, "old", "v");
+    CompletableFuture<Void> busy = new CompletableFuture<>();
+    store.loop().workers().usualFor(TABLE).post(busy::join);
+    CompletableFuture<Void> removed = store.group(TABLE).destroy(true);
+    cluster.await(() -> store.loop().group(TABLE).isEmpty());
+
+    // The installation of the merged range's snapshot does the same.
+    WriteBatch snapshot = new WriteBatch();
+    store.loop().absorptions().replace(TABLE, snapshot);
+    snapshot.put(Family.DATA, TestCluster.key("merged").bytes(), TestCluster.key("v").bytes());
+    store.engine.write(snapshot);
+    store.engine.flush();
+    busy.complete(null);
+    cluster.await(removed::isDone);
+
+    assertThat(store.content()).isEqualTo(Map.of("merged", "v"));
+    store.crash();
+    store.start();
+    assertThat(store.content()).isEqualTo(Map.of("merged", "v"));
   }
 
   /// Adds or removes a learner on the second store.
