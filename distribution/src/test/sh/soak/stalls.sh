@@ -10,8 +10,10 @@ collect_evidence() {
   folder=$work/stall-$(date -u +%H%M%S)
   mkdir -p "$folder"
   grep -s . /proc/pressure/{cpu,io,memory} /proc/loadavg >"$folder/pressure" || true
+  top -bH -n 2 -d 0.5 -w 120 | awk '/^top - / { sample++ } sample == 2 && ++lines <= 40' >"$folder/busiest-threads" || true
+  # A bundle waits up to 10 s for the status, and again for each node that does not answer.
   for node in "${steady_nodes[@]}"; do
-    ! timeout 20 "$massif" debug bundle "$folder/bundle-$node.zip" --rpc "${rpc[$node]}" "${security[@]}" || break
+    ! timeout 90 "$massif" debug bundle "$folder/bundle-$node.zip" --rpc "${rpc[$node]}" "${security[@]}" || break
   done
 }
 
