@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 /// Between two tables with the same placement, they take that one under the same condition.
 ///
 /// Within a tenant group such keys take the placement of the table beside them, so that a group
-/// whose tables are configured alike has boundaries only at its edges.
+/// whose tables are configured alike has boundaries only at its edges. [DroppedRetention] keeps the
+/// history of what was dropped in groups.
 public final class ZoneSpans {
   private ZoneSpans() {}
 
@@ -46,7 +47,7 @@ public final class ZoneSpans {
       long group = entry.getKey().group();
       KeySpan keys = group == GroupKeys.NONE ? keys(entry.getKey()) : GroupKeys.span(group);
       if (lastGroup == GroupKeys.NONE && group != GroupKeys.NONE) {
-        starts.put(GroupKeys.ALL.start(), owner.database);
+        starts.put(GroupKeys.ALL.start(), betweenGroups(owner.database, usual));
       }
       starts.put(group == lastGroup ? keys(entry.getKey()).start() : keys.start(), owner.own);
       Map.Entry<StorageId, Owner> next = owners.higherEntry(entry.getKey());
@@ -55,7 +56,8 @@ public final class ZoneSpans {
           next == null || (group == GroupKeys.NONE && next.getKey().group() != GroupKeys.NONE)
               ? null
               : next.getValue();
-      starts.put(keys.end(), gap(owner, right, group, usual, joins));
+      Placement gap = gap(owner, right, group, usual, joins);
+      starts.put(keys.end(), group == GroupKeys.NONE ? gap : betweenGroups(gap, usual));
       replicas = Math.max(replicas, owner.own.replicas());
       lastGroup = group;
     }
@@ -76,6 +78,11 @@ public final class ZoneSpans {
       return left.own;
     }
     return sameDatabase || keeps(left.database, usual) ? left.database : usual;
+  }
+
+  /// A dropped group of any database may lie between two groups of one.
+  private static Placement betweenGroups(Placement ofNeighbour, Placement usual) {
+    return ofNeighbour.replicas() < usual.replicas() ? usual : ofNeighbour;
   }
 
   /// Whether a dropped table loses no replicas and no history under a placement other than its own.

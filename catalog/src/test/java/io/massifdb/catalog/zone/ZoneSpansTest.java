@@ -79,6 +79,20 @@ class ZoneSpansTest {
   }
 
   @Test
+  void aDroppedGroupLosesNoReplicasToTheDatabaseOfItsNeighbours() {
+    SpanPlacements placements =
+        spans(
+            EMPTY
+                .with(DATABASE.withZone(replicas(1)))
+                .with(table(70, 300, ZoneConfiguration.INHERITED))
+                .with(table(90, 310, ZoneConfiguration.INHERITED)));
+
+    assertThat(List.of(2, 70, 80, 90, 900))
+        .map(group -> placements.at(GroupKeys.span(group).start()).replicas())
+        .containsExactly(3, 1, 3, 1, 3);
+  }
+
+  @Test
   void aDroppedGroupKeepsTheHistoryOfItsDatabase() {
     SpanPlacements placements =
         spans(

@@ -97,6 +97,11 @@ public final class DroppedData implements AutoCloseable {
     return round(true);
   }
 
+  /// Returns the tables and indexes whose rows are not cleared yet. Blocks.
+  public List<KeySpan> spans() {
+    return entries().stream().map(entry -> DroppedKeys.spanOf(entry.key())).toList();
+  }
+
   private List<Waiting> round(boolean hurried) {
     List<Waiting> waiting = new ArrayList<>();
     List<KeyValue> entries = entries();

@@ -39,6 +39,7 @@ import io.massifdb.rangestore.StoreSettings;
 import io.massifdb.rangestore.loop.StoreFailure;
 import io.massifdb.server.metrics.DiskWatch;
 import io.massifdb.server.placement.CatalogPlacements;
+import io.massifdb.server.placement.CatalogRetention;
 import io.massifdb.txnlayer.changes.ChangeReader;
 import io.massifdb.txnlayer.coordinator.GatewayTransactions;
 import io.massifdb.txnlayer.coordinator.SnapshotHandover;
@@ -242,7 +243,6 @@ final class StoragePart {
     localRanges.set(store, transactions.withDelegatedCommits(store));
     this.placements = new CatalogPlacements(catalog::latest, clusterSettings::isActive);
     store.keepBoundaries(placements::isBoundary);
-    holds.retainBy(placements::retention);
     this.dropped =
         new DroppedData(
             transactions,
@@ -255,6 +255,10 @@ final class StoragePart {
             StoreSettings.GC_TTL,
             settings.mvcc().gcInterval(),
             settings.catalogLease());
+    CatalogRetention retention =
+        new CatalogRetention(
+            placements, catalog::latest, dropped::spans, clock, settings.mvcc().gcInterval());
+    holds.retainBy(retention::current);
     this.diskWatch = new DiskWatch(seams.disk(), given.clock());
     this.status =
         new ClusterStatus(

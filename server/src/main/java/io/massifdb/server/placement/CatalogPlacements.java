@@ -9,7 +9,6 @@ import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.placement.SpanPlacements;
-import io.massifdb.kvapi.port.Retention;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -53,11 +52,6 @@ public final class CatalogPlacements {
       computed = last;
     }
     return last.placements;
-  }
-
-  public @Nullable Retention retention() {
-    SpanPlacements placements = current();
-    return placements == null ? null : placements::gcTtl;
   }
 
   /// For reporting only.
