@@ -239,6 +239,10 @@ public interface Transaction {
   /// Declares that the commit ends the copying of a table, which it then treats as written.
   void retireCopies(CopiedIndex primary);
 
+  /// Whether the table has copies, and the transaction may have written a key of it that it had
+  /// deleted before.
+  boolean mayHaveReusedCopiedKey(long tableId);
+
   // ---- reading ahead
 
   /// Prefetches upcoming point reads in one round, so that they need no round trips of their own.

@@ -1,10 +1,12 @@
 package io.massifdb.sqlengine.transaction;
 
 import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.execution.reference.KeyEvents;
 import io.massifdb.execution.reference.ReferenceEvents;
 import io.massifdb.execution.trigger.DeferredTriggers;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,12 @@ public final class DeferredReferences {
   private @Nullable Boolean all;
   private @Nullable CheckedKeys checked;
   private final DeferredTriggers triggers = new DeferredTriggers();
+  private final Consumer<KeyEvents> afterRepeat;
+
+  /// @param afterRepeat gets the keys of each check that the commit has repeated with success
+  DeferredReferences(Consumer<KeyEvents> afterRepeat) {
+    this.afterRepeat = afterRepeat;
+  }
 
   /// Whether the constraint of this oid is deferred now.
   public boolean isDeferred(long oid, ForeignKey.Timing timing) {
@@ -53,7 +61,8 @@ public final class DeferredReferences {
 
   public CheckedKeys checked(Supplier<CheckedKeys> first) {
     if (checked == null) {
-      checked = first.get();
+      CheckedKeys given = first.get();
+      checked = new CheckedKeys(given.keys(), given.check().andThen(afterRepeat));
     }
     return checked;
   }

@@ -66,7 +66,8 @@ public final class SessionTransaction {
   private boolean idShown;
   private final Nesting nesting = new Nesting();
   private long beganMicros;
-  private final DeferredReferences deferredReferences = new DeferredReferences();
+  private final DeferredReferences deferredReferences =
+      new DeferredReferences(keys -> MissedChildren.ruleOut(keys, catalog(), open()));
 
   private final RowMoves rowMoves = new RowMoves();
   private final NotificationRequests notifications = new NotificationRequests();

@@ -496,6 +496,11 @@ final class BufferedTransaction implements Transaction {
   }
 
   @Override
+  public boolean mayHaveReusedCopiedKey(long tableId) {
+    return copies.mayHaveReusedKey(tableId);
+  }
+
+  @Override
   public boolean readAhead(List<KeyRead> reads) {
     return state.ahead.fetch(copies.toFetch(reads));
   }
@@ -513,6 +518,7 @@ final class BufferedTransaction implements Transaction {
   @Override
   public void put(Key key, byte[] value, @Nullable Timestamp readAt) {
     beforeWrite(key);
+    copies.notePut(key);
     limitRow(key, value);
     state.gateway.sender().writeGate().requireOpen(key);
     state.buffer.put(key, value, state.guards.handToWrite(key, readAt));
@@ -522,6 +528,7 @@ final class BufferedTransaction implements Transaction {
   @Override
   public void insert(Key key, byte[] value) {
     beforeWrite(key);
+    copies.notePut(key);
     limitRow(key, value);
     state.gateway.sender().writeGate().requireOpen(key);
     WriteBuffer.Write own = state.buffer.visible(key, Integer.MAX_VALUE);

@@ -13,6 +13,7 @@ import io.massifdb.txnlayer.copy.CopyLocks;
 import io.massifdb.txnlayer.copy.IndexCopy;
 import io.massifdb.txnlayer.copy.LocalCopies;
 import io.massifdb.txnlayer.footprint.ReadSpans.ReadSpan;
+import io.massifdb.txnlayer.footprint.WriteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -40,6 +41,9 @@ final class CopyReads {
 
   /// It includes the tables whose writes were rolled back to a savepoint.
   private final Set<Long> writtenTables = new TreeSet<>();
+
+  /// Those of [#writtenTables] that may have got a key back which the transaction had deleted.
+  private final Set<Long> refilledTables = new TreeSet<>();
 
   private final List<KeySpan> retired = new ArrayList<>();
   private boolean isBypassed;
@@ -211,6 +215,22 @@ final class CopyReads {
           "a transaction that cannot revoke copies writes table " + index.tableId());
     }
     writtenTables.add(index.tableId());
+  }
+
+  /// Must be called after [#noteWrite] and before every write that is no deletion.
+  void notePut(Key key) {
+    CopiedIndex index = copies == null || writtenTables.isEmpty() ? null : copies.indexOf(key);
+    if (index == null) {
+      return;
+    }
+    WriteBuffer.Write own = state.buffer.visible(key, Integer.MAX_VALUE);
+    if (own == null ? state.writeThrough.mayHaveFlushed(key) : own.value() == null) {
+      refilledTables.add(index.tableId());
+    }
+  }
+
+  boolean mayHaveReusedKey(long tableId) {
+    return refilledTables.contains(tableId);
   }
 
   boolean mustBeRevoked() {
