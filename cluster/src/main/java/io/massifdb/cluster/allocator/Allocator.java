@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
 /// ask all nodes -> Decider -> ChangeVoters, TransferLease, Split
 /// ```
 ///
-/// Two nodes may do so at once while that lease moves: a change names the voters it was decided
-/// for, and the range does one at a time. While there is nothing to do it looks rarely.
+/// A move may still be under way when that lease has moved on: a change names the voters it was
+/// decided for, and the range does one at a time. While there is nothing to do it looks rarely.
 public final class Allocator implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Allocator.class);
   private static final Duration CHANGE_BUDGET = Duration.ofMinutes(10);
@@ -140,6 +140,9 @@ public final class Allocator implements AutoCloseable {
     lookedAtPlacements = placements;
     lookedAtStandings = standings.get();
     StatusReport report = status.get();
+    if (!lease.leaseTerm(RangeId.SYSTEM).equals(term)) {
+      return; // The poll may have spanned a pause of this node, and another allocator works now.
+    }
     lookedNanos = clock.monotonicNanos();
     List<NodeId> members = report.members().stream().map(NodeDescriptor::id).toList();
     silences.round(lookedNanos, members, report.unreachable());

@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Evens out replica counts while no node is silent or stalled. A replica moves from a fuller node
-/// to an emptier one as long as they differ by more than the slack. A move never reverses the
-/// difference, so balancing converges. It never undoes a move made for another reason.
+/// Evens out replica counts while the cluster is [calm][ClusterView#isCalm]. A replica moves from a
+/// fuller node to an emptier one as long as they differ by more than the slack. A move never
+/// reverses the difference, so balancing converges. It never undoes a move made for another reason.
 final class Balance {
   /// How many nodes to try per locality; the others could only take the same ranges.
   private static final int TAKERS_PER_LOCALITY = 3;
@@ -24,7 +24,9 @@ final class Balance {
   private Balance() {}
 
   static void decide(AllocationDraft draft) {
+    // An allocator that does not know the homes would take replicas that they soon fetch back.
     if (draft.hasChanges()
+        || !draft.view().isCalm()
         || draft.view().nodes().values().stream().anyMatch(Health::isInTrouble)) {
       return;
     }
@@ -52,7 +54,7 @@ final class Balance {
     // Prefer ranges whose lease can stay, and high ids: every request needs the first ranges.
     List<Range> ranges =
         draft.freeOn(giver).stream()
-            .filter(range -> !giver.equals(draft.view().nearest(range)))
+            .filter(range -> !draft.view().isNeededOn(giver, range))
             .filter(range -> !draft.view().groups().ranges().contains(range.id()))
             .filter(range ->
                 !giver.equals(range.leaseholder())

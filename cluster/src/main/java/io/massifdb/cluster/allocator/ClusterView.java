@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 /// @param homes home nodes by range id
 /// @param resting the ranges that short transactions use, and those not watched long enough to tell
 /// @param scanned the ranges that large scans read, whose rows their leaseholders have cached
+/// @param isCalm whether the allocator has seen the load undisturbed for long enough to know the
+///   homes
 record ClusterView(
     Map<NodeId, Health> nodes,
     Map<NodeId, Site> sites,
@@ -31,8 +33,9 @@ record ClusterView(
     Map<Long, Homes.Home> homes,
     Set<Long> resting,
     Set<Long> scanned,
-    GroupView groups) {
-  /// A cluster without tenant groups.
+    GroupView groups,
+    boolean isCalm) {
+  /// A calm cluster without tenant groups.
   ClusterView(
       Map<NodeId, Health> nodes,
       Map<NodeId, Site> sites,
@@ -53,7 +56,8 @@ record ClusterView(
         homes,
         resting,
         scanned,
-        GroupView.NONE);
+        GroupView.NONE,
+        true);
   }
 
   /// @param disk null if unknown
@@ -144,17 +148,62 @@ record ClusterView(
 
   ClusterView withOverloaded(Set<NodeId> lasting) {
     return new ClusterView(
-        nodes, sites, ranges, oracleTarget, lasting, thresholds, homes, resting, scanned, groups);
+        nodes,
+        sites,
+        ranges,
+        oracleTarget,
+        lasting,
+        thresholds,
+        homes,
+        resting,
+        scanned,
+        groups,
+        isCalm);
   }
 
   ClusterView withAims(Map<Long, Homes.Home> decided, @Nullable NodeId oracle, Set<Long> inUse) {
     return new ClusterView(
-        nodes, sites, ranges, oracle, overloaded, thresholds, decided, inUse, scanned, groups);
+        nodes,
+        sites,
+        ranges,
+        oracle,
+        overloaded,
+        thresholds,
+        decided,
+        inUse,
+        scanned,
+        groups,
+        isCalm);
   }
 
   ClusterView withGroups(GroupView inUse) {
     return new ClusterView(
-        nodes, sites, ranges, oracleTarget, overloaded, thresholds, homes, resting, scanned, inUse);
+        nodes,
+        sites,
+        ranges,
+        oracleTarget,
+        overloaded,
+        thresholds,
+        homes,
+        resting,
+        scanned,
+        inUse,
+        isCalm);
+  }
+
+  ClusterView withCalm(boolean calm) {
+    return new ClusterView(
+        nodes,
+        sites,
+        ranges,
+        oracleTarget,
+        overloaded,
+        thresholds,
+        homes,
+        resting,
+        scanned,
+        groups,
+        calm);
   }
 
   /// Returns the node where the range's requests cost the fewest messages; null if any will do. A
@@ -176,6 +225,14 @@ record ClusterView(
             && suits(gateway, range)
         ? gateway
         : null;
+  }
+
+  /// Whether the node may need its replica of the range for the lease. The oracle may follow any
+  /// home.
+  boolean isNeededOn(NodeId node, Range range) {
+    return node.equals(nearest(range))
+        || (range.id == RangeId.SYSTEM.value()
+            && homes.values().stream().anyMatch(home -> home.node().equals(node)));
   }
 
   /// Whether the lease may move just to even out counts.

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// Turns the reports of the nodes into moves, round after round:
 ///
@@ -37,6 +38,7 @@ final class Decider {
   private final GroupSurvey groupSurvey;
   private final Homes homes = new Homes();
   private final OraclePlace oracle = new OraclePlace();
+  private @Nullable Long troubledNanos;
 
   Decider(AllocatorSettings settings, AllocatorInputs inputs) {
     this.settings = settings;
@@ -81,12 +83,27 @@ final class Decider {
       ofRanges.put(RangeId.SYSTEM.value(), target.home());
     }
     ClusterView aimed = view.withAims(ofRanges, target == null ? null : target.node(), resting);
-    List<Move> moves = Allocation.decide(aimed.withGroups(groups), settings, underWay);
+    // The system range is as old to this allocator as the allocator itself.
+    boolean isCalm =
+        isLongAfterTrouble(view, nowNanos) && !unwatched.contains(RangeId.SYSTEM.value());
+    List<Move> moves =
+        Allocation.decide(aimed.withGroups(groups).withCalm(isCalm), settings, underWay);
     groupSurvey.decided(moves, view);
     return new Outcome(
         moves,
         decision.ofUnits(),
         !resting.isEmpty() || survey.isWatching(view) || groupSurvey.isWatching());
+  }
+
+  /// A fault stalls the load and unseats homes, which mostly return soon after it. A node that has
+  /// just joined disturbs nothing.
+  private boolean isLongAfterTrouble(ClusterView view, long nowNanos) {
+    if (view.ranges().stream()
+        .flatMap(range -> range.voters().stream())
+        .anyMatch(node -> view.health(node).isInTrouble())) {
+      troubledNanos = nowNanos;
+    }
+    return troubledNanos == null || nowNanos - troubledNanos >= WATCH.toNanos();
   }
 
   private HomeChoice.Limits limits() {

@@ -47,13 +47,38 @@ class HomesTest {
         .allSatisfy(move -> assertThat(((Move.Change) move).wanted()).contains(HOME));
   }
 
+  @Test
+  void aHomeKeepsItsReplicaOfTheSystemRangeBeforeTheOracleFollows() {
+    NodeId other = new NodeId(2);
+    List<Range> ranges = new ArrayList<>(List.of(range(ORACLE, 0, other)));
+    Map<Long, Homes.Home> homes = new TreeMap<>();
+    for (long id = 101; id <= 106; id++) {
+      ranges.add(range(id, 20));
+      homes.put(id, new Homes.Home(HOME, true));
+    }
+
+    List<Move> moves =
+        Allocation.decide(
+            view(ranges).withAims(homes, null, homes.keySet()),
+            AllocatorSettings.DEFAULT,
+            Map.of());
+
+    assertThat(moves)
+        .isNotEmpty()
+        .allSatisfy(move -> assertThat(((Move.Change) move).wanted()).contains(HOME));
+  }
+
   private static Range range(long id, double load) {
+    return range(id, load, HOME);
+  }
+
+  private static Range range(long id, double load, NodeId leaseholder) {
     return new Range(
         id,
         new Key(new byte[] {4, (byte) id}),
         IntStream.of(1, 2, 3).mapToObj(NodeId::new).collect(Collectors.toSet()),
         Set.of(),
-        HOME,
+        leaseholder,
         null,
         1_000,
         Placement.DEFAULT,

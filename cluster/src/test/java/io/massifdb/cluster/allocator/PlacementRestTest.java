@@ -65,4 +65,18 @@ class PlacementRestTest {
     assertThat(restless).as("%d of %d loads", restless.size(), LOADS).isEmpty();
     assertThat(cold).as("leases that went to a node which had just restarted").isEmpty();
   }
+
+  @Test
+  void aNodeThatLostTheSystemRangeWhileItPolledMovesNothing() {
+    for (int seed = FIRST; seed < FIRST + LOADS; seed++) {
+      try (SteadyCluster cluster = new SteadyCluster(seed)) {
+        cluster.runFor(Duration.ofSeconds(10));
+        cluster.pauseEveryPoll();
+        cluster.runFor(Duration.ofSeconds(20)); // The moves under way end.
+        int before = cluster.moves.size();
+        cluster.runFor(Duration.ofMinutes(1));
+        assertThat(cluster.moves).as("seed %d", seed).hasSize(before);
+      }
+    }
+  }
 }

@@ -61,6 +61,7 @@ final class SteadyCluster implements AutoCloseable {
   private final double[][] issued;
 
   private long term;
+  private boolean pausesPolls;
   private long reportedNanos;
   private @Nullable NodeId restarting;
   private boolean isDown;
@@ -169,6 +170,11 @@ final class SteadyCluster implements AutoCloseable {
     restarting = null;
   }
 
+  /// From now on each node loses the system range to another while it polls, as in a long pause.
+  void pauseEveryPoll() {
+    pausesPolls = true;
+  }
+
   private NodeId oracle() {
     return ranges.firstEntry().getValue().leaseholder;
   }
@@ -196,6 +202,12 @@ final class SteadyCluster implements AutoCloseable {
     }
     List<RangeReport> reports =
         ranges.values().stream().map(it -> it.report(seconds, rates, random)).toList();
+    if (pausesPolls) {
+      MeteredRange system = ranges.firstEntry().getValue();
+      moveLease(
+          system,
+          system.voters.stream().filter(it -> !it.equals(oracle())).findFirst().orElseThrow());
+    }
     NodeId node = restarting;
     return new StatusReport(
         members,
