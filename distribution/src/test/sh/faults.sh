@@ -236,17 +236,22 @@ finish_loads() { # NAMES
   done
 }
 
-# The longest time without any success that overlaps a fault or its aftermath.
+# The longest time without any success that overlaps a fault or its aftermath. A stall begins with the last success, so one
+# that begins less than a second before the next fault, and reaches into it, counts for that fault alone.
 fault_table() { # GAPS
   awk -F'\t' -v after="$recovery_seconds" '
     FNR == NR { from[++n] = $1; to[n] = $2; next }
-    {
-      if (!($1 in count)) order[++kinds] = $1
-      count[$1]++
-      for (i = 1; i <= n; i++)
-        if (to[i] > $2 && from[i] < $3 + after * 1000 && to[i] - from[i] > longest[$1]) longest[$1] = to[i] - from[i]
-    }
+    { kind[++faults] = $1; began[faults] = $2; ended[faults] = $3 }
     END {
+      for (f = 1; f <= faults; f++) {
+        if (!(kind[f] in count)) order[++kinds] = kind[f]
+        count[kind[f]]++
+        for (i = 1; i <= n; i++) {
+          if (f < faults && from[i] > began[f + 1] - 1000 && to[i] > began[f + 1]) continue
+          if (to[i] > began[f] && from[i] < ended[f] + after * 1000 && to[i] - from[i] > longest[kind[f]])
+            longest[kind[f]] = to[i] - from[i]
+        }
+      }
       print "| fault | times | longest time without a success, s |\n|---|---|---|"
       for (k = 1; k <= kinds; k++) printf "| %s | %d | %.2f |\n", order[k], count[order[k]], longest[order[k]] / 1000
     }' "$1" "$work/faults"
