@@ -273,7 +273,7 @@ class ConsoleTest {
         "CREATE VIEW late_visits AS SELECT day FROM visits WHERE day > 200");
 
     open("databases");
-    browser.shows("#tables", "in its partitions");
+    browser.shows("#tables", "visits\npublic, sum of its partitions");
     browser.shows("#views", "late_visits");
     screenshots("databases");
     browser.press("visits");
@@ -290,6 +290,20 @@ class ConsoleTest {
     browser.shows("#definition", "CREATE VIEW public.late_visits AS", "A view stores no rows");
     operator.run("DROP VIEW late_visits");
     browser.shows("main", "may have been dropped");
+  }
+
+  @Test
+  @Order(4)
+  void namesAreSortedWithTheirNumbersByValue() throws Exception {
+    operator.run("CREATE TABLE shard_10 (id int)", "CREATE TABLE shard_2 (id int)");
+    open("databases?find=shard_");
+    browser.shows("#tables", "shard_10", "shard_2");
+    browser.press("Table");
+    browser.shows("#tables th[aria-sort=ascending]", "Table");
+    browser.shows("#tables tbody tr", "shard_2");
+    browser.press("Table");
+    browser.shows("#tables tbody tr", "shard_10");
+    operator.run("DROP TABLE shard_2, shard_10");
   }
 
   @Test

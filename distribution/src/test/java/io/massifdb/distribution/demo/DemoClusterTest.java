@@ -261,6 +261,60 @@ class DemoClusterTest {
     }
   }
 
+  @Test
+  @Order(4)
+  void aPartitionedTableHasTheSumsOfItsPartitionsWhichComeInNaturalOrder() throws Exception {
+    try (Connection connection = DriverManager.getConnection(demo.url(), "massif", "");
+        Statement statement = connection.createStatement()) {
+      statement.execute(
+          """
+          CREATE TABLE cart (t int, id int, PRIMARY KEY (t, id)) PARTITION BY LIST (t) WITH (tenant_group = shop);
+          CREATE TABLE cart_10 PARTITION OF cart FOR VALUES IN (10);
+          CREATE TABLE cart_2 PARTITION OF cart FOR VALUES IN (2) PARTITION BY LIST (id);
+          CREATE TABLE cart_2_1 PARTITION OF cart_2 FOR VALUES IN (1);
+          CREATE TABLE cart_2_all PARTITION OF cart_2 DEFAULT;
+          CREATE INDEX ON cart (id)\
+          """);
+      statement.execute(
+          "INSERT INTO cart SELECT t, generate_series(1, 20) FROM (VALUES (2), (10)) AS v (t)");
+      statement.execute("ALTER TABLE cart_10 SPLIT AT VALUES (10, 5), (10, 15)");
+      JsonNode tables =
+          await(
+                  "tables?find=cart",
+                  it ->
+                      it.path("notices").isEmpty()
+                          && leafSum(it.path("tables"), "estimated_rows") == 40
+                          && leafSum(it.path("tables"), "rows_written") == 40
+                          && leafSum(it.path("tables"), "ranges") >= 5)
+              .path("tables");
+      assertThat(tables.findValuesAsText("table_name"))
+          .containsExactly("cart", "cart_2", "cart_2_1", "cart_2_all", "cart_10");
+      JsonNode whole = tables.get(0);
+      for (String field : List.of("estimated_rows", "table_bytes", "index_bytes", "rows_written")) {
+        assertThat(whole.path(field).asLong())
+            .as(field)
+            .isPositive()
+            .isEqualTo(leafSum(tables, field));
+      }
+      assertThat(tables.get(1).path("estimated_rows").asLong()).isEqualTo(20);
+      // The two leaves of one tenant share a range.
+      assertThat(whole.path("ranges").asLong()).isBetween(3L, leafSum(tables, "ranges") - 1);
+
+      JsonNode page = get("table?database=massif&id=" + whole.path("table_id"));
+      assertThat(page.at("/size/rows").asLong()).isEqualTo(40);
+      assertThat(page.at("/size/table_bytes")).isEqualTo(whole.path("table_bytes"));
+      assertThat(page.at("/definition/partitions").findValuesAsText("name"))
+          .containsExactly("public.cart_2", "public.cart_10");
+      statement.execute("DROP TABLE cart");
+    }
+  }
+
+  private static long leafSum(JsonNode tables, String field) {
+    return where(tables, "partitioned", "false").stream()
+        .mapToLong(it -> it.path(field).asLong())
+        .sum();
+  }
+
   /// Returns the definitions in the schema `a'b`, in the order of their creation.
   private static List<String> definitions(Statement statement) throws Exception {
     List<String> definitions = new ArrayList<>();

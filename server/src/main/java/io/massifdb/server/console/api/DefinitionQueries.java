@@ -141,7 +141,7 @@ final class DefinitionQueries {
         table.text("owner"),
         statements(table, type).stream().collect(Collectors.joining(";\n\n", "", ";")),
         (Long) table.values().get("inhparent"),
-        partitioned ? rows(PARTITIONS).stream().map(Row::values).toList() : List.of());
+        partitioned ? NaturalOrder.sorted(query(PARTITIONS), "name") : List.of());
   }
 
   private List<String> statements(Row table, String type) {
@@ -251,6 +251,10 @@ final class DefinitionQueries {
   }
 
   private List<Row> rows(String query) {
-    return session.query(query.replace(":id", "'" + id + "'::oid")).stream().map(Row::new).toList();
+    return query(query).stream().map(Row::new).toList();
+  }
+
+  private List<Map<String, @Nullable Object>> query(String query) {
+    return session.query(query.replace(":id", "'" + id + "'::oid"));
   }
 }

@@ -150,7 +150,7 @@ public final class SqlAnswers {
   }
 
   public Object views() {
-    return answer("views", session.query(VIEWS));
+    return answer("views", NaturalOrder.sorted(session.query(VIEWS), "schema_name", "view_name"));
   }
 
   /// Empty if the session's database has no such table or view.
@@ -214,12 +214,13 @@ public final class SqlAnswers {
   }
 
   public Object databases() {
-    return answer("databases", session.query(DATABASES));
+    return answer("databases", NaturalOrder.sorted(session.query(DATABASES), "name"));
   }
 
   /// Lists the tables of the session's database.
   public Tables tables() {
-    return new Tables(session.query(TABLES), session.notices());
+    return new Tables(
+        NaturalOrder.sorted(session.query(TABLES), "schema_name", "table_name"), session.notices());
   }
 
   public Object cancel(int processId) {

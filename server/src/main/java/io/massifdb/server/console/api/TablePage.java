@@ -30,12 +30,10 @@ public record TablePage(
   /// No further partition is measured after this.
   private static final Duration BEGIN_WITHIN = Duration.ofSeconds(3);
 
-  private static final Duration INDEX_BUDGET = Duration.ofSeconds(3);
-
   /// A range that holds some of the table. Its size and load are those of the whole range.
   ///
   /// @param tables the table itself, or those of its partitions that lie in the range
-  /// @param otherTables how many other tables lie in it
+  /// @param otherTables how many other tables store rows in it
   /// @param start null where the range begins before the table, or the role may not see the key;
   ///   `end` likewise
   public record Range(
@@ -64,7 +62,9 @@ public record TablePage(
     List<Range> ranges = ranges(leaves, map, rights);
     String unavailable = RangeHealth.State.UNAVAILABLE.label();
     RelationSizes.Sizes size =
-        ranges.stream().anyMatch(it -> it.state().equals(unavailable)) ? null : sum(leaves, sizes);
+        ranges.stream().anyMatch(it -> it.state().equals(unavailable))
+            ? null
+            : new SizeSums(sizes, BEGIN_WITHIN).of(leaves);
     return new TablePage(
         definition,
         size,
@@ -72,32 +72,13 @@ public record TablePage(
         size == null ? List.of("no size: the table's ranges did not answer in time") : List.of());
   }
 
-  private static RelationSizes.@Nullable Sizes sum(
-      List<TableDescriptor> leaves, RelationSizes sizes) {
-    long began = System.nanoTime();
-    long tableBytes = 0;
-    long indexBytes = 0;
-    Long rows = 0L;
-    for (TableDescriptor leaf : leaves) {
-      RelationSizes.Sizes size =
-          System.nanoTime() - began < BEGIN_WITHIN.toNanos() ? sizes.of(leaf, INDEX_BUDGET) : null;
-      if (size == null) {
-        return null;
-      }
-      tableBytes += size.tableBytes();
-      indexBytes += size.indexBytes();
-      Long more = size.rows();
-      rows = rows == null || more == null ? null : (Long) (rows + more);
-    }
-    return new RelationSizes.Sizes(tableBytes, indexBytes, rows);
-  }
-
   private static List<Range> ranges(List<TableDescriptor> leaves, RangeMap map, Rights rights) {
     Set<Long> ids = leaves.stream().map(TableDescriptor::id).collect(Collectors.toSet());
     KeyNames names = new KeyNames(rights, EvaluationContext.NONE);
     List<Range> ranges = new ArrayList<>();
     for (MappedRange range : map.ranges()) {
-      List<TableDescriptor> all = names.tables(range.span());
+      List<TableDescriptor> all =
+          names.tables(range.span()).stream().filter(it -> !it.isPartitioned()).toList();
       List<TableDescriptor> own = all.stream().filter(it -> ids.contains(it.id())).toList();
       if (own.isEmpty()) {
         continue;

@@ -58,22 +58,23 @@ function databaseTable(databases, chosen) {
 function tableTable(tables, find) {
   const qualified = (t) => `${t.schema_name}.${t.table_name}`;
   const largest = tables.reduce((most, t) => Math.max(most, t.table_bytes), 0);
-  const name = (t) => h('a', { href: link('databases', { database: t.database_name, id: t.table_id }) }, h('strong', t.table_name));
-  // A partitioned table stores nothing itself, and its page adds up its partitions.
-  const stored = (field) => (t) => (t.partitioned ? null : t[field]);
-  const size = (t) => (t.partitioned ? h('span.muted', 'in its partitions') : meter(t.table_bytes / largest, bytes(t.table_bytes)));
-  const ranges = (t) => t.partitioned ? null : h('a', { href: link('ranges', { find: t.table_name }) }, count(t.ranges));
+  const page = (t) => link('databases', { database: t.database_name, id: t.table_id });
+  const name = (t) => twoLines(h('a', { href: page(t) }, h('strong', t.table_name)),
+    t.partitioned ? `${t.schema_name}, sum of its partitions` : t.schema_name);
+  const size = (t) => meter(t.table_bytes / largest, bytes(t.table_bytes));
+  // The map names partitions, so only its own page lists the ranges of a partitioned table.
+  const ranges = (t) => h('a', { href: t.partitioned ? page(t) : link('ranges', { find: t.table_name }) }, count(t.ranges));
   return table({
     rows: tables.filter((t) => matches(find, qualified(t))),
     rowKey: (t) => qualified(t),
     sortBy: 'Size',
     whenEmpty: empty(find ? 'No table matches' : 'This database has no tables'),
     columns: [
-      { title: 'Table', value: (t) => t.table_name, cell: (t) => twoLines(name(t), t.schema_name) },
-      { title: 'Size', value: stored('table_bytes'), cell: size },
-      { title: 'Index size', value: stored('index_bytes'), format: bytes },
-      { title: 'Rows (estimate)', value: stored('estimated_rows'), format: count },
-      { title: 'Ranges', value: stored('ranges'), format: count, cell: ranges },
+      { title: 'Table', value: (t) => t.table_name, cell: name },
+      { title: 'Size', value: (t) => t.table_bytes, cell: size },
+      { title: 'Index size', value: (t) => t.index_bytes, format: bytes },
+      { title: 'Rows (estimate)', value: (t) => t.estimated_rows, format: count },
+      { title: 'Ranges', value: (t) => t.ranges, format: count, cell: ranges },
       { title: 'Full scans', value: (t) => t.seq_scan, format: count },
       { title: 'Index scans', value: (t) => t.idx_scan, format: count },
       { title: 'Rows read', value: (t) => t.rows_read, format: count },

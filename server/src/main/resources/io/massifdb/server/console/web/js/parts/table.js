@@ -3,6 +3,8 @@ import { count, UNKNOWN } from '../format.js';
 import { Component, h } from '../view.js';
 
 const PORTION = 25;
+// Numbers within a name count by their value, so orders_2 comes before orders_10.
+const NATURAL = new Intl.Collator(undefined, { numeric: true });
 
 /**
  * A column is `{ title, value, cell, format, wide }`. `value(row)` is what it sorts by, and what it shows unless
@@ -46,6 +48,6 @@ function sorted(rows, value, descending) {
   return rows.toSorted((left, right) => {
     const [a, b] = [value(left), value(right)];
     if (a == null || b == null) return (a == null) - (b == null);
-    return (typeof a === 'number' ? a - b : a.localeCompare(b)) * (descending ? -1 : 1);
+    return (typeof a === 'number' ? a - b : NATURAL.compare(a, b)) * (descending ? -1 : 1);
   });
 }
