@@ -113,6 +113,22 @@ class ShowRangesTest {
   }
 
   @Test
+  void aPartitionedTableHasTheRangesOfItsLeaves() throws SQLException {
+    run(
+        sql,
+        "CREATE TABLE tree (id int PRIMARY KEY) PARTITION BY RANGE (id)",
+        "CREATE TABLE tree_low PARTITION OF tree FOR VALUES FROM (0) TO (10)",
+        "CREATE TABLE tree_rest PARTITION OF tree DEFAULT PARTITION BY RANGE (id)",
+        "CREATE TABLE tree_high PARTITION OF tree_rest DEFAULT",
+        "ALTER TABLE tree_low SPLIT AT VALUES (5)",
+        "ALTER TABLE tree_high SPLIT AT VALUES (50)");
+    for (String whole : List.of("TABLE tree", "INDEX tree_pkey")) {
+      assertThat(splitPoints("SHOW RANGES FROM " + whole))
+          .containsExactly("null to (5)", "(5) to (50)", "(50) to null");
+    }
+  }
+
+  @Test
   void theHottestRangeComesFirstWithItsKey() throws SQLException {
     run(
         sql,

@@ -1,10 +1,12 @@
 package io.massifdb.systemcatalog.function;
 
-import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.RecordValue;
@@ -19,12 +21,12 @@ import io.massifdb.systemcatalog.state.SystemState.RangeStatus;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// `massif_ranges_of(relation)`, which implements SHOW RANGES: the ranges of a table with all its
-/// indexes, or of one index, in key order.
+/// indexes, or of one index, in key order. Those of a partitioned one are the ranges of its leaves.
 final class RelationRanges {
   private static final List<SqlType> COLUMNS =
       List.of(
@@ -46,16 +48,28 @@ final class RelationRanges {
     TableDescriptor table = database.table(oid).filter(it -> !it.isView()).orElse(null);
     if (table != null) {
       requireSelect(rights, table);
-      return rows(
-          database, span -> KeyNames.holds(span, table), key -> names.formatBoundary(table, key));
+      List<TableDescriptor> leaves = PartitionTree.leaves(database.catalog(), table);
+      return rows(database, leaves, KeyNames::holds, names::formatBoundary);
     }
     TableIndex found = database.index(oid).orElseThrow(() -> notStored(oid, database));
     requireSelect(rights, found.table());
-    IndexDescriptor index = found.index();
     return rows(
         database,
-        KeyNames.span(found.table(), index)::overlaps,
-        key -> names.values(found.table(), index, key));
+        leaves(found, database.catalog()),
+        (span, it) -> KeyNames.span(it.table(), it.index()).overlaps(span),
+        (it, key) -> names.values(it.table(), it.index(), key));
+  }
+
+  private static List<TableIndex> leaves(TableIndex whole, CatalogSnapshot catalog) {
+    if (!whole.table().isPartitioned()) {
+      return List.of(whole);
+    }
+    List<TableIndex> leaves = new ArrayList<>();
+    for (TableDescriptor child : PartitionTree.children(catalog, whole.table())) {
+      PartitionTree.part(child, whole.index().oid())
+          .ifPresent(it -> leaves.addAll(leaves(new TableIndex(child, it), catalog)));
+    }
+    return leaves;
   }
 
   private static void requireSelect(Rights rights, TableDescriptor table) {
@@ -73,20 +87,25 @@ final class RelationRanges {
             "\"" + relation.name() + "\" is not a stored table or an index");
   }
 
-  private static List<RecordValue> rows(
-      DatabaseView database, Predicate<KeySpan> wanted, Function<Key, @Nullable String> boundary) {
+  /// @param boundary formats a key, or returns null if it is not in that leaf
+  private static <T> List<RecordValue> rows(
+      DatabaseView database,
+      List<T> leaves,
+      BiPredicate<KeySpan, T> holds,
+      BiFunction<T, Key, @Nullable String> boundary) {
     List<RecordValue> rows = new ArrayList<>();
     for (RangeStatus range : database.state().ranges()) {
       KeySpan span = range.span();
-      if (wanted.test(span)) {
+      List<T> held = Each.filter(leaves, it -> holds.test(span, it));
+      if (!held.isEmpty()) {
         RangeActivity load = range.activity();
         rows.add(
             new RecordValue(
                 COLUMNS,
                 Arrays.<@Nullable Object>asList(
                     range.rangeId(),
-                    boundary.apply(span.start()),
-                    boundary.apply(span.end()),
+                    format(span.start(), held, boundary),
+                    format(span.end(), held, boundary),
                     range.leaseholder(),
                     ArrayValue.of(SqlType.INT8, range.replicas()),
                     range.sizeBytes(),
@@ -96,5 +115,16 @@ final class RelationRanges {
       }
     }
     return rows;
+  }
+
+  private static <T> @Nullable String format(
+      Key key, List<T> leaves, BiFunction<T, Key, @Nullable String> boundary) {
+    for (T leaf : leaves) {
+      String text = boundary.apply(leaf, key);
+      if (text != null) {
+        return text;
+      }
+    }
+    return null;
   }
 }
