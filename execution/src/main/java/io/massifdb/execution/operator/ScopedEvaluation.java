@@ -3,6 +3,7 @@ package io.massifdb.execution.operator;
 import io.massifdb.expression.call.AdvisoryLocks;
 import io.massifdb.expression.call.Backends;
 import io.massifdb.expression.call.CatalogFunctionPort;
+import io.massifdb.expression.call.ConnectionEnds;
 import io.massifdb.expression.call.CursorPositions;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.call.HistoryAccess;
@@ -95,6 +96,11 @@ public class ScopedEvaluation implements EvaluationContext {
   @Override
   public int backendPid() {
     return session.backendPid();
+  }
+
+  @Override
+  public @Nullable ConnectionEnds connectionEnds() {
+    return session.connectionEnds();
   }
 
   @Override

@@ -50,6 +50,11 @@ public interface EvaluationContext {
     throw gatewayOnly("pg_backend_pid");
   }
 
+  /// Null for a session without a TCP connection.
+  default @Nullable ConnectionEnds connectionEnds() {
+    throw gatewayOnly("inet_client_addr");
+  }
+
   /// `current_query()`: the text of the client's statement.
   default String currentQuery() {
     throw gatewayOnly("current_query");

@@ -4,6 +4,8 @@ import io.massifdb.cluster.rpc.PendingSockets;
 import io.massifdb.cluster.rpc.TlsSource;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.ConnectionEnds;
+import io.massifdb.expression.value.NetworkAddresses;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
@@ -57,6 +59,7 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
   private final SqlServer server;
   private final Channel channel;
   private final InetSocketAddress client;
+  private final InetSocketAddress local;
   private final Scheduler threads;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
@@ -81,6 +84,7 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
     this.server = server;
     this.channel = channel;
     this.client = (InetSocketAddress) channel.remoteAddress();
+    this.local = (InetSocketAddress) channel.localAddress();
     this.threads = threads;
     this.protocol = new PgConnection(this, decoder, new MessageWriter(this::send));
   }
@@ -537,6 +541,11 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
             String.valueOf(server.settings().maxConnections()),
             "ssl",
             offersTls() ? "on" : "off"));
+    // A client in this process has no port, like one on a Unix socket of PostgreSQL.
+    if (client.getPort() != 0) {
+      opened.connectedBy(
+          new ConnectionEnds(inet(client), client.getPort(), inet(local), local.getPort()));
+    }
     opened.onNotifications(this::notificationsCame);
     if (ChangeStreams.areAskedFor(parameters)) {
       opened.replicateTo(new Streaming(opened));
@@ -553,6 +562,11 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
                 .with("pid", opened.processId())
                 .with("method", trustsAllUsers() ? "trust" : "password"));
     return opened;
+  }
+
+  /// The JDK's own text of an IPv6 address may end in a scope, which an `inet` cannot have.
+  private static String inet(InetSocketAddress end) {
+    return NetworkAddresses.formatAddress(end.getAddress().getAddress());
   }
 
   private SqlServices services() {

@@ -144,6 +144,26 @@ class TenantRoutingTest {
     assertFails(admin, "SELECT massif_tenant_node('shop', 'x')", "22P02");
   }
 
+  /// The query is that of the manual.
+  @Test
+  @Order(1)
+  void aRoleCanCheckThatItsSessionIsAtTheTenantsNode() throws Throwable {
+    String check =
+        """
+        SELECT here.node_id AS session_node, tenant.node_id AS tenant_node
+        FROM massif_internal.massif_nodes AS here, massif_tenant_node('shop', 2) AS tenant
+        WHERE here.is_current
+        """;
+    String both = "SELECT session_node || ' ' || tenant_node FROM (" + check + ") AS q";
+    try (Connection c = connect("user=ann")) {
+      assertThat(ask(c, both)).isEqualTo("1 2");
+      c.setClientInfo(TENANT, "2");
+      assertThat(ask(c, both)).isEqualTo("2 2");
+      assertThat(ask(c, "SELECT host(inet_server_addr()) || ':' || inet_server_port()"))
+          .isEqualTo(nodes.listening(2));
+    }
+  }
+
   private static void assertFails(Connection c, String sql, String state) {
     assertThatThrownBy(() -> run(c, sql))
         .isInstanceOfSatisfying(

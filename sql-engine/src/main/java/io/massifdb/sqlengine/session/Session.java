@@ -1,6 +1,7 @@
 package io.massifdb.sqlengine.session;
 
 import io.massifdb.expression.SqlException;
+import io.massifdb.expression.call.ConnectionEnds;
 import io.massifdb.expression.ignored.IgnoredNotice;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.pgwire.FrontendMessage;
@@ -146,6 +147,11 @@ public final class Session implements SessionPort {
   /// Sets read-only settings that describe the server and the connection.
   public void fixSettings(Map<String, String> values) {
     values.forEach(context.settings()::fix);
+  }
+
+  /// Tells a session whose client came over TCP what `inet_client_addr()` and its kin return.
+  public void connectedBy(ConnectionEnds ends) {
+    resources.connectedBy(ends);
   }
 
   /// Sets an action that runs, on another thread, when a notification arrives.

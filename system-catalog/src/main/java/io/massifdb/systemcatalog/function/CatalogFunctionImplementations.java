@@ -309,8 +309,6 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
               .schema(CatalogNames.schema("pg_temp", database.searchPath()))
               .map(DatabaseView.SchemaView::oid)
               .orElse(0L);
-      // Addresses are not tracked, so these return NULL as for a Unix socket.
-      case "inet_server_addr", "inet_server_port", "inet_client_addr", "inet_client_port" -> null;
       case "pg_postmaster_start_time", "pg_conf_load_time" -> database.state().startedMicros();
       case "pg_tablespace_location" -> "";
       case "pg_sequence_last_value" -> PgSequences.lastValue(oid(arguments, 0), database);

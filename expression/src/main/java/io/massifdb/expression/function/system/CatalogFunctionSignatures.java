@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.call.Function.Flag;
+import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.function.Arguments;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.type.SqlType;
@@ -15,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Functions about the catalogue. Their code is behind the port [CatalogFunctionPort];
 /// `format_type` and the look-ups of `to_reg*` are done here.
@@ -84,10 +86,6 @@ public final class CatalogFunctionSignatures {
           "pg_conf_load_time() timestamptz",
           "pg_my_temp_schema() oid",
           "pg_is_other_temp_schema(oid) bool",
-          "inet_server_addr() inet",
-          "inet_server_port() int4",
-          "inet_client_addr() inet",
-          "inet_client_port() int4",
           "pg_stat_get_numscans(oid) int8",
           "pg_stat_get_live_tuples(oid) int8",
           "pg_stat_get_dead_tuples(oid) int8",
@@ -217,16 +215,9 @@ public final class CatalogFunctionSignatures {
                 site.context().catalog().rows("pg_get_catalog_foreign_keys", List.of()).iterator())
         .with(Flag.STABLE, Flag.GATEWAY_ONLY)
         .since(FormatFeature.TOOL_FUNCTIONS);
-    registry
-        .laxRows(
-            "massif_tenant_node(text,text) record",
-            (a, site) ->
-                site.context()
-                    .catalog()
-                    .rows("massif_tenant_node", Arrays.asList(a.clone()))
-                    .iterator())
-        .with(Flag.STABLE, Flag.GATEWAY_ONLY)
-        .since(FormatFeature.TENANT_GROUPS);
+    // The first form takes the string types, and literals and parameters without a type.
+    registerTenantNode(registry, "text");
+    registerTenantNode(registry, "anyelement");
     registry
         .rows(
             "pg_partition_ancestors(regclass) regclass",
@@ -271,6 +262,26 @@ public final class CatalogFunctionSignatures {
                   : (Object) (long) type.oid();
             })
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
+  }
+
+  /// The key goes through its text, since only the catalog knows the type of the partition key.
+  private static void registerTenantNode(FunctionRegistry registry, String keyType) {
+    registry
+        .laxRows(
+            "massif_tenant_node(text," + keyType + ") record",
+            (a, site) -> {
+              Object key = a[1];
+              String text =
+                  key == null
+                      ? null
+                      : TextFormat.format(key, site.arguments().get(1), site.context());
+              return site.context()
+                  .catalog()
+                  .rows("massif_tenant_node", Arrays.<@Nullable Object>asList(a[0], text))
+                  .iterator();
+            })
+        .with(Flag.STABLE, Flag.GATEWAY_ONLY)
+        .since(FormatFeature.TENANT_GROUPS);
   }
 
   private static void registerSet(FunctionRegistry registry, String signature) {

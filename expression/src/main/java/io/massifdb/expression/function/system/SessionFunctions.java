@@ -7,9 +7,11 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.ConnectionEnds;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.call.Function.Flag;
 import io.massifdb.expression.codec.BinaryFormat;
+import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.function.Arguments;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.type.SqlType;
@@ -17,7 +19,9 @@ import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.Interval;
 import io.massifdb.kvapi.FormatFeature;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.ToDoubleBiFunction;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Functions about the session: who, where, which version, settings, sequences.
@@ -26,6 +30,8 @@ public final class SessionFunctions {
 
   public static void register(FunctionRegistry registry) {
     registerNames(registry);
+    registerEnd(registry, "client", ConnectionEnds::clientAddress, ConnectionEnds::clientPort);
+    registerEnd(registry, "server", ConnectionEnds::serverAddress, ConnectionEnds::serverPort);
     registerSettings(registry);
     registerTransactions(registry);
     registerSequences(registry);
@@ -70,6 +76,31 @@ public final class SessionFunctions {
         .strict(
             "current_schemas(bool) name[]",
             (a, site) -> ArrayValue.of(SqlType.NAME, site.context().searchPath(truth(a, 0))))
+        .with(Flag.STABLE, Flag.GATEWAY_ONLY);
+  }
+
+  private static void registerEnd(
+      FunctionRegistry registry,
+      String end,
+      Function<ConnectionEnds, String> address,
+      ToLongFunction<ConnectionEnds> port) {
+    registry
+        .strict(
+            "inet_" + end + "_addr() inet",
+            (_, site) -> {
+              ConnectionEnds ends = site.context().connectionEnds();
+              return ends == null
+                  ? null
+                  : TextParser.parse(address.apply(ends), site.result(), site.context());
+            })
+        .with(Flag.STABLE, Flag.GATEWAY_ONLY);
+    registry
+        .strict(
+            "inet_" + end + "_port() int4",
+            (_, site) -> {
+              ConnectionEnds ends = site.context().connectionEnds();
+              return ends == null ? null : (Object) port.applyAsLong(ends);
+            })
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
   }
 

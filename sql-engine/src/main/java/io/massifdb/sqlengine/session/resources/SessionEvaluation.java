@@ -4,6 +4,7 @@ import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.CatalogFunctionPort;
+import io.massifdb.expression.call.ConnectionEnds;
 import io.massifdb.expression.call.CursorPositions;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.call.HistoryAccess;
@@ -157,6 +158,11 @@ public final class SessionEvaluation implements EvaluationContext {
   @Override
   public int backendPid() {
     return resources.processId();
+  }
+
+  @Override
+  public @Nullable ConnectionEnds connectionEnds() {
+    return resources.connectionEnds();
   }
 
   @Override

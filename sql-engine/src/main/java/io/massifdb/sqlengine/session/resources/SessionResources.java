@@ -1,6 +1,7 @@
 package io.massifdb.sqlengine.session.resources;
 
 import io.massifdb.catalog.name.CatalogExtensions;
+import io.massifdb.expression.call.ConnectionEnds;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.call.HistoryAccess;
 import io.massifdb.expression.ignored.IgnoredNotice;
@@ -59,6 +60,7 @@ public final class SessionResources implements SessionView {
   private @Nullable NestedStatements nested;
   private @Nullable PlPgSql plPgSql;
   private @Nullable HistoryAccess history;
+  private @Nullable ConnectionEnds connectionEnds;
 
   public SessionResources(
       SessionContext session,
@@ -159,6 +161,14 @@ public final class SessionResources implements SessionView {
 
   public PlPgSql plPgSql() {
     return Objects.requireNonNull(plPgSql);
+  }
+
+  public void connectedBy(ConnectionEnds ends) {
+    connectionEnds = ends;
+  }
+
+  @Nullable ConnectionEnds connectionEnds() {
+    return connectionEnds;
   }
 
   int processId() {
