@@ -11,8 +11,6 @@ import io.massifdb.catalog.descriptor.OptionList;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.ignored.StorageParameter;
 import io.massifdb.expression.inverted.OperatorClass;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.tree.Declaration;
@@ -38,6 +36,7 @@ public final class IndexDeclarations {
       List<Statement.IndexElement> elements,
       Map<String, String> parameters,
       Warnings warnings) {
+    TenancyOptions.requireNoneFor(index, parameters);
     String method = AccessMethods.of(table, index);
     IndexMethod inverted = index.method();
     List<IndexColumn> keys = HashSharding.columns(table, index);
@@ -134,8 +133,7 @@ public final class IndexDeclarations {
             if (options.containsKey(HashSharding.OPTION)) {
               warnings.add("the bucket_count of an index cannot be changed");
             }
-            Each.filter(options.keySet(), StorageParameter::isOwn)
-                .forEach(it -> warnings.add("unrecognized parameter \"" + it + "\""));
+            TenancyOptions.requireNoneFor(index, options);
             OptionList old = table.declarations().parameters(index);
             yield withParameters(
                 table,

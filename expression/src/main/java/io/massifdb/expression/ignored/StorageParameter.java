@@ -32,6 +32,7 @@ public record StorageParameter(
 
   private static final Pattern TRUTH =
       Pattern.compile("t|tr|tru|true|f|fa|fal|fals|false|y|ye|yes|n|no|on|of|off|1|0");
+  private static final Pattern NO_NAME = Pattern.compile("(?i)\\s*(true|false|on|off|null)?\\s*");
   private static final Pattern NUMBER =
       Pattern.compile("\\s*[-+]?(\\d+\\.?\\d*|\\.\\d+)(e[-+]?\\d+)?\\s*");
 
@@ -101,6 +102,20 @@ public record StorageParameter(
   /// Whether this is a parameter of a table that only MassifDB has.
   public static boolean isOwn(String name) {
     return name.equals(TENANT_GROUP) || name.equals(LOCAL_READS);
+  }
+
+  /// Returns the name of a tenant group. A blank value is refused, and so is one that treats the
+  /// parameter as a switch. That includes `true`, which an option without a value has.
+  public static String groupName(String parameter, String value) {
+    if (NO_NAME.matcher(value).matches()) {
+      throw new SqlException(
+              SqlState.INVALID_PARAMETER_VALUE,
+              "parameter \"" + parameter + "\" requires the name of a tenant group")
+          .withDetail("The name cannot be missing, blank, true, false, on, off or null.")
+          .withHint(
+              "Write %1$s = 'name' to choose a group, or use RESET for none.".formatted(parameter));
+    }
+    return value;
   }
 
   /// Reads the value of a Boolean option as PostgreSQL does.

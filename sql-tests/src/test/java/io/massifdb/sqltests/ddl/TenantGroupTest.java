@@ -29,6 +29,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
+import java.sql.Types;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -275,7 +276,6 @@ class TenantGroupTest {
             notices(
                 "CREATE TABLE t (a int) PARTITION BY LIST (a)" + SHOP,
                 "CREATE TABLE t_12 PARTITION OF t FOR VALUES IN (1, 2)",
-                "ALTER INDEX orders_pkey SET (tenant_group = shop)",
                 "BEGIN",
                 "CREATE TABLE t_rest PARTITION OF t DEFAULT",
                 "CREATE TABLE orders_rest PARTITION OF orders DEFAULT",
@@ -285,8 +285,109 @@ class TenantGroupTest {
         .containsExactly(
             "partitions \"t_12\" and \"orders_1\" have tenants in common, but are not kept"
                 + " together",
-            "unrecognized parameter \"tenant_group\"",
             "tables \"t_rest\" and \"orders_rest\" of one tenant group are placed differently");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", " = ''", " = ' '", " = true", " = 'False'", " = off", " = NULL"})
+  void aGroupNeedsAName(String value) throws SQLException {
+    createShop("orders");
+    String option = "(tenant_group" + value + ")";
+    for (String sql :
+        List.of(
+            "CREATE TABLE t (a int) PARTITION BY LIST (a) WITH " + option,
+            "ALTER TABLE orders SET " + option)) {
+      assertFails(sql, "22023");
+      assertThatThrownBy(() -> run(c, sql)).hasMessageContaining("requires the name of");
+    }
+  }
+
+  @Test
+  void theDefaultGroupNeedsAName() throws SQLException {
+    assertFails("SET default_tenant_group = off", "22023");
+    assertFails("ALTER DATABASE massif SET default_tenant_group = true", "22023");
+    run(c, "SET default_tenant_group = ''", "SET default_tenant_group = office");
+    assertFails("CREATE TABLE t (a int) WITH (tenant_group = '')", "22023");
+  }
+
+  @Test
+  void aParameterThatWouldChangeNothingIsRefused() throws SQLException {
+    createShop("orders");
+    run(c, "ALTER TABLE orders_1 SET (local_reads)");
+    assertThatThrownBy(() -> run(c, "ALTER TABLE orders_1 RESET (tenant_group)"))
+        .hasMessageContaining("cannot reset parameter \"tenant_group\" for \"orders_1\"")
+        .hasMessageContaining("reset the parameter for \"orders\"");
+    assertFails("ALTER TABLE orders_1 SET (tenant_group = '')", "22023");
+    assertFails("ALTER TABLE orders RESET (tenant_group = other)", "42601");
+    assertFails("ALTER TABLE orders RESET (local_reads)", "22023");
+    assertFails("ALTER TABLE orders SET (local_reads = false)", "22023");
+    for (String name : List.of("tenant_group", "local_reads")) {
+      for (String sql :
+          List.of(
+              "ALTER INDEX orders_pkey SET (%s = yes)",
+              "ALTER INDEX orders_1_pkey RESET (%s)",
+              "CREATE INDEX ON orders (v) WITH (%s = yes)",
+              "CREATE INDEX ON orders_1 USING gin ((ARRAY[v])) WITH (%s = yes)",
+              "ALTER TABLE orders_1 ADD UNIQUE (v) WITH (%s = yes)",
+              "CREATE TABLE t (a int, PRIMARY KEY (a) WITH (%s = yes))")) {
+        assertFails(sql.formatted(name), "22023");
+      }
+    }
+    String options = "SELECT relname, reloptions FROM pg_class WHERE reloptions <> '{}' ORDER BY 1";
+    assertThat(rows(c, options))
+        .containsExactly("orders|{tenant_group=shop}", "orders_1|{local_reads=true}");
+    run(c, "ALTER TABLE orders_1 RESET (local_reads)");
+    assertThat(rows(c, options)).containsExactly("orders|{tenant_group=shop}");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          LIST  | int         | IN (7)                      | 7
+          LIST  | int         | IN (7)                      | 7::bigint
+          LIST  | int         | IN (7)                      | '7'
+          LIST  | int         | IN (NULL)                   | NULL::int
+          LIST  | int         | IN (NULL)                   | NULL
+          LIST  | bigint      | IN (5000000000)             | 5000000000
+          LIST  | numeric     | IN (1.5)                    | 1.50
+          LIST  | bool        | IN (true)                   | true
+          LIST  | text        | IN ('a')                    | 'a'::char(3)
+          LIST  | date        | IN ('2024-02-03')           | date '2024-02-03'
+          LIST  | uuid        | IN (md5('a')::uuid)         | md5('a')::uuid
+          RANGE | int, b text | FROM (7, 'e,') TO (7, 'e-') | ROW(7, 'e,u')
+          """)
+  void aKeyOfItsOwnTypeFindsItsGroup(String strategy, String columns, String bound, String key)
+      throws SQLException {
+    String by = strategy + (columns.contains(",") ? " (a, b)" : " (a)");
+    run(
+        c,
+        "CREATE TABLE t (a " + columns + ") PARTITION BY " + by + SHOP,
+        "CREATE TABLE t_own PARTITION OF t FOR VALUES " + bound,
+        "CREATE TABLE t_rest PARTITION OF t DEFAULT");
+    for (String name : List.of("'shop'", "NULL")) {
+      assertThat(rows(c, "SELECT group_id FROM massif_tenant_node(" + name + ", " + key + ")"))
+          .containsExactly(Long.toString(group("t_own")));
+    }
+  }
+
+  @Test
+  void aKeyCanBeAParameterOfAnyType() throws SQLException {
+    createShop("orders");
+    for (int type : List.of(Types.INTEGER, Types.BIGINT, Types.VARCHAR, Types.OTHER)) {
+      try (PreparedStatement ask =
+          c.prepareStatement("SELECT group_id FROM massif_tenant_node('shop', ?)")) {
+        ask.setObject(1, "2", type);
+        try (var row = ask.executeQuery()) {
+          assertThat(row.next()).isTrue();
+          assertThat(row.getLong(1)).isEqualTo(group("orders_2"));
+        }
+      }
+    }
+    assertFails("SELECT massif_tenant_node('shop', 1.5)", "22P02");
+    assertFails("SELECT massif_tenant_node('shop', gen_random_uuid())", "22P02");
   }
 
   @Test

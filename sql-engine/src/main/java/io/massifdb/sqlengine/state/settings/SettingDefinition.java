@@ -8,6 +8,7 @@ import io.massifdb.expression.datetime.IntervalStyle;
 import io.massifdb.expression.datetime.TimeZoneSetting;
 import io.massifdb.expression.function.trigram.Similarity;
 import io.massifdb.expression.ignored.PostgresSetting;
+import io.massifdb.expression.ignored.StorageParameter;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.kvapi.trace.TraceParent;
 import java.math.BigDecimal;
@@ -57,6 +58,7 @@ public record SettingDefinition(
     FLOAT_DIGITS("integer"),
     ISOLATION("enum"),
     TRACE_PARENT("string"),
+    TENANT_GROUP("string"),
     /// A [PostgresSetting], which has a type of its own.
     POSTGRES("string"),
     /// Known, shown, not changeable.
@@ -225,7 +227,7 @@ public record SettingDefinition(
     define("default_tablespace", Kind.TEXT, "", false, null, "No effect");
     define(
         DEFAULT_TENANT_GROUP,
-        Kind.TEXT,
+        Kind.TENANT_GROUP,
         "",
         false,
         null,
@@ -411,6 +413,7 @@ public record SettingDefinition(
   String normalise(String value, String present) {
     return switch (kind) {
       case TEXT -> value;
+      case TENANT_GROUP -> value.isEmpty() ? value : StorageParameter.groupName(name, value);
       case BOOLEAN -> bool(value);
       case INTEGER -> integer(value);
       case POSTGRES -> postgres().normalise(value);
