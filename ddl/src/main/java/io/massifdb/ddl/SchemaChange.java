@@ -8,6 +8,7 @@ import io.massifdb.expression.SqlException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// The result of a DDL statement: the next catalog, and its effects on the data.
@@ -31,16 +32,25 @@ public record SchemaChange(CatalogSnapshot catalog, List<Effect> effects) {
 
   /// Fails the statement if `violated` is true for any existing row.
   ///
+  /// @param error makes the error for the table that stores such a row, which may be a partition
   /// @param detail an SQL expression over such a row, which gives the error's detail
   /// @param definerId the table or domain whose owner wrote the condition
   public record NewCheck(
-      long tableId, String violated, SqlException error, @Nullable String detail, long definerId)
+      long tableId,
+      String violated,
+      Function<TableDescriptor, SqlException> error,
+      @Nullable String detail,
+      long definerId)
       implements Effect {
-    public NewCheck(long tableId, String violated, SqlException error, @Nullable String detail) {
+    public NewCheck(
+        long tableId,
+        String violated,
+        Function<TableDescriptor, SqlException> error,
+        @Nullable String detail) {
       this(tableId, violated, error, detail, tableId);
     }
 
-    public NewCheck(long tableId, String violated, SqlException error) {
+    public NewCheck(long tableId, String violated, Function<TableDescriptor, SqlException> error) {
       this(tableId, violated, error, null);
     }
   }

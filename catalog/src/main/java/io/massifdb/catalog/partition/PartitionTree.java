@@ -61,6 +61,11 @@ public final class PartitionTree {
     return Each.filter(subtree(catalog, table), it -> !it.isPartitioned());
   }
 
+  /// Whether `tableoid` tells the leaf of each row. A column of that name hides it.
+  public static boolean showsLeaves(TableDescriptor table) {
+    return table.isPartitioned() && table.column("tableoid").isEmpty();
+  }
+
   /// The places of the public columns of a partitioned table that tell the rows of these leaves
   /// apart.
   public static List<Integer> identity(TableDescriptor table, List<TableDescriptor> leaves) {

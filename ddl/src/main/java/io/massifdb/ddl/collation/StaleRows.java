@@ -192,9 +192,12 @@ final class StaleRows {
           new SchemaChange.NewCheck(
               table.id(),
               "(" + StoredText.resolved("NOT (" + bounds + ")") + ")",
-              misplaced(
-                  SqlState.CHECK_VIOLATION,
-                  "a row would be outside of the bounds of partition \"" + table.name() + "\"")));
+              _ ->
+                  misplaced(
+                      SqlState.CHECK_VIOLATION,
+                      "a row would be outside of the bounds of partition \""
+                          + table.name()
+                          + "\"")));
     }
   }
 
@@ -235,9 +238,10 @@ final class StaleRows {
               table.id(),
               "(%1$s COLLATE \"C\") OPERATOR(pg_catalog.<>) (%1$s::%2$s::pg_catalog.text COLLATE \"C\")"
                   .formatted(text, typeName(column.type())),
-              new SqlException(
-                      SqlState.DATA_EXCEPTION, "a range would change its meaning in " + where)
-                  .withHint("Change the column's type to text, and refresh again.")));
+              _ ->
+                  new SqlException(
+                          SqlState.DATA_EXCEPTION, "a range would change its meaning in " + where)
+                      .withHint("Change the column's type to text, and refresh again.")));
     }
     DomainType domain = column.type().domain();
     for (DomainType.Check check : domain == null ? List.<DomainType.Check>of() : domain.checks()) {
@@ -245,9 +249,11 @@ final class StaleRows {
           new SchemaChange.NewCheck(
               table.id(),
               Domains.violation(column, "NOT (" + check.sql() + ")"),
-              new SqlException(
-                  SqlState.CHECK_VIOLATION,
-                  "check constraint \"%s\" would be violated by %s".formatted(check.name(), where)),
+              _ ->
+                  new SqlException(
+                      SqlState.CHECK_VIOLATION,
+                      "check constraint \"%s\" would be violated by %s"
+                          .formatted(check.name(), where)),
               null,
               column.type().catalogOid()));
     }

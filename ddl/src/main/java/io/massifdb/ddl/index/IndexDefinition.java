@@ -328,7 +328,9 @@ public final class IndexDefinition {
         table.id(),
         "EXISTS (SELECT FROM %s WHERE %s GROUP BY %s HAVING count(*) > 1)"
             .formatted(Names.qualified(table, catalog), counted, String.join(", ", columns)),
-        new SqlException(
-            SqlState.UNIQUE_VIOLATION, "could not create unique index \"" + index.name() + "\""));
+        _ ->
+            new SqlException(
+                SqlState.UNIQUE_VIOLATION,
+                "could not create unique index \"" + index.name() + "\""));
   }
 }

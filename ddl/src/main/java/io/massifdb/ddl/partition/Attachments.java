@@ -29,6 +29,7 @@ import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
 import io.massifdb.sqlfrontend.tree.PartitionClauses;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /// Implements ATTACH and DETACH PARTITION. Rows that the change could misplace are checked, and
 /// move only if the table joins another tenant group.
@@ -75,7 +76,9 @@ final class Attachments {
               check(
                   table,
                   "NOT (" + condition + ")",
-                  "partition constraint of relation \"%s\" is violated by some row"));
+                  holder ->
+                      "partition constraint of relation \"%s\" is violated by some row"
+                          .formatted(holder.name())));
     }
     return change.then(withReferences(table.id(), context.with(change.catalog())));
   }
@@ -111,8 +114,9 @@ final class Attachments {
                 check(
                     rest,
                     requireNonNull(new PartitionConstraint(parent, rest).of(bound)),
-                    "updated partition constraint for default partition \"%s\" would be violated by"
-                        + " some row"));
+                    _ ->
+                        "updated partition constraint for default partition \"%s\" would be violated by some row"
+                            .formatted(rest.name())));
       }
     }
     // PartitionUpkeep passes the triggers on to the table's own partitions.
@@ -136,11 +140,11 @@ final class Attachments {
   }
 
   private static SchemaChange.NewCheck check(
-      TableDescriptor table, String violated, String message) {
+      TableDescriptor table, String violated, Function<TableDescriptor, String> message) {
     return new SchemaChange.NewCheck(
         table.id(),
         "(" + StoredText.resolved(violated) + ")",
-        new SqlException(SqlState.CHECK_VIOLATION, message.formatted(table.name())));
+        holder -> new SqlException(SqlState.CHECK_VIOLATION, message.apply(holder)));
   }
 
   /// An ancestor's foreign key replaces an equal key of the table. If there is none, the table's
@@ -228,10 +232,11 @@ final class Attachments {
                   new SchemaChange.NewCheck(
                       child.id(),
                       check.violated(),
-                      new SqlException(
-                          SqlState.FOREIGN_KEY_VIOLATION,
-                          "removing partition \"%s\" violates foreign key constraint \"%s\""
-                              .formatted(table.name(), key.name()))));
+                      _ ->
+                          new SqlException(
+                              SqlState.FOREIGN_KEY_VIOLATION,
+                              "removing partition \"%s\" violates foreign key constraint \"%s\""
+                                  .formatted(table.name(), key.name()))));
         }
       }
     }

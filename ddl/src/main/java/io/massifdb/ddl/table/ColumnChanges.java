@@ -131,9 +131,10 @@ public final class ColumnChanges {
     return new SchemaChange.NewCheck(
         table.id(),
         Domains.violation(column, violated),
-        new SqlException(
-            SqlState.CHECK_VIOLATION,
-            "value for domain " + domain.name() + " violates a check constraint"),
+        _ ->
+            new SqlException(
+                SqlState.CHECK_VIOLATION,
+                "value for domain " + domain.name() + " violates a check constraint"),
         null,
         domain.oid());
   }
@@ -142,10 +143,11 @@ public final class ColumnChanges {
     return new SchemaChange.NewCheck(
         table.id(),
         Names.quoted(column.name()) + " IS NULL",
-        new SqlException(
-            SqlState.NOT_NULL_VIOLATION,
-            "column \"%s\" of relation \"%s\" contains null values"
-                .formatted(column.name(), table.name())));
+        holder ->
+            new SqlException(
+                SqlState.NOT_NULL_VIOLATION,
+                "column \"%s\" of relation \"%s\" contains null values"
+                    .formatted(column.name(), holder.name())));
   }
 
   public static SchemaChange rename(

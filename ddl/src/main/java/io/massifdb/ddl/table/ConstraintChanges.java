@@ -92,10 +92,11 @@ public final class ConstraintChanges {
     return new SchemaChange.NewCheck(
         table.id(),
         "NOT (" + check.expressionSql() + ")",
-        new SqlException(
-            SqlState.CHECK_VIOLATION,
-            "check constraint \"%s\" of relation \"%s\" is violated by some row"
-                .formatted(check.name(), table.name())));
+        holder ->
+            new SqlException(
+                SqlState.CHECK_VIOLATION,
+                "check constraint \"%s\" of relation \"%s\" is violated by some row"
+                    .formatted(check.name(), holder.name())));
   }
 
   /// The key starts as a unique index, which [StorageKeys] turns into the storage key.

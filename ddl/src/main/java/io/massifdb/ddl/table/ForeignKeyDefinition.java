@@ -295,17 +295,19 @@ public final class ForeignKeyDefinition {
             new SchemaChange.NewCheck(
                 table.id(),
                 violated,
-                new SqlException(
-                        SqlState.FOREIGN_KEY_VIOLATION,
-                        "insert or update on table \"%s\" violates foreign key constraint \"%s\""
-                            .formatted(table.name(), key.name()))
-                    .showing(ShownValues.ofAbsentKey(table.id(), key.columnIds(), parent.name()))
-                    .withSubject(
-                        new SqlException.Subject(
-                            catalog.schema(table.schemaId()).orElseThrow().name(),
-                            table.name(),
-                            null,
-                            key.name())),
+                holder ->
+                    new SqlException(
+                            SqlState.FOREIGN_KEY_VIOLATION,
+                            "insert or update on table \"%s\" violates foreign key constraint \"%s\""
+                                .formatted(holder.name(), key.name()))
+                        .showing(
+                            ShownValues.ofAbsentKey(table.id(), key.columnIds(), parent.name()))
+                        .withSubject(
+                            new SqlException.Subject(
+                                catalog.schema(holder.schemaId()).orElseThrow().name(),
+                                holder.name(),
+                                null,
+                                key.name())),
                 detail(table, key, parent)));
   }
 

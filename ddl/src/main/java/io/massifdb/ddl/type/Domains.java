@@ -366,7 +366,8 @@ public final class Domains {
 
           result =
               result.with(
-                  new SchemaChange.NewCheck(table.id(), condition, error, null, declaring.id()));
+                  new SchemaChange.NewCheck(
+                      table.id(), condition, _ -> error, null, declaring.id()));
         } else if (TypeUses.uses(column.type(), type.type())) {
           throw TypeUses.inUse(type, table, column);
         }

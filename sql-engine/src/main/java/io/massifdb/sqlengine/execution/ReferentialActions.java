@@ -383,11 +383,14 @@ public final class ReferentialActions {
       }
       KeyMatch match = KeyMatch.ofOldKeys(keys, List.of(part));
       String sql =
-          "SELECT 1 FROM %s AS child_row%s AND pg_catalog.num_nulls(%s) OPERATOR(pg_catalog.>) 0 LIMIT 1"
-              .formatted(child(reference), match.clauses(", "), own);
-      if (statements.guard(reference.child(), sql, match, it -> it.next() != null)) {
+          "SELECT %s FROM %s AS child_row%s AND pg_catalog.num_nulls(%s) OPERATOR(pg_catalog.>) 0 LIMIT 1"
+              .formatted(holder(reference), child(reference), match.clauses(", "), own);
+      List<Object> row = firstRow(reference, sql, 1, match);
+      if (row != null) {
         throw refused(
-            reference, "MATCH FULL does not allow mixing of null and nonnull key values.");
+            reference,
+            row.getLast(),
+            "MATCH FULL does not allow mixing of null and nonnull key values.");
       }
     }
   }
@@ -421,14 +424,14 @@ public final class ReferentialActions {
   }
 
   /// Returns one of the keys that a child row refers to, in the child's column types, or null if
-  /// there is none.
+  /// there is none. The row's [#holder] follows the key.
   ///
   /// @param missing whether to consider only keys that the referenced table lacks
   /// @param locks whether the row is locked FOR KEY SHARE
   private @Nullable List<Object> referenced(
       Reference reference, KeyEvents keys, boolean missing, boolean locks) {
-    List<String> columns = reference.childColumns();
-    List<String> own = columns.stream().map(column -> "child_row." + column).toList();
+    List<String> own = new ArrayList<>(Each.map(reference.childColumns(), it -> "child_row." + it));
+    own.add(holder(reference));
     KeyMatch match = KeyMatch.ofOldKeys(keys, parts(reference));
     String absent =
         missing
@@ -444,6 +447,17 @@ public final class ReferentialActions {
                 match.clauses(", "),
                 absent,
                 locks ? " FOR KEY SHARE OF child_row" : "");
+    return firstRow(reference, sql, own.size(), match);
+  }
+
+  /// Returns the SQL for the id of the table that stores a child row, which errors name.
+  private static String holder(Reference reference) {
+    TableDescriptor child = reference.child();
+    return PartitionTree.showsLeaves(child) ? "child_row.tableoid" : Long.toString(child.id());
+  }
+
+  private @Nullable List<Object> firstRow(
+      Reference reference, String sql, int columns, KeyMatch match) {
     return statements.<@Nullable List<Object>>guard(
         reference.child(),
         sql,
@@ -452,7 +466,7 @@ public final class ReferentialActions {
           Batch found = cursor.next();
           return found == null
               ? null
-              : IntStream.range(0, own.size())
+              : IntStream.range(0, columns)
                   .mapToObj(i -> Objects.requireNonNull(found.get(0, i)))
                   .toList();
         });
@@ -483,6 +497,7 @@ public final class ReferentialActions {
   private SqlException absent(Reference reference, List<Object> values) {
     return refused(
             reference,
+            values.getLast(),
             "Key (%s)=(%s) is not present in table \"%s\"."
                 .formatted(
                     names(reference.child(), reference.key().columnIds()),
@@ -493,11 +508,13 @@ public final class ReferentialActions {
                 reference.child().id(), reference.key().columnIds(), reference.parent().name()));
   }
 
-  private SqlException refused(Reference reference, String detail) {
+  private SqlException refused(Reference reference, Object holderId, String detail) {
+    TableDescriptor holder = transaction.catalog().table((Long) holderId).orElse(reference.child());
     return violation(
         "insert or update on table \"%s\" violates foreign key constraint \"%s\""
-            .formatted(reference.child().name(), reference.key().name()),
+            .formatted(holder.name(), reference.key().name()),
         detail,
+        holder,
         reference);
   }
 
@@ -511,6 +528,7 @@ public final class ReferentialActions {
                     names(reference.parent(), reference.key().referencedColumnIds()),
                     texts(reference, values),
                     reference.child().name()),
+            reference.child(),
             reference)
         .showing(
             new ShownValues(
@@ -519,13 +537,12 @@ public final class ReferentialActions {
                 "Key is still referenced from table \"" + reference.child().name() + "\"."));
   }
 
-  private SqlException violation(String message, String detail, Reference reference) {
-    String schema = transaction.catalog().schema(reference.child().schemaId()).orElseThrow().name();
+  private SqlException violation(
+      String message, String detail, TableDescriptor table, Reference reference) {
+    String schema = transaction.catalog().schema(table.schemaId()).orElseThrow().name();
     return new SqlException(SqlState.FOREIGN_KEY_VIOLATION, message)
         .withDetail(detail)
-        .withSubject(
-            new SqlException.Subject(
-                schema, reference.child().name(), null, reference.key().name()));
+        .withSubject(new SqlException.Subject(schema, table.name(), null, reference.key().name()));
   }
 
   private static String names(TableDescriptor table, List<Integer> columnIds) {
@@ -534,7 +551,7 @@ public final class ReferentialActions {
 
   private String texts(Reference reference, List<Object> values) {
     List<String> texts = new ArrayList<>();
-    for (int i = 0; i < values.size(); i++) {
+    for (int i = 0; i < reference.key().columnIds().size(); i++) {
       SqlType type = reference.child().column(reference.key().columnIds().get(i)).type();
       texts.add(TextFormat.format(values.get(i), type, statements.evaluation()));
     }

@@ -6,6 +6,7 @@ import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.partition.TenantGroups;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.cluster.version.ClusterVersion;
@@ -319,25 +320,41 @@ public final class DdlRows {
   /// Whether the check can be skipped because the table is empty, which saves planning a query. A
   /// user's CHECK is never skipped, since planning it may find an error.
   private boolean canSkipCheck(SchemaChange.NewCheck check, TableDescriptor table) {
-    return !check.error().state().equals(SqlState.CHECK_VIOLATION)
+    return !check.error().apply(table).state().equals(SqlState.CHECK_VIOLATION)
         && !table.isPartitioned()
         && TableProbe.count(table, transaction.open(), 1) == 0;
   }
 
   private String ofViolation(String value, SchemaChange.NewCheck check) {
-    return "SELECT %s FROM %s AS %s WHERE %s LIMIT 1"
-        .formatted(value, qualified(check.tableId()), SchemaChange.ROW, check.violated());
+    return ofViolation(value, check, "");
+  }
+
+  /// @param more further conditions, each after an AND
+  private String ofViolation(String value, SchemaChange.NewCheck check, String more) {
+    return "SELECT %s FROM %s AS %s WHERE (%s)%s LIMIT 1"
+        .formatted(value, qualified(check.tableId()), SchemaChange.ROW, check.violated(), more);
   }
 
   private void check(SchemaChange.NewCheck check, boolean keptByWriters) {
-    if (isViolated(check, keptByWriters)) {
-      String detail = check.detail();
-      throw detail != null
-              && ownStatements.ownValue(ownerOf(check.definerId()), ofViolation(detail, check))
-                  instanceof String text
-          ? check.error().withDetail(text)
-          : check.error();
+    if (!isViolated(check, keptByWriters)) {
+      return;
     }
+    RunAs owner = ownerOf(check.definerId());
+    TableDescriptor holder = transaction.catalog().table(check.tableId()).orElseThrow();
+    String within = "";
+    String partition = SchemaChange.ROW + ".tableoid";
+    if (PartitionTree.showsLeaves(holder)
+        && ownStatements.ownValue(owner, ofViolation(partition, check)) instanceof Long id) {
+      holder = transaction.catalog().table(id).orElseThrow();
+      within = " AND %s OPERATOR(pg_catalog.=) '%s'".formatted(partition, id);
+    }
+    SqlException error = check.error().apply(holder);
+    String detail = check.detail();
+    throw detail != null
+            && ownStatements.ownValue(owner, ofViolation(detail, check, within))
+                instanceof String text
+        ? error.withDetail(text)
+        : error;
   }
 
   private RunAs.OwningRole ownerOf(long id) {

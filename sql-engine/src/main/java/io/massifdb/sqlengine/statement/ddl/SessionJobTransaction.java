@@ -127,7 +127,7 @@ public record SessionJobTransaction(
                         key.referencedColumnIds()),
                     catalog));
     return executor.internal().ownValue(RunAs.ownerOf(table, catalog), sql) instanceof String detail
-        ? check.error().withDetail(detail)
+        ? check.error().apply(table).withDetail(detail)
         : null;
   }
 
