@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 /// @param liveSequences the ascending sequences that the transaction may still read at or roll back
 ///   to. A write drops the older values of its intent that none of them sees. If empty, all values
 ///   are kept
-/// @param earlierReads if not null, everything that the transaction has read, all valid at S. The
-///   batch must be one locking read by key. If that finds a newer version, the leaseholder may
-///   allocate a new S, refresh these spans, and return the row and the new S
+/// @param earlierReads if not null, reads in this range that are valid at S. The batch must be one
+///   locking read by key. If that finds a newer version, the leaseholder may allocate a new S,
+///   refresh these spans, and return the row and the new S. The gateway validates any other reads
 /// @param needsSnapshot whether the leaseholder allocates a new S when the batch arrives, uses it
 ///   in place of `readTimestamp`, and returns it
 /// @param patient whether the leaseholder may wait to share its call for B with other nodes

@@ -44,6 +44,9 @@ final class PointReads {
   /// The deletions and moves that the ranges reported to [#lockNewest].
   private final Map<Key, DepartedRow> departures = new HashMap<>();
 
+  /// The new version that a range has sent to [#lockNewest] together with the lock.
+  private @Nullable NewestValue brought;
+
   PointReads(TransactionState state, SnapshotMover mover, SpeculativeLocks speculative) {
     this.speculative = speculative;
     this.state = state;
@@ -119,6 +122,7 @@ final class PointReads {
     byte[] @Nullable [] values = new byte[keys.size()] @Nullable [];
     List<Integer> open = fillKnown(keys, values, state.statementStart, spec);
     departures.clear();
+    brought = null;
     List<Integer> outdated =
         open.isEmpty()
             ? open
@@ -136,7 +140,13 @@ final class PointReads {
         changed.add(i);
       }
     }
-    follower.finish();
+    NewestValue sent = brought;
+    follower.finish(sent == null ? null : sent.readAt());
+    if (sent != null) {
+      // The read at the present timestamp then needs no request.
+      state.lockedRows.keep(
+          keys.get(outdated.getFirst()), sent.value(), spec.lock(), sent.readAt());
+    }
     if (!changed.isEmpty()) {
       Spec locked = conditional(lock, waitPolicy, false, LockCondition.IF_PRESENT);
       List<byte @Nullable []> newest =
@@ -473,7 +483,14 @@ final class PointReads {
       boolean own = state.buffer.visible(keys.get(at), position) != null;
       // A check of the transaction's own write needs only the lock. The write validates itself.
       boolean counts = !(own && spec.check());
-      if (routed.answer() instanceof Answer.Value value) {
+      Timestamp movedTo = routed.movedTo();
+      if (movedTo != null
+          && spec.keepsSameRow()
+          && movedTo.isAfter(state.snapshot())
+          && routed.answer() instanceof Answer.Value newer) {
+        brought = new NewestValue(newer.value(), movedTo);
+        again.add(at);
+      } else if (routed.answer() instanceof Answer.Value value) {
         if (!own) {
           values[at] = value.value();
         }
@@ -538,16 +555,30 @@ final class PointReads {
       }
     }
     TransactionHeader header = offered != null ? offered : state.header(position);
-    boolean staysLocked = spec.keepsValues() || (opensSnapshot && spec.keepsSameRow());
-    if (requests.size() != 1 || !staysLocked || spec.waitPolicy() != WaitPolicy.WAIT) {
-      return gets.send(header, requests);
-    }
+    return requests.size() == 1
+            && (spec.keepsValues() || spec.keepsSameRow())
+            && spec.waitPolicy() == WaitPolicy.WAIT
+        ? lockOne(header, requests, spec, opensSnapshot)
+        : gets.send(header, requests);
+  }
+
+  /// Locks one key. If its row has a newer version, the range may read that at a new timestamp. The
+  /// snapshot then moves there, except where the statement must keep it and follows the row.
+  private List<RoutedAnswer> lockOne(
+      TransactionHeader header, List<Request> get, Spec spec, boolean opensSnapshot) {
+    Key key = get.getFirst().span().start();
+    TransactionHeader offer =
+        spec.keepsValues() || opensSnapshot ? mover.offerMove(header, key, opensSnapshot) : header;
+    boolean refreshes =
+        state.isolation == IsolationLevel.SERIALIZABLE && !state.hasSnapshotOverride();
+    boolean onlyDraws = (refreshes || spec.keepsSameRow()) && mover.mayDrawAtRange(offer, key);
     List<RoutedAnswer> answers =
-        gets.send(
-            mover.offerMove(header, requests.getFirst().span().start(), opensSnapshot), requests);
+        gets.send(onlyDraws ? offer.withEarlierReads(List.of()) : offer, get);
     Timestamp movedTo = answers.getFirst().movedTo();
-    if (movedTo != null) {
+    if (movedTo != null && !onlyDraws) {
       mover.movedByRange(movedTo);
+    } else if (movedTo != null && refreshes) {
+      mover.validateAt(movedTo);
     }
     return answers;
   }

@@ -187,7 +187,7 @@ final class RangeScanCursor implements ScanCursor {
         runs.getLast().add(key);
       }
     }
-    follower.finish();
+    follower.finish(null);
     runs.forEach(run ->
         retests.add(new RangeScanCursor(state, mover, behind, speculative, spec.ofRows(run))));
   }

@@ -92,11 +92,13 @@ final class RowFollower {
 
   /// Advances the present timestamp past the locks and looks for move traces. If a row has moved
   /// without a note, the statement is retried or fails.
-  void finish() {
+  ///
+  /// @param drawn a timestamp that a range has drawn after the last lock was granted, if any
+  void finish(@Nullable Timestamp drawn) {
     if (stays.stream().noneMatch(it -> searched || it.to == null)) {
       return;
     }
-    state.advancePresent();
+    state.advancePresent(drawn);
     Timestamp present = state.atPresent(state::snapshot);
     List<Request> traces = new ArrayList<>();
     for (Stay stay : stays) {

@@ -140,6 +140,30 @@ final class SnapshotMover {
     state.moveSnapshot(fresh);
   }
 
+  /// Returns whether the range of a distant key should draw the new timestamp and read the row
+  /// there, although it cannot validate the earlier reads. The gateway then does that, at
+  /// SERIALIZABLE by [#validateAt].
+  boolean mayDrawAtRange(TransactionHeader header, Key key) {
+    return header.earlierReads() == null
+        && !header.needsSnapshot()
+        && !state.readOnly
+        && !state.exported
+        && !state.hasFixedSnapshot()
+        && !state.writeThrough.hasBegun()
+        && state.gateway.sender().leaseholderDistanceNanos(key) >= RangeSender.DISTANT_NANOS
+        && !state.draws.isOracleNearer(key)
+        && state.buffer.visible(key, Integer.MAX_VALUE) == null;
+  }
+
+  /// Like [#move()] at SERIALIZABLE, to a timestamp that a range has drawn.
+  void validateAt(Timestamp fresh) {
+    if (!refresher.refresh(fresh, state.cancellation)) {
+      throw conflict();
+    }
+    state.lockedRows.moveTo(fresh);
+    state.moveSnapshot(fresh);
+  }
+
   /// Tries to advance the read timestamp for a plain read, which can do without. Returns false if
   /// it must stay.
   boolean tryMove() {

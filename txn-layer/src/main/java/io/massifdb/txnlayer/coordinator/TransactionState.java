@@ -328,10 +328,15 @@ final class TransactionState {
 
   /// At READ COMMITTED, advances the present timestamp while the statement keeps its snapshot.
   void advancePresent() {
+    advancePresent(null);
+  }
+
+  /// @param drawn a timestamp that a range has just drawn for this, or null to allocate one
+  void advancePresent(@Nullable Timestamp drawn) {
     if (keptSnapshot == null) {
       keptSnapshot = snapshot();
     }
-    moveSnapshot(allocateTimestamp());
+    moveSnapshot(drawn != null ? drawn : allocateTimestamp());
   }
 
   <T extends @Nullable Object> T atPresent(Supplier<T> work) {
