@@ -78,6 +78,7 @@ class RegionRoundTripsTest {
           // Reads of several ranges leave together, so they need one snapshot beforehand.
           new Kind(w -> w.toOracle + w.toLease, "SELECT sum(v) FROM halves"),
           new Kind(w -> w.toOracle + w.toLease, "SELECT * FROM halves"),
+          new Kind(w -> w.toOracle + w.toLease, "SELECT * FROM halves ORDER BY id DESC"),
           new Kind(w -> w.reads(1), "SELECT v FROM halves LIMIT 5"),
           new Kind(w -> w.toOracle + w.toLease, "SELECT v FROM halves WHERE id IN (-#, #)"),
           new Kind(w -> w.reads(2), "SELECT v FROM child c JOIN t ON t.id = p WHERE c.id = #"),

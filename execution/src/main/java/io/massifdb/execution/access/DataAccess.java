@@ -140,7 +140,8 @@ public interface DataAccess {
   /// existence.
   default void readAhead(List<Key> inserted, List<Key> parents) {}
 
-  /// Reads spans in key order, or one backwards.
+  /// Reads spans in key order, or one backwards. Where [#hasDistantRanges] holds, it also reads
+  /// several backwards.
   ///
   /// @param program encoded scan program to run beside the data; null = raw keys and values
   /// @param rowLimit rows wanted at most, 0 = no limit

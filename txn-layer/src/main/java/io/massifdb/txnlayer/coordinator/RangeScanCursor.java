@@ -20,13 +20,9 @@ import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.txnlayer.TransactionException;
 import io.massifdb.txnlayer.TransactionUnavailableException;
 import io.massifdb.txnlayer.footprint.ReclaimHistory;
-import io.massifdb.txnlayer.prefetch.PagePrefetcher;
 import io.massifdb.txnlayer.prefetch.PrefetchQueue;
-import io.massifdb.txnlayer.prefetch.RangePrefetcher;
-import io.massifdb.txnlayer.prefetch.ScanPart;
-import io.massifdb.txnlayer.routing.Cancellation;
+import io.massifdb.txnlayer.prefetch.ScanOrder;
 import io.massifdb.txnlayer.routing.RangeLocation;
-import io.massifdb.txnlayer.routing.RangeSender;
 import io.massifdb.txnlayer.routing.RoutingUnavailableException;
 import io.massifdb.txnlayer.routing.SendOutcome;
 import java.util.ArrayDeque;
@@ -41,10 +37,7 @@ import org.jspecify.annotations.Nullable;
 /// an overlay, so that pushed-down filters, limits and aggregates see them (F27). A page's span is
 /// recorded as read before the page is returned.
 final class RangeScanCursor implements ScanCursor {
-  /// How many buffered writes one request carries. The page ends before any further ones.
-  private static final int OVERLAY_MAX = 2_000;
-
-  /// The same for the first page of a scan that wants few rows, such as that of `max`.
+  /// How many buffered writes the first request carries if the scan wants few rows, as for `max`.
   private static final int SHORT_OVERLAY_MAX = 64;
 
   private static final int FITTING_ROWS_FIRST = 16;
@@ -60,8 +53,8 @@ final class RangeScanCursor implements ScanCursor {
   private final SpeculativeLocks.@Nullable Read speculation;
   private final ScanSpec spec;
   private final int position;
-  private final PagePrefetcher ahead;
-  private final RangePrefetcher rangesAhead;
+  private final ScanOrder order;
+  private final ScanPrefetch ahead;
   private @Nullable KeySpans rest;
   private long rowsLeft;
   private long visitedRows;
@@ -97,9 +90,8 @@ final class RangeScanCursor implements ScanCursor {
     this.mover = mover;
     this.spec = spec;
     this.position = spec.seesOwnStatement() ? Integer.MAX_VALUE : state.statementStart;
-    this.ahead = new PagePrefetcher(state.gateway.sender().cache(), state.gateway.scheduler());
-    this.rangesAhead =
-        new RangePrefetcher(state.gateway.sender().cache(), state.gateway.scheduler());
+    this.order = spec.reverse() ? ScanOrder.DESCENDING : ScanOrder.ASCENDING;
+    this.ahead = new ScanPrefetch(state, spec, order, position, this::request);
     this.rest = spec.spans();
     this.rowsLeft = spec.rowLimit();
     boolean plain =
@@ -199,7 +191,7 @@ final class RangeScanCursor implements ScanCursor {
     if (!closed) {
       closed = true;
       state.unmark(position);
-      rangesAhead.close();
+      ahead.close();
     }
     rest = null;
   }
@@ -210,9 +202,10 @@ final class RangeScanCursor implements ScanCursor {
     if (spec.lock().isExclusive()) {
       state.writeThrough.limitLocks();
     }
-    if (todo.equals(spec.spans()) && beginsWithDistantRanges(todo.hull())) {
-      rangesAhead.expectLittle();
-      readAhead(todo.hull());
+    if (todo.equals(spec.spans())
+        && (speculation == null || !speculation.locks())
+        && ahead.startsAtOnce(pageRows)) {
+      ahead.start(header(todo.hull()));
     }
     TransactionHeader offered =
         state.draws.areDue() && todo.equals(spec.spans())
@@ -223,21 +216,18 @@ final class RangeScanCursor implements ScanCursor {
       return first;
     }
     TransactionHeader header = offered != null ? offered : header(todo.hull());
-    PrefetchQueue.Prefetched early = early(todo.hull().start(), header.readTimestamp());
+    PrefetchQueue.Prefetched early = ahead.take(todo, header, pageRows);
     if (early != null) {
       state.writeThrough.requireAlive();
       return answered(early.part(), early.answer());
     }
-    KeySpans part = ahead.before(rangesAhead.before(firstPart(todo, state.deadline())));
+    KeySpans unread = ahead.before(firstPart(todo, state.deadline()));
     Deadline deadline = spec.lock() == LockStrength.NONE ? state.deadline() : state.lockDeadline();
     boolean isShort = todo.equals(spec.spans()) && pageRows > 0 && pageRows < SHORT_OVERLAY_MAX;
-    int overlayMax = isShort ? SHORT_OVERLAY_MAX : OVERLAY_MAX;
-    List<KeyValue> overlay = state.buffer.overlay(part, position, overlayMax + 1, spec.reverse());
-    if (overlay.size() > overlayMax) {
-      part = bounded(part, overlay);
-      overlay =
-          spec.reverse() ? overlay.subList(1, overlay.size()) : overlay.subList(0, overlayMax);
-    }
+    int overlayMax = isShort ? SHORT_OVERLAY_MAX : OverlaidSpans.WRITES_MAX;
+    OverlaidSpans overlaid = OverlaidSpans.of(state.buffer, unread, position, overlayMax, order);
+    KeySpans part = overlaid.spans();
+    List<KeyValue> overlay = overlaid.writes();
     if (speculation != null && speculation.locks()) {
       return speculativePage(speculation, header, part, overlay);
     }
@@ -358,11 +348,6 @@ final class RangeScanCursor implements ScanCursor {
     return null;
   }
 
-  private PrefetchQueue.@Nullable Prefetched early(Key start, Timestamp snapshot) {
-    PrefetchQueue.Prefetched page = ahead.take(start, snapshot);
-    return page != null ? page : rangesAhead.take(start, snapshot);
-  }
-
   private Request request(KeySpans part, long rowLimit, List<KeyValue> overlay) {
     return request(part, rowLimit, overlay, spec.lock(), spec.waitPolicy());
   }
@@ -388,53 +373,6 @@ final class RangeScanCursor implements ScanCursor {
         lock != LockStrength.NONE && waitPolicy != WaitPolicy.SKIP_LOCKED && mayRetest());
   }
 
-  /// Only an unlimited forward scan of one span, without locks or own writes that it could see, is
-  /// prefetched.
-  private boolean mayReadAhead() {
-    return spec.spans().isSingle()
-        && !spec.reverse()
-        && pageRows == 0
-        && spec.lock() == LockStrength.NONE
-        && (position == 0 || (state.buffer.isEmpty() && !state.writeThrough.hasBegun()));
-  }
-
-  /// Whether the scan would wait for two distant ranges in turn. It then reads ahead from its
-  /// start, which saves at least as much as the gateway's own call for the snapshot costs.
-  private boolean beginsWithDistantRanges(KeySpan all) {
-    RangeSender sender = state.gateway.sender();
-    if (!mayReadAhead()
-        || (speculation != null && speculation.locks())
-        || sender.leaseholderDistanceNanos(all.start()) < RangeSender.DISTANT_NANOS) {
-      return false;
-    }
-    RangeLocation first = sender.cache().find(all.start());
-    Key second = first == null ? all.end() : first.descriptor().span().end();
-    return second.compareTo(all.end()) < 0
-        && sender.leaseholderDistanceNanos(second) >= RangeSender.DISTANT_NANOS;
-  }
-
-  private void readAhead(KeySpan todo) {
-    TransactionHeader header = header(todo);
-    Gateway gateway = state.gateway;
-    Cancellation cancellation = state.cancellation;
-    ScanPart source =
-        part ->
-            gateway
-                .sender()
-                .sendToOneRange(
-                    header,
-                    List.of(request(part, 0, List.of())),
-                    Deadline.in(gateway.clock(), gateway.limits().requestBudget()),
-                    cancellation);
-    Key reached = ahead.end();
-    rangesAhead.fetch(
-        reached == null ? todo.start() : reached, todo, header.readTimestamp(), source);
-    KeySpan near = rangesAhead.gap(todo);
-    if (near != null) {
-      ahead.fetch(near, header.readTimestamp(), source);
-    }
-  }
-
   private TransactionException lost(String message) {
     state.failIfCancelled();
     return new TransactionUnavailableException(message);
@@ -451,27 +389,7 @@ final class RangeScanCursor implements ScanCursor {
     } catch (RoutingUnavailableException e) {
       throw lost(String.valueOf(e.getMessage()));
     }
-    KeySpans part = todo.within(location.descriptor().span());
-    if (part == null) {
-      throw new AssertionError("range " + location + " does not hold any of " + todo);
-    }
-    return part;
-  }
-
-  private KeySpans bounded(KeySpans part, List<KeyValue> overlay) {
-    KeySpan hull = part.hull();
-    KeySpan bounds =
-        spec.reverse()
-            ? new KeySpan(overlay.get(1).key(), hull.end())
-            : new KeySpan(hull.start(), overlay.getLast().key());
-    return present(part.within(bounds));
-  }
-
-  private static KeySpans present(@Nullable KeySpans spans) {
-    if (spans == null) {
-      throw new AssertionError("nothing is left of a scan that goes on");
-    }
-    return spans;
+    return order.firstPart(todo, location);
   }
 
   private @Nullable ScanChunk answered(KeySpans part, Answer answer) {
@@ -490,7 +408,7 @@ final class RangeScanCursor implements ScanCursor {
       if (rowKeys != null) {
         behind.keep(page.rowsBehind());
       }
-      rangesAhead.learn(page.output().length);
+      ahead.learnOutput(page.output().length);
       advance(part, page.resume(), page.rows(), page.visited());
       return new ScanChunk.Output(page.output(), page.rows());
     }
@@ -532,28 +450,19 @@ final class RangeScanCursor implements ScanCursor {
     if (speculation != null) {
       speculation.found(rows);
     }
-    KeySpan hull = part.hull();
-    KeySpan all = todo.hull();
-    KeySpan covered;
-    KeySpan left;
-    if (spec.reverse()) {
-      Key from = resume == null ? hull.start() : resume;
-      covered = span(from, hull.end());
-      left = span(all.start(), from);
-    } else {
-      Key to = resume == null ? hull.end() : resume;
-      covered = span(hull.start(), to);
-      left = span(to, all.end());
-    }
-    KeySpans read = covered == null ? null : part.within(covered);
+    Key reached = resume == null ? order.end(part) : resume;
+    KeySpans read = order.before(part, reached);
     if (read != null) {
       read.all().forEach(this::noteSpan);
     }
-    rest = left == null ? null : todo.within(left);
+    rest = order.after(todo, reached);
     count(rows);
-    if (rest != null && covered != null && mayReadAhead()) {
-      ahead.learn(covered, visited, resume != null);
-      readAhead(rest.hull());
+    KeySpans left = rest;
+    if (left != null && read != null) {
+      ahead.learnPage(read.hull(), visited, resume != null, pageRows);
+      if (ahead.wantsAll(pageRows)) {
+        ahead.fetch(left, header(left.hull()), pageRows);
+      }
     }
   }
 
@@ -601,9 +510,5 @@ final class RangeScanCursor implements ScanCursor {
     } else if (spec.lock() != LockStrength.NONE && !spanIsGuarded && !state.readOnly) {
       state.guards.add(KeySpan.of(key), state.snapshot());
     }
-  }
-
-  private static @Nullable KeySpan span(Key from, Key to) {
-    return from.compareTo(to) < 0 ? new KeySpan(from, to) : null;
   }
 }

@@ -3,14 +3,14 @@ package io.massifdb.txnlayer.prefetch;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
-import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.txnlayer.prefetch.PrefetchQueue.Prefetched;
 import io.massifdb.txnlayer.routing.RangeCache;
 import io.massifdb.txnlayer.routing.RangeLocation;
 import org.jspecify.annotations.Nullable;
 
-/// Prefetches a few pages of a long scan, so that the gateway and the ranges work in parallel.
+/// Prefetches a few pages of a long forward scan, so that the gateway and the ranges work in
+/// parallel.
 ///
 /// A page's end is unknown before it is read, so each is assumed to cover as much key space as the
 /// last full page. A wrong guess costs a request but never loses a row: the scan reads the rest of
@@ -31,11 +31,11 @@ public final class PagePrefetcher {
 
   public PagePrefetcher(RangeCache cache, Scheduler scheduler) {
     this.cache = cache;
-    this.pages = new PrefetchQueue(scheduler);
+    this.pages = new PrefetchQueue(scheduler, ScanOrder.ASCENDING);
   }
 
-  public @Nullable Prefetched take(Key start, Timestamp snapshot) {
-    return pages.take(start, snapshot);
+  public @Nullable Prefetched take(KeySpans rest, ScanPart.View view, long rowLimit) {
+    return pages.take(rest, view, rowLimit);
   }
 
   public KeySpans before(KeySpans part) {
@@ -71,7 +71,7 @@ public final class PagePrefetcher {
   }
 
   /// Starts to prefetch the next pages.
-  public void fetch(KeySpan rest, Timestamp snapshot, ScanPart source) {
+  public void fetch(KeySpan rest, ScanPart.Source source) {
     KeyStride length = stride;
     while (length != null && pages.size() < PAGES_MAX) {
       Key last = pages.end();
@@ -86,7 +86,8 @@ public final class PagePrefetcher {
       if (span == null) {
         return;
       }
-      pages.add(span, snapshot, () -> source.read(KeySpans.of(span)));
+      ScanPart part = source.partOf(KeySpans.of(span));
+      pages.add(part, () -> part.reader().read(part.spans(), part.rowLimit()));
     }
   }
 }

@@ -2,14 +2,10 @@ package io.massifdb.txnlayer.prefetch;
 
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.Key;
-import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
-import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.txnlayer.prefetch.PrefetchQueue.Prefetched;
 import io.massifdb.txnlayer.routing.RangeCache;
-import io.massifdb.txnlayer.routing.RangeLocation;
-import io.massifdb.txnlayer.routing.SendOutcome;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -30,17 +26,19 @@ public final class RangePrefetcher {
   private static final int HELD_BYTES_MAX = 1 << 20;
 
   private final RangeCache cache;
+  private final ScanOrder order;
   private final PrefetchQueue ranges;
   private boolean worthwhile;
   private volatile boolean closed;
 
-  public RangePrefetcher(RangeCache cache, Scheduler scheduler) {
+  public RangePrefetcher(RangeCache cache, Scheduler scheduler, ScanOrder order) {
     this.cache = cache;
-    this.ranges = new PrefetchQueue(scheduler);
+    this.order = order;
+    this.ranges = new PrefetchQueue(scheduler, order);
   }
 
-  public @Nullable Prefetched take(Key start, Timestamp snapshot) {
-    return ranges.take(start, snapshot);
+  public @Nullable Prefetched take(KeySpans rest, ScanPart.View view, long rowLimit) {
+    return ranges.take(rest, view, rowLimit);
   }
 
   public KeySpans before(KeySpans part) {
@@ -58,70 +56,68 @@ public final class RangePrefetcher {
   }
 
   /// Returns the part of `rest` before the first prefetched range, or null if it is empty.
-  public @Nullable KeySpan gap(KeySpan rest) {
+  public @Nullable KeySpans gap(KeySpans rest) {
     Key first = ranges.start();
-    if (first == null) {
-      return rest;
-    }
-    return rest.start().compareTo(first) < 0 ? new KeySpan(rest.start(), first) : null;
+    return first == null ? rest : order.before(rest, first);
   }
 
-  /// Starts to prefetch the ranges after the one that holds `reached`.
+  /// Starts to prefetch the ranges after the one that the scan reads next.
   ///
-  /// @param reached the key up to which the scan is read or being read
-  public void fetch(Key reached, KeySpan rest, Timestamp snapshot, ScanPart source) {
+  /// @param reached the key up to which pages of `rest` are being prefetched, if any are
+  public void fetch(KeySpans rest, @Nullable Key reached, ScanPart.Source source) {
     while (worthwhile && ranges.size() < RANGES_MAX) {
       Key last = ranges.end();
-      KeySpan next = nextRange(last == null ? endOfRange(reached) : last, rest.end());
+      KeySpans next = nextPart(rest, last != null ? last : endOfCurrent(rest, reached));
       if (next == null) {
         return;
       }
-      ranges.add(next, snapshot, () -> readToTheEnd(next, source));
+      ScanPart part = source.partOf(next);
+      ranges.add(part, () -> readToTheEnd(part));
     }
   }
 
-  /// Returns the span from `start` to the end of its range, if that range is cached.
-  private @Nullable KeySpan nextRange(@Nullable Key start, Key end) {
-    if (start == null || start.compareTo(end) >= 0) {
-      return null;
-    }
-    RangeLocation range = cache.find(start);
-    return range == null ? null : new KeySpan(start, end).intersect(range.descriptor().span());
+  private @Nullable Key endOfCurrent(KeySpans rest, @Nullable Key reached) {
+    KeySpans current =
+        reached == null ? order.firstCachedPart(rest, cache) : nextPart(rest, reached);
+    return current == null ? null : order.end(current);
   }
 
-  private @Nullable Key endOfRange(Key key) {
-    RangeLocation range = cache.find(key);
-    return range == null ? null : range.descriptor().span().end();
+  /// Returns what one request reads from the boundary on, if its range is cached.
+  private @Nullable KeySpans nextPart(KeySpans rest, @Nullable Key boundary) {
+    KeySpans after = boundary == null ? null : order.after(rest, boundary);
+    return after == null ? null : order.firstCachedPart(after, cache);
   }
 
   /// Joins the outputs of all pages into one answer. It stops before a page that fails, so that the
   /// scan meets that failure itself.
-  private SendOutcome readToTheEnd(KeySpan span, ScanPart source) {
+  private @Nullable Answer readToTheEnd(ScanPart part) {
+    Answer first = part.reader().read(part.spans(), part.rowLimit());
+    if (!(first instanceof Answer.Output head) || head.resume() == null) {
+      return first;
+    }
     ByteArrayOutputStream output = new ByteArrayOutputStream();
-    long rows = 0;
-    long visited = 0;
-    Key next = span.start();
-    while (true) {
-      SendOutcome outcome = source.read(KeySpans.of(new KeySpan(next, span.end())));
-      if (!(outcome instanceof SendOutcome.Answered(List<Answer> answers, boolean _, var _)
-          && answers.getFirst() instanceof Answer.Output page)) {
-        return next.equals(span.start()) ? outcome : answered(output, rows, visited, next);
+    output.writeBytes(head.output());
+    long rows = head.rows();
+    long visited = head.visited();
+    Key resume = head.resume();
+    long limit = part.rowLimit();
+    while (resume != null
+        && (limit == 0 || rows < limit)
+        && output.size() < HELD_BYTES_MAX
+        && !closed) {
+      KeySpans rest = order.after(part.spans(), resume);
+      if (rest == null
+          || !(part.reader().read(rest, limit == 0 ? 0 : limit - rows)
+              instanceof Answer.Output page)) {
+        break;
       }
       output.writeBytes(page.output());
       rows += page.rows();
       visited += page.visited();
-      Key resume = page.resume();
-      if (resume == null || output.size() >= HELD_BYTES_MAX || closed) {
-        return answered(output, rows, visited, resume);
-      }
-      next = resume;
+      resume = page.resume();
     }
-  }
-
-  private static SendOutcome answered(
-      ByteArrayOutputStream output, long rows, long visited, @Nullable Key resume) {
-    Answer answer = new Answer.Output(output.toByteArray(), rows, visited, List.of(), resume);
-    return new SendOutcome.Answered(List.of(answer), false, null);
+    return new Answer.Output(
+        output.toByteArray(), rows, visited, List.of(), resume, head.rowsBehind());
   }
 
   /// Stops the prefetching.

@@ -39,7 +39,7 @@ public final class RangeCache {
   }
 
   /// The cached range that holds the keys just below `end`.
-  @Nullable RangeLocation findBefore(Key end) {
+  public @Nullable RangeLocation findBefore(Key end) {
     lock.lock();
     try {
       Map.Entry<Key, RangeLocation> entry = byStart.lowerEntry(end);

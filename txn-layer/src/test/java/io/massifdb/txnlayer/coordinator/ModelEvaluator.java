@@ -246,7 +246,8 @@ final class ModelEvaluator {
     byte[] program = scan.program();
     if (program != null) {
       store.read(scan.span(), at, header.id());
-      return count(List.copyOf(found.keySet()), program[0]);
+      List<Key> keys = List.copyOf(found.keySet());
+      return count(scan.reverse() ? keys.reversed() : keys, program[0], scan.reverse());
     }
     List<KeyValue> pairs = new ArrayList<>();
     Key resume = null;
@@ -269,9 +270,9 @@ final class ModelEvaluator {
   }
 
   /// Scan programs of the model count rows, as many in a page as their one byte says.
-  private static Answer count(List<Key> found, int pageRows) {
+  private static Answer count(List<Key> found, int pageRows, boolean reverse) {
     int rows = Math.min(found.size(), pageRows);
-    Key resume = rows < found.size() ? found.get(rows) : null;
+    Key resume = rows < found.size() ? found.get(reverse ? rows - 1 : rows) : null;
     return new Answer.Output(new byte[] {(byte) rows}, rows, rows, found.subList(0, rows), resume);
   }
 

@@ -122,6 +122,28 @@ class PagePrefetcherTest implements InWorld.Inhabited {
     assertThat(rounds).isLessThan(world.ranges.log.size() / 2);
   }
 
+  @Test
+  void pagesAheadShowOwnWrites() {
+    fillEvenly(400);
+    Transaction transaction = world.begin();
+    for (int i = 0; i < 400; i += 3) {
+      Key old = row(1_000_000L + 7L * i);
+      Key moved = row(1_000_003L + 7L * i);
+      transaction.delete(old, null);
+      transaction.put(moved, new byte[ROW_BYTES], null);
+      rows.remove(old);
+      rows.add(moved);
+    }
+    transaction.beginStatement();
+    world.ranges.log.clear();
+    world.ranges.hops = 10;
+    long begun = world.clock.monotonicNanos();
+    assertThat(scanned(transaction)).containsExactlyElementsOf(rows);
+    long rounds = (world.clock.monotonicNanos() - begun) / 10_000_000;
+    // Read in turn, each of the forty pages would take a round.
+    assertThat(rounds).isLessThan(30);
+  }
+
   /// Whatever is guessed of where the rows lie.
   @Test
   void eachRowIsFoundOnceAndInOrder() {

@@ -12,6 +12,7 @@ import io.massifdb.txnlayer.ScanCursor;
 import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.txnlayer.Transaction;
 import java.nio.ByteBuffer;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -105,7 +106,23 @@ class RangePrefetcherTest implements InWorld.Inhabited {
     }
   }
 
-  /// Own writes travel with the requests, one range after the other.
+  @Test
+  void rangesWorkAtTheSameTimeBackwardsAndAfterWrites() {
+    fillRanges(7);
+    Transaction transaction = world.begin();
+    for (int i = 5; i < 350; i += 10) {
+      transaction.delete(row(i), null);
+    }
+    transaction.beginStatement();
+    world.ranges.hops = 10;
+    ScanSpec spec = ScanSpec.program(TABLE, new byte[] {ROWS_IN_PAGE});
+    for (ScanSpec each : List.of(spec, spec.reversed())) {
+      long begun = world.clock.monotonicNanos();
+      assertThat(count(transaction.scan(each), Integer.MAX_VALUE)).isEqualTo(315);
+      assertThat((world.clock.monotonicNanos() - begun) / 10_000_000).isLessThan(20);
+    }
+  }
+
   @Test
   void ownWritesAreCounted() {
     fillRanges(4);

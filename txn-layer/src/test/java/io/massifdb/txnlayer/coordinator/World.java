@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.massifdb.kvapi.CoordinatorStatus;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Keys;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.SimulatedScheduler;
@@ -15,6 +17,7 @@ import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionLimits;
 import io.massifdb.txnlayer.routing.RangeCache;
 import io.massifdb.txnlayer.routing.RangeSender;
+import io.massifdb.txnlayer.routing.ReplicaChoice;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +46,27 @@ final class World {
   }
 
   World(long seed, TransactionLimits limits) {
+    this(seed, limits, ModelRanges.NODE, ReplicaChoice.own(ModelRanges.NODE));
+  }
+
+  /// Returns a world whose gateway takes all ranges to be in another region.
+  static World distant(long seed, TransactionLimits limits) {
+    ReplicaChoice far =
+        new ReplicaChoice() {
+          @Override
+          public @Nullable NodeId nearest(RangeDescriptor range, @Nullable NodeId leaseholder) {
+            return null;
+          }
+
+          @Override
+          public long distanceNanos(NodeId node) {
+            return RangeSender.DISTANT_NANOS;
+          }
+        };
+    return new World(seed, limits, new NodeId(2), far);
+  }
+
+  private World(long seed, TransactionLimits limits, NodeId self, ReplicaChoice choice) {
     random = new SeededRandom(seed);
     timeline = new Timeline(random.split("timeline"));
     scheduler = new SimulatedScheduler(timeline, "n1");
@@ -50,15 +74,16 @@ final class World {
     ranges = new ModelRanges(clock, this::allocate);
     sender =
         new RangeSender(
-            ModelRanges.NODE,
+            self,
             ranges,
             clock,
             scheduler,
             random.split("sender"),
-            new RangeCache(ranges.system()));
+            new RangeCache(ranges.system()),
+            choice);
     transactions =
         new GatewayTransactions(
-            ModelRanges.NODE,
+            self,
             sender,
             _ -> {
               askedOracle++;

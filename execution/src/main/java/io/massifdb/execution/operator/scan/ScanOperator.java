@@ -95,7 +95,7 @@ public final class ScanOperator implements Operator {
     lastPageRows = 0;
     SpanEncoder encoder = new SpanEncoder(plan.index(), context);
     List<KeySpan> all = spans(encoder);
-    if (plan.reverse()) {
+    if (plan.reverse() && (all.size() < 2 || plan.locking().locks() || !data.hasDistantRanges())) {
       all.forEach(span -> spans.addFirst(KeySpans.of(span)));
     } else if (!all.isEmpty()) {
       spans.add(new KeySpans(all));
