@@ -445,6 +445,7 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
 
     @Override
     public void splitting(RangeDescriptor right, WriteBatch into) {
+      loop.reserved().reserve(right.span());
       right
           .replicaOn(configuration.node())
           .ifPresentOrElse(
@@ -455,9 +456,13 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
 
     @Override
     public void split(RangeDescriptor left, RangeDescriptor right) {
-      if (right.replicaOn(configuration.node()).isEmpty()) {
-        return;
+      if (right.replicaOn(configuration.node()).isPresent()) {
+        openRightSide(left, right);
       }
+      loop.reserved().release(right.span());
+    }
+
+    private void openRightSide(RangeDescriptor left, RangeDescriptor right) {
       loop.activity().add(RaftActivity.Event.SPLIT);
       // The group starts voting and logging at once, and its log survives a power failure. Its
       // state must too: if two of three nodes lost it, no replica could lead and restore it.

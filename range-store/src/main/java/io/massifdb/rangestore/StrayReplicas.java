@@ -90,9 +90,16 @@ final class StrayReplicas {
     }
     RangeDescriptor listed = DescriptorCodec.decodeRange(entry);
     long id = replica.group().replicaId();
-    if (isGone(own, id, listed, here())) {
+    if (isGone(own, id, listed, here()) && !isLeftToMerge(replica)) {
       destroy(replica, own);
     }
+  }
+
+  /// Whether a merge on this store needs the replica's state, or has just taken it and will end the
+  /// replica once that is durable. The directory does not show this if the merged range was split
+  /// at the same key again.
+  private boolean isLeftToMerge(Replica replica) {
+    return replica.isAwaitedByMerge() || !here().contains(replica.range());
   }
 
   private static void destroy(Replica replica, RangeDescriptor own) {

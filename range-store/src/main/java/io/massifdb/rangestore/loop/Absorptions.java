@@ -1,5 +1,6 @@
 package io.massifdb.rangestore.loop;
 
+import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.codec.DescriptorCodec;
@@ -9,15 +10,20 @@ import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.rangestore.replication.AppliedState;
 import io.massifdb.rangestore.replication.EngineSpan;
+import io.massifdb.rangestore.snapshot.SnapshotPart;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// The ranges that were merged into another range on this store. Range ids are never reused, so a
 /// marker written in the merge's batch keeps a late snapshot, message or restart from reviving one.
 ///
-/// - [#take] or [#replace] stops the group from applying, and adds the deletion of its applied
+/// - [#take] or [#install] stops the group from applying, and adds the deletion of its applied
 ///   state and the marker to the batch.
 /// - After the batch is written, [#finish] ends the group. Its log is deleted once the engine has
 ///   flushed.
@@ -73,14 +79,49 @@ public final class Absorptions {
     absorbed.put(range.id(), range);
   }
 
+  /// Installs a snapshot, on the worker of its range, and ends the replicas that its range has
+  /// absorbed.
+  ///
+  /// @param write completes the first batch, which deletes those replicas, and writes everything
+  void install(SnapshotPart.Begin begin, Consumer<WriteBatch> write) {
+    WriteBatch first = new WriteBatch();
+    List<RangeId> ended = new ArrayList<>();
+    List<KeySpan> reserved = new ArrayList<>();
+    for (RangeId range = begin.absorbed().orElse(null); range != null; range = splitOff(begin)) {
+      replace(range, first, reserved);
+      ended.add(range);
+    }
+    write.accept(first);
+    ended.forEach(this::finish);
+    reserved.forEach(loop.reserved()::release);
+  }
+
+  /// Returns a range that is still in the snapshot's way, or null. Only the absorbed range was when
+  /// the snapshot was admitted, but an outdated replica of it may have applied old splits since.
+  private @Nullable RangeId splitOff(SnapshotPart.Begin begin) {
+    return loop.rangesIn(begin.descriptor().span()).stream()
+        .filter(range -> !range.equals(begin.range()) && !absorbed.containsKey(range))
+        .findFirst()
+        .orElse(null);
+  }
+
   /// Like [#take], for a snapshot that brings all data of the merged range. Any local data of the
   /// absorbed range is deleted. A replica that is just being removed is ended too, or its worker
-  /// would later delete the snapshot's data.
-  void replace(RangeId range, WriteBatch into) {
+  /// would later delete the snapshot's data. It may then be gone before the batch is written, so
+  /// its span is reserved.
+  private void replace(RangeId range, WriteBatch into, List<KeySpan> reserved) {
     Group group = loop.presentOrLeftover(range);
     if (group == null || absorbed.containsKey(range)) {
       return;
     }
+    group
+        .machine()
+        .descriptor()
+        .map(RangeDescriptor::span)
+        .ifPresent(span -> {
+          loop.reserved().reserve(span);
+          reserved.add(span);
+        });
     group.endApplying();
     group.machine().leaving();
     for (EngineSpan span : group.machine().spans()) {

@@ -1,5 +1,6 @@
 package io.massifdb.rangestore.loop;
 
+import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeId;
@@ -233,9 +234,9 @@ final class Group {
     installation.offer(staged);
   }
 
-  /// Returns the descriptor of a received snapshot that is not installed yet.
-  Optional<RangeDescriptor> arriving() {
-    return installation.arriving();
+  /// Whether a received snapshot that is not installed yet overlaps the span.
+  boolean hasSnapshotIn(KeySpan span) {
+    return installation.overlaps(span);
   }
 
   boolean takesSnapshots() {

@@ -178,7 +178,8 @@ final class GroupOpening {
         || loop.absorptions().of(begin.range()).isPresent()
         || loop.anyLeftover(group -> group.range().equals(begin.range()))
         || overlapsPendingSnapshot(begin)
-        || !replicas.admits(begin.descriptor(), begin.to(), begin.absorbed())) {
+        || !replicas.admits(begin.descriptor(), begin.to(), begin.absorbed())
+        || loop.reserved().overlap(begin.descriptor().span())) {
       return false;
     }
     Group group = loop.present(begin.range());
@@ -196,11 +197,7 @@ final class GroupOpening {
   private boolean overlapsPendingSnapshot(SnapshotPart.Begin begin) {
     Predicate<Group> overlaps =
         group ->
-            !group.range().equals(begin.range())
-                && group
-                    .arriving()
-                    .filter(other -> other.span().overlaps(begin.descriptor().span()))
-                    .isPresent();
+            !group.range().equals(begin.range()) && group.hasSnapshotIn(begin.descriptor().span());
     return loop.anyGroup(overlaps) || loop.anyLeftover(overlaps);
   }
 

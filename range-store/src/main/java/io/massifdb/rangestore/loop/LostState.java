@@ -2,7 +2,6 @@ package io.massifdb.rangestore.loop;
 
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeId;
-import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.raft.HardState;
 import io.massifdb.rangestore.log.GroupLog;
 import io.massifdb.rangestore.log.Steps;
@@ -58,6 +57,7 @@ final class LostState {
       return false; // the log was truncated beyond the snapshot
     }
     underWay.add(begin.range());
+    loop.reserved().reserve(begin.descriptor().span());
     if (log.term(begin.snapshotIndex()) == begin.snapshotTerm()) {
       onWorker(staged, () -> loop.post(() -> open(from, staged)));
     } else {
@@ -82,15 +82,10 @@ final class LostState {
   /// Durably writes the snapshot to the engine, on the apply worker.
   private void install(StagedSnapshot staged, Steps steps) {
     SnapshotPart.Begin begin = staged.begin();
-    WriteBatch all = new WriteBatch();
-    begin.absorbed().ifPresent(range -> loop.absorptions().replace(range, all));
-    staged.install(
-        loop.engine(),
-        List.of(),
-        new AppliedState(begin.to(), begin.snapshotIndex(), begin.snapshotTerm(), begin.members()),
-        all,
-        steps);
-    begin.absorbed().ifPresent(loop.absorptions()::finish);
+    AppliedState state =
+        new AppliedState(begin.to(), begin.snapshotIndex(), begin.snapshotTerm(), begin.members());
+    loop.absorptions()
+        .install(begin, first -> staged.install(loop.engine(), List.of(), state, first, steps));
   }
 
   /// On the apply worker.
@@ -112,6 +107,7 @@ final class LostState {
     underWay.remove(begin.range());
     loop.discard(staged);
     var _ = loop.open(begin.range());
+    loop.reserved().release(begin.descriptor().span());
     Group group = loop.present(begin.range());
     if (group != null) {
       group.addresses().learn(begin.from(), from);

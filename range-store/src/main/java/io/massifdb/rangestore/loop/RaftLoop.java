@@ -1,5 +1,6 @@
 package io.massifdb.rangestore.loop;
 
+import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeId;
@@ -79,6 +80,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
   private final Map<RangeId, Long> leaving = new ConcurrentHashMap<>();
   private final Set<Group> leftovers = new CopyOnWriteArraySet<>();
   private final NavigableMap<RangeId, Group> awake = new TreeMap<>();
+  private final ReservedSpans reserved = new ReservedSpans(this);
   private final LoopCalls calls = new LoopCalls(this);
   private final FollowerPace pace = new FollowerPace(this);
   private final NodeLinks links = new NodeLinks(this);
@@ -152,6 +154,10 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
 
   public Absorptions absorptions() {
     return absorptions;
+  }
+
+  public ReservedSpans reserved() {
+    return reserved;
   }
 
   /// Starts the threads and opens all groups that the engine knows.
@@ -245,6 +251,19 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
             .filter(it -> it.range().equals(range) && it.machine().descriptor().isPresent())
             .findFirst()
             .orElse(null);
+  }
+
+  /// Returns the ranges that have a group or a leftover with keys in the span. Any thread.
+  List<RangeId> rangesIn(KeySpan span) {
+    // A group joins the leftovers before it leaves the groups, so this order misses none.
+    List<Group> all = new ArrayList<>(groups.values());
+    all.addAll(leftovers);
+    return all.stream()
+        .flatMap(group -> group.machine().descriptor().stream())
+        .filter(range -> range.span().overlaps(span))
+        .map(RangeDescriptor::id)
+        .distinct()
+        .toList();
   }
 
   Group add(Group group) {

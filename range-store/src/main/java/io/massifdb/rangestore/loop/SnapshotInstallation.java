@@ -1,8 +1,7 @@
 package io.massifdb.rangestore.loop;
 
+import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.RangeDescriptor;
-import io.massifdb.kvapi.RangeId;
-import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.raft.Message;
 import io.massifdb.raft.Snapshot;
 import io.massifdb.rangestore.log.Steps;
@@ -15,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Installs a received snapshot: it logs a begin record, writes the engine, and logs a reset record
@@ -37,10 +37,11 @@ final class SnapshotInstallation {
     return offered == null && !underWay;
   }
 
-  /// Returns the descriptor of a received snapshot that is not installed yet.
-  Optional<RangeDescriptor> arriving() {
-    StagedSnapshot staged = offered == null ? installing : offered;
-    return Optional.ofNullable(staged).map(each -> each.begin().descriptor());
+  /// Whether a received snapshot that is not installed yet overlaps the span. There may be two,
+  /// from before and after a split.
+  boolean overlaps(KeySpan span) {
+    return Stream.concat(Stream.ofNullable(installing), Stream.ofNullable(offered))
+        .anyMatch(staged -> staged.begin().descriptor().span().overlaps(span));
   }
 
   /// Offers a completely received snapshot. The core decides whether to install it.
@@ -110,19 +111,19 @@ final class SnapshotInstallation {
   /// On the apply worker.
   private void install(
       StagedSnapshot staged, AppliedState state, Message.StorageAppend append, Steps steps) {
-    Optional<RangeId> absorbed = staged.begin().absorbed();
     boolean replaced =
         group.replaceState(() -> {
           group.machine().installing();
-          WriteBatch all = new WriteBatch();
-          absorbed.ifPresent(range -> loop.absorptions().replace(range, all));
-          staged.install(loop.engine(), presentSpans(), state, all, steps);
+          loop.absorptions()
+              .install(
+                  staged.begin(),
+                  first -> staged.install(loop.engine(), presentSpans(), state, first, steps));
+          // A merge must not take the range over between the engine and the state machine.
+          group.installedInEngine(state);
         });
     if (!replaced) {
       return; // another range absorbed this one, so the group ends
     }
-    absorbed.ifPresent(loop.absorptions()::finish);
-    group.installedInEngine(state);
     Optional<RangeDescriptor> descriptor = group.machine().descriptor();
     loop.log()
         .reset(

@@ -426,6 +426,15 @@ public final class Replica {
     return applier.mergeInEngine();
   }
 
+  /// Whether this replica is frozen for a merge that the left side's replica on this store has yet
+  /// to apply or to abort.
+  public boolean isAwaitedByMerge() {
+    return mergeInEngine() instanceof MergeState.Frozen(RangeId left, Timestamp attempt)
+        && host.replicaOf(left)
+            .map(Replica::mergeInEngine)
+            .equals(Optional.of(new MergeState.Preparing(range(), attempt)));
+  }
+
   /// Whether the range's start is a manual split point.
   public boolean hasManualSplitPoint() {
     RangeState state = applier.stateOrNull();

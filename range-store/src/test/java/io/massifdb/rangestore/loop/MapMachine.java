@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /// A state machine of tests: a map in the range's span; commands are `key=value`.
 final class MapMachine implements RangeStateMachine {
@@ -24,6 +25,9 @@ final class MapMachine implements RangeStateMachine {
   private final Engine engine;
   private volatile Optional<RangeDescriptor> descriptor;
   final List<String> events = new ArrayList<>();
+
+  /// The machine waits for this before it reads a snapshot's state.
+  CompletableFuture<Void> reloading = CompletableFuture.completedFuture(null);
 
   MapMachine(RangeId range, Engine engine) {
     this.range = range;
@@ -95,6 +99,7 @@ final class MapMachine implements RangeStateMachine {
 
   @Override
   public void installed(long index, long term) {
+    reloading.join();
     descriptor = read();
     events.add("installed");
   }
