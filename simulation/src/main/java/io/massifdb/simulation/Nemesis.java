@@ -124,6 +124,7 @@ final class Nemesis {
         victim.pause();
         repairLater(next, victim::resume);
       }
+      case SLOW_WORKERS -> slowWorkers(next, victim);
       case CLOCK_JUMP ->
           victim.setWallOffset(
               Duration.ofMillis(next.choice().nextInt(2 * JUMP_MILLIS_MAX) - JUMP_MILLIS_MAX));
@@ -162,6 +163,13 @@ final class Nemesis {
       case MERGE -> cluster.mergeSome(next.choice());
       case TRANSFER -> cluster.transferSome(next.choice());
       case MOVE -> cluster.moveSome(next.choice());
+      case RETURN -> {
+        if (next.choice().chance(0.8)) {
+          slowWorkers(next, victim);
+        }
+        new RoundTrip(cluster, crew, victim.id(), clock, next.choice(), () -> !over)
+            .start(next.repair());
+      }
       case DECOMMISSION -> {
         cluster.setStanding(victim.id(), NodeStanding.DECOMMISSIONING);
         repairLater(next, () -> cluster.setStanding(victim.id(), NodeStanding.ACTIVE));
@@ -176,6 +184,12 @@ final class Nemesis {
       }
       case NOTHING -> {}
     }
+  }
+
+  private void slowWorkers(PlannedFault next, SimulatedMachine victim) {
+    SlowWorkers slow = new SlowWorkers(timeline, next.repair(), next.choice().split("workers"));
+    victim.slowDown(slow);
+    repairLater(next, () -> victim.speedUp(slow));
   }
 
   /// Runs when the commit arrives; the gateway is struck right after.
@@ -237,6 +251,7 @@ final class Nemesis {
           ORACLE_PAUSE,
           OUT_OF_CONSENSUS,
           PAUSE,
+          SLOW_WORKERS,
           CLOCK_JUMP,
           SLOW_DISK,
           DISK_FAILURE,
@@ -248,6 +263,7 @@ final class Nemesis {
           MERGE,
           TRANSFER,
           MOVE,
+          RETURN,
           DECOMMISSION,
           NEW_ADDRESSES,
           DAMAGE,

@@ -10,6 +10,7 @@ public enum Probe {
   MERGE_FROZEN("the right side of a merge was frozen"),
   MERGE_TAKEN_BACK("a merge was taken back"),
   MEMBERS("a range got other members"),
+  REPLICA_RETURNED("a range came back to a node that it had left"),
   SNAPSHOT("a replica was brought up by a snapshot"),
   PUSH("a transaction was pushed by another one"),
   RECOVERY("a staged transaction was recovered by somebody else"),

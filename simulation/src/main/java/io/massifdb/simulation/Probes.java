@@ -5,6 +5,7 @@ import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.CommitForm;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.MergeStep;
+import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.TransactionHeader;
@@ -13,6 +14,7 @@ import io.massifdb.kvapi.seam.Transport.Channel;
 import io.massifdb.rangestore.ReplicaStatus;
 import io.massifdb.txnlayer.leader.MessageCodec;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -32,6 +34,10 @@ final class Probes {
 
   private final Set<RangeId> first = new HashSet<>();
   private final Set<SentRun> runs = new HashSet<>();
+
+  private final Map<Place, Long> replicaIds = new HashMap<>();
+
+  private record Place(RangeId range, NodeId node) {}
 
   private record SentRun(TransactionId transaction, int firstSequence) {}
 
@@ -128,6 +134,10 @@ final class Probes {
           count(Probe.MEMBERS, 1);
         }
         configurations.merge(range, configuration, Math::max);
+        Long earlier = replicaIds.put(new Place(range, machine.id()), status.replicaId());
+        if (earlier != null && earlier < status.replicaId()) {
+          count(Probe.REPLICA_RETURNED, 1);
+        }
         Key end = status.descriptor().span().end();
         Key known = ends.put(range, end);
         if (known != null && known.compareTo(end) < 0) {

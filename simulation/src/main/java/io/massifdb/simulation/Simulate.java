@@ -86,6 +86,11 @@ public final class Simulate implements Callable<Integer> {
       description = "Only moves ranges; READ COMMITTED must give no 40001.")
   private boolean healthy;
 
+  @Option(
+      names = "--returns",
+      description = "In every seed, replicas leave a node with slow workers and come back.")
+  private boolean returns;
+
   @Option(names = "--no-shrink", description = "Failures are reported as they are.")
   private boolean plain;
 
@@ -144,6 +149,10 @@ public final class Simulate implements Callable<Integer> {
     }
     if (healthy && (damage || checks || hunt != null)) {
       throw new ParameterException(command, "--healthy excludes --damage, --checks and --hunt");
+    }
+    if (returns && (healthy || damage || checks || hunt != null)) {
+      throw new ParameterException(
+          command, "--returns excludes --healthy, --damage, --checks and --hunt");
     }
     if (hunt != null) {
       BugHunt bugHunt = new BugHunt(command.getOut(), hunt, out);
@@ -228,7 +237,14 @@ public final class Simulate implements Callable<Integer> {
         Duration.ofSeconds(seconds),
         bug,
         skipped,
-        healthy ? Focus.HEALTHY : damage ? Focus.DAMAGE : checks ? Focus.CHECKS : Focus.NONE,
+        focus(),
         witness);
+  }
+
+  private Focus focus() {
+    if (returns) {
+      return Focus.RETURNS;
+    }
+    return healthy ? Focus.HEALTHY : damage ? Focus.DAMAGE : checks ? Focus.CHECKS : Focus.NONE;
   }
 }

@@ -6,6 +6,7 @@ import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.Locality;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.ReplicaDescriptor;
 import io.massifdb.rangestore.ReplicaStatus;
@@ -231,15 +232,18 @@ final class SimulatedCluster {
     for (SimulatedMachine machine : machines) {
       for (ReplicaStatus status : machine.replicas()) {
         if (status.isLeaseholder() && choice.chance(0.4)) {
-          List<NodeId> present =
-              status.descriptor().replicas().stream()
-                  .filter(replica -> !replica.learner())
-                  .map(ReplicaDescriptor::node)
-                  .toList();
+          List<NodeId> present = voters(status.descriptor());
           machine.changeVoters(status.descriptor(), present, others(present, choice));
         }
       }
     }
+  }
+
+  static List<NodeId> voters(RangeDescriptor range) {
+    return range.replicas().stream()
+        .filter(replica -> !replica.learner())
+        .map(ReplicaDescriptor::node)
+        .toList();
   }
 
   private List<NodeId> others(List<NodeId> present, SeededRandom choice) {
@@ -296,6 +300,7 @@ final class SimulatedCluster {
     for (SimulatedMachine machine : machines) {
       machine.setDisk(QUICK_SYNC, 0);
       machine.resume();
+      machine.speedUp();
       machine.recoverFromDiskFailure();
       if (!machine.isRunning()) {
         machine.start(false);

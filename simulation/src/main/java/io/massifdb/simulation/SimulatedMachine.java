@@ -70,6 +70,7 @@ final class SimulatedMachine {
   private final Probes probes = new Probes();
   private Metrics metrics = new Metrics();
   private @Nullable KeyRing ring;
+  private @Nullable SlowWorkers slowWorkers;
   private int lives;
   private @Nullable Life life;
   private @Nullable String brokenBecause;
@@ -362,7 +363,8 @@ final class SimulatedMachine {
                     name,
                     bug == InjectedBug.LOST_BATCH && descriptor.id().value() == 1,
                     lifeRandom.split("engine"),
-                    probes),
+                    probes,
+                    scheduler::preempt),
                 tracer)
             .with(destinations.through(clock, lifeRandom.split("destinations")))
             .with(publishers);
@@ -471,6 +473,27 @@ final class SimulatedMachine {
   void resume() {
     if (life != null) {
       life.scheduler.resume();
+    }
+  }
+
+  /// Delays the workers of the present life, in place of an earlier such fault.
+  void slowDown(SlowWorkers slow) {
+    if (life != null) {
+      slowWorkers = slow;
+      life.scheduler.delay(slow::delayOf);
+    }
+  }
+
+  /// Ends the fault, unless a later one has replaced it.
+  void speedUp(SlowWorkers slow) {
+    if (slow.equals(slowWorkers)) {
+      speedUp();
+    }
+  }
+
+  void speedUp() {
+    if (life != null) {
+      life.scheduler.endDelays();
     }
   }
 

@@ -75,7 +75,8 @@ public final class Simulation {
     SeededRandom random = new SeededRandom(settings.seed());
     timeline = new Timeline(random.split("timeline"));
     timeline.setWitness(settings.witness());
-    FaultPlan drawn = FaultPlan.draw(random.split("plan"), settings.focus());
+    Focus faults = boundsStalls() ? settings.focus() : settings.focus().ofSeed(settings.seed());
+    FaultPlan drawn = FaultPlan.draw(random.split("plan"), faults);
     FaultPlan plan =
         isHealthy() || settings.skipped().contains(SimulationSettings.BACKGROUND)
             ? drawn.withoutBackground()

@@ -50,6 +50,9 @@ public record SimulationSettings(
     if (focus.equals(Focus.HEALTHY)) {
       command.append(" --healthy");
     }
+    if (focus.equals(Focus.RETURNS)) {
+      command.append(" --returns");
+    }
     if (!skipped.isEmpty()) {
       command
           .append(" --skip ")

@@ -21,25 +21,30 @@ final class TracedEngine implements Engine {
   private final SeededRandom random;
   private final SimulatedTombstones tombstones;
   private final Probes probes;
+  private final Runnable beforeChange;
 
+  /// @param beforeChange runs before each write, ingestion and flush, and may block
   TracedEngine(
       MemoryEngine engine,
       Timeline timeline,
       String owner,
       boolean forgetful,
       SeededRandom random,
-      Probes probes) {
+      Probes probes,
+      Runnable beforeChange) {
     this.engine = engine;
     this.timeline = timeline;
     this.owner = owner;
     this.forgetful = forgetful;
     this.random = random;
     this.probes = probes;
+    this.beforeChange = beforeChange;
     tombstones = new SimulatedTombstones(1 << (3 * random.split("tombstones").nextInt(4)), probes);
   }
 
   @Override
   public void write(WriteBatch batch) {
+    beforeChange.run();
     Digest digest = new Digest();
     batch.forEach(digest);
     timeline.note(owner, "apply", digest.hash);
@@ -78,6 +83,7 @@ final class TracedEngine implements Engine {
 
   @Override
   public void ingest(byte[] file) {
+    beforeChange.run();
     timeline.note(owner, "ingest", Arrays.hashCode(file));
     engine.ingest(file);
   }
@@ -89,6 +95,7 @@ final class TracedEngine implements Engine {
 
   @Override
   public void flush() {
+    beforeChange.run();
     engine.flush();
   }
 

@@ -64,6 +64,16 @@ class SimulationTest {
     assertThat(outcome.faults()).anyMatch(fault -> fault.contains("NEW_ADDRESSES"));
   }
 
+  @Test
+  void rangesReturnToANodeWithSlowWorkers() {
+    Outcome outcome =
+        Simulation.run(
+            new SimulationSettings(
+                8, WorkloadKind.BANK, FAULTS, InjectedBug.NONE, Set.of(), Focus.RETURNS, null));
+    assertThat(outcome.failure()).as(outcome.report()).isEmpty();
+    assertThat(outcome.probes()).containsKey(Probe.REPLICA_RETURNED);
+  }
+
   @ParameterizedTest
   @EnumSource(
       names = {

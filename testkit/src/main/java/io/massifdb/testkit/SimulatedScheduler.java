@@ -3,11 +3,13 @@ package io.massifdb.testkit;
 import io.massifdb.kvapi.seam.Scheduler;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// The threads of one simulated node: virtual threads whose continuations the [Timeline] runs one
@@ -20,12 +22,13 @@ import org.jspecify.annotations.Nullable;
 /// us.
 ///
 /// [#kill] is a crash: no thread of the node runs one more instruction. [#pause] is a process that
-/// gets no processor for a while.
+/// gets no processor for a while, and [#delay] does that to single threads.
 public final class SimulatedScheduler implements Scheduler {
   private final Timeline timeline;
   private final String node;
-  private final Thread.Builder.OfVirtual builder;
   private final List<Runnable> paused = new ArrayList<>();
+  private final List<Runnable> delayed = new ArrayList<>();
+  private @Nullable Function<String, Duration> delays;
   private volatile @Nullable Throwable failure;
   private boolean killed;
   private boolean pausing;
@@ -33,7 +36,6 @@ public final class SimulatedScheduler implements Scheduler {
   public SimulatedScheduler(Timeline timeline, String node) {
     this.timeline = timeline;
     this.node = node;
-    this.builder = builder(this::goOn);
     SimulatedLogs.silence();
   }
 
@@ -63,14 +65,27 @@ public final class SimulatedScheduler implements Scheduler {
   /// A continuation is handed in by whoever woke the thread: the driver, or one of its virtual
   /// threads. The JDK's own threads do so after a contended monitor and after a timed wait: then
   /// the order of things is no longer drawn from the seed.
-  private void goOn(Runnable continuation) {
+  private void goOn(String name, Runnable continuation) {
     Thread waker = Thread.currentThread();
     if (!waker.isVirtual() && !timeline.isDriver(waker)) {
       failure =
           new AssertionError(
               "a thread of " + node + " was woken by " + waker.getName() + ": " + continuation);
     }
-    run(continuation);
+    Duration delay = delays == null ? Duration.ZERO : delays.apply(name);
+    if (!delay.isPositive()) {
+      run(continuation);
+      return;
+    }
+    delayed.add(continuation);
+    timeline.schedule(
+        timeline.nowNanos() + delay.toNanos(),
+        "timer",
+        () -> {
+          if (delayed.remove(continuation)) {
+            run(continuation);
+          }
+        });
   }
 
   /// Runs a piece of work of this node on the driver's thread: it must not block.
@@ -108,7 +123,7 @@ public final class SimulatedScheduler implements Scheduler {
   public Task spawn(String name, Runnable body) {
     CompletableFuture<Boolean> done = new CompletableFuture<>();
     Thread thread =
-        builder
+        builder(continuation -> goOn(name, continuation))
             .name(node + "/" + name)
             .unstarted(() -> {
               try {
@@ -149,6 +164,29 @@ public final class SimulatedScheduler implements Scheduler {
     List<Runnable> waiting = List.copyOf(paused);
     paused.clear();
     waiting.forEach(this::run);
+  }
+
+  /// From now on, a thread that is ready to run first waits as long as the function says for its
+  /// name.
+  public void delay(Function<String, Duration> byName) {
+    delays = byName;
+  }
+
+  /// Ends all delays, including those under way.
+  public void endDelays() {
+    delays = null;
+    List<Runnable> waiting = List.copyOf(delayed);
+    delayed.clear();
+    waiting.forEach(this::run);
+  }
+
+  /// Lets a delay strike the calling thread here. Without this call, it could strike only where the
+  /// thread blocks.
+  @SuppressWarnings("ThreadPriorityCheck") // the timeline decides what runs after a yield
+  public void preempt() {
+    if (delays != null && Thread.currentThread().isVirtual()) {
+      Thread.yield();
+    }
   }
 
   /// Returns the first exception that a thread of this node threw, or null.

@@ -41,6 +41,28 @@ class SimulatedSchedulerTest {
   }
 
   @Test
+  void aDelayHoldsOnlyItsThreadsAndStrikesAgainWhereTheyArePreempted() {
+    scheduler.delay(name -> Duration.ofSeconds(name.equals("slow") ? 2 : 0));
+    for (String name : List.of("slow", "quick")) {
+      var _ =
+          scheduler.spawn(
+              name,
+              () -> {
+                events.add(name + " begins at " + timeline.nowNanos() / 1_000_000_000);
+                scheduler.preempt();
+                events.add(name + " ends at " + timeline.nowNanos() / 1_000_000_000);
+              });
+    }
+    timeline.runFor(Duration.ofSeconds(3));
+    scheduler.endDelays();
+    timeline.runFor(Duration.ofSeconds(3));
+    assertThat(events)
+        .containsExactly(
+            "quick begins at 0", "quick ends at 0", "slow begins at 2", "slow ends at 3");
+    scheduler.rethrowFailure();
+  }
+
+  @Test
   void aThreadThatTheJdkWakesIsAFailure() {
     var _ = scheduler.spawn("sleeper", () -> LockSupport.parkNanos(20_000_000));
     long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();

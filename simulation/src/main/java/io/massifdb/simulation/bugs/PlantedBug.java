@@ -69,6 +69,12 @@ public enum PlantedBug {
   MERGE_NOT_CONFIRMED(
       "ranges are merged before the right one is frozen on every node",
       no("rangestore.replica.MergeExecution", "onEveryNode")),
+  SNAPSHOT_BEFORE_CLEAN_UP(
+      "a range returns to a store while its earlier replica is still being removed",
+      without("rangestore.loop.GroupOpening", "admits", "anyLeftover", false)),
+  SNAPSHOT_BEFORE_SPLIT(
+      "the right side of a split gets a snapshot before the split is written",
+      no("rangestore.loop.ReservedSpans", "overlap")),
 
   // ---- timestamps
   ORACLE_WITHOUT_LEASE_CHECK(
@@ -629,6 +635,7 @@ public enum PlantedBug {
       case SNAPSHOT_OVER_OLD_STATE ->
           Focus.on(Fault.CRASH, Fault.ISOLATION, Fault.MOVE)
               .with(TinyLimit.LOGS, TinyLimit.VERSIONS);
+      case SNAPSHOT_BEFORE_CLEAN_UP, SNAPSHOT_BEFORE_SPLIT -> Focus.RETURNS;
       case RUN_NOT_CUT -> Focus.on(Fault.SPLIT, Fault.MERGE);
       case RUNS_FORGOTTEN -> Focus.on(Fault.CRASH, Fault.SPLIT, Fault.MERGE);
       case COMBINER_PREFETCHES, COMBINED_SHARES_OVERLAP, COMBINED_EVICTION_LOST ->
@@ -698,6 +705,10 @@ public enum PlantedBug {
       case LEASE_KEPT -> loops + "leadershipIsHandedOver";
       case TERM_KEPT -> loops + "aFailedHandOverEndsTheTerm";
       case SNAPSHOT_OVER_OLD_STATE -> loops + "aNewReplicaIsAddedByASnapshotAndOneRemoved";
+      case SNAPSHOT_BEFORE_CLEAN_UP ->
+          "rangestore.loop.ReturningReplicaTest#theOldReplicasCleanUpDoesNotDeleteTheNewOnesData";
+      case SNAPSHOT_BEFORE_SPLIT ->
+          "rangestore.LaggingStoreTest#aLateSplitDoesNotOverwriteASnapshotOfItsRightSide";
       case LEASE_OF_NEW_VOTERS ->
           "rangestore.replication.LeaseTrackerTest#aJointConfigurationNeedsBothSides";
       case COMMIT_BENEATH_READERS -> rules + "r3ReaderPushesAPendingTransactionAndReadsBeneath";

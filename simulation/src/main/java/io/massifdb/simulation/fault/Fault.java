@@ -31,6 +31,9 @@ public enum Fault {
   FLAPPING_LINK,
   /// One process gets no processor.
   PAUSE,
+  /// The apply workers and other background threads of one store get no processor for a while, also
+  /// right before a write to the engine. Its Raft loop, its log and its requests go on.
+  SLOW_WORKERS,
   /// The wall clock of one machine jumps.
   CLOCK_JUMP,
   /// The disk of one machine becomes slow.
@@ -55,6 +58,9 @@ public enum Fault {
   TRANSFER,
   /// Some ranges get other voters.
   MOVE,
+  /// Some ranges leave one node and come back at once, sometimes split or merged. Mostly that node
+  /// has [#SLOW_WORKERS] meanwhile.
+  RETURN,
   /// One node is to lose all its replicas; later it is taken back.
   DECOMMISSION,
   /// Some or all machines lose their power and come back at other addresses, often each other's.

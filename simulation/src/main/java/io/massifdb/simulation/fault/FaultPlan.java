@@ -30,6 +30,10 @@ public record FaultPlan(
 
   private static final Duration QUICK_SYNC = Duration.ofNanos(200_000);
 
+  /// No weight is drawn for these faults.
+  private static final Set<Fault> ONLY_IN_FOCUS =
+      Set.of(Fault.DAMAGE, Fault.SLOW_WORKERS, Fault.RETURN);
+
   public static FaultPlan draw(SeededRandom random, Focus focus) {
     return new FaultPlan(
         new Link(
@@ -66,7 +70,8 @@ public record FaultPlan(
               ? random.split("addresses")
               : fault == Fault.FLAPPING_LINK ? random.split("flapping") : random;
       weights.put(
-          fault, fault == Fault.DAMAGE || draws.chance(zero) ? 0 : 1 + draws.nextInt(WEIGHT_MAX));
+          fault,
+          ONLY_IN_FOCUS.contains(fault) || draws.chance(zero) ? 0 : 1 + draws.nextInt(WEIGHT_MAX));
     }
     if (wanted.equals(Focus.HEALTHY.faults())) {
       weights.clear();

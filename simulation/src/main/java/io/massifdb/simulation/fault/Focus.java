@@ -1,5 +1,6 @@
 package io.massifdb.simulation.fault;
 
+import io.massifdb.testkit.SeededRandom;
 import java.util.EnumSet;
 import java.util.Set;
 
@@ -23,6 +24,13 @@ public record Focus(Set<Fault> faults, Set<TinyLimit> limits, boolean slowClient
   /// give no 40001.
   public static final Focus HEALTHY =
       on(Fault.SPLIT, Fault.MERGE, Fault.TRANSFER, Fault.MOVE, Fault.NOTHING);
+
+  /// Replicas leave a node and come back while its workers are slow, beside splits and merges.
+  public static final Focus RETURNS =
+      on(Fault.RETURN, Fault.SLOW_WORKERS, Fault.SPLIT, Fault.MERGE);
+
+  /// The finds of planted bugs, and some tests, rest on the faults of the seeds below this one.
+  private static final long RECORDED_SEEDS = 20;
 
   /// Groups of settings that may be so small that a run of seconds meets them.
   public enum TinyLimit {
@@ -56,6 +64,16 @@ public record Focus(Set<Fault> faults, Set<TinyLimit> limits, boolean slowClient
     all.addAll(limits);
     all.addAll(Set.of(small));
     return new Focus(faults, all, slowClients);
+  }
+
+  /// Returns the focus that a seed runs with. If this one names no faults, one seed in five takes
+  /// those of [#RETURNS], because they find little unless they coincide.
+  public Focus ofSeed(long seed) {
+    boolean returns =
+        faults.isEmpty()
+            && seed >= RECORDED_SEEDS
+            && new SeededRandom(seed).split("returns").chance(0.2);
+    return returns ? new Focus(RETURNS.faults, limits, slowClients) : this;
   }
 
   public Focus withSlowClients() {
