@@ -12,6 +12,7 @@ public enum Probe {
   MEMBERS("a range got other members"),
   REPLICA_RETURNED("a range came back to a node that it had left"),
   SNAPSHOT("a replica was brought up by a snapshot"),
+  DISTANT_READ_AHEAD("a scan with a limit or with locks read ahead in a distant range"),
   PUSH("a transaction was pushed by another one"),
   RECOVERY("a staged transaction was recovered by somebody else"),
   QUERY_INTENT("a staged write was looked for"),

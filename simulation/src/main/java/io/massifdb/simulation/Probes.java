@@ -4,12 +4,14 @@ import io.massifdb.cluster.rangecall.CallCodec;
 import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.CommitForm;
 import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.MergeStep;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.kvapi.seam.Transport.Channel;
 import io.massifdb.rangestore.ReplicaStatus;
 import io.massifdb.txnlayer.leader.MessageCodec;
@@ -91,6 +93,9 @@ final class Probes {
       } else if (merging.step() == MergeStep.THAW) {
         count(Probe.MERGE_TAKEN_BACK, 1);
       }
+    } else if (request instanceof Request.Scan scan) {
+      boolean isAhead = scan.lock() == LockStrength.NONE && scan.waitPolicy() == WaitPolicy.NO_WAIT;
+      count(Probe.DISTANT_READ_AHEAD, isAhead ? 1 : 0);
     } else if (request instanceof Request.PushTransaction) {
       count(Probe.PUSH, 1);
     } else if (request instanceof Request.RecoverTransaction recover) {

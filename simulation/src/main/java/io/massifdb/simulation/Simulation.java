@@ -77,6 +77,9 @@ public final class Simulation {
     timeline.setWitness(settings.witness());
     Focus faults = boundsStalls() ? settings.focus() : settings.focus().ofSeed(settings.seed());
     FaultPlan drawn = FaultPlan.draw(random.split("plan"), faults);
+    if (settings.seed() >= Focus.RECORDED_SEEDS && random.split("distance").chance(0.15)) {
+      drawn = drawn.withDistantNodes();
+    }
     FaultPlan plan =
         isHealthy() || settings.skipped().contains(SimulationSettings.BACKGROUND)
             ? drawn.withoutBackground()

@@ -30,6 +30,9 @@ public record FaultPlan(
 
   private static final Duration QUICK_SYNC = Duration.ofNanos(200_000);
 
+  /// A round trip then takes longer than `RangeSender.DISTANT_NANOS`.
+  private static final Duration DISTANCE = Duration.ofMillis(3);
+
   /// No weight is drawn for these faults.
   private static final Set<Fault> ONLY_IN_FOCUS =
       Set.of(Fault.DAMAGE, Fault.SLOW_WORKERS, Fault.RETURN);
@@ -52,6 +55,17 @@ public record FaultPlan(
   /// The same without what is bad all the time.
   public FaultPlan withoutBackground() {
     return new FaultPlan(Link.LAN, weights, calm, repair, QUICK_SYNC, 0, 0);
+  }
+
+  /// The same with nodes so far apart that gateways use their paths for distant ranges.
+  public FaultPlan withDistantNodes() {
+    Link far =
+        new Link(
+            link.delayMin().plus(DISTANCE),
+            link.delayMax().plus(DISTANCE),
+            link.loss(),
+            link.duplication());
+    return new FaultPlan(far, weights, calm, repair, syncMax, stall, clockDrift);
   }
 
   private static double sometimes(SeededRandom random, double max) {

@@ -30,7 +30,7 @@ public record Focus(Set<Fault> faults, Set<TinyLimit> limits, boolean slowClient
       on(Fault.RETURN, Fault.SLOW_WORKERS, Fault.SPLIT, Fault.MERGE);
 
   /// The finds of planted bugs, and some tests, rest on the faults of the seeds below this one.
-  private static final long RECORDED_SEEDS = 20;
+  public static final long RECORDED_SEEDS = 20;
 
   /// Groups of settings that may be so small that a run of seconds meets them.
   public enum TinyLimit {
