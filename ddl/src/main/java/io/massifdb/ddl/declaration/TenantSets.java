@@ -10,6 +10,7 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.SqlType;
 import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -40,11 +41,16 @@ public final class TenantSets {
   private static @Nullable String misfit(TableDescriptor root, CatalogSnapshot catalog) {
     for (TableDescriptor other : others(root, catalog)) {
       if (!TenantGroups.fits(root, other)) {
-        return "Its partitioning strategy or the types of its key differ from those of \"%s\"."
-            .formatted(other.name());
+        return "It is partitioned by %s, but \"%s\" by %s."
+            .formatted(scheme(root), other.name(), scheme(other));
       }
     }
     return null;
+  }
+
+  private static String scheme(TableDescriptor root) {
+    List<String> types = Each.map(PartitionScheme.of(root).types(), SqlType::displayName);
+    return root.partitioning().strategy() + " (" + String.join(", ", types) + ")";
   }
 
   private static List<TableDescriptor> others(TableDescriptor root, CatalogSnapshot catalog) {

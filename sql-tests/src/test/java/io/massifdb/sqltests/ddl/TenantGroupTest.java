@@ -269,6 +269,8 @@ class TenantGroupTest {
     assertFails("ALTER TABLE orders SET (tenant_group = a, tenant_group = b)", "22023");
     assertFails("CREATE TABLE t (a int) PARTITION BY HASH (a)" + SHOP, "42P17");
     assertFails("CREATE TABLE t (a text) PARTITION BY LIST (a)" + SHOP, "42P17");
+    assertThatThrownBy(() -> run(c, "CREATE TABLE t (a text) PARTITION BY HASH (a)" + SHOP))
+        .hasMessageContainingAll("partitioned by HASH (text)", "by LIST (integer)");
     assertFails("ALTER TABLE orders SET (local_reads)", "22023");
     assertFails("CREATE TABLE t (a int) WITH (local_reads = maybe)", "22023");
 

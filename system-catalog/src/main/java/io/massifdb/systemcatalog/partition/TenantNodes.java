@@ -68,13 +68,14 @@ public final class TenantNodes {
       throw sets.isEmpty()
           ? new SqlException(SqlState.UNDEFINED_OBJECT, "the database has no tenant group")
           : new SqlException(new SqlState("42P08"), "the database has several tenant groups")
-              .withHint("Name one of them.");
+              .withHint("Name one of them. The JDBC driver takes it as massif.tenantGroup.");
     }
     String found = name == null ? sets.firstKey() : name;
     List<TableDescriptor> roots = sets.get(found);
     if (roots == null) {
       throw new SqlException(
-          SqlState.UNDEFINED_OBJECT, "tenant group \"" + found + "\" does not exist");
+              SqlState.UNDEFINED_OBJECT, "tenant group \"" + found + "\" does not exist")
+          .withHint("Give the value of the tables' tenant_group parameter.");
     }
     if (!Each.any(roots, it -> mayUse(database.context().rights(), it))) {
       throw Rights.denied("tenant group", found);
