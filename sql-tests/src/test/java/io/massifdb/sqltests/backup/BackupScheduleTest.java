@@ -115,7 +115,8 @@ class BackupScheduleTest {
     assertThat(holds()).containsExactly("schedule " + schedule("a").id());
     run(sql, "DROP SCHEDULE a", "DROP TABLE a", "RESTORE TABLE a FROM LATEST IN 'scheduled://a'");
     assertThat(rows(sql, "SELECT id FROM a ORDER BY id")).containsExactly("1", "2");
-    assertThat(holds()).isEmpty();
+    // A slower runner may take the hold once more, and releases it when it finds the schedule gone.
+    await(() -> holds().isEmpty());
   }
 
   @Test
