@@ -103,10 +103,10 @@ class GroupHistoryTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "first"})
-  void aTableThatChangesItsGroupKeepsItsOwnRetention(String group) {
+  @ValueSource(strings = {"", " WITH (tenant_group = 'first')"})
+  void aTableThatChangesItsGroupKeepsItsOwnRetention(String parameters) {
     play(
-        " WITH (tenant_group = '%s')".formatted(group),
+        parameters,
         client -> {
           client.query("ALTER TABLE t CONFIGURE ZONE USING gc.ttlseconds = 600");
           assertOutlivesSweep(client, "ALTER TABLE t SET (tenant_group = 'other')");
