@@ -17,7 +17,7 @@
 
   <modules>
     <module>kv-api</module>
-    <module>testkit</module>
+    <module>testing/testkit</module>
     <module>expression</module>
     <module>raft</module>
     <module>range-store</module>
@@ -35,14 +35,14 @@
     <module>changefeed</module>
     <module>jdbc-driver</module>
     <module>server</module>
-    <module>sql-tests</module>
-    <module>embedded</module>
-    <module>embedded-junit</module>
-    <module>embedded-light</module>
+    <module>testing/sql-tests</module>
+    <module>embedded/embedded</module>
+    <module>embedded/embedded-junit</module>
+    <module>embedded/embedded-light</module>
     <module>shell</module>
     <module>importer</module>
     <module>sqllogictest</module>
-    <module>simulation</module>
+    <module>testing/simulation</module>
     <module>benchmarks</module>
     <module>distribution</module>
   </modules>
@@ -234,7 +234,7 @@
       <resource><directory>src/main/resources</directory></resource>
       <resource>
         <!-- Each jar may travel alone. -->
-        <directory>${project.basedir}/..</directory>
+        <directory>${maven.multiModuleProjectDirectory}</directory>
         <includes><include>LICENSE</include><include>NOTICE</include></includes>
         <targetPath>META-INF</targetPath>
       </resource>
@@ -482,10 +482,7 @@
                 <configuration>
                   <skip>${maven.deploy.skip}</skip>
                   <target>
-                    <condition property="top" value="${project.basedir}" else="${project.basedir}/..">
-                      <equals arg1="${project.packaging}" arg2="pom"/>
-                    </condition>
-                    <property name="folder" location="${top}/distribution/target/package/repository/io/massifdb/${project.artifactId}/${project.version}"/>
+                    <property name="folder" location="${maven.multiModuleProjectDirectory}/distribution/target/package/repository/io/massifdb/${project.artifactId}/${project.version}"/>
                     <copy file="${project.basedir}/pom.xml" tofile="${folder}/${project.build.finalName}.pom"/>
                     <copy todir="${folder}">
                       <fileset dir="${project.build.directory}" includes="${project.build.finalName}*.jar"/>

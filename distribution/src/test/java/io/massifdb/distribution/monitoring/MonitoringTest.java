@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class MonitoringTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
-  private static final Path FOLDER = Path.of("../monitoring");
+  private static final Path FOLDER = Path.of("../deploy/monitoring");
   private static final Pattern METRIC = Pattern.compile("\\b(?:massif|jvm|process)_\\w+");
 
   private static EmbeddedCluster cluster;

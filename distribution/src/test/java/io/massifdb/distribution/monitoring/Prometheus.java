@@ -31,7 +31,7 @@ final class Prometheus implements AutoCloseable {
   private final Process process;
 
   Prometheus(Path directory, List<String> targets) throws IOException {
-    String demo = Files.readString(Path.of("../docker/prometheus.yml"));
+    String demo = Files.readString(Path.of("../deploy/docker/prometheus.yml"));
     assertThat(demo).contains(DEMO_TARGETS);
     Path configuration =
         Files.writeString(
@@ -41,7 +41,7 @@ final class Prometheus implements AutoCloseable {
     // How long a rule waits before it fires is tested with promtool.
     Files.writeString(
         directory.resolve("alerts.yml"),
-        Files.readString(Path.of("../monitoring/alerts.yml"))
+        Files.readString(Path.of("../deploy/monitoring/alerts.yml"))
             .replaceAll("for: \\d+\\w", "for: 0s"));
     address = FreePorts.addresses(1).getFirst();
     log = directory.resolve("prometheus.log");

@@ -30,7 +30,7 @@ final class KeyWordsTest {
 
   private static final Path FOLDER = Path.of("src/test/resources/key-words");
   private static final Path PARSERS =
-      Path.of("../sql-frontend/src/main/java/io/massifdb/sqlfrontend");
+      Path.of("../../sql-frontend/src/main/java/io/massifdb/sqlfrontend");
   private static final Pattern LITERAL = Pattern.compile("\"([a-z_]{2,})\"");
 
   /// What a tree holds besides its meaning: the quotes in its texts, and the lengths of its parts.

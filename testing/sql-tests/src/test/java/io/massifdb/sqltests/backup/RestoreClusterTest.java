@@ -28,7 +28,7 @@ class RestoreClusterTest {
   @RegisterExtension static final TestCluster SOURCE = new TestCluster(3);
   @RegisterExtension static final TestCluster TARGET = new TestCluster(1);
 
-  private static final Path FIXTURES = Path.of("../server/src/test/fixtures");
+  private static final Path FIXTURES = Path.of("../../server/src/test/fixtures");
 
   /// Beyond the fixture's: ids in keys, arrays and domains, and the state of other features.
   private static final List<String> MORE =

@@ -267,7 +267,7 @@ class IgnoredClausesTest {
 
   @Test
   void theManualListsEveryKind() throws IOException {
-    String page = Files.readString(Path.of("../docs/sql/ignored.md"));
+    String page = Files.readString(Path.of("../../docs/sql/ignored.md"));
     for (Ignored kind : Ignored.values()) {
       assertThat(page).contains((kind.misleads() ? "WARNING" : "NOTICE") + " | " + kind.reason());
     }

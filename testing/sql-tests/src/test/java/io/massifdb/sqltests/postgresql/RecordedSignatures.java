@@ -14,7 +14,7 @@ final class RecordedSignatures {
   static final Path CASTS = Path.of("src/test/resources/signatures/postgres-casts.txt");
 
   private static final Path LISTING =
-      Path.of("../expression/src/main/resources/io/massifdb/expression/registry");
+      Path.of("../../expression/src/main/resources/io/massifdb/expression/registry");
 
   private RecordedSignatures() {}
 
