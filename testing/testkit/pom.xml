@@ -10,5 +10,7 @@
   </properties>
   <dependencies>
     <dependency><groupId>io.massifdb</groupId><artifactId>kv-api</artifactId></dependency>
+    <!-- Only tests call Await, and they have this library. The archive does not get it. -->
+    <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>provided</scope></dependency>
   </dependencies>
 </project>

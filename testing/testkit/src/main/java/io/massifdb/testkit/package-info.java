@@ -13,7 +13,7 @@
 ///
 /// `script` runs data-driven tests, and writes their outputs anew with `-Drewrite=true`. `history`
 /// checks recorded transactions for anomalies. [ThrowawayPostgres] starts a PostgreSQL to compare
-/// with.
+/// with. [Await] waits for a condition in real time.
 @NullMarked
 package io.massifdb.testkit;
 
