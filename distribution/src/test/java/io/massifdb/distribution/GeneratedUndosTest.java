@@ -3,7 +3,7 @@ package io.massifdb.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.massifdb.distribution.processes.Cluster;
+import io.massifdb.distribution.harness.Cluster;
 import io.massifdb.server.embedded.EmbeddedCluster;
 import io.massifdb.sqllogictest.fuzz.cross.UndoCampaign;
 import io.massifdb.testkit.ThrowawayPostgres;

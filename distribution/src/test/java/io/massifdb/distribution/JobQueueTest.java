@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
-import io.massifdb.distribution.processes.Cluster;
+import io.massifdb.distribution.harness.Cluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.CallableStatement;

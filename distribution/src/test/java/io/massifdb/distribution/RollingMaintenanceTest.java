@@ -3,7 +3,7 @@ package io.massifdb.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.cluster.version.StoreFormat;
-import io.massifdb.distribution.processes.Cluster;
+import io.massifdb.distribution.harness.Cluster;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.massifdb.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.massifdb.distribution.processes.Cluster;
+import io.massifdb.distribution.harness.Cluster;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,7 +85,7 @@ class ScheduledBackupKillsTest {
 
   private boolean isLogOrBackup(Path file) {
     String name = directory.relativize(file).toString();
-    return Files.isRegularFile(file) && name.matches("program.*|backups/.*|data./audit/.*");
+    return Files.isRegularFile(file) && name.matches(".*\\.(out|err)|backups/.*|data./audit/.*");
   }
 
   /// Until the schedule has a backup of a moment after this call began.

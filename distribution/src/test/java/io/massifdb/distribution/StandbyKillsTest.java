@@ -2,7 +2,7 @@ package io.massifdb.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.massifdb.distribution.processes.Cluster;
+import io.massifdb.distribution.harness.Cluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -1,6 +1,6 @@
 package io.massifdb.distribution;
 
-import io.massifdb.distribution.processes.Cluster;
+import io.massifdb.distribution.harness.Cluster;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;

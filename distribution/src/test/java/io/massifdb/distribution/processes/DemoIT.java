@@ -2,6 +2,8 @@ package io.massifdb.distribution.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.distribution.harness.Ports;
+import io.massifdb.distribution.harness.Program;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

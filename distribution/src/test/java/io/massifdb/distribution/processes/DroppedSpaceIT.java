@@ -1,8 +1,9 @@
 package io.massifdb.distribution.processes;
 
-import static io.massifdb.distribution.processes.Cluster.FOUNDERS;
+import static io.massifdb.distribution.harness.Cluster.FOUNDERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.distribution.harness.Cluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,6 +3,7 @@ package io.massifdb.distribution.processes;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.distribution.harness.Cluster;
 import io.massifdb.server.security.encryption.KeySource;
 import io.massifdb.testkit.SeededRandom;
 import java.io.IOException;

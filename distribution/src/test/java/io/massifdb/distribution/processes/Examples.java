@@ -2,6 +2,7 @@ package io.massifdb.distribution.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.distribution.harness.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

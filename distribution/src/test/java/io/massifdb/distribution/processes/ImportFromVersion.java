@@ -3,6 +3,7 @@ package io.massifdb.distribution.processes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.distribution.harness.Program;
 import io.massifdb.importer.Import;
 import io.massifdb.server.embedded.EmbeddedCluster;
 import io.massifdb.shell.system.Prompter;

@@ -2,6 +2,7 @@ package io.massifdb.distribution.processes;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.massifdb.distribution.harness.Program;
 import io.massifdb.importer.Import;
 import io.massifdb.testkit.ThrowawayPostgres;
 import java.nio.file.Path;

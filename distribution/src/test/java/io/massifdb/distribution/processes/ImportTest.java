@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.massifdb.distribution.harness.Ports;
+import io.massifdb.distribution.harness.Program;
 import io.massifdb.importer.Import;
 import io.massifdb.server.embedded.EmbeddedCluster;
 import io.massifdb.shell.Shell;

@@ -2,6 +2,8 @@ package io.massifdb.distribution.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.distribution.harness.Cluster;
+import io.massifdb.distribution.harness.Program;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

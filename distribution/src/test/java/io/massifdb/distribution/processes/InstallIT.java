@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.massifdb.distribution.Markdown;
+import io.massifdb.distribution.harness.Cluster;
+import io.massifdb.distribution.harness.Ports;
+import io.massifdb.distribution.harness.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

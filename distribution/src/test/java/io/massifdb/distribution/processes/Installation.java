@@ -1,5 +1,6 @@
 package io.massifdb.distribution.processes;
 
+import io.massifdb.distribution.harness.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

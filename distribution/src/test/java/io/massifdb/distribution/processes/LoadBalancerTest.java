@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.massifdb.distribution.harness.Cluster;
+import io.massifdb.distribution.harness.Program;
 import io.massifdb.server.Main;
 import io.massifdb.server.embedded.FreePorts;
 import java.io.IOException;

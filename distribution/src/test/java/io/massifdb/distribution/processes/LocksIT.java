@@ -3,6 +3,8 @@ package io.massifdb.distribution.processes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.massifdb.distribution.harness.Cluster;
+import io.massifdb.distribution.harness.Program;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;

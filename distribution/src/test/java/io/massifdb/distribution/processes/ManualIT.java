@@ -2,6 +2,8 @@ package io.massifdb.distribution.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.distribution.harness.Ports;
+import io.massifdb.distribution.harness.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -145,11 +147,7 @@ class ManualIT {
             + code);
     List<String> bash = List.of("bash", directory.resolve("pasted.sh").toString());
     try (Program program = new Program(directory, Map.of(), bash)) {
-      try {
-        return program.await(Duration.ofMinutes(5));
-      } finally {
-        program.killDescendants();
-      }
+      return program.await(Duration.ofMinutes(5));
     }
   }
 

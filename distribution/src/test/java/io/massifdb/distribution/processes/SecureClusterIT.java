@@ -1,10 +1,12 @@
 package io.massifdb.distribution.processes;
 
-import static io.massifdb.distribution.processes.Cluster.FOUNDERS;
+import static io.massifdb.distribution.harness.Cluster.FOUNDERS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.massifdb.distribution.harness.Cluster;
+import io.massifdb.distribution.harness.Program;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -112,15 +114,12 @@ class SecureClusterIT {
   }
 
   private static Program.Result psql(int node, String password) throws Exception {
-    Map<String, String> environment =
-        Map.of(
-            "PGPASSWORD",
-            password,
-            "PGSSLMODE",
-            "verify-full",
-            "PGSSLROOTCERT",
-            certificates + "/ca.crt");
-    return Program.run(directory, environment, cluster.psql(node, "-c", "SELECT 6 * 7"));
+    return cluster
+        .client(node)
+        .with("PGPASSWORD", password)
+        .with("PGSSLMODE", "verify-full")
+        .with("PGSSLROOTCERT", certificates + "/ca.crt")
+        .psql("SELECT 6 * 7");
   }
 
   private static String nodeStatus() throws Exception {

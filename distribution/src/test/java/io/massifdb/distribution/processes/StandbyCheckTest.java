@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.changefeed.slot.Lsn;
+import io.massifdb.distribution.harness.Program;
 import io.massifdb.importer.compare.StreamPosition;
 import io.massifdb.kvapi.Timestamp;
 import java.io.InputStream;

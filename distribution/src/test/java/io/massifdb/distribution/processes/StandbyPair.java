@@ -2,6 +2,7 @@ package io.massifdb.distribution.processes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.massifdb.distribution.harness.Program;
 import io.massifdb.importer.Import;
 import io.massifdb.importer.compare.Compare;
 import io.massifdb.server.embedded.EmbeddedCluster;

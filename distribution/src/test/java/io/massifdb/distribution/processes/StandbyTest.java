@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.massifdb.distribution.harness.Ports;
+import io.massifdb.distribution.harness.Program;
 import io.massifdb.testkit.ThrowawayPostgres;
 import java.io.BufferedReader;
 import java.io.IOException;

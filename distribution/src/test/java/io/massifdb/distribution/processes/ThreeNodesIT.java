@@ -1,10 +1,11 @@
 package io.massifdb.distribution.processes;
 
-import static io.massifdb.distribution.processes.Cluster.FOUNDERS;
+import static io.massifdb.distribution.harness.Cluster.FOUNDERS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.massifdb.distribution.harness.Cluster;
+import io.massifdb.distribution.harness.Program;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -100,7 +101,7 @@ class ThreeNodesIT {
   @Test
   @Order(3)
   void psqlQueriesDescribesAndShowsErrors() throws Exception {
-    assumeTrue(Program.isInstalled("psql"), "SKIPPED: psql is not installed");
+    Program.assumeInstalled("psql");
     for (String sql :
         List.of(
             "CREATE TABLE kind (id int PRIMARY KEY, name text NOT NULL UNIQUE)",
@@ -108,14 +109,14 @@ class ThreeNodesIT {
                 + " CHECK (id > 0))",
             "INSERT INTO kind VALUES (1, 'cat'), (2, 'dog')",
             "INSERT INTO pet VALUES (1, 1, 'Tom'), (2, 2, 'Rex'), (3, 1, 'Kitty')")) {
-      psql(1, "-c", sql).succeeded();
+      psql(1, sql).succeeded();
     }
     String join =
         "SELECT kind.name, count(*) FROM pet JOIN kind ON kind.id = pet.kind GROUP BY 1 ORDER BY 1";
-    assertThat(psql(2, "-c", join).succeeded()).isEqualTo("cat|2\ndog|1");
-    assertThat(psql(3, "-c", "\\dt").succeeded()).contains("|pet|");
-    assertThat(psql(3, "-P", "tuples_only=off", "-c", "\\d pet").succeeded()).contains("pet_pkey");
-    assertThat(psql(1, "-c", "SELECT nam FROM pet").failed(1))
+    assertThat(psql(2, join).succeeded()).isEqualTo("cat|2\ndog|1");
+    assertThat(psql(3, "\\dt").succeeded()).contains("|pet|");
+    assertThat(psql(3, "\\pset tuples_only off", "\\d pet").succeeded()).contains("pet_pkey");
+    assertThat(psql(1, "SELECT nam FROM pet").failed(1))
         .contains("42703")
         .containsPattern("(?m)^ *\\^");
     Map<String, String> refused =
@@ -130,24 +131,23 @@ class ThreeNodesIT {
             "23514", "INSERT INTO pet VALUES (-1, 1)",
             "42883", "SELECT no_such_function(1)");
     for (Map.Entry<String, String> each : refused.entrySet()) {
-      assertThat(psql(1, "-c", each.getValue()).failed(1)).contains(each.getKey());
+      assertThat(psql(1, each.getValue()).failed(1)).contains(each.getKey());
     }
   }
 
-  private static Program.Result psql(int node, String... arguments) throws Exception {
-    return Program.run(directory, Map.of(), cluster.psql(node, arguments));
+  private static Program.Result psql(int node, String... commands) throws Exception {
+    return cluster.client(node).psql(commands);
   }
 
   @Test
   @Order(4)
   void ctrlCInPsqlCancelsTheQuery() throws Exception {
-    assumeTrue(Program.isInstalled("psql"), "SKIPPED: psql is not installed");
+    Program.assumeInstalled("psql");
     String endless = "SELECT count(*) FROM generate_series(1, 20000000000)";
     String running =
         "SELECT count(*) FROM pg_stat_activity WHERE state = 'active' AND query LIKE 'SELECT"
             + " count(*) FROM generate%'";
-    try (Program client =
-        new Program(directory, Map.of(), List.of(cluster.psql(1, "-c", endless)))) {
+    try (Program client = cluster.client(1).startPsql(endless)) {
       cluster.await(
           "the query runs", Duration.ofSeconds(30), () -> cluster.query(1, running).equals("1"));
       client.interrupt();

@@ -1,4 +1,4 @@
-package io.massifdb.distribution.processes;
+package io.massifdb.distribution.harness;
 
 import io.massifdb.cluster.rpc.HostAndPort;
 import io.massifdb.server.embedded.FreePorts;
@@ -8,11 +8,11 @@ import java.util.List;
 
 /// Free ports in a row. They come from a block that this process has claimed, so a test or a demo
 /// in another process does not pick them meanwhile.
-final class Ports {
+public final class Ports {
   private Ports() {}
 
   /// The first of so many in a row.
-  static int reserve(int count) {
+  public static int reserve(int count) {
     try {
       while (true) {
         List<String> addresses = FreePorts.addresses(count);
