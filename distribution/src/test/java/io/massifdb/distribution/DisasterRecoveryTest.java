@@ -1,7 +1,9 @@
 package io.massifdb.distribution;
 
+import static io.massifdb.testkit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import io.massifdb.distribution.harness.Cluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("backup")
 @Timeout(900)
 class DisasterRecoveryTest {
+  private static final Duration PATIENCE = Duration.ofMinutes(10);
   private static final int ROWS = Integer.getInteger("massif.rows", 1_000_000);
   private static final String SUMMARY =
       "SELECT count(*) || '/' || sum(id) || '/' || sum(length(note)) || '/' || sum(owner) FROM"
@@ -111,17 +114,16 @@ class DisasterRecoveryTest {
       try (Connection doomed = connect(nodes, 1)) {
         job = value(doomed, "RESTORE TABLE large FROM LATEST IN " + uri() + " WITH detached");
       }
-      while (Long.parseLong(job(admin, job, "rows")) == 0) {
-        Thread.sleep(20);
-      }
+      await("the job has restored rows", PATIENCE)
+          .until(() -> Long.parseLong(job(admin, job, "rows")) > 0);
       nodes.kill(1);
       long killed = System.nanoTime();
       long atKill = Long.parseLong(job(admin, job, "rows"));
       assertThat(atKill).as("rows when the job's node was killed").isLessThan(ROWS);
-      while (job(admin, job, "status").equals("running")) {
+      nodes.await("the job has ended", PATIENCE, () -> {
         assertThat(Long.parseLong(job(admin, job, "rows"))).isGreaterThanOrEqualTo(atKill);
-        Thread.sleep(250);
-      }
+        return !job(admin, job, "status").equals("running");
+      });
       System.out.printf(
           "killed at %d rows; done %.1f s later%n", atKill, (System.nanoTime() - killed) / 1e9);
       assertThat(job(admin, job, "status")).as("%s", nodes.logs()).isEqualTo("succeeded");

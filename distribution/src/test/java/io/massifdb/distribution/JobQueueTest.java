@@ -1,7 +1,9 @@
 package io.massifdb.distribution;
 
+import static io.massifdb.testkit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.massifdb.distribution.harness.Cluster;
@@ -158,16 +160,16 @@ class JobQueueTest {
     return null;
   }
 
-  private void awaitMoreJobs() throws Exception {
+  private void awaitMoreJobs() {
     int wanted = reportedDone.size() + JOBS_BETWEEN_FAULTS;
-    while (reportedDone.size() < wanted) {
+    await("more jobs are done", Duration.ofMinutes(5)).until(() -> {
       for (Future<?> client : clients) {
         if (client.isDone()) {
           client.get();
         }
       }
-      Thread.sleep(20);
-    }
+      return reportedDone.size() >= wanted;
+    });
   }
 
   private static List<Long> column(Connection connection, String sql) throws SQLException {

@@ -1,5 +1,6 @@
 package io.massifdb.distribution;
 
+import static io.massifdb.testkit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariConfig;
@@ -114,12 +115,8 @@ class KilledNodeTest {
     }
   }
 
-  private void awaitAcknowledged(int count) throws InterruptedException {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    while (acknowledged.size() < count) {
-      assertThat(System.nanoTime()).as("%s transfers", count).isLessThan(deadline);
-      Thread.sleep(5);
-    }
+  private void awaitAcknowledged(int count) {
+    await(count + " transfers", PATIENCE).until(() -> acknowledged.size() >= count);
   }
 
   private void client(HikariDataSource pool) {

@@ -1,7 +1,9 @@
 package io.massifdb.distribution;
 
+import static io.massifdb.testkit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -98,15 +100,16 @@ final class NotedTransfers implements AutoCloseable {
     }
   }
 
-  void awaitMore(int count) throws InterruptedException, ExecutionException {
-    for (int goal = acknowledged.size() + count; acknowledged.size() < goal; ) {
+  void awaitMore(int count) {
+    int goal = acknowledged.size() + count;
+    await(count + " more transfers", Duration.ofMinutes(5)).until(() -> {
       for (Future<?> client : clients) {
         if (client.isDone()) {
           client.get();
         }
       }
-      Thread.sleep(10);
-    }
+      return acknowledged.size() >= goal;
+    });
   }
 
   /// Throws the error that ended a client, if one did.

@@ -1,5 +1,6 @@
 package io.massifdb.distribution;
 
+import static io.massifdb.testkit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariConfig;
@@ -157,10 +158,9 @@ final class PooledBank implements AutoCloseable {
   }
 
   /// Waits for some more transfers, so that a pause that has begun is counted.
-  Stretch look() throws InterruptedException {
-    for (long wanted = transfers() + 25; transfers() < wanted; ) {
-      Thread.sleep(20);
-    }
+  Stretch look() {
+    long wanted = transfers() + 25;
+    await("more transfers").until(() -> transfers() >= wanted);
     synchronized (this) {
       Stretch stretch =
           new Stretch(

@@ -1,5 +1,6 @@
 package io.massifdb.distribution;
 
+import static io.massifdb.testkit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.distribution.harness.Cluster;
@@ -50,17 +51,13 @@ class ScheduledBackupKillsTest {
       String firstChain = column("SHOW SCHEDULES", "path").getFirst();
       for (int node = 1; node <= 3; node++) {
         run("INSERT INTO t VALUES (" + (node - 1) + ")");
-        while (column("SHOW SCHEDULES", "running_job").getFirst() == null) {
-          Thread.sleep(20);
-        }
+        await("a backup runs").until(this::isBackupRunning);
         nodes.kill(node);
         awaitBackup();
         nodes.start(List.of(node));
       }
       run("PAUSE SCHEDULE s");
-      while (column("SHOW SCHEDULES", "running_job").getFirst() != null) {
-        Thread.sleep(100);
-      }
+      await("the last backup has ended").until(() -> !isBackupRunning());
 
       assertThat(column("SELECT status" + JOBS, "status")).containsOnly("succeeded");
       String overlaps =
@@ -89,25 +86,25 @@ class ScheduledBackupKillsTest {
   }
 
   /// Until the schedule has a backup of a moment after this call began.
-  private void awaitBackup() throws Exception {
+  private void awaitBackup() {
     Instant begun = Instant.now();
-    String last = "";
-    while (Instant.now().isBefore(begun.plus(Duration.ofSeconds(60)))) {
+    await("a new backup")
+        .pollInterval(Duration.ofMillis(300))
+        .ignoreExceptionsInstanceOf(SQLException.class)
+        .untilAsserted(() -> {
       try (Connection connection = connect();
           Statement statement = connection.createStatement();
           ResultSet row = statement.executeQuery("SHOW SCHEDULES")) {
         assertThat(row.next()).isTrue();
-        var covered = row.getTimestamp("backed_up_to");
-        if (covered != null && covered.toInstant().isAfter(begun)) {
-          return;
-        }
-        last = row.getString("last_error");
-      } catch (SQLException e) {
-        last = e.getMessage();
+        assertThat(row.getTimestamp("backed_up_to"))
+            .as("last error: %s", row.getString("last_error"))
+            .isAfter(begun);
       }
-      Thread.sleep(300);
-    }
-    throw new AssertionError("no new backup: " + last + "\n" + nodes.logs());
+    });
+  }
+
+  private boolean isBackupRunning() throws SQLException {
+    return column("SHOW SCHEDULES", "running_job").getFirst() != null;
   }
 
   private Connection connect() throws SQLException {

@@ -1,5 +1,6 @@
 package io.massifdb.distribution.console;
 
+import static io.massifdb.testkit.Await.await;
 import static io.massifdb.distribution.console.Eventually.eventually;
 import static java.net.InetAddress.getLoopbackAddress;
 import static java.util.concurrent.TimeUnit.SECONDS;
@@ -7,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.time.Duration;
 import com.sun.net.httpserver.HttpServer;
 import io.massifdb.distribution.demo.DemoCluster;
 import io.massifdb.kvapi.NodeId;
@@ -350,11 +352,11 @@ class ConsoleTest {
             });
       }
       open("overview");
-      // The warning takes up to a minute, which is more than one wait allows.
+      // The warning takes up to a minute, and the page shows it some seconds later.
       String warning = "#health [data-kind=overload_processor]";
-      for (int second = 0; second < 60 && browser.findAll(warning).isEmpty(); second++) {
-        Thread.sleep(1000);
-      }
+      await("a warning of overload", Duration.ofSeconds(100))
+          .pollInterval(Duration.ofSeconds(1))
+          .until(() -> !browser.findAll(warning).isEmpty());
       browser.shows(warning, "The process that runs nodes 1, 2, 3 is overloaded");
       assertThat(browser.evaluate("fetch('/health').then((answer) => answer.status)"))
           .isEqualTo(200L);

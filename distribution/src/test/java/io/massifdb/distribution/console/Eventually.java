@@ -1,5 +1,7 @@
 package io.massifdb.distribution.console;
 
+import static io.massifdb.testkit.Await.await;
+
 import java.sql.SQLException;
 import java.time.Duration;
 import org.assertj.core.api.SoftAssertionsProvider.ThrowingRunnable;
@@ -13,18 +15,10 @@ final class Eventually {
   private Eventually() {}
 
   /// Repeats `step` until it passes; an element may be redrawn, or a lease move.
-  static void eventually(ThrowingRunnable step) throws Exception {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    while (true) {
-      try {
-        step.run();
-        return;
-      } catch (AssertionError | WebDriverException | SQLException e) {
-        if (System.nanoTime() - deadline > 0) {
-          throw e;
-        }
-        Thread.sleep(PAUSE);
-      }
-    }
+  static void eventually(ThrowingRunnable step) {
+    await("the step passes", PATIENCE)
+        .pollInterval(PAUSE)
+        .ignoreExceptionsMatching(e -> e instanceof WebDriverException || e instanceof SQLException)
+        .untilAsserted(step::run);
   }
 }

@@ -3,6 +3,8 @@ package io.massifdb.distribution.demo;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import io.massifdb.testkit.Await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.massifdb.cluster.metrics.MetricValues;
@@ -77,22 +79,14 @@ class DemoClusterTest {
   }
 
   /// On a busy machine a node may say "try again".
-  private static JsonNode get(String route) throws IOException, InterruptedException {
-    String response = ask("GET /api/" + route, OWN, "");
-    while (response.startsWith("HTTP/1.1 503 ")) {
-      Thread.sleep(50);
-      response = ask("GET /api/" + route, OWN, "");
-    }
-    return body(response);
+  private static JsonNode get(String route) throws IOException {
+    return body(
+        Await.await("an answer to " + route)
+            .until(() -> ask("GET /api/" + route, OWN, ""), it -> !it.startsWith("HTTP/1.1 503 ")));
   }
 
-  private static JsonNode await(String route, Predicate<JsonNode> condition) throws Exception {
-    for (JsonNode answer = get(route); ; answer = get(route)) {
-      if (condition.test(answer)) {
-        return answer;
-      }
-      Thread.sleep(50);
-    }
+  private static JsonNode await(String route, Predicate<JsonNode> condition) {
+    return Await.await(route).pollInterval(Duration.ofMillis(50)).until(() -> get(route), condition);
   }
 
   private static List<JsonNode> where(JsonNode rows, String field, String value) {
@@ -412,9 +406,7 @@ class DemoClusterTest {
     assertThat(overview.path("status").asText()).isEqualTo("critical");
     assertThat(where(overview.path("problems"), "kind", "node_down")).hasSize(2);
     Metrics metrics = demo.viewpoint().services().metrics();
-    while (metrics.values().sum("massif_peers_down") < 2) {
-      Thread.sleep(50);
-    }
+    Await.await("two peers are down").until(() -> metrics.values().sum("massif_peers_down") >= 2);
     for (String count : List.of("unavailable", "under_replicated")) {
       assertThat(metrics.values().sum("massif_ranges_" + count))
           .isEqualTo(get("overview").at("/ranges/" + count).asDouble());

@@ -1,5 +1,6 @@
 package io.massifdb.distribution.monitoring;
 
+import static io.massifdb.testkit.Await.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -42,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
 class MonitoringTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PAUSE = Duration.ofMillis(100);
   private static final Path FOLDER = Path.of("../deploy/monitoring");
   private static final Pattern METRIC = Pattern.compile("\\b(?:massif|jvm|process)_\\w+");
 
@@ -137,19 +138,18 @@ class MonitoringTest {
               .replace("$__rate_interval", "1m"));
     }
     assertThat(open).hasSizeGreaterThan(40);
-    await("Prometheus is ready", prometheus::isReady);
+    await("Prometheus is ready").pollInterval(PAUSE).until(prometheus::isReady);
 
     try (Connection connection = connect();
         Statement statement = connection.createStatement()) {
       statement.execute("CREATE TABLE t (id bigserial PRIMARY KEY)");
-      await(
-          open,
+      await("every query has numbers").pollInterval(PAUSE).untilAsserted(
           () -> {
             statement.execute("INSERT INTO t DEFAULT VALUES");
             while (!open.isEmpty() && hasNumbers(open.getFirst())) {
               open.removeFirst();
             }
-            return open.isEmpty();
+            assertThat(open).isEmpty();
           });
     }
     assertThat(prometheus.api("label/job/values?match%5B%5D=massif_build_info"))
@@ -162,7 +162,7 @@ class MonitoringTest {
   @Test
   @Order(5)
   void aFillingDiskAndALostQuorumRaiseAlerts() throws Exception {
-    await("Prometheus is ready", prometheus::isReady);
+    await("Prometheus is ready").pollInterval(PAUSE).until(prometheus::isReady);
     NodeProcess first = cluster.nodes().getFirst();
     double used = MetricValues.parse(scrape().getBytes(UTF_8)).sum("massif_disk_used_bytes");
     requireNonNull(first.node()).diskWatch().quota((long) (used / 2));
@@ -186,7 +186,7 @@ class MonitoringTest {
     String query =
         "ALERTS{alertname='Massif%s', alertstate='firing', instance='%s'}"
             .formatted(alert, node.httpAddress());
-    await(query, () -> !prometheus.query(query).isEmpty());
+    await(query).pollInterval(PAUSE).until(() -> !prometheus.query(query).isEmpty());
   }
 
   private static Connection connect() throws SQLException {
@@ -207,13 +207,5 @@ class MonitoringTest {
 
   private static List<String> matches(Pattern pattern, String text) {
     return pattern.matcher(text).results().map(MatchResult::group).distinct().toList();
-  }
-
-  private static void await(Object what, Callable<Boolean> condition) throws Exception {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    while (!condition.call()) {
-      assertThat(deadline - System.nanoTime()).as("time left for %s", what).isPositive();
-      Thread.sleep(100);
-    }
   }
 }

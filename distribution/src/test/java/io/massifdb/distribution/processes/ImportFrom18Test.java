@@ -1,5 +1,6 @@
 package io.massifdb.distribution.processes;
 
+import static io.massifdb.testkit.Await.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,8 +17,6 @@ import org.junit.jupiter.api.Test;
 /// `massif import` and subscriptions beside PostgreSQL 18.
 @Tag("slow")
 class ImportFrom18Test extends ImportFromNewerVersion {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
-
   ImportFrom18Test() {
     super(18);
   }
@@ -90,7 +89,7 @@ class ImportFrom18Test extends ImportFromNewerVersion {
       open.execute("SET transaction_timeout = 0");
       open.execute("BEGIN; INSERT INTO t VALUES (2)");
       Thread.ofPlatform().daemon().start(command);
-      await(() -> out.toString(UTF_8).contains("Subscribing") || command.isDone());
+      await("the import subscribes").until(() -> out.toString(UTF_8).contains("Subscribing") || command.isDone());
       try (Connection holder = ImportSource.connect(cluster.sqlPort(0), "hasty");
           Statement lock = holder.createStatement()) {
         lock.execute("SET transaction_timeout = 0");
@@ -125,17 +124,9 @@ class ImportFrom18Test extends ImportFromNewerVersion {
         "sent",
         "CREATE SUBSCRIPTION s CONNECTION 'host=127.0.0.1 port=%s user=massif dbname=sent' PUBLICATION p"
             .formatted(source.port()));
-    await(() -> target("sent", "TABLE t").equals("1|2"));
+    await("the row arrives").until(() -> target("sent", "TABLE t").equals("1|2"));
     source.sql("sent", "UPDATE t SET a = 5");
-    await(() -> target("sent", "TABLE t").equals("5|6"));
+    await("the update arrives").until(() -> target("sent", "TABLE t").equals("5|6"));
     target("sent", "DROP SUBSCRIPTION s");
-  }
-
-  private static void await(Callable<Boolean> condition) throws Exception {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    while (!condition.call()) {
-      assertThat(System.nanoTime() - deadline).as("time past the deadline").isNegative();
-      Thread.sleep(20);
-    }
   }
 }

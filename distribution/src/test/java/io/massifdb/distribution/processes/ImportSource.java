@@ -134,18 +134,6 @@ final class ImportSource implements AutoCloseable {
         "massif", "SELECT slot_name FROM pg_replication_slots WHERE database = '" + database + "'");
   }
 
-  /// Waits for something that a running program brings about.
-  static void await(Program program, Duration patience, Callable<Boolean> condition)
-      throws Exception {
-    long deadline = System.nanoTime() + patience.toNanos();
-    while (!condition.call()) {
-      if ((!program.isAlive() && !condition.call()) || System.nanoTime() > deadline) {
-        throw new AssertionError("waited in vain for a program that printed:\n" + program.log());
-      }
-      Thread.sleep(20);
-    }
-  }
-
   @Override
   public void close() {
     postgres.close();

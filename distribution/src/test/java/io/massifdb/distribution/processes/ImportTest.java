@@ -273,7 +273,7 @@ class ImportTest {
         Statement statement = holder.createStatement()) {
       statement.execute("BEGIN; LOCK TABLE cache");
       try (Program killed = new Program(directory, ImportSource.ENVIRONMENT, command)) {
-        ImportSource.await(killed, PATIENCE, () -> !source.isOpen(name.replace("'", "''")));
+        killed.await("the source is closed", PATIENCE, () -> !source.isOpen(name.replace("'", "''")));
       }
     }
     Prompter person =

@@ -95,7 +95,7 @@ class ImportUnderLoadTest {
             .collect(Collectors.joining(",")));
     for (String step : List.of("Creating the roles", "Subscribing")) {
       try (Program killed = new Program(directory, ImportSource.ENVIRONMENT, command)) {
-        ImportSource.await(killed, PATIENCE, () -> killed.log().contains(step));
+        killed.await(step, PATIENCE, () -> killed.log().contains(step));
       }
     }
     try (Program run = new Program(directory, ImportSource.ENVIRONMENT, command)) {
@@ -103,10 +103,10 @@ class ImportUnderLoadTest {
           "SELECT count(*) FROM pg_stat_progress_copy WHERE relid = 'pgbench_accounts'::regclass"
               + " AND tuples_processed > "
               + 10_000L * SCALE;
-      ImportSource.await(run, PATIENCE, () -> source.sql("shop", copying).equals("1"));
+      run.await("the copy runs", PATIENCE, () -> source.sql("shop", copying).equals("1"));
       // The command talks to this node.
       cluster.kill(1);
-      ImportSource.await(run, PATIENCE, () -> run.log().contains("Trying again"));
+      run.await("another attempt", PATIENCE, () -> run.log().contains("Trying again"));
       cluster.start(List.of(1));
       String printed = run.await(PATIENCE).succeeded();
       System.out.println(printed);

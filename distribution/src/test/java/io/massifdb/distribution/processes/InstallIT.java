@@ -182,11 +182,9 @@ class InstallIT {
       "--http=" + Cluster.HOST + ":" + (port + 2)
     };
     try (Program node = installation.start(start)) {
-      long deadline = System.nanoTime() + Duration.ofSeconds(90).toNanos();
-      while (node.log().lines().noneMatch(line -> line.startsWith("ready"))) {
-        assertThat(node.isAlive() && System.nanoTime() < deadline).as(node.log()).isTrue();
-        installation.massif("init", "--rpc", rpc);
-      }
+      Duration patience = Duration.ofSeconds(90);
+      node.await("init", patience, () -> installation.massif("init", "--rpc", rpc).status() == 0);
+      node.awaitLine("ready", patience);
       String sql = "CREATE TABLE t (n int); INSERT INTO t VALUES (6), (7); SELECT sum(n) FROM t";
       assertThat(installation.massif("sql", "--url", url, "-A", "-t", "-e", sql).succeeded())
           .endsWith("13");
