@@ -3,7 +3,6 @@ package io.massifdb.distribution;
 import static io.massifdb.testkit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import io.massifdb.distribution.harness.Cluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +11,7 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -120,10 +120,13 @@ class DisasterRecoveryTest {
       long killed = System.nanoTime();
       long atKill = Long.parseLong(job(admin, job, "rows"));
       assertThat(atKill).as("rows when the job's node was killed").isLessThan(ROWS);
-      nodes.await("the job has ended", PATIENCE, () -> {
-        assertThat(Long.parseLong(job(admin, job, "rows"))).isGreaterThanOrEqualTo(atKill);
-        return !job(admin, job, "status").equals("running");
-      });
+      nodes.await(
+          "the job has ended",
+          PATIENCE,
+          () -> {
+            assertThat(Long.parseLong(job(admin, job, "rows"))).isGreaterThanOrEqualTo(atKill);
+            return !job(admin, job, "status").equals("running");
+          });
       System.out.printf(
           "killed at %d rows; done %.1f s later%n", atKill, (System.nanoTime() - killed) / 1e9);
       assertThat(job(admin, job, "status")).as("%s", nodes.logs()).isEqualTo("succeeded");

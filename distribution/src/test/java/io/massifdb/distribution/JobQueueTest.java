@@ -3,7 +3,6 @@ package io.massifdb.distribution;
 import static io.massifdb.testkit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.massifdb.distribution.harness.Cluster;
@@ -15,6 +14,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.sql.Types;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -162,14 +162,15 @@ class JobQueueTest {
 
   private void awaitMoreJobs() {
     int wanted = reportedDone.size() + JOBS_BETWEEN_FAULTS;
-    await("more jobs are done", Duration.ofMinutes(5)).until(() -> {
-      for (Future<?> client : clients) {
-        if (client.isDone()) {
-          client.get();
-        }
-      }
-      return reportedDone.size() >= wanted;
-    });
+    await("more jobs are done", Duration.ofMinutes(5))
+        .until(() -> {
+          for (Future<?> client : clients) {
+            if (client.isDone()) {
+              client.get();
+            }
+          }
+          return reportedDone.size() >= wanted;
+        });
   }
 
   private static List<Long> column(Connection connection, String sql) throws SQLException {

@@ -3,13 +3,13 @@ package io.massifdb.distribution;
 import static io.massifdb.testkit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -102,14 +102,15 @@ final class NotedTransfers implements AutoCloseable {
 
   void awaitMore(int count) {
     int goal = acknowledged.size() + count;
-    await(count + " more transfers", Duration.ofMinutes(5)).until(() -> {
-      for (Future<?> client : clients) {
-        if (client.isDone()) {
-          client.get();
-        }
-      }
-      return acknowledged.size() >= goal;
-    });
+    await(count + " more transfers", Duration.ofMinutes(5))
+        .until(() -> {
+          for (Future<?> client : clients) {
+            if (client.isDone()) {
+              client.get();
+            }
+          }
+          return acknowledged.size() >= goal;
+        });
   }
 
   /// Throws the error that ended a client, if one did.

@@ -92,15 +92,15 @@ class ScheduledBackupKillsTest {
         .pollInterval(Duration.ofMillis(300))
         .ignoreExceptionsInstanceOf(SQLException.class)
         .untilAsserted(() -> {
-      try (Connection connection = connect();
-          Statement statement = connection.createStatement();
-          ResultSet row = statement.executeQuery("SHOW SCHEDULES")) {
-        assertThat(row.next()).isTrue();
-        assertThat(row.getTimestamp("backed_up_to"))
-            .as("last error: %s", row.getString("last_error"))
-            .isAfter(begun);
-      }
-    });
+          try (Connection connection = connect();
+              Statement statement = connection.createStatement();
+              ResultSet row = statement.executeQuery("SHOW SCHEDULES")) {
+            assertThat(row.next()).isTrue();
+            assertThat(row.getTimestamp("backed_up_to"))
+                .as("last error: %s", row.getString("last_error"))
+                .isAfter(begun);
+          }
+        });
   }
 
   private boolean isBackupRunning() throws SQLException {

@@ -1,14 +1,13 @@
 package io.massifdb.distribution.console;
 
-import static io.massifdb.testkit.Await.await;
 import static io.massifdb.distribution.console.Eventually.eventually;
+import static io.massifdb.testkit.Await.await;
 import static java.net.InetAddress.getLoopbackAddress;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.time.Duration;
 import com.sun.net.httpserver.HttpServer;
 import io.massifdb.distribution.demo.DemoCluster;
 import io.massifdb.kvapi.NodeId;
@@ -24,6 +23,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Future;

@@ -3,14 +3,13 @@ package io.massifdb.distribution.demo;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
-import io.massifdb.testkit.Await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.massifdb.cluster.metrics.MetricValues;
 import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.server.memory.ProcessMemory;
 import io.massifdb.server.process.NodeProcess;
+import io.massifdb.testkit.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -19,6 +18,7 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -86,7 +86,9 @@ class DemoClusterTest {
   }
 
   private static JsonNode await(String route, Predicate<JsonNode> condition) {
-    return Await.await(route).pollInterval(Duration.ofMillis(50)).until(() -> get(route), condition);
+    return Await.await(route)
+        .pollInterval(Duration.ofMillis(50))
+        .until(() -> get(route), condition);
   }
 
   private static List<JsonNode> where(JsonNode rows, String field, String value) {

@@ -173,7 +173,8 @@ class ChaosIT {
     }
     Thread.sleep(FAULT);
     boolean hasStopped = !cluster.node(node).program().isAlive();
-    report.say("With a full disk, the node " + (hasStopped ? "stopped by itself." : "kept running."));
+    report.say(
+        "With a full disk, the node " + (hasStopped ? "stopped by itself." : "kept running."));
     disk.free();
     cluster.kill(node);
     cluster.start(List.of(node));

@@ -68,7 +68,8 @@ class CorpusUnderFireIT {
               runScripts();
             }
           });
-      while (kills < KILLS || (splits * moves * transfers == 0 && kills < KILLS + FURTHER_KILLS_MAX)) {
+      while (kills < KILLS
+          || (splits * moves * transfers == 0 && kills < KILLS + FURTHER_KILLS_MAX)) {
         Thread.sleep(REST);
         cluster.await(
             "the scripts have made their tables",

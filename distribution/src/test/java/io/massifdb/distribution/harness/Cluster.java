@@ -381,8 +381,7 @@ public final class Cluster implements AutoCloseable {
 
   /// Runs `massif node` against a node.
   public Program.Result admin(int node, String... arguments) throws Exception {
-    return commands()
-        .run(concat(concat(concat(thisBuild, "node"), arguments), "--rpc", rpc(node)));
+    return commands().run(concat(concat(concat(thisBuild, "node"), arguments), "--rpc", rpc(node)));
   }
 
   private Client commands() {

@@ -49,9 +49,8 @@ public final class Faults {
       longest.merge(events.get(i).kind(), longestStall(i, gaps), Faults::max);
     }
     report.header("fault", "times", "longest time without a success, s");
-    longest.forEach(
-        (kind, stall) ->
-            report.row(kind, events.stream().filter(it -> it.kind().equals(kind)).count(), stall));
+    longest.forEach((kind, stall) ->
+        report.row(kind, events.stream().filter(it -> it.kind().equals(kind)).count(), stall));
   }
 
   /// A stall counts for the faults that it overlaps, with their recovery.

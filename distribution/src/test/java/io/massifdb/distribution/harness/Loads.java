@@ -49,11 +49,10 @@ public final class Loads implements AutoCloseable {
   public void run(String name, Task task) {
     tasks.put(
         name,
-        threads.submit(
-            () -> {
-              task.run();
-              return null;
-            }));
+        threads.submit(() -> {
+          task.run();
+          return null;
+        }));
   }
 
   public boolean isEnding() {

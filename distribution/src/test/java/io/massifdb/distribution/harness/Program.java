@@ -122,7 +122,8 @@ public final class Program implements AutoCloseable {
   public void await(String what, Duration patience, Callable<Boolean> condition) {
     Await.await(what, patience)
         .pollInterval(Duration.ofMillis(20))
-        .failFast(() -> assertThat(isAlive() || condition.call()).as("%s runs: %s", command, tail()).isTrue())
+        .failFast(() ->
+            assertThat(isAlive() || condition.call()).as("%s runs: %s", command, tail()).isTrue())
         .untilAsserted(() -> assertThat(condition.call()).as("its log: %s", tail()).isTrue());
   }
 
@@ -198,7 +199,8 @@ public final class Program implements AutoCloseable {
 
   private static void kill(Process process) {
     // Once the parent is dead, its children are no longer its descendants.
-    List<ProcessHandle> descendants = process.isAlive() ? process.descendants().toList() : List.of();
+    List<ProcessHandle> descendants =
+        process.isAlive() ? process.descendants().toList() : List.of();
     process.destroyForcibly();
     descendants.forEach(ProcessHandle::destroyForcibly);
     process.onExit().join();

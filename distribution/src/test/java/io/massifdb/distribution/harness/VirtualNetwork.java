@@ -109,7 +109,10 @@ public final class VirtualNetwork implements Network {
         """;
     HostAndPort target = address(to, Port.HTTP);
     String times =
-        host(from).client().run("bash", "-ec", script, target.host(), "" + target.port()).succeeded();
+        host(from)
+            .client()
+            .run("bash", "-ec", script, target.host(), "" + target.port())
+            .succeeded();
     return Duration.of(
         times.lines().mapToLong(Long::parseLong).min().orElseThrow(), ChronoUnit.MICROS);
   }

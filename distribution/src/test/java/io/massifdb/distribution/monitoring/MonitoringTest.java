@@ -27,7 +27,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
@@ -143,8 +142,9 @@ class MonitoringTest {
     try (Connection connection = connect();
         Statement statement = connection.createStatement()) {
       statement.execute("CREATE TABLE t (id bigserial PRIMARY KEY)");
-      await("every query has numbers").pollInterval(PAUSE).untilAsserted(
-          () -> {
+      await("every query has numbers")
+          .pollInterval(PAUSE)
+          .untilAsserted(() -> {
             statement.execute("INSERT INTO t DEFAULT VALUES");
             while (!open.isEmpty() && hasNumbers(open.getFirst())) {
               open.removeFirst();

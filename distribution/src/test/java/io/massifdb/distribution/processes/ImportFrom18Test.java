@@ -8,8 +8,6 @@ import io.massifdb.distribution.harness.Program;
 import java.io.ByteArrayOutputStream;
 import java.sql.Connection;
 import java.sql.Statement;
-import java.time.Duration;
-import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -89,7 +87,8 @@ class ImportFrom18Test extends ImportFromNewerVersion {
       open.execute("SET transaction_timeout = 0");
       open.execute("BEGIN; INSERT INTO t VALUES (2)");
       Thread.ofPlatform().daemon().start(command);
-      await("the import subscribes").until(() -> out.toString(UTF_8).contains("Subscribing") || command.isDone());
+      await("the import subscribes")
+          .until(() -> out.toString(UTF_8).contains("Subscribing") || command.isDone());
       try (Connection holder = ImportSource.connect(cluster.sqlPort(0), "hasty");
           Statement lock = holder.createStatement()) {
         lock.execute("SET transaction_timeout = 0");

@@ -273,7 +273,8 @@ class ImportTest {
         Statement statement = holder.createStatement()) {
       statement.execute("BEGIN; LOCK TABLE cache");
       try (Program killed = new Program(directory, ImportSource.ENVIRONMENT, command)) {
-        killed.await("the source is closed", PATIENCE, () -> !source.isOpen(name.replace("'", "''")));
+        killed.await(
+            "the source is closed", PATIENCE, () -> !source.isOpen(name.replace("'", "''")));
       }
     }
     Prompter person =

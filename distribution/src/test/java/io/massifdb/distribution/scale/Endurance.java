@@ -79,7 +79,8 @@ record Endurance(Cluster cluster, Report report) {
           .isLessThanOrEqualTo(budget + RESERVE_MEBIBYTES);
       peaks.add(peak);
     }
-    report.say("`%s` took %d ms. The nodes' peak MiB so far: %s.".formatted(name, took.toMillis(), peaks));
+    report.say(
+        "`%s` took %d ms. The nodes' peak MiB so far: %s.".formatted(name, took.toMillis(), peaks));
     return took;
   }
 

@@ -99,7 +99,8 @@ class ScaleIT {
     int seconds = sized(2, 10);
     String head = "SELECT id FROM q ORDER BY id LIMIT 1";
     execute(
-        node(1), "CREATE TABLE q (id int PRIMARY KEY, job text); INSERT INTO q VALUES (2000000000)");
+        node(1),
+        "CREATE TABLE q (id int PRIMARY KEY, job text); INSERT INTO q VALUES (2000000000)");
     Pgbench.rate(node(1), head, seconds); // This warms the JVM up.
     long before = Pgbench.rate(node(1), head, seconds);
     for (int first = 0; first < jobs; first += 5000) {
@@ -204,7 +205,8 @@ class ScaleIT {
       }
       String insert = "INSERT INTO loaded SELECT g, g FROM generate_series(1, " + rows + ") g";
       Future<Duration> load = threads.submit(() -> execute(node(2), insert));
-      Future<Duration> build = threads.submit(() -> execute(node(3), "CREATE INDEX ON indexed (n)"));
+      Future<Duration> build =
+          threads.submit(() -> execute(node(3), "CREATE INDEX ON indexed (n)"));
       do {
         updates.addAll(updateHotRow(100));
       } while (!load.isDone() || !build.isDone());
@@ -242,7 +244,8 @@ class ScaleIT {
     Duration limit = ofSeconds(sized(20, 60));
     execute(
         node(1),
-        "CREATE TABLE orphaned (id int PRIMARY KEY, n int, t text); INSERT INTO orphaned VALUES (0, 0)");
+        "CREATE TABLE orphaned (id int PRIMARY KEY, n int, t text); INSERT INTO orphaned VALUES (0,"
+            + " 0)");
     try (Program session = node(3).converse()) {
       session.write(
           """
@@ -260,7 +263,8 @@ class ScaleIT {
         report.say(
             "Among %d intents of a killed gateway, a count takes %d ms and an insert %d ms."
                 .formatted(rows, counted.toMillis(), written.toMillis()));
-        expect(node(1), "SELECT count(*), sum(n) FROM orphaned", (rows / 100 + 1) + "|" + rows / 50);
+        expect(
+            node(1), "SELECT count(*), sum(n) FROM orphaned", (rows / 100 + 1) + "|" + rows / 50);
       }
     }
   }
