@@ -2,4 +2,4 @@
 # See docs/guide/docker-demo.md.
 name: massif
 include:
-  - docker/docker-compose.yml
+  - deploy/docker/docker-compose.yml

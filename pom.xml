@@ -42,6 +42,7 @@
     <module>shell</module>
     <module>importer</module>
     <module>sqllogictest</module>
+    <module>testing/fuzzer</module>
     <module>testing/simulation</module>
     <module>benchmarks</module>
     <module>distribution</module>
@@ -146,6 +147,7 @@
       <dependency><groupId>io.massifdb</groupId><artifactId>shell</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>importer</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>sqllogictest</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.massifdb</groupId><artifactId>fuzzer</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>simulation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>benchmarks</artifactId><version>${project.version}</version></dependency>
       <!-- Libraries -->

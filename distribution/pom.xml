@@ -11,7 +11,7 @@
     <massif.home>${project.basedir}/target/massif</massif.home>
     <massif.assemble.skip>true</massif.assemble.skip>
     <!-- These jars go into tools/, which no node has on its class path. LayerTest checks that none needs them. -->
-    <massif.tools>benchmarks,simulation,sqllogictest,testkit,HdrHistogram,HikariCP,jmh-core,jopt-simple,tpch</massif.tools>
+    <massif.tools>benchmarks,fuzzer,simulation,sqllogictest,testkit,HdrHistogram,HikariCP,jmh-core,jopt-simple,tpch</massif.tools>
     <!-- Where Maven runs on an older JDK, the toolchain resolves this name. -->
     <massif.java>java</massif.java>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -21,6 +21,7 @@
     <dependency><groupId>io.massifdb</groupId><artifactId>shell</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>importer</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>sqllogictest</artifactId></dependency>
+    <dependency><groupId>io.massifdb</groupId><artifactId>fuzzer</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>benchmarks</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>simulation</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>runtime</scope></dependency>

@@ -1,5 +1,5 @@
 # Three nodes, their initialisation, a bank at work, Prometheus and Grafana.
-# See ../docs/guide/docker-demo.md.
+# See docs/guide/docker-demo.md.
 
 x-image: &image
   image: massifdb
@@ -15,8 +15,8 @@ services:
   n1:
     <<: *node
     build:
-      context: ..
-      dockerfile: docker/Dockerfile
+      context: ../..
+      dockerfile: deploy/docker/Dockerfile
     hostname: n1
     # A network of this demo's own, without TLS: this is what the variable admits.
     environment: &insecure

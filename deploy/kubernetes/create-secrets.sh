@@ -6,7 +6,7 @@
 # DIR keeps the authority, whose key goes into no Secret. Run again, the script renews the
 # certificates of the nodes and the administrator, and keeps the authority and the password.
 # With --keep it renews nothing, and stores the files as they are, as after `massif cert revoke`.
-# MASSIF names the launcher, if it is not that of this checkout.
+# MASSIF names the launcher, if it is not that of this checkout or archive.
 set -euo pipefail
 renew=true
 if [ "${1:-}" = --keep ]; then
@@ -19,7 +19,10 @@ if [ $# -lt 1 ] || [ $# -gt 2 ] || [[ $1 == -* ]]; then
 fi
 certs=$1
 namespace=${2:-massif}
-massif=${MASSIF:-$(dirname "${BASH_SOURCE[0]}")/../massif}
+# The archive has this folder at its top, as well as below deploy.
+top=$(dirname "${BASH_SOURCE[0]}")/..
+[ -f "$top/massif" ] || top=$top/..
+massif=${MASSIF:-$top/massif}
 
 # Empty if there is no such Secret.
 stored() { # SECRET KEY

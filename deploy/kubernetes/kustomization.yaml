@@ -1,4 +1,4 @@
-# A secure cluster of MassifDB. See ../docs/operations/kubernetes.md.
+# A secure cluster of MassifDB. See docs/operations/kubernetes.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 
@@ -11,7 +11,7 @@ resources:
   - disruption-budget.yaml
   - init-job.yaml
 
-# No image is published: build docker/Dockerfile and push it to a registry of yours.
+# No image is published: build deploy/docker/Dockerfile and push it to a registry of yours.
 images:
   - name: massifdb
     newName: registry.example.com/massifdb

@@ -1,4 +1,4 @@
-# Run with: promtool test rules monitoring/alerts-test.yml
+# Run with: promtool test rules deploy/monitoring/alerts-test.yml
 # Each rule has a case in which it fires, and a node or a moment at which it must not.
 rule_files: [alerts.yml]
 evaluation_interval: 30s

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The folder kubernetes against a real API server, and its pods as processes on loopback. Linux only.
+# The folder deploy/kubernetes against a real API server, and its pods as processes on loopback. Linux only.
 # conda-forge has the programs in kubernetes-server, kubernetes-client and etcd.
 # docs/operations/kubernetes.md says what this shows and what it cannot.
 set -euo pipefail
@@ -31,7 +31,7 @@ expect() { # WANTED FOUND
 }
 
 create_secrets() { # DIR
-  MASSIF=$massif "$root/kubernetes/create-secrets.sh" "$1"
+  MASSIF=$massif "$root/deploy/kubernetes/create-secrets.sh" "$1"
 }
 
 # The certificate must name HOST, while the connection goes to the pod.
@@ -75,7 +75,7 @@ start_api_server "${free[@]:0:3}"
 passed "$(kube-apiserver --version)"
 
 step apply
-cp -r "$root/kubernetes" "$work/manifests"
+cp -r "$root/deploy/kubernetes" "$work/manifests"
 applied=$(apply -k "$work/manifests")
 apply -k "$work/manifests" >/dev/null
 read_objects
@@ -111,9 +111,9 @@ passed "the services, the budget and the spread select a node's pod and not the 
 step 'wrong manifests'
 jq '.metadata.name = "root" | .spec.securityContext.runAsUser = 0' "$work/node.json" >"$work/wrong.json"
 refused 'violates PodSecurity "restricted' kubectl create -f "$work/wrong.json"
-sed s/readinessProbe/readynessProbe/ "$root/kubernetes/statefulset.yaml" >"$work/wrong.yaml"
+sed s/readinessProbe/readynessProbe/ "$root/deploy/kubernetes/statefulset.yaml" >"$work/wrong.yaml"
 refused 'unknown field' kubectl create --validate=strict --dry-run=server -f "$work/wrong.yaml"
-sed 's/maxUnavailable: 1/maxUnavailable: -1/' "$root/kubernetes/disruption-budget.yaml" >"$work/wrong.yaml"
+sed 's/maxUnavailable: 1/maxUnavailable: -1/' "$root/deploy/kubernetes/disruption-budget.yaml" >"$work/wrong.yaml"
 refused 'Invalid value' kubectl create --validate=strict --dry-run=server -f "$work/wrong.yaml"
 passed 'a pod of root, a misspelled field and a bad value are refused'
 

@@ -3,7 +3,7 @@
 #
 #   private-engine.sh COMMAND...
 #
-# The engine and the command share a network namespace without a way out. So the two base images of docker/Dockerfile are
+# The engine and the command share a network namespace without a way out. So the two base images of the Dockerfile are
 # stand-ins: a minimal Debian with this machine's JDK, and the same with its Maven and the artifacts of an earlier build.
 # It needs root, apt and micromamba. The programs and Debian's files stay in ~/.cache/massif-ci/docker.
 set -euo pipefail

@@ -17,7 +17,7 @@ import picocli.CommandLine;
 /// was recorded. So the tools come through a class loader of their own, from the folder that the
 /// launcher names in the property `massif.tools`.
 final class TrainingLoads {
-  private static final String FUZZ = "io.massifdb.sqllogictest.fuzz.Fuzz";
+  private static final String FUZZ = "io.massifdb.fuzzer.Fuzz";
   private static final String MEASURE = "io.massifdb.benchmarks.comparison.MeasureCommand";
   private static final int MILLIS_PER_QUERY = 13;
 

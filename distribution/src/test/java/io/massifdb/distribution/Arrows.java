@@ -44,10 +44,10 @@ final class Arrows {
     arrows.put("junit", List.of("embedded"));
     arrows.put("shell", List.of("jdbc"));
     arrows.put("importer", List.of("shell"));
+    arrows.put("fuzzer", List.of("sqllogictest"));
     arrows.put("simulation", List.of("server", "testkit", "jdbc"));
     arrows.put("benchmarks", List.of("server", "testkit", "jdbc", "sqllogictest"));
-    arrows.put(
-        "distribution", List.of("server", "importer", "sqllogictest", "benchmarks", "simulation"));
+    arrows.put("distribution", List.of("server", "importer", "fuzzer", "benchmarks", "simulation"));
     return arrows;
   }
 

@@ -3,8 +3,8 @@ package io.massifdb.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.massifdb.fuzzer.Fuzz;
 import io.massifdb.server.embedded.EmbeddedCluster;
-import io.massifdb.sqllogictest.fuzz.Fuzz;
 import io.massifdb.testkit.ThrowawayPostgres;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

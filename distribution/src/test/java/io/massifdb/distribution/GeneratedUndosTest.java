@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.massifdb.distribution.harness.Cluster;
+import io.massifdb.fuzzer.cross.UndoCampaign;
 import io.massifdb.server.embedded.EmbeddedCluster;
-import io.massifdb.sqllogictest.fuzz.cross.UndoCampaign;
 import io.massifdb.testkit.ThrowawayPostgres;
 import java.nio.file.Path;
 import java.sql.SQLException;

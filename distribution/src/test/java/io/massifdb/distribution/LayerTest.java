@@ -68,6 +68,7 @@ class LayerTest {
       "io.massifdb.benchmarks..",
       "io.massifdb.distribution.append..",
       "io.massifdb.distribution.scaling..",
+      "io.massifdb.fuzzer..",
       "io.massifdb.simulation..",
       "io.massifdb.sqllogictest..",
       "io.massifdb.testkit..",

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 
 /// The libraries that this module gives an application: no more than it needs, and no fewer.
 class LibrariesTest {
-  private static final Path CHECKOUT = Path.of("").toAbsolutePath().getParent();
+  private static final Path CHECKOUT = Path.of("../..").toAbsolutePath().normalize();
+  private static final Pattern BUILT = Pattern.compile("((embedded|testing)/)?[^/]+/target/.*");
   private static final List<Path> CLASS_PATH =
       Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
           .map(Path::of)
@@ -129,10 +130,14 @@ class LibrariesTest {
 
   /// A module is a folder of classes or a jar, in the checkout or in Maven's repository.
   private static boolean isOurs(Path entry) {
-    String path = entry.toString().replace(File.separatorChar, '/');
     return Files.isDirectory(entry)
-        || path.contains("/io/massifdb/")
-        || (entry.startsWith(CHECKOUT) && CHECKOUT.relativize(entry).getName(1).endsWith("target"));
+        || slashed(entry).contains("/io/massifdb/")
+        || (entry.startsWith(CHECKOUT)
+            && BUILT.matcher(slashed(CHECKOUT.relativize(entry))).matches());
+  }
+
+  private static String slashed(Path path) {
+    return path.toString().replace(File.separatorChar, '/');
   }
 
   private static List<String> classes(Path entry, String folder) throws IOException {
@@ -143,7 +148,7 @@ class LibrariesTest {
       }
       try (Stream<Path> files = Files.walk(root.resolve(folder))) {
         return files
-            .map(file -> root.relativize(file).toString().replace(File.separatorChar, '/'))
+            .map(file -> slashed(root.relativize(file)))
             .filter(name -> name.endsWith(".class"))
             .map(name -> name.substring(0, name.length() - ".class".length()))
             .toList();

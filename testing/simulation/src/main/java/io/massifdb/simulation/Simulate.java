@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
 public final class Simulate implements Callable<Integer> {
   private static final long NANOS_PER_MILLI = 1_000_000;
   private static final long NO_END = Long.MAX_VALUE;
-  private static final Path REPORTS = Path.of("simulation", "target");
+  private static final Path REPORTS = Path.of("testing", "simulation", "target");
 
   @Spec private @Nullable CommandSpec spec;
 

@@ -14,7 +14,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Backups, schedules and slots on the overview. It holds only what the metrics show to everybody,
-/// and its problems have the thresholds of `monitoring/alerts.yml`.
+/// and its problems have the thresholds of `deploy/monitoring/alerts.yml`.
 ///
 /// @param never whether the node knows that no backup has ever succeeded
 /// @param late whether no backup has succeeded for longer than `backup.alert_age`

@@ -16,7 +16,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /// Finds the nodes that have lacked a resource for half a minute. The shares are those of
-/// `monitoring/alerts.yml`, whose rules wait longer because they wake somebody.
+/// `deploy/monitoring/alerts.yml`, whose rules wait longer because they wake somebody.
 final class OverloadProblems {
   /// Steps of ten seconds. Each must be near the limit, so that one burst or pause raises nothing.
   private static final int STEPS = 3;

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// Finds certificates that need renewing, and nodes that are set up unlike the others. The
-/// thresholds are those of `monitoring/alerts.yml`.
+/// thresholds are those of `deploy/monitoring/alerts.yml`.
 final class SetupProblems {
   private static final Duration EXPIRY_WARNING = Duration.ofDays(14);
 

@@ -1,5 +1,0 @@
-/// Generates schemas that combine features, and checks their migrations, dumps and backups.
-@NullMarked
-package io.massifdb.sqllogictest.fuzz.cross;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Generates DML and compares the rows that it leaves on two servers.
-@NullMarked
-package io.massifdb.sqllogictest.fuzz.dml;
-
-import org.jspecify.annotations.NullMarked;

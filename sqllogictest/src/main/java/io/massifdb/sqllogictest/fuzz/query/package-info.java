@@ -1,5 +1,0 @@
-/// Generates schemas and queries, and checks them against PostgreSQL or against equivalent queries.
-@NullMarked
-package io.massifdb.sqllogictest.fuzz.query;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,155 @@
+package io.massifdb.fuzzer.cross;
+
+import io.massifdb.fuzzer.cases.Choices;
+import io.massifdb.fuzzer.cases.Tree;
+import io.massifdb.fuzzer.compare.CrossDifference;
+import io.massifdb.fuzzer.cross.CrossGenerator.Copy;
+import io.massifdb.fuzzer.cross.CrossRun.Finding;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+
+/// `fuzz --schemas`: generates cases that cross features, plays them and reports the differences.
+public final class CrossCampaign {
+  /// The options of `fuzz` that only this mode has.
+  public static final class Options {
+    @Option(
+        names = "--schemas",
+        paramLabel = "N",
+        description =
+            "Generate N schemas that cross features, with DDL and DML by several roles. Each is a"
+                + " batch. Needs --postgres-url, and superusers of the same name.")
+    public int schemas;
+
+    @Option(
+        names = "--sample",
+        paramLabel = "N",
+        description =
+            "Of every N schemas, compare one by pg_dump, one with its restored backup, one with a"
+                + " subscriber in PostgreSQL, one with a standby and one with a clone (default 20,"
+                + " at least 5; 0 for none). The servers must run on this machine.")
+    public int sample = 20;
+
+    @Option(
+        names = "--shrink-attempts",
+        paramLabel = "N",
+        description =
+            "How often a schema or an interleaving is played again to shorten its script (default"
+                + " 150).")
+    public int attempts = 150;
+
+    @Option(
+        names = "--pg-dump",
+        paramLabel = "PROGRAM",
+        description = "PostgreSQL 15's pg_dump (default: the one on the PATH).")
+    String pgDump = "pg_dump";
+  }
+
+  private final Options options;
+  private final long seed;
+  private final Pattern kinds;
+  private final boolean shrinks;
+  private final PrintStream out;
+  private final Map<String, Integer> counts = new TreeMap<>();
+
+  public CrossCampaign(
+      Options options, long seed, Pattern kinds, boolean shrinks, PrintStream out) {
+    this.options = options;
+    this.seed = seed;
+    this.kinds = kinds;
+    this.shrinks = shrinks;
+    this.out = out;
+  }
+
+  /// Returns whether all cases passed.
+  public boolean run(String postgresUrl, String url, int firstBatch)
+      throws SQLException, IOException {
+    long start = System.nanoTime();
+    boolean passed = true;
+    Path backups = Files.createTempDirectory("massif-fuzz-");
+    try (CrossServers.Site postgres = new CrossServers.Site(postgresUrl);
+        CrossServers.Site massif = new CrossServers.Site(url)) {
+      CrossServers servers = new CrossServers(postgres, massif, options.pgDump, backups);
+      CrossSubscriber.dropAbandoned(postgres);
+      CrossSubscriber.dropAbandoned(massif);
+      for (int i = 0; i < options.schemas; i++) {
+        passed &= batch(servers, firstBatch + i);
+        servers.clear();
+      }
+    } catch (CrossDifference e) {
+      throw new SQLException(e.getMessage(), e);
+    } finally {
+      delete(backups);
+    }
+    out.printf(
+        "seed %d: %d schemas in %.0f s%n",
+        seed, options.schemas, (System.nanoTime() - start) / 1e9);
+    counts.forEach((what, count) -> out.printf("  %s: %d%n", what, count));
+    return passed;
+  }
+
+  private boolean batch(CrossServers servers, int batch) {
+    Copy copy = copy(batch);
+    List<Tree> steps = new CrossGenerator(Choices.of(seed, batch)).steps(copy);
+    boolean grouped = seed % 2 == 0;
+    CrossRun run = new CrossRun(servers, grouped, this::count);
+    Optional<Finding> found = run.play(steps);
+    if (found.isEmpty()) {
+      if (run.hasDiverged()) {
+        count("schemas that an allowed difference ended early");
+      } else if (copy != Copy.NONE) {
+        count("schemas with an equal " + copy.name().toLowerCase(Locale.ROOT));
+      }
+      return true;
+    }
+    String kind = found.get().difference().kind();
+    count("DIFFERENT: " + kind);
+    if (kinds.matcher(kind).find()) {
+      Finding small =
+          new CrossShrinker(
+                  fewer -> new CrossRun(servers, grouped, _ -> {}).play(fewer),
+                  found.get(),
+                  shrinks ? options.attempts : 0)
+              .shrink();
+      out.printf("---- seed %d batch %d: %s%n%s", seed, batch, kind, small.script());
+      String.valueOf(small.difference().getMessage())
+          .lines()
+          .forEach(line -> out.println("-- " + line));
+    }
+    return false;
+  }
+
+  private Copy copy(int batch) {
+    return switch (options.sample == 0 ? -1 : batch % options.sample) {
+      case 0 -> Copy.DUMP;
+      case 1 -> Copy.BACKUP;
+      case 2 -> Copy.SUBSCRIBER;
+      case 3 -> Copy.STANDBY;
+      case 4 -> Copy.CLONE;
+      default -> Copy.NONE;
+    };
+  }
+
+  private void count(String what) {
+    counts.merge(what, 1, Integer::sum);
+  }
+
+  private static void delete(Path directory) throws IOException {
+    try (Stream<Path> files = Files.walk(directory)) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(file);
+      }
+    }
+  }
+}

@@ -1,0 +1,136 @@
+package io.massifdb.fuzzer.interleaving;
+
+import io.massifdb.fuzzer.compare.CrossDifference;
+import io.massifdb.fuzzer.interleaving.InterleavingTrace.Event;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+
+/// The two traces of an interleaving whose steps stand in the order in which PostgreSQL got them.
+record InterleavingComparison(
+    Interleaving tested, InterleavingTrace expected, InterleavingTrace actual) {
+  /// The gravest comes first. Wrong rows and aborts are always named, so that a difference of waits
+  /// does not hide them.
+  List<CrossDifference> differences() {
+    List<CrossDifference> found = new ArrayList<>();
+    try {
+      CrossDifference.requireEqual(
+          "final rows", "PostgreSQL", expected.rows(), "MassifDB", actual.rows());
+    } catch (CrossDifference e) {
+      found.add(e);
+    }
+    first(this::abort).ifPresent(found::add);
+    first(this::waits)
+        .or(() -> first(this::answer))
+        .or(() -> first(this::hiddenWait))
+        .ifPresent(found::add);
+    return found;
+  }
+
+  /// Whether only MassifDB has refused to change a row that a view with a condition hides.
+  boolean upsertsHiddenRow() {
+    return tested.mentions("AS SELECT id, v FROM item WHERE")
+        && actual.events().stream()
+            .anyMatch(event ->
+                event.step().sql().matches("INSERT INTO item_view .* DO UPDATE .*")
+                    && event.state().equals("55000")
+                    && !expected.events().get(event.place()).state().equals("55000"));
+  }
+
+  private Optional<CrossDifference> first(IntFunction<Optional<CrossDifference>> check) {
+    return IntStream.range(0, tested.steps().size())
+        .mapToObj(check)
+        .flatMap(Optional::stream)
+        .findFirst();
+  }
+
+  private Optional<CrossDifference> abort(int place) {
+    Event event = actual.at(place);
+    return event.state().startsWith("40")
+            && !event.state().equals(expected.events().get(place).state())
+            && !failsOnlyLater(event, expected.events().get(place))
+        ? difference(event.state() + " that PostgreSQL lacks", event)
+        : Optional.empty();
+  }
+
+  /// Whether PostgreSQL has refused the new row of an UPDATE at once, while MassifDB has waited for
+  /// the old row and then found it in another partition. The statement fails on both servers, so
+  /// this counts as a difference of waits.
+  private boolean failsOnlyLater(Event ours, Event theirs) {
+    return theirs.state().equals("23514")
+        && expected.end(theirs).equals(theirs)
+        && !actual.end(ours).equals(ours)
+        && ours.outcome().text().contains("already moved to another partition");
+  }
+
+  private Optional<CrossDifference> waits(int moment) {
+    for (int connection = 0; connection < Interleaving.CONNECTIONS_MAX; connection++) {
+      boolean waits = actual.events().get(moment).waits().containsKey(connection);
+      if (waits != expected.events().get(moment).waits().containsKey(connection)) {
+        Event event = latest(connection, moment);
+        return difference(
+            "waits: " + verb(event) + " waits only in " + (waits ? "MassifDB" : "PostgreSQL"),
+            event);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<CrossDifference> answer(int place) {
+    Event event = actual.at(place);
+    return event.answer().equals(expected.events().get(place).answer())
+        ? Optional.empty()
+        : difference(("answer: " + verb(event) + " " + event.state()).strip(), event);
+  }
+
+  private Optional<CrossDifference> hiddenWait(int moment) {
+    return actual.events().get(moment).waits().entrySet().stream()
+        .filter(it -> it.getValue().blockers().isEmpty())
+        .findFirst()
+        .flatMap(
+            it -> difference("waits: pg_blocking_pids names nobody", latest(it.getKey(), moment)));
+  }
+
+  private Event latest(int connection, int moment) {
+    int place = moment;
+    while (tested.steps().get(place).connection() != connection) {
+      place--;
+    }
+    return actual.at(place);
+  }
+
+  private static String verb(Event event) {
+    String sql = event.step().sql();
+    if (sql.contains("advisory")) {
+      return "an advisory lock";
+    }
+    return sql.matches("SELECT .* FOR .*") ? "a locking SELECT" : CrossDifference.verb(sql);
+  }
+
+  private static Optional<CrossDifference> difference(String kind, Event event) {
+    String error = event.state().isEmpty() ? "" : "\n" + event.outcome().text();
+    return Optional.of(new CrossDifference(kind, event.step().text() + error));
+  }
+
+  String script() {
+    StringBuilder out = new StringBuilder(InterleavingSchema.script(tested));
+    out.append("-- Each connection runs at ").append(tested.isolation()).append(".\n");
+    for (Event event : actual.events()) {
+      String theirs = expected.story(expected.events().get(event.place()));
+      String ours = actual.story(event);
+      out.append(event.step().text()).append(';');
+      if (!theirs.equals(ours)) {
+        out.append("\n   -- PostgreSQL: ")
+            .append(theirs)
+            .append("\n   -- MassifDB:   ")
+            .append(ours);
+      } else if (!ours.equals("ok")) {
+        out.append(" -- ").append(ours);
+      }
+      out.append('\n');
+    }
+    return out.toString();
+  }
+}

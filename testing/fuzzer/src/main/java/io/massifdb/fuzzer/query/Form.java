@@ -1,0 +1,29 @@
+package io.massifdb.fuzzer.query;
+
+/// A kind of case that takes a statement of a special shape, or several statements.
+public enum Form {
+  /// Set-returning functions whose arguments are sub-queries.
+  SET_FUNCTIONS,
+  /// Searches and changes through GIN and GiST indexes and exclusion constraints.
+  INVERTED_INDEXES,
+  /// Text search, trigrams, `hstore` and `ltree`, with and without an index.
+  SEARCH,
+  /// A query and a change under generated policies.
+  POLICIES,
+  /// A function with a generated body, and a query that calls it.
+  ROUTINES,
+  /// A change and a query of a partitioned table.
+  PARTITIONS,
+  /// Queries over ranges, bit strings, money, boxes and collated strings.
+  TYPES,
+  /// Whole rows and their expansion, as in `(r).*`.
+  RECORDS,
+  /// Calls of `nextval`, which are counted afterwards.
+  VOLATILE_CALLS,
+  /// Changes of a table with triggers and a deferrable key.
+  TRIGGERS,
+  /// A view that is read after its tables were altered, renamed or dropped.
+  VIEWS_AND_DDL,
+  /// Values that are equal but differ in form, and conditions that tell them apart.
+  EQUAL_VALUES
+}
