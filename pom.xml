@@ -53,12 +53,16 @@
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
     <argLine/>
+    <!-- What a test class prints and logs goes into a file beside its report, so that a passing run is quiet. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- Tests run much code a few times: the optimising JIT would take a core and give little back. -->
     <massif.test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms512m</massif.test.jit>
     <!-- The tests of server and sql-tests often wait for a cluster, so they run in two JVMs. -->
     <massif.test.forks>2</massif.test.forks>
     <!-- JUnit tags that "mvn verify" leaves out. The profiles of the same names run them. -->
     <massif.test.excluded>slow,long</massif.test.excluded>
+    <!-- True prints a line for each test class. -->
+    <massif.test.progress>false</massif.test.progress>
     <massif.processes.required>true</massif.processes.required>
     <!-- The build directory of each module; the profiles "quick" and "lint" have their own. -->
     <massif.target>target</massif.target>
@@ -321,8 +325,9 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- Tests in many modules simulate from a seed, so they get the simulator's identity hash codes. Those named *IT start nodes without. -->
-          <argLine>${massif.test.jit} @{argLine} --enable-native-access=ALL-UNNAMED --add-opens java.base/java.lang=ALL-UNNAMED -XX:+UnlockExperimentalVMOptions -XX:hashCode=3 -Xss8m</argLine>
+          <argLine>${massif.test.jit} @{argLine} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens java.base/java.lang=ALL-UNNAMED -XX:+UnlockExperimentalVMOptions -XX:hashCode=3 -Xss8m</argLine>
           <excludedGroups>${massif.test.excluded}</excludedGroups>
+          <printSummary>${massif.test.progress}</printSummary>
           <systemPropertyVariables>
             <massif.etcd.testdata>${massif.etcd.testdata}</massif.etcd.testdata>
             <massif.shared>${massif.shared}</massif.shared>
@@ -569,10 +574,12 @@
       </build>
     </profile>
     <profile>
-      <!-- A slow test runs when -Dtest names it. -->
+      <!-- A slow test runs when -Dtest names it, and its output is shown. -->
       <id>named-test</id>
       <activation><property><name>test</name></property></activation>
       <properties>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
+        <massif.test.progress>true</massif.test.progress>
         <massif.test.excluded>long</massif.test.excluded>
       </properties>
     </profile>
@@ -581,6 +588,7 @@
       <id>long</id>
       <activation><property><name>massif.long</name></property></activation>
       <properties>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
         <massif.test.jit/>
         <massif.test.excluded/>
         <massif.test.forks>1</massif.test.forks>

@@ -24,8 +24,7 @@ jobs:
     env:
       LANG: C.UTF-8
       DEBIAN_FRONTEND: noninteractive
-      # The shared test data is not in the repository. The log lists each check that was skipped.
-      MASSIF_ALLOW_SKIPS: "1"
+      MASSIF_MORE_SKIPS: .github/allowed-skips
     steps:
       - name: Install the base tools
         run: |
@@ -52,4 +51,4 @@ jobs:
           name: reports
           path: |
             target/*.log
-            */target/**/surefire-reports
+            **/target/**/surefire-reports
