@@ -139,22 +139,6 @@ public record ScanSpec(
         spans, reverse, program, rowLimit, chunkBytes, lock, waitPolicy, true, true);
   }
 
-  public ScanSpec withLock(LockStrength other) {
-    return other == lock
-        ? this
-        : new ScanSpec(
-            spans,
-            reverse,
-            program,
-            rowLimit,
-            chunkBytes,
-            other,
-            waitPolicy,
-            seesOwnStatement,
-            guard,
-            rowKeys);
-  }
-
   /// Returns this scan restricted to the keys, which must be ascending.
   public ScanSpec ofRows(List<Key> keys) {
     return new ScanSpec(

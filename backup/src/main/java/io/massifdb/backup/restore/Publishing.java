@@ -108,7 +108,7 @@ final class Publishing {
       } finally {
         writer.rollback();
       }
-      services.catalog().publish(written.getFirst(), Set.of(), List.of(), run::check);
+      services.catalog().publish(written.getFirst(), Set.of(), run::check);
       return;
     }
   }
@@ -168,7 +168,7 @@ final class Publishing {
   /// Schedules the data under a storage id for removal as dropped data.
   static void drop(BackupServices services, Transaction writer, StorageId storageId) {
     writer.put(
-        DroppedKeys.of(KeyCodec.tablePrefix(storageId), services.settings()::isActive),
+        DroppedKeys.of(KeyCodec.tablePrefix(storageId)),
         new byte[0],
         null);
   }

@@ -1,15 +1,12 @@
 package io.massifdb.catalog.codec;
 
-import com.google.protobuf.Message;
 import io.massifdb.catalog.descriptor.Declarations;
-import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.ObjectComments;
 import io.massifdb.catalog.descriptor.OptionList;
 import io.massifdb.catalog.descriptor.StatisticsObject;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.proto.CatalogProto.Column;
 import io.massifdb.catalog.proto.CatalogProto.Index;
-import io.massifdb.catalog.proto.CatalogProto.Stored;
 import io.massifdb.catalog.proto.CatalogProto.Table;
 import io.massifdb.expression.collect.Each;
 import java.util.List;
@@ -19,39 +16,7 @@ import java.util.TreeMap;
 /// The part of [DescriptorCodec] about comments and [Declarations], which are only shown.
 public final class DeclarationCodec {
 
-  /// The numbers of the fields that format 13 has added for them.
-  private static final int FIRST_FIELD = 4100;
-
-  private static final int LAST_FIELD = 4299;
-
   private DeclarationCodec() {}
-
-  /// Returns the descriptor without the comments and declarations that format 12 lacks.
-  public static Descriptor withoutNewFields(Descriptor descriptor) {
-    Stored stored = DescriptorCodec.message(descriptor);
-    Stored cleared = (Stored) cleared(stored);
-    return cleared.equals(stored) ? descriptor : DescriptorCodec.decode(cleared);
-  }
-
-  private static Object cleared(Object value) {
-    if (value instanceof List<?> values) {
-      return values.stream().map(DeclarationCodec::cleared).toList();
-    }
-    if (!(value instanceof Message message)) {
-      return value;
-    }
-    Message.Builder changed = message.toBuilder();
-    message
-        .getAllFields()
-        .forEach((field, content) -> {
-          if (field.getNumber() >= FIRST_FIELD && field.getNumber() <= LAST_FIELD) {
-            changed.clearField(field);
-          } else {
-            changed.setField(field, cleared(content));
-          }
-        });
-    return changed.build();
-  }
 
   static List<Table.Comment> encode(ObjectComments comments) {
     return Each.map(

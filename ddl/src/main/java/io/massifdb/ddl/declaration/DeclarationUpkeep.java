@@ -2,7 +2,6 @@ package io.massifdb.ddl.declaration;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.DescriptorChange;
-import io.massifdb.catalog.codec.DeclarationCodec;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Commented;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
@@ -12,13 +11,10 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.StatisticsObject;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
-import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.RowType;
-import io.massifdb.kvapi.FormatFeature;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -104,32 +100,5 @@ public final class DeclarationUpkeep {
           };
       default -> true;
     };
-  }
-
-  /// Until format 13 is active, leaves out what only it can store, so that the statement succeeds
-  /// as it did before the upgrade.
-  public static SchemaChange storable(SchemaChange change, DdlContext context) {
-    if (change.catalog() == context.catalog()
-        || context.values().isActive(FormatFeature.DESCRIPTOR_FIELDS_FROM_4000)) {
-      return change;
-    }
-    CatalogSnapshot catalog = change.catalog();
-    boolean lost = false;
-    for (DescriptorChange each : change.catalog().changesSince(context.catalog())) {
-      Descriptor changed = each.after();
-      Descriptor kept = changed == null ? null : DeclarationCodec.withoutNewFields(changed);
-      if (kept != null && !kept.equals(changed)) {
-        catalog = catalog.with(kept);
-        lost = true;
-      }
-    }
-    return lost
-        ? change.then(SchemaChange.of(catalog)).with(notFinalized("a declaration"))
-        : change;
-  }
-
-  public static SchemaChange.Notice notFinalized(String subject) {
-    return new SchemaChange.Notice(
-        "00000", subject + " is not kept", Ignored.NOT_FINALIZED.reason());
   }
 }

@@ -20,12 +20,10 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.tree.ExtensionChange;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Implements CREATE, ALTER, DROP and COMMENT ON EXTENSION. All extensions are trusted in
@@ -33,11 +31,10 @@ import org.jspecify.annotations.Nullable;
 public final class Extensions {
   private Extensions() {}
 
-  /// @param active whether the cluster's format version has a feature
   public static SchemaChange define(
-      ExtensionChange change, Predicate<FormatFeature> active, DdlContext context) {
+      ExtensionChange change,   DdlContext context) {
     return switch (change) {
-      case ExtensionChange.Create it -> create(it, active, context);
+      case ExtensionChange.Create it -> create(it, context);
       case ExtensionChange.Update it -> update(it, context);
       case ExtensionChange.Move it -> move(it, context);
       case ExtensionChange.Drop it -> drop(it, context);
@@ -58,7 +55,7 @@ public final class Extensions {
   }
 
   private static SchemaChange create(
-      ExtensionChange.Create create, Predicate<FormatFeature> active, DdlContext context) {
+      ExtensionChange.Create create,   DdlContext context) {
     Extension extension = create.extension();
     boolean lenient = extension.isAlwaysAccepted();
     if (extension == Extension.PLPGSQL
@@ -70,11 +67,10 @@ public final class Extensions {
       throw new SqlException(SqlState.DUPLICATE_OBJECT, text);
     }
     if (extension.isPermanent()) {
-      return list(create, active, context);
+      return list(create, context);
     }
     if (lenient
-        && (!active.test(FormatFeature.STORED_EXTENSIONS)
-            || !context.rights().may("create", context.database()))) {
+        && !context.rights().may("create", context.database())) {
       return unchanged("CREATE", extension, context);
     }
     if (!context.rights().may("create", context.database())) {
@@ -98,14 +94,14 @@ public final class Extensions {
             extension,
             schemaId(schema, extension, context),
             extension.comment(),
-            active.test(FormatFeature.OWNERS_BY_ID) ? context.userId() : 0);
+            context.userId());
     return DefaultGrants.forExtension(context).then(install(installed, context));
   }
 
   /// Lists an extension whose objects every database has. Releases that did not list it accepted
   /// the statement from any role and with any schema.
   private static SchemaChange list(
-      ExtensionChange.Create create, Predicate<FormatFeature> active, DdlContext context) {
+      ExtensionChange.Create create,   DdlContext context) {
     Extension extension = create.extension();
     String name = create.schema() == null ? context.currentSchema().orElse("") : create.schema();
     Optional<Long> schema =
@@ -117,7 +113,6 @@ public final class Extensions {
                 .filter(it -> !it.isTemporary())
                 .map(SchemaDescriptor::id);
     return schema.isPresent()
-            && active.test(FormatFeature.DESCRIPTOR_FIELDS_FROM_4000)
             && context.rights().owns(context.database().owner())
         ? install(new InstalledExtension(extension, schema.get(), extension.comment(), 0), context)
         : unchanged("CREATE", extension, context);

@@ -2,22 +2,17 @@ package io.massifdb.ddl.lease;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.kvapi.Timestamp;
-import java.util.HashSet;
-import java.util.Set;
 
 /// A transaction's right to use a version of the catalog until [#expiry], an oracle timestamp. The
 /// transaction neither reads nor commits at or above it (F37).
 ///
 /// The lease is held from the first statement to the end of the transaction. It is extended with
-/// the node's lease, until a change of a table that the transaction has touched caps it. An
-/// eviction of the node ends it early (R13).
+/// the node's lease, unless the transaction was abandoned. An eviction of the node ends it early
+/// (R13).
 public final class CatalogLease implements AutoCloseable {
   private final CatalogLeaseRegistry book;
   private volatile CatalogSnapshot snapshot;
   private final NodeLease node;
-
-  /// The tables that the transaction has begun to use; guarded by the registry's lock.
-  private final Set<Long> touched = new HashSet<>();
 
   private volatile Timestamp cap = Timestamp.MAX;
   private boolean released;
@@ -32,13 +27,8 @@ public final class CatalogLease implements AutoCloseable {
     return snapshot;
   }
 
-  /// Moves to a newer version, unless that changes a table which the transaction has touched. The
-  /// caller must not start a plan of the older version afterwards.
-  public boolean advance(CatalogSnapshot newer) {
-    return book.advance(this, newer);
-  }
-
-  void moveTo(CatalogSnapshot newer) {
+  /// Moves to a newer version. The caller must not start a plan of the older version afterwards.
+  public void advance(CatalogSnapshot newer) {
     snapshot = newer;
   }
 
@@ -51,16 +41,6 @@ public final class CatalogLease implements AutoCloseable {
 
   public NodeLease node() {
     return node;
-  }
-
-  Set<Long> touched() {
-    return touched;
-  }
-
-  /// Stops extensions beyond the limit. An expiry that was already granted stays, because a commit
-  /// in flight may carry it.
-  void endBy(Timestamp limit) {
-    cap = Timestamp.min(cap, Timestamp.max(limit, node.expiry()));
   }
 
   @Override
@@ -76,7 +56,7 @@ public final class CatalogLease implements AutoCloseable {
   public void abandon() {
     if (!released) {
       released = true;
-      endBy(node.expiry());
+      cap = node.expiry();
       book.abandon(this);
     }
   }

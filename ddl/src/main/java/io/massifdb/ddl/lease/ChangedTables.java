@@ -15,7 +15,7 @@ public final class ChangedTables {
 
   /// Returns the tables that must not be used under both versions at once: their columns,
   /// constraints or storage differ, or a new foreign key refers to them.
-  public static Set<Long> incompatible(CatalogSnapshot before, CatalogSnapshot after) {
+  private static Set<Long> incompatible(CatalogSnapshot before, CatalogSnapshot after) {
     Set<Long> tables = new TreeSet<>();
     for (TableDescriptor table : after.tablesChangedSince(before)) {
       if (isStored(table)) {
@@ -34,8 +34,7 @@ public final class ChangedTables {
     return tables;
   }
 
-  /// Returns the changed, renamed and dropped tables. Their users under the older version block the
-  /// change.
+  /// Returns the changed, renamed and dropped tables.
   public static Set<Long> of(CatalogSnapshot before, CatalogSnapshot after) {
     Set<Long> tables = new TreeSet<>();
     for (DescriptorChange change : after.changesSince(before)) {

@@ -17,18 +17,16 @@ public final class NodeLeases {
 
   private final MetaEntries entries;
 
-  /// One node's entry: 8 bytes of version, 8 bytes of expiry and, if the node supports format
-  /// version 9, the byte 1.
-  public record Entry(long version, Timestamp expiry, boolean knowsLockQueues) {
+  /// One node's entry: 8 bytes of version, 8 bytes of expiry and the byte 1. A node of 0.2.0 would
+  /// leave a node whose entry lacks that byte out of its lock queues.
+  public record Entry(long version, Timestamp expiry) {
     byte[] encode() {
-      ByteBuffer buffer =
-          ByteBuffer.allocate(knowsLockQueues ? 17 : 16).putLong(version).putLong(expiry.value());
-      return (knowsLockQueues ? buffer.put((byte) 1) : buffer).array();
+      return ByteBuffer.allocate(17).putLong(version).putLong(expiry.value()).put((byte) 1).array();
     }
 
     static Entry decode(byte[] bytes) {
       ByteBuffer buffer = ByteBuffer.wrap(bytes);
-      return new Entry(buffer.getLong(), new Timestamp(buffer.getLong()), buffer.hasRemaining());
+      return new Entry(buffer.getLong(), new Timestamp(buffer.getLong()));
     }
 
     public boolean isAlive(Timestamp now) {

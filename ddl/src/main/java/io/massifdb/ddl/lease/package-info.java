@@ -1,4 +1,4 @@
-/// The leases under which transactions use a catalog version, and fences around tables.
+/// The leases under which transactions use a catalog version.
 @NullMarked
 package io.massifdb.ddl.lease;
 

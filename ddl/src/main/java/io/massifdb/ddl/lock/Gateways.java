@@ -81,7 +81,7 @@ final class Gateways {
     leases
         .all()
         .forEach((node, entry) -> {
-          if (entry.isAlive(now) && entry.knowsLockQueues()) {
+          if (entry.isAlive(now)) {
             expiries.put(node, entry.expiry());
           }
         });

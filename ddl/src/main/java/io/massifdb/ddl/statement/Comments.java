@@ -17,7 +17,6 @@ import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.catalog.publication.PublishedTable;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.declaration.DeclarationUpkeep;
 import io.massifdb.ddl.declaration.StatisticsDeclarations;
 import io.massifdb.ddl.declaration.Warnings;
 import io.massifdb.ddl.extension.Extensions;
@@ -36,7 +35,6 @@ import io.massifdb.expression.datatype.UserCasts;
 import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import java.util.Objects;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -87,20 +85,20 @@ public final class Comments {
       case "schema" -> schema();
       case "sequence" ->
           context.findRelation(name).orElse(null) instanceof SequenceDescriptor sequence
-              ? storeNew(sequence, Target.WHOLE)
+              ? store(sequence, Target.WHOLE)
               : missing();
       case "type", "domain" -> type();
       case "database" ->
           context
               .catalog()
               .database(last(name))
-              .map(it -> storeNew(it, Target.WHOLE))
+              .map(it -> store(it, Target.WHOLE))
               .orElseGet(this::missing);
       case "role" ->
           context
               .catalog()
               .role(last(name))
-              .map(it -> storeNew(it, Target.WHOLE))
+              .map(it -> store(it, Target.WHOLE))
               .orElseGet(this::missing);
       case "collation" ->
           CollationDefinitions.find(name, context)
@@ -140,7 +138,7 @@ public final class Comments {
             SqlState.UNDEFINED_COLUMN,
             "column \"%s\" of relation \"%s\" does not exist".formatted(last(name), type.name()));
       }
-      return storeNew(type, column);
+      return store(type, column);
     }
     TableDescriptor table = table(holder);
     var _ = DdlContext.column(table, name);
@@ -166,7 +164,7 @@ public final class Comments {
           SqlState.UNDEFINED_OBJECT,
           "constraint \"%s\" for domain %s does not exist".formatted(last(name), type.name()));
     }
-    return storeNew(type, Target.named("constraint", last(name)));
+    return store(type, Target.named("constraint", last(name)));
   }
 
   /// The only rules are those that `pg_rewrite` shows for views.
@@ -175,7 +173,7 @@ public final class Comments {
             && !name.isSimple()
             && context.findRelation(name.skipLast(1)).orElse(null) instanceof TableDescriptor view
             && view.viewSql() != null
-        ? storeNew(view, Target.named("rule", ""))
+        ? store(view, Target.named("rule", ""))
         : missing();
   }
 
@@ -196,17 +194,15 @@ public final class Comments {
     }
     // The empty text hides the comment that `public` begins with.
     String text = Objects.requireNonNullElse(statement.text(), "");
-    return isFinalized()
-        ? store(schema, schema.comments().with(Target.WHOLE, text))
-        : notFinalized();
+    return store(schema, schema.comments().with(Target.WHOLE, text));
   }
 
   private SchemaChange type() {
     boolean domain = statement.objectKind().equals("domain");
     return switch (context.order().type(name.names).orElse(null)) {
-      case TypeDescriptor type when type.isDomain() || !domain -> storeNew(type, Target.WHOLE);
+      case TypeDescriptor type when type.isDomain() || !domain -> store(type, Target.WHOLE);
       case TableDescriptor table when !domain && context.rights().owns(table.owner()) ->
-          storeNew(table, Target.named("type", ""));
+          store(table, Target.named("type", ""));
       case TableDescriptor table when !domain -> warning("must be owner of type " + table.name());
       case null, default -> !domain && SqlType.fromName(last(name)) != null ? notKept() : missing();
     };
@@ -235,12 +231,7 @@ public final class Comments {
 
   /// Stores the comment on an object that has no descriptor of its own.
   private SchemaChange ofDatabase(long id) {
-    return storeNew(context.database(), Target.numbered(statement.objectKind(), id));
-  }
-
-  /// Stores a comment of a kind that format 12 lacks.
-  private <T extends Descriptor & Commented> SchemaChange storeNew(T holder, Target target) {
-    return isFinalized() ? store(holder, target) : notFinalized();
+    return store(context.database(), Target.numbered(statement.objectKind(), id));
   }
 
   private <T extends Descriptor & Commented> SchemaChange store(T holder, Target target) {
@@ -250,14 +241,6 @@ public final class Comments {
   private <T extends Descriptor & Commented> SchemaChange store(T holder, ObjectComments comments) {
     return SchemaChange.of(
         context.catalog().with(holder.withComments(comments).withVersion(holder.version() + 1)));
-  }
-
-  private boolean isFinalized() {
-    return context.values().isActive(FormatFeature.DESCRIPTOR_FIELDS_FROM_4000);
-  }
-
-  private SchemaChange notFinalized() {
-    return unchanged(DeclarationUpkeep.notFinalized(subject()));
   }
 
   private SchemaChange notKept() {

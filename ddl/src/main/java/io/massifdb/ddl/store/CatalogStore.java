@@ -8,12 +8,9 @@ import io.massifdb.ddl.lease.CatalogLeaseRegistry;
 import io.massifdb.ddl.lease.CatalogPeers;
 import io.massifdb.ddl.lease.Evictor;
 import io.massifdb.ddl.lease.StaleCatalogException;
-import io.massifdb.ddl.lease.TableFence;
 import io.massifdb.ddl.lease.Waits;
 import io.massifdb.ddl.lock.LockManager;
 import io.massifdb.ddl.lock.LockServices;
-import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.Evictions.Eviction;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Keys;
@@ -33,7 +30,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -58,10 +54,6 @@ import java.util.function.UnaryOperator;
 /// **Locks.** DDL excludes the users of the objects that it changes with the locks of
 /// [LockManager]. A change is acknowledged, and its locks are released, once every node has the new
 /// version or has lost its lease.
-///
-/// **Fences.** Nodes before format version 9 do not know these locks. While [#needsFences] is true,
-/// transactions also [#touch] the tables that they use and [#fence] those that they lock in a
-/// strong mode. A transaction that blocks a change then has one more lease period to finish.
 public final class CatalogStore implements AutoCloseable {
 
   /// How many ids a node reserves at once.
@@ -74,7 +66,6 @@ public final class CatalogStore implements AutoCloseable {
   private final CatalogCache cache;
   private final LeaseRenewal renewal;
   private final CatalogBroadcast broadcast;
-  private final TableFences fences;
   private final LockManager locks;
   private final NumberBlocks ids;
 
@@ -126,16 +117,14 @@ public final class CatalogStore implements AutoCloseable {
             evictor);
     this.broadcast =
         new CatalogBroadcast(
-            self, transactions, entries, peers, clock, book, cache, renewal, evictor);
-    this.fences =
-        new TableFences(transactions, entries, clock, scheduler, book, cache, renewal, broadcast);
+            self, transactions, entries, peers, clock, cache, renewal, evictor);
 
     this.ids = new NumberBlocks(entries, CatalogKeys.LAST_ID, IDS);
   }
 
   /// Starts renewing the lease in the background.
   public void start() {
-    renewal.keepRenewing(fences::prolongAll);
+    renewal.keepRenewing();
   }
 
   @Override
@@ -157,11 +146,6 @@ public final class CatalogStore implements AutoCloseable {
 
   public LockManager locks() {
     return locks;
-  }
-
-  /// Whether some node may still rely on fences because it does not know lock queues.
-  public boolean needsFences() {
-    return !formats.get().isActive(FormatFeature.LOCK_QUEUES);
   }
 
   /// Renews the node's lease if it is about to expire, and throws if the transaction's lease has
@@ -230,60 +214,16 @@ public final class CatalogStore implements AutoCloseable {
     return renewal.acquire();
   }
 
-  /// Must be called before a transaction uses tables. Blocks while they are fenced.
-  ///
-  /// @param cancelled is polled, and throws to stop waiting
-  /// @throws StaleCatalogException if the transaction's catalog version is too old for the tables
-  public void touch(CatalogLease lease, Set<Long> tables, Runnable cancelled) {
-    fences.touch(lease, tables, cancelled);
-  }
-
   /// Takes or renews the node's lease, and loads the newest version.
   public void refresh() {
     renewal.refresh();
   }
 
-  /// Fences the tables before a change commits. It returns once only `owner` uses them on any node,
-  /// which stays so until the fence is passed to [#publish] or [#release].
-  ///
-  /// @param cancelled is polled, and throws to stop waiting
-  public TableFence fence(Set<Long> tables, CatalogLease owner, Runnable cancelled) {
-    return fences.fence(tables, owner, cancelled);
-  }
-
-  /// Lifts the fence of a change that was rolled back.
-  public void release(TableFence fence) {
-    fences.release(fence);
-  }
-
-  /// Stops renewing the fence of a change whose outcome is unknown. It stays until its deadline.
-  public void stopRenewing(TableFence fence) {
-    fences.stopRenewing(fence);
-  }
-
   // ---- changes
 
-  /// False while some node may be unable to read what this one writes.
-  public boolean isWritable() {
-    return formats.get().confirmActive(FormatFeature.CATALOG_LOG);
-  }
-
-  /// Creates the draft for a transaction's first DDL. Throws 55000 unless [#isWritable].
+  /// Creates the draft for a transaction's first DDL.
   public CatalogDraft draft(CatalogSnapshot base) {
-    requireWritable();
     return new CatalogDraft(base, cache.reads());
-  }
-
-  private void requireWritable() {
-    if (!isWritable()) {
-      throw new SqlException(
-          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-          "DDL needs format version "
-              + FormatFeature.CATALOG_LOG.version()
-              + ", which is not active in the cluster yet",
-          null,
-          "Upgrade the remaining nodes, or decommission them.");
-    }
   }
 
   public void change(Transaction transaction, CatalogDraft draft, CatalogSnapshot after) {
@@ -293,7 +233,7 @@ public final class CatalogStore implements AutoCloseable {
       byte[] id = CatalogKeys.longBytes(transaction.id().begin().value());
       transaction.delete(Keys.append(CatalogKeys.ANCHORS, id), null);
     }
-    CatalogWriter.noteDropped(transaction, draft.catalog(), after, formats.get());
+    CatalogWriter.noteDropped(transaction, draft.catalog(), after);
     draft.change(after);
   }
 
@@ -313,15 +253,13 @@ public final class CatalogStore implements AutoCloseable {
         newest,
         draft.appliedTo(newest),
         locked.readAt(),
-        draft.objectsRead(),
-        formats.get());
+        draft.objectsRead());
   }
 
   /// Writes a change that is computed from the newest catalog while other DDL waits, so that it
   /// cannot conflict. Empty if the function returns its argument.
   public Optional<CatalogCommit> write(
       Transaction transaction, UnaryOperator<CatalogSnapshot> change) {
-    requireWritable();
     NewestValue locked = lockVersion(transaction);
     CatalogSnapshot newest = catalogAt(locked);
     CatalogSnapshot after = change.apply(newest);
@@ -329,9 +267,9 @@ public final class CatalogStore implements AutoCloseable {
       return Optional.empty();
     }
     FormatCheck.require(newest, after, formats.get());
-    CatalogWriter.noteDropped(transaction, newest, after, formats.get());
+    CatalogWriter.noteDropped(transaction, newest, after);
     return Optional.of(
-        CatalogWriter.write(transaction, newest, after, locked.readAt(), Set.of(), formats.get()));
+        CatalogWriter.write(transaction, newest, after, locked.readAt(), Set.of()));
   }
 
   /// Locks the version key and advances the snapshot. A commit from an older snapshot would be
@@ -352,38 +290,27 @@ public final class CatalogStore implements AutoCloseable {
     return newest;
   }
 
-  /// Publishes a committed change. It returns once every node has the new version and no
-  /// transaction uses the tables under an older one.
+  /// Publishes a committed change. It returns once every node has the new version or has lost its
+  /// lease.
   ///
-  /// @param tables the tables that were changed or dropped
+  /// @param tables the tables that were changed or dropped, which the session is shown waiting for
   /// @param cancelled is polled, and throws to stop waiting; the change stays committed
-  public void publish(
-      CatalogCommit commit, Set<Long> tables, List<TableFence> held, Runnable cancelled) {
+  public void publish(CatalogCommit commit, Set<Long> tables, Runnable cancelled) {
     cache.install(commit);
-    announce(commit, tables, held, cancelled);
+    announce(commit, tables, cancelled);
   }
 
   /// Publishes the newest version again, because the node that committed it may have died before
   /// [#publish].
   public void settle(Set<Long> tables, Runnable cancelled) {
     CatalogSnapshot newest = cache.loadNewest();
-    announce(new CatalogCommit(newest, newest, List.of()), tables, List.of(), cancelled);
+    announce(new CatalogCommit(newest, newest, List.of()), tables, cancelled);
   }
 
-  private void announce(
-      CatalogCommit commit, Set<Long> tables, List<TableFence> held, Runnable cancelled) {
-    // Removal and broadcast can run in parallel: a node that still finds the fence checks it again
-    // later.
-    CompletableFuture<Void> removed = fences.removeAll(held);
-    List<Long> nonces =
-        held.isEmpty() ? List.of(0L) : held.stream().map(TableFence::nonce).toList();
-    long version = commit.after().version();
-    try (var _ = Work.waits().forTables(TableWait.Kind.PUBLISH, tables, version, waits.clock())) {
-      for (long nonce : nonces) {
-        broadcast.askAll(CatalogMessage.move(commit, nonce, tables), null, cancelled);
-      }
+  private void announce(CatalogCommit commit, Set<Long> tables, Runnable cancelled) {
+    try (var _ = Work.waits().forTables(TableWait.Kind.PUBLISH, tables, waits.clock())) {
+      broadcast.announce(CatalogMessage.of(commit), cancelled);
     }
-    var _ = waits.await(removed, Waits.CALL);
   }
 
   /// Handles a message from another node's [CatalogPeers]. Blocks.

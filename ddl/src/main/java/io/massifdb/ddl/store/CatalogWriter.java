@@ -8,8 +8,6 @@ import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.PredefinedRole;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.privilege.Ownership;
-import io.massifdb.cluster.version.ClusterVersion;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Timestamp;
@@ -29,10 +27,9 @@ final class CatalogWriter {
   static void noteDropped(
       Transaction transaction,
       CatalogSnapshot before,
-      CatalogSnapshot after,
-      ClusterVersion format) {
+      CatalogSnapshot after) {
     for (byte[] prefix : DroppedKeys.prefixesBetween(before, after)) {
-      transaction.put(DroppedKeys.of(prefix, format::isActive), new byte[0], null);
+      transaction.put(DroppedKeys.of(prefix), new byte[0], null);
     }
   }
 
@@ -46,14 +43,11 @@ final class CatalogWriter {
       CatalogSnapshot before,
       CatalogSnapshot changed,
       Timestamp lockedAt,
-      Set<Long> read,
-      ClusterVersion format) {
+      Set<Long> read) {
     boolean usesPredefinedRole = read.stream().anyMatch(PredefinedRole::hasId);
     CatalogSnapshot after =
-        versioned(before, usesPredefinedRole ? changed.withPredefinedRoles() : changed);
-    if (format.isActive(FormatFeature.DESCRIPTOR_OWNERS_BY_ID)) {
-      after = withOwnerIds(before, after);
-    }
+        withOwnerIds(
+            before, versioned(before, usesPredefinedRole ? changed.withPredefinedRoles() : changed));
     transaction.put(CatalogKeys.VERSION, CatalogKeys.longBytes(after.version()), lockedAt);
     List<KeyValue> writes = new ArrayList<>();
     SortedSet<Long> onlyRead = new TreeSet<>(read);

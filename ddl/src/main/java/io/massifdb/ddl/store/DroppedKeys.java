@@ -7,14 +7,12 @@ import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.codec.StorageId;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Keys;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Predicate;
 
 /// The keys of the entries that name dropped tables and indexes.
 ///
@@ -30,10 +28,9 @@ public final class DroppedKeys {
   }
 
   /// Returns the key for the prefix of a table or of an index.
-  public static Key of(byte[] prefix, Predicate<FormatFeature> isActive) {
+  public static Key of(byte[] prefix) {
     Key entry = Keys.append(CatalogKeys.DROPPED, prefix);
     return prefix.length == tablePrefix(prefix).length
-            && isActive.test(FormatFeature.MARKED_DROPPED_TABLES)
         ? Keys.append(entry, new byte[] {WHOLE_TABLE})
         : entry;
   }

@@ -119,7 +119,7 @@ public final class InitialCatalog {
     } finally {
       transaction.rollback();
     }
-    store.publish(commit, Set.of(), List.of(), () -> {});
+    store.publish(commit, Set.of(), () -> {});
   }
 
   private static SchemaDescriptor publicSchema(long id, long databaseId) {

@@ -14,12 +14,9 @@ public record LargeObjectEntry(long length, long ownerId, String ownerName) {
   /// Precedes an id. No name begins with it.
   private static final byte BY_ID = 0;
 
-  /// @param byId whether the cluster's format version allows an id
-  public static LargeObjectEntry of(
-      long length, String owner, CatalogSnapshot catalog, boolean byId) {
+  public static LargeObjectEntry of(long length, String owner, CatalogSnapshot catalog) {
     return catalog
         .role(owner)
-        .filter(_ -> byId)
         .map(role -> new LargeObjectEntry(length, role.id(), ""))
         .orElseGet(() -> new LargeObjectEntry(length, 0, owner));
   }

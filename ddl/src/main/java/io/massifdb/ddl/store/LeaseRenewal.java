@@ -3,10 +3,8 @@ package io.massifdb.ddl.store;
 import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.ddl.lease.CatalogLease;
 import io.massifdb.ddl.lease.CatalogLeaseRegistry;
-import io.massifdb.ddl.lease.CatalogLeaseRegistry.Fence;
 import io.massifdb.ddl.lease.CatalogLeaseRegistry.Previous;
 import io.massifdb.ddl.lease.Evictor;
-import io.massifdb.ddl.lease.FenceEntries;
 import io.massifdb.ddl.lease.NodeLease;
 import io.massifdb.ddl.lease.NodeLeases;
 import io.massifdb.ddl.lease.SharedRefresh;
@@ -42,7 +40,6 @@ final class LeaseRenewal {
   private final NodeId self;
   private final TransactionCoordinator transactions;
   private final NodeLeases leases;
-  private final FenceEntries fences;
   private final Duration leaseLength;
   private final Clock clock;
   private final Waits waits;
@@ -69,7 +66,6 @@ final class LeaseRenewal {
 
   private volatile Reading lastReading;
   private final PeriodicTask renewals;
-  private volatile Runnable afterRenewal = () -> {};
 
   /// In tenths of the lease's length. Only the runs of [#renewals] use it.
   private int tenthsToRenewal;
@@ -94,7 +90,6 @@ final class LeaseRenewal {
     this.self = self;
     this.transactions = transactions;
     this.leases = new NodeLeases(entries);
-    this.fences = new FenceEntries(entries);
     this.leaseLength = leaseLength;
     this.clock = clock;
     this.lastReading = new Reading(Timestamp.ZERO, clock.monotonicNanos());
@@ -123,7 +118,7 @@ final class LeaseRenewal {
   }
 
   /// Adds one lease length to the timestamp.
-  Timestamp later(Timestamp now) {
+  private Timestamp later(Timestamp now) {
     return Timestamp.ofMillis(now.millis() + leaseLength.toMillis());
   }
 
@@ -225,12 +220,11 @@ final class LeaseRenewal {
   private boolean tryRenewal() {
     long started = clock.monotonicNanos();
     Timestamp until = Timestamp.max(later(transactions.now()), book.earliestExpiry());
-    leases.write(self, new NodeLeases.Entry(book.oldestInUse(), until, true));
+    leases.write(self, new NodeLeases.Entry(book.oldestInUse(), until));
     Timestamp written = transactions.now();
     Previous previous = previousAt(written);
     if (previous != Previous.VALID) {
       locks.rejoin();
-      fences.all().forEach((table, entry) -> book.fence(table, new Fence(entry.nonce(), null)));
     }
     if (cache.loadNewest().version() > 0) {
       long usableUntil = started + leaseLength.toNanos() * 9 / 10;
@@ -265,9 +259,8 @@ final class LeaseRenewal {
     return earliest;
   }
 
-  /// Renews the lease until [#close], and runs `also` after each renewal.
-  void keepRenewing(Runnable also) {
-    afterRenewal = also;
+  /// Renews the lease until [#close].
+  void keepRenewing() {
     renewals.retryAfter(RETRY).wake();
     renewals.start(scheduler);
   }
@@ -278,7 +271,6 @@ final class LeaseRenewal {
     if (--tenthsToRenewal <= 0 || locks.hasClaims() || book.node().hasEnded()) {
       tenthsToRenewal = 0;
       refresh();
-      afterRenewal.run();
       tenthsToRenewal = 3;
     }
   }
@@ -318,7 +310,7 @@ final class LeaseRenewal {
       }
       isGivenBack = true;
       // The previous process may have crashed moments ago, with a commit in flight.
-      leases.write(self, new NodeLeases.Entry(0, locks.earlierLeaseEnd(), true));
+      leases.write(self, new NodeLeases.Entry(0, locks.earlierLeaseEnd()));
     } finally {
       renewal.unlock();
     }

@@ -24,10 +24,7 @@ public final class TableRowTypes {
   private TableRowTypes() {}
 
   /// Extends the change to the columns whose row types it changes.
-  ///
-  /// @param named whether a column may refer to a table as its type. A node of the previous format
-  ///   version would change the table without updating the column.
-  public static SchemaChange followChanges(SchemaChange change, boolean named, DdlContext context) {
+  public static SchemaChange followChanges(SchemaChange change,   DdlContext context) {
     SchemaChange result = change;
     for (TableDescriptor changed : change.catalog().tablesChangedSince(context.catalog())) {
       TableDescriptor table = result.catalog().table(changed.id()).orElseThrow();
@@ -35,7 +32,7 @@ public final class TableRowTypes {
           .catalog()
           .table(table.id())
           .ifPresent(it -> CopiedRowTypes.requireStillRight(it, changed, change.catalog()));
-      Predicate<Long> unnamed = id -> !named || CatalogNames.isTemporary(id, change.catalog());
+      Predicate<Long> unnamed = id -> CatalogNames.isTemporary(id, change.catalog());
       if (table.rowTypeTables().stream().anyMatch(unnamed)) {
         table = table.withoutRowTypesOf(unnamed);
         result = result.then(SchemaChange.of(result.catalog().with(table)));

@@ -15,9 +15,9 @@ class DroppedKeysTest {
   @ValueSource(longs = {1, 239, 255, 16401, 0xFFFF, 0xFFFFFFFFL})
   void anEntryNamesItsRowsAndIsNoPrefixOfAnother(long id) {
     byte[] table = KeyCodec.tablePrefix(new StorageId(id));
-    Key ofTable = DroppedKeys.of(table, _ -> true);
-    Key ofIndex = DroppedKeys.of(KeyCodec.indexPrefix(new StorageId(id), id), _ -> true);
-    Key ofOlderFormat = DroppedKeys.of(table, _ -> false);
+    Key ofTable = DroppedKeys.of(table);
+    Key ofIndex = DroppedKeys.of(KeyCodec.indexPrefix(new StorageId(id), id));
+    Key ofOlderFormat = Keys.append(CatalogKeys.DROPPED, table);
 
     assertThat(KeySpan.prefix(ofTable).contains(ofIndex)).isFalse();
     assertThat(ofIndex).isEqualTo(DroppedKeys.ofIndex(new StorageId(id), id));

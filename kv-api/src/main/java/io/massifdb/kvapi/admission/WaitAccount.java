@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Tracks what a session is waiting for, its total wait times, and the transactions that blocked
@@ -40,7 +39,6 @@ public final class WaitAccount {
   private volatile long oracleNanos;
   private volatile long totalNanos;
   private volatile @Nullable TableWait tables;
-  private volatile LongSupplier tablesWaited = () -> 0;
   private volatile @Nullable Function<TableWait, Work.Scope> tableWatcher;
   private volatile @Nullable LongWait longWait;
 
@@ -161,14 +159,13 @@ public final class WaitAccount {
   }
 
   /// Records a wait for tables that lasts until the scope is closed.
-  public Work.Scope forTables(TableWait.Kind kind, Set<Long> wanted, long version, Clock clock) {
+  public Work.Scope forTables(TableWait.Kind kind, Set<Long> wanted, Clock clock) {
     if (!keeps || wanted.isEmpty()) {
       return during(WaitEvent.SCHEMA_CHANGE);
     }
     long since = clock.monotonicNanos();
     long begun = begin(WaitEvent.SCHEMA_CHANGE);
-    TableWait wait = new TableWait(kind, wanted, version, clock.wallMillis());
-    tablesWaited = () -> clock.monotonicNanos() - since;
+    TableWait wait = new TableWait(kind, wanted, clock.wallMillis());
     tables = wait;
     Function<TableWait, Work.Scope> watcher = tableWatcher;
     Work.Scope watched = watcher == null ? () -> {} : watcher.apply(wait);
@@ -195,11 +192,6 @@ public final class WaitAccount {
 
   public @Nullable TableWait tableWait() {
     return tables;
-  }
-
-  /// How long the present wait for tables has lasted; 0 if there is none.
-  public long tableWaitNanos() {
-    return tables == null ? 0 : tablesWaited.getAsLong();
   }
 
   public @Nullable LongWait longWait() {

@@ -26,7 +26,6 @@ import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
-import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.planner.effects.EvaluationOrder;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.execution.bulk.BulkLoads;
@@ -86,7 +85,6 @@ public final class PlanExecutor {
       RowIdSource rowIds,
       MemoryPool memory,
       Flows flows,
-      ClusterSettings clusterSettings,
       SessionTransaction transaction,
       SessionView view,
       SessionPlans plans,
@@ -103,7 +101,7 @@ public final class PlanExecutor {
     this.view = view;
     this.plans = plans;
     this.own = new InternalExecutor(this, plans, transaction, new OwnerWork(session, transaction));
-    this.journal = new SessionJournal(transaction, clusterSettings);
+    this.journal = new SessionJournal(transaction);
     this.policyInputs = new PolicyInputs(transaction, history);
     transaction.onEnd(_ -> policyInputs.clear());
     this.past = new PastReads(session, transaction, transactions, catalogStore, history, this);

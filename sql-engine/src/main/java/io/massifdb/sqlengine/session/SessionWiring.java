@@ -257,9 +257,7 @@ final class SessionWiring {
             new JobCommands(
                 session,
                 services.jobs(),
-                services.backups(),
-                services.version(),
-                writer,
+                services.backups(), writer,
                 transaction,
                 executor,
                 new SessionJobTransaction(transaction, executor, contexts, ddl, commit::commit)),
@@ -366,7 +364,6 @@ final class SessionWiring {
         services.rowIds(),
         services.memory(),
         services.flows(),
-        services.settings(),
         transaction,
         resources,
         new SessionPlans(
@@ -383,9 +380,7 @@ final class SessionWiring {
             services.transactions(),
             services.catalog(),
             services.ranges(),
-            services.spill(),
-            services.settings(),
-            transaction),
+            services.spill(), transaction),
         new StatementRetries(transaction, attempts));
   }
 
@@ -398,26 +393,20 @@ final class SessionWiring {
         resources.subscriptions(),
         services.planner(),
         services.ranges(),
-        services.version(),
-        services.settings(),
-        writer,
-        transaction,
-        attempts,
+        writer, transaction, attempts,
         executor,
         contexts,
         new DdlDispatcher(
-            transaction, executor, services.ranges(), services.version(), services.random()),
+            transaction, executor, services.ranges(), services.random()),
         journal,
         new DdlRows(
-            services.catalog(),
-            services.planner(),
-            services.version(),
+ services.catalog(), services.planner(),
             transaction,
             executor,
             contexts,
             journal),
         new DatabaseUse(services.backends(), services.clock(), session.interruption()::check),
-        new LargeObjectOwners(services.history(), services.settings(), transaction));
+        new LargeObjectOwners(services.history(), transaction));
   }
 
   private MaintenanceCommands maintenance(TextRows rows, DdlContexts contexts, DdlRunner ddl) {

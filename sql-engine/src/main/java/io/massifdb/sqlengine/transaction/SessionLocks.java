@@ -7,7 +7,6 @@ import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.expression.call.AdvisoryLocks;
 import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlfrontend.tree.RoutineChange.Name;
-import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +15,6 @@ import java.util.Map;
 public final class SessionLocks implements AdvisoryLocks {
   private final SessionTransaction transaction;
   private final LockOwner owner;
-  private final OlderNodeKeyLocks keyLocks;
   private final long databaseId;
   private final ResultSink results;
 
@@ -25,17 +23,12 @@ public final class SessionLocks implements AdvisoryLocks {
 
   public SessionLocks(
       SessionTransaction transaction,
-      TransactionCoordinator coordinator,
       long databaseId,
       ResultSink results) {
     this.results = results;
     this.transaction = transaction;
     this.owner = transaction.locks().owner();
     this.databaseId = databaseId;
-    this.keyLocks =
-        new OlderNodeKeyLocks(
-            transaction, coordinator, it -> counts.containsKey(it) || owner.holds(it));
-    transaction.locks().afterRelease(keyLocks::releaseUnheld);
   }
 
   private LockRequest request(Name name, boolean shared) {
@@ -46,21 +39,10 @@ public final class SessionLocks implements AdvisoryLocks {
   @Override
   public boolean lock(Name name, boolean shared, boolean session, boolean wait) {
     LockRequest request = request(name, shared);
-    int mark = owner.mark();
     if (!(session
         ? lockForSession(request, wait)
         : owner.lock(List.of(request), transaction.locks().usableLease(), wait) == null)) {
       return false;
-    }
-    boolean taken = false;
-    try {
-      taken = !transaction.locks().servesOlderNodes() || keyLocks.take(request, wait);
-    } finally {
-      if (!taken && session) {
-        var _ = unlock(name, shared);
-      } else if (!taken) {
-        transaction.locks().releaseTo(mark);
-      }
     }
     transaction.shown().locksAdvisory();
     if (transaction.nesting().isNested()) {
@@ -68,7 +50,7 @@ public final class SessionLocks implements AdvisoryLocks {
       // holder created.
       transaction.statementBegins();
     }
-    return taken;
+    return true;
   }
 
   private boolean lockForSession(LockRequest request, boolean wait) {
@@ -96,7 +78,6 @@ public final class SessionLocks implements AdvisoryLocks {
     }
     noteLasting();
     if (counts.computeIfPresent(request, (_, count) -> count == 1 ? null : count - 1) == null) {
-      keyLocks.releaseUnheld();
       owner.unlockForSession(List.of(request));
     }
     return true;
@@ -106,7 +87,6 @@ public final class SessionLocks implements AdvisoryLocks {
   public void unlockAll() {
     List<LockRequest> all = List.copyOf(counts.keySet());
     counts.clear();
-    keyLocks.releaseUnheld();
     owner.unlockForSession(all);
   }
 }

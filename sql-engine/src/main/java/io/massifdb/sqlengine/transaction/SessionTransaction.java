@@ -2,7 +2,6 @@ package io.massifdb.sqlengine.transaction;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.ddl.lease.CatalogLease;
-import io.massifdb.ddl.lease.TableFence;
 import io.massifdb.ddl.store.CatalogCommit;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.execution.access.RowMoves;
@@ -103,7 +102,7 @@ public final class SessionTransaction {
     this.characteristics = new Characteristics(this, settings);
     this.schema = new TransactionSchema(catalogStore, this);
     this.locks = new TransactionLocks(catalogStore, this, shown.pid());
-    shown.showLocksOf(locks.owner(), catalogStore::needsFences);
+    shown.showLocksOf(locks.owner());
   }
 
   public ShownTransaction shown() {
@@ -475,8 +474,7 @@ public final class SessionTransaction {
         }
       }
       Committed committed =
-          new Committed(
-              written, schema.work(), written == null ? List.of() : locks.handOverFences());
+          new Committed(written, schema.work());
       if (written != null) {
         locks.retain(); // until the change is published
       }
@@ -495,9 +493,9 @@ public final class SessionTransaction {
     }
   }
 
-  /// The DDL of a committed transaction; null and empty lists if it had none.
+  /// The DDL of a committed transaction; null and an empty list if it had none.
   public record Committed(
-      @Nullable CatalogCommit ddl, List<SchemaWork> work, List<TableFence> fences) {}
+      @Nullable CatalogCommit ddl, List<SchemaWork> work) {}
 
   public void rollback() {
     Transaction open = transaction;

@@ -6,7 +6,6 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.lease.CatalogLease;
 import io.massifdb.ddl.lease.StaleCatalogException;
-import io.massifdb.ddl.lease.TableFence;
 import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockName;
 import io.massifdb.ddl.lock.LockOwner;
@@ -34,8 +33,6 @@ public final class TransactionLocks {
   private final SessionTransaction transaction;
   private final SessionLockClient client;
   private final LockOwner owner;
-  private final OlderNodeFences fences;
-  private Runnable afterRelease = () -> {};
 
   /// The number of locks that currently outlive their transaction.
   private int retained;
@@ -45,7 +42,6 @@ public final class TransactionLocks {
     this.transaction = transaction;
     this.client = new SessionLockClient(transaction);
     this.owner = store.locks().ownerFor(processId, client);
-    this.fences = new OlderNodeFences(store, transaction);
   }
 
   public SessionLockClient client() {
@@ -194,13 +190,13 @@ public final class TransactionLocks {
     requireNotEvicted();
     List<LockRequest> locks =
         transaction.readsPast() ? Each.filter(asked, it -> it.mode().isStrong()) : asked;
-    if (locks.isEmpty() || (holdsAll(locks) && !store.needsFences())) {
+    if (locks.isEmpty() || holdsAll(locks)) {
       return true;
     }
     int mark = owner.mark();
     CatalogLease lease = acquire(locks, waits);
     try {
-      return fitsCatalog(locks, lease, mark, waits, mayMove);
+      return fitsCatalog(lease, mark, mayMove);
     } catch (StatementRetryException e) {
       // The statement is retried under the old catalog, and would assume that a held lock was
       // already checked.
@@ -212,11 +208,8 @@ public final class TransactionLocks {
   /// Checks the locks taken since the mark against the newest catalog. Returns false if the
   /// transaction moved to that catalog.
   private boolean fitsCatalog(
-      List<LockRequest> locks, CatalogLease lease, int mark, boolean waits, boolean mayMove) {
+      CatalogLease lease, int mark, boolean mayMove) {
     try {
-      if (store.needsFences()) {
-        fences.mirror(locks, lease, waits);
-      }
       CatalogSnapshot newest = store.latest();
       if (newest.version() == lease.snapshot().version()
           || transaction.readsPast()
@@ -296,12 +289,8 @@ public final class TransactionLocks {
     }
   }
 
-  boolean servesOlderNodes() {
-    return store.needsFences();
-  }
-
   Timestamp limit(CatalogLease lease) {
-    return Timestamp.min(lease.expiry(), Timestamp.min(fences.deadline(), owner.limit()));
+    return Timestamp.min(lease.expiry(), owner.limit());
   }
 
   void beforeCommit() {
@@ -326,41 +315,29 @@ public final class TransactionLocks {
     retained = owner.mark();
   }
 
-  List<TableFence> handOverFences() {
-    return fences.handOver();
-  }
-
   /// Releases the retained locks that are not wanted any more.
   public void releaseRetained(Predicate<LockRequest> unwanted) {
     owner.release(Each.filter(owner.since(0), unwanted));
     retain();
-    afterRelease.run();
   }
 
   void handOverRetained() {
     retained = 0;
   }
 
-  void afterRelease(Runnable action) {
-    afterRelease = action;
-  }
-
   void releaseTo(int mark) {
     owner.releaseTo(Math.max(mark, retained));
-    afterRelease.run();
   }
 
   void releaseAll() {
-    fences.release();
     owner.unpin();
     releaseTo(0);
   }
 
-  /// After an ambiguous commit, leaves the lease, locks and fences in place until the transaction
-  /// can no longer commit.
+  /// After an ambiguous commit, leaves the lease and the locks in place until the transaction can
+  /// no longer commit.
   void abandon(CatalogLease lease) {
     lease.abandon();
     owner.abandon(lease.expiry());
-    fences.handOver().forEach(store::stopRenewing);
   }
 }

@@ -120,10 +120,10 @@ public final class TransactionSchema {
     CatalogSnapshot newest = catalogStore.latest();
     if (newest.version() == before.version()
         || (draft != null && draft.conflictWith(newest).isPresent())
-        || !(canMoveWithoutRefresh() || transaction.tryToMoveSnapshot(ddlIsFirst))
-        || !held.advance(newest)) {
+        || !(canMoveWithoutRefresh() || transaction.tryToMoveSnapshot(ddlIsFirst))) {
       return false;
     }
+    held.advance(newest);
     if (draft != null) {
       draft.rebase(newest);
     }
@@ -225,8 +225,7 @@ public final class TransactionSchema {
     transaction.locks().require(locks);
     List<LockRequest> taken = transaction.locks().owner().since(mark);
     if (!taken.isEmpty() && catalogStore.latest().version() > draft().base().version()) {
-      if (!catalogStore.needsFences()
-          && (canMoveWithoutRefresh() || transaction.mayMoveSnapshot(ddlIsFirst))) {
+      if (canMoveWithoutRefresh() || transaction.mayMoveSnapshot(ddlIsFirst)) {
         throw new StaleCatalogException("the catalog was changed by another transaction");
       }
       draft().setGuardedByLocks(false);
@@ -289,7 +288,7 @@ public final class TransactionSchema {
   private CatalogDraft draft() {
     if (draft == null) {
       draft = catalogStore.draft(heldLease().snapshot());
-      draft.setGuardedByLocks(!catalogStore.needsFences());
+      draft.setGuardedByLocks(true);
       draft.setSerializable(transaction.isolation() == IsolationLevel.SERIALIZABLE);
     }
     return draft;

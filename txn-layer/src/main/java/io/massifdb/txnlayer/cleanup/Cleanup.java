@@ -57,13 +57,9 @@ public final class Cleanup {
   /// Cleans up after a commit whose written keys are listed individually.
   public void committed(
       TransactionHeader header, ResolutionQueue.Commit commit, List<KeySpan> onlyLocked) {
-    if (commit.announced()) {
-      List<KeySpan> spans = new ArrayList<>(commit.written());
-      spans.addAll(onlyLocked);
-      announce(header, commit.at(), spans);
-    } else {
-      releaseLocks(header, onlyLocked);
-    }
+    List<KeySpan> spans = new ArrayList<>(commit.written());
+    spans.addAll(onlyLocked);
+    announce(header, commit.at(), spans);
     finish(commit);
   }
 

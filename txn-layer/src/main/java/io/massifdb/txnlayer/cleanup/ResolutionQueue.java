@@ -39,19 +39,16 @@ public final class ResolutionQueue {
   private final AtomicBoolean flushDue = new AtomicBoolean();
   private final AtomicInteger unfinished = new AtomicInteger();
 
-  /// A committed transaction.
+  /// A committed transaction. Its commit is announced, so its intents block no request and can wait.
   ///
   /// @param written its written keys, as point spans
   /// @param staged whether its record may still say STAGING
-  /// @param announced whether the commit is announced, so that its intents block no request and can
-  ///   wait
   public record Commit(
       TransactionId transaction,
       Key anchor,
       Timestamp at,
       List<KeySpan> written,
-      boolean staged,
-      boolean announced) {}
+      boolean staged) {}
 
   private enum Kind {
     COMMIT,
@@ -73,15 +70,15 @@ public final class ResolutionQueue {
   /// Queues the cleanup and returns at once.
   public void add(Commit commit) {
     unfinished.incrementAndGet();
-    if (commit.staged() && !gathers(commit)) {
+    if (commit.staged() && !gathers()) {
       background.execute(() -> commitWithNeighbours(commit));
     } else {
       begin(commit, commit.staged() ? Kind.COMMIT : Kind.RESOLVE);
     }
   }
 
-  private boolean gathers(Commit commit) {
-    return commit.announced() && unfinished.get() > 1;
+  private boolean gathers() {
+    return  unfinished.get() > 1;
   }
 
   /// Saves a command for a transaction that is not batched with others: the command that commits
@@ -102,7 +99,7 @@ public final class ResolutionQueue {
         && answered.answers().stream().allMatch(ResolutionQueue::isSuccess)) {
       begin(
           new Commit(
-              commit.transaction(), commit.anchor(), commit.at(), rest, false, commit.announced()),
+              commit.transaction(), commit.anchor(), commit.at(), rest, false),
           rest.isEmpty() ? Kind.REMOVE : Kind.RESOLVE);
     } else {
       begin(commit, Kind.COMMIT);
@@ -118,7 +115,7 @@ public final class ResolutionQueue {
     List<Request> requests = requests(commit, kind);
     Step step = new Step(commit, kind, new AtomicInteger(requests.size()), new AtomicBoolean());
     List<Item> items = requests.stream().map(request -> new Item(step, request)).toList();
-    if (!gathers(commit)) {
+    if (!gathers()) {
       sendByRange(items);
       return;
     }

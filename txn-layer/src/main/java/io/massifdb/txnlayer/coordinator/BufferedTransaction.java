@@ -416,7 +416,7 @@ final class BufferedTransaction implements Transaction {
       state.ahead.end();
     }
     return new RangeScanCursor(
-        state, mover, behind, speculative, spec.withLock(state.usable(spec.lock())));
+        state, mover, behind, speculative, spec);
   }
 
   @Override
@@ -594,8 +594,7 @@ final class BufferedTransaction implements Transaction {
 
   @Override
   public boolean upgradeLocks(List<Key> rows, Set<Key> leaving, long step) {
-    return !state.hasConditionalLocks
-        || state.atPresent(() -> new LockUpgrade(this, state, leaving, step).run(rows));
+    return state.atPresent(() -> new LockUpgrade(this, state, leaving, step).run(rows));
   }
 
   private void beforeWrite(Key key) {

@@ -120,7 +120,7 @@ final class CommitDelegate implements RangeService {
     stage.writes().forEach(write -> written.add(KeySpan.of(write.key())));
     cleanup.finish(
         new ResolutionQueue.Commit(
-            header.id(), commit.anchor(), at, written, /* staged= */ true, /* announced= */ true));
+            header.id(), commit.anchor(), at, written, /* staged= */ true));
     return new Answer.Committed(at);
   }
 

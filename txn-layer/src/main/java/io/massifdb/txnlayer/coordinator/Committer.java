@@ -501,7 +501,7 @@ final class Committer {
         cleanup.committed(
             header,
             new ResolutionQueue.Commit(
-                header.id(), plan.anchor(), at, written, staged, state.announcesCommit),
+                header.id(), plan.anchor(), at, written, staged),
             readOnly);
       }
       return new CommitResult.Committed(at);

@@ -62,14 +62,8 @@ public final class GatewayTransactions implements TransactionCoordinator {
   @Override
   public Transaction begin(IsolationLevel isolation, boolean readOnly) {
     TransactionState state = new TransactionState(gateway, isolation, readOnly);
-    state.hasKeyLocks = isActive.test(FormatFeature.KEY_LOCKS);
-    state.confirmsLocks = isActive.test(FormatFeature.RECLAIMED_ROW_LOCKS);
-    state.hasLockIntents = !readOnly && isActive.test(FormatFeature.LOCK_INTENTS);
     state.sendsRuns = !readOnly && isActive.test(FormatFeature.INTENT_RUNS);
-    state.announcesCommit = isActive.test(FormatFeature.ANNOUNCED_COMMITS);
     state.delegatesCommit = isActive.test(FormatFeature.DELEGATED_COMMITS);
-    state.hasMoveTraces = isActive.test(FormatFeature.MOVE_TRACES);
-    state.hasConditionalLocks = isActive.test(FormatFeature.CONDITIONAL_ROW_LOCKS);
     SpareIds spares = spareIds;
     if (spares != null && spares.isInUse()) {
       state.draws.allow(spares);

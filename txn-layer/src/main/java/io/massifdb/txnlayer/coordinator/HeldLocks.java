@@ -162,15 +162,13 @@ final class HeldLocks {
   private boolean listsBeyondLimit(Key key, LockStrength strength) {
     TransactionLimits limits = state.gateway.limits();
     return strength.isExclusive()
-        && state.hasLockIntents
         && (state.locksExplicitly || state.isolation == IsolationLevel.READ_COMMITTED)
         && TransactionState.isOfTable(key)
         && granted.size() < limits.listedLocksMax() + 2 * limits.locksInMemoryMax();
   }
 
   private boolean mustLastUnlisted(Key key, LockStrength strength) {
-    return state.confirmsLocks
-        && (strength.isShared() || state.locksExplicitly)
+    return (strength.isShared() || state.locksExplicitly)
         && TransactionState.isOfTable(key)
         && !holds(key, strength);
   }
@@ -209,10 +207,9 @@ final class HeldLocks {
   }
 
   private boolean mustLast(Key key, Grant grant) {
-    return state.confirmsLocks
-        && (grant.explicit
-            || grant.wasForShare()
-            || (grant.strength != LockStrength.KEY_SHARED && isGuardedAtPresent(key)));
+    return grant.explicit
+        || grant.wasForShare()
+        || (grant.strength != LockStrength.KEY_SHARED && isGuardedAtPresent(key));
   }
 
   private boolean isGuardedAtPresent(Key key) {
@@ -330,7 +327,7 @@ final class HeldLocks {
         releases.add(release(new KeySpan(from, key)));
       }
       from = key.next();
-      if (state.hasConditionalLocks && kept.strength.compareTo(request.strength) < 0) {
+      if (kept.strength.compareTo(request.strength) < 0) {
         releases.add(new Request.ReleaseLocks(KeySpan.of(key), true, kept.strength));
       }
     }

@@ -57,7 +57,7 @@ final class PointReads {
   /// @param check whether the read sees the running statement's writes and is a guard
   List<byte @Nullable []> get(
       List<Key> keys, LockStrength lock, WaitPolicy waitPolicy, boolean check) {
-    return get(keys, new Spec(state.usable(lock), waitPolicy, check, false));
+    return get(keys, new Spec(lock, waitPolicy, check, false));
   }
 
   List<byte @Nullable []> getPart(List<Key> keys, PartOfRow part) {
@@ -76,7 +76,7 @@ final class PointReads {
       begun = Objects.requireNonNullElseGet(state.keptSnapshot, state::snapshot);
     }
     if (begun != null && values.contains(null)) {
-      if (state.hasConditionalLocks && state.snapshot().isAfter(begun)) {
+      if (state.snapshot().isAfter(begun)) {
         requireSamePartition(keys.get(values.indexOf(null)), begun);
       }
       state.advancePresent(); // the parent may be newer than the statement
@@ -103,15 +103,9 @@ final class PointReads {
         conditional(LockStrength.NO_KEY_EXCLUSIVE, waitPolicy, true, LockCondition.IF_ABSENT));
   }
 
-  private Spec conditional(
+  private static Spec conditional(
       LockStrength lock, WaitPolicy waitPolicy, boolean check, LockCondition condition) {
-    return new Spec(
-        state.usable(lock),
-        waitPolicy,
-        check,
-        false,
-        null,
-        state.hasConditionalLocks ? condition : LockCondition.ALWAYS);
+    return new Spec(lock, waitPolicy, check, false, null, condition);
   }
 
   /// See [Transaction#followRows].
@@ -151,7 +145,7 @@ final class PointReads {
       Spec locked = conditional(lock, waitPolicy, false, LockCondition.IF_PRESENT);
       List<byte @Nullable []> newest =
           state.atPresent(() -> get(changed.stream().map(present::get).toList(), locked));
-      // A node of an older version does not report deletions and moves.
+      // The row is gone, although its leaseholder has reported no deletion or move.
       if (newest.contains(null)) {
         follower.vanished();
       }

@@ -85,7 +85,7 @@ final class ReadAhead {
     LockStrength onParents =
         state.presenceLock(reads.stream().filter(KeyRead::presenceOnly).count());
     for (KeyRead asked : reads) {
-      LockStrength lock = asked.presenceOnly() ? onParents : state.usable(asked.lock());
+      LockStrength lock = asked.presenceOnly() ? onParents : asked.lock();
       KeyRead read = new KeyRead(asked.key(), lock, asked.presenceOnly());
       if (!isKnown(read)) {
         wanted.merge(read.key(), read.lock(), (a, b) -> a.compareTo(b) > 0 ? a : b);

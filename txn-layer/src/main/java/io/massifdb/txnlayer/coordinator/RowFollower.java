@@ -82,10 +82,10 @@ final class RowFollower {
     return key;
   }
 
-  /// Handles a row that is gone without a note. Its writer may be an older node, which leaves no
-  /// trace either.
+  /// Handles a row that is gone without a note. A statement that can run again does so; any other
+  /// relies on the traces that [#finish] looks for.
   void vanished() {
-    if (searched && (!state.hasMoveTraces || state.mayRestart.getAsBoolean())) {
+    if (searched && state.mayRestart.getAsBoolean()) {
       throw mover.conflict();
     }
   }

@@ -159,29 +159,11 @@ final class TransactionState {
   /// Whether any statement has read anything.
   boolean hasRead;
 
-  /// Whether all nodes know KEY_SHARED and NO_KEY_EXCLUSIVE.
-  boolean hasKeyLocks;
-
-  /// Whether all nodes know [LockCondition], and can weaken a lock.
-  boolean hasConditionalLocks;
-
-  /// Whether the commit confirms that its locks were never lost; see [HeldLocks#confirmations].
-  boolean confirmsLocks;
-
-  /// Whether all nodes know [Request.Lock].
-  boolean hasLockIntents;
-
   /// Whether all nodes know [Request.WriteRun].
   boolean sendsRuns;
 
-  /// Whether all nodes know [Request.Upkeep.AnnounceCommit].
-  boolean announcesCommit;
-
   /// Whether all nodes know [Request.Upkeep.DelegatedCommit].
   boolean delegatesCommit;
-
-  /// Whether all nodes leave [MoveTraces].
-  boolean hasMoveTraces;
 
   /// Whether the commit also validates reads that are not guards.
   boolean validatesPlainReads;
@@ -654,21 +636,9 @@ final class TransactionState {
     }
   }
 
-  /// Returns the lock strength to request: the next stronger one if some node does not know this
-  /// one.
-  LockStrength usable(LockStrength lock) {
-    return hasKeyLocks
-        ? lock
-        : switch (lock) {
-          case KEY_SHARED -> LockStrength.SHARED;
-          case NO_KEY_EXCLUSIVE -> LockStrength.EXCLUSIVE;
-          case NONE, SPECULATIVE, SHARED, EXCLUSIVE -> lock;
-        };
-  }
-
   /// Returns the lock that a foreign key check of this many parents takes.
   LockStrength presenceLock(long parents) {
-    return hasKeyLocks && keyShares + parents <= parentsMax(KEY_SHARES_MAX)
+    return keyShares + parents <= parentsMax(KEY_SHARES_MAX)
         ? LockStrength.KEY_SHARED
         : LockStrength.NONE;
   }

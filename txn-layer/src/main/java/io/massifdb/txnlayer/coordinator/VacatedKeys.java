@@ -45,7 +45,7 @@ final class VacatedKeys {
   }
 
   private void trace(Key key, RowOutcome outcome) {
-    if (outcome != RowOutcome.Gone.DELETED && state.hasMoveTraces) {
+    if (outcome != RowOutcome.Gone.DELETED) {
       state.buffer.put(MoveTraces.of(key), null, null);
     }
   }

@@ -114,7 +114,7 @@ final class WriteThrough {
   /// Replaces the transaction's locks by intents if there are too many. Call it before a locking
   /// read.
   void limitLocks() {
-    if (state.hasLockIntents && state.held.areMany()) {
+    if (state.held.areMany()) {
       awaitFlush();
       List<Request.Lock> locks = state.held.surplus();
       if (!locks.isEmpty()) {

@@ -25,7 +25,6 @@ import io.massifdb.txnlayer.TransactionUnavailableException;
 import io.massifdb.txnlayer.coordinator.ModelRanges.Fault;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
@@ -55,7 +54,7 @@ class DelegatedCommitTest implements InWorld.Inhabited {
     RangeService store = world.ranges.service;
     world.ranges.service = world.transactions.withDelegatedCommits(batch -> at(store, batch));
     world.transactions.useFeaturesWhen(
-        Set.of(FormatFeature.ANNOUNCED_COMMITS, FormatFeature.DELEGATED_COMMITS)::contains);
+        FormatFeature.DELEGATED_COMMITS::equals);
     Transaction transaction = world.begin();
     transaction.put(key("a"), bytes("1"), transaction.readTimestamp());
     transaction.insert(key("z"), bytes("1"));
@@ -124,7 +123,7 @@ class DelegatedCommitTest implements InWorld.Inhabited {
   @Test
   void nothingIsDelegatedWhileAnOlderNodeMayRun() {
     writer().rollback();
-    world.transactions.useFeaturesWhen(FormatFeature.ANNOUNCED_COMMITS::equals);
+    world.transactions.useFeaturesWhen(_ -> false);
     Transaction transaction = world.begin();
     transaction.put(key("a"), bytes("1"), null);
     transaction.put(key("z"), bytes("1"), null);

@@ -22,9 +22,7 @@ import io.massifdb.execution.memory.MemoryBudget;
 import io.massifdb.execution.spill.SpillSpace;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Timestamp;
-import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.state.RangeAdministration;
 import io.massifdb.sqlengine.state.activity.IndexProgress;
@@ -42,7 +40,6 @@ public final class BulkLoads implements PrivateSpans {
   private final CatalogStore catalogStore;
   private final RangeAdministration ranges;
   private final SpillSpace spill;
-  private final ClusterSettings settings;
   private final SessionTransaction transaction;
   private final PendingLoads pending;
 
@@ -52,14 +49,12 @@ public final class BulkLoads implements PrivateSpans {
       CatalogStore catalogStore,
       RangeAdministration ranges,
       SpillSpace spill,
-      ClusterSettings settings,
       SessionTransaction transaction) {
     this.session = session;
     this.transactions = transactions;
     this.catalogStore = catalogStore;
     this.ranges = ranges;
     this.spill = spill;
-    this.settings = settings;
     this.transaction = transaction;
     this.pending = new PendingLoads(catalogStore.entries(), transactions);
   }
@@ -81,8 +76,7 @@ public final class BulkLoads implements PrivateSpans {
             && !Each.any(table.indexes(), IndexDescriptor::isDeferrableKey)
             && Truncation.mayMove(table)
             && PublishedTable.of(table, catalog).isEmpty()
-            && !transaction.open().hasWrites()
-            && settings.isActive(FormatFeature.SESSION_PRESENCE);
+            && !transaction.open().hasWrites();
     return possible
         ? new EmptyTableLoad(
             transactions, catalogStore, ranges, transaction, this, table, insert.table())

@@ -97,15 +97,14 @@ public final class SessionResources implements SessionView {
             this::neverRepeat);
     this.snapshots =
         new SnapshotSharing(databaseId, services.catalog(), services.transactions(), transaction);
-    this.locks = new SessionLocks(transaction, services.transactions(), databaseId, writer);
+    this.locks = new SessionLocks(transaction, databaseId, writer);
     this.largeObjects =
         new SessionLargeObjects(
             transaction,
             user,
             databaseId,
             services.catalog(),
-            services.history(),
-            services.settings());
+            services.history());
     SessionMonitor monitor = new SessionMonitor(services.backends(), writer);
     transaction.shown().activity().afterEachStatement(monitor::statementEnded);
     this.signals = new SessionSignals(user, services.backends(), writer, monitor);

@@ -24,11 +24,11 @@ public record SessionReport(
   /// The maximum number of advisory locks listed per session.
   public static final int ADVISORY_MAX = 10_000;
 
-  /// Lock queue state, which nodes before format version 9 do not report.
+  /// The locks that the session holds and waits for in lock queues.
   ///
   /// @param advisoryStatement the last statement that took an advisory lock
-  public record Queued(LockReport locks, String advisoryStatement, boolean mayMeetFences) {
-    static final Queued NONE = new Queued(LockReport.NONE, "", true);
+  public record Queued(LockReport locks, String advisoryStatement) {
+    static final Queued NONE = new Queued(LockReport.NONE, "");
   }
 
   /// @param changedMicros when the state changed, since 1970
@@ -38,23 +38,17 @@ public record SessionReport(
       long changedMicros, long transactions, Activity.Encryption encryption, long queryId) {}
 
   /// @param rows whether the transaction has locked or written any row
-  /// @param advisory the transactions that hold, or wait for, the session's advisory locks
   public record Holding(
       @Nullable TransactionId transaction,
       boolean rows,
-      List<TransactionId> advisory,
       List<TableLock> tables) {}
 
-  /// @param catalogVersion the version under which the transaction first used the table; only older
-  ///   nodes report it
   /// @param statement the first statement that used the table in this mode
-  public record TableLock(long table, LockMode mode, long catalogVersion, String statement) {}
+  public record TableLock(long table, LockMode mode,   String statement) {}
 
-  /// @param tableMode the mode in which the session wants to lock the tables
   public record Waiting(
       @Nullable WaitEvent event,
       @Nullable TableWait tables,
-      LockMode tableMode,
       WaitAccount.@Nullable LongWait row) {}
 
   /// Returns a report for a session of which only the activity is known.
@@ -62,8 +56,8 @@ public record SessionReport(
     return new SessionReport(
         activity,
         null,
-        new Holding(null, false, List.of(), List.of()),
-        new Waiting(null, null, LockMode.ACCESS_SHARE, null),
+        new Holding(null, false, List.of()),
+        new Waiting(null, null, null),
         Queued.NONE);
   }
 

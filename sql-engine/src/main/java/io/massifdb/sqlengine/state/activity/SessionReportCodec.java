@@ -5,6 +5,7 @@ import io.massifdb.ddl.lock.LockName;
 import io.massifdb.ddl.lock.LockReport;
 import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.kvapi.Contention;
+import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.admission.TableWait;
 import io.massifdb.kvapi.admission.WaitAccount;
 import io.massifdb.kvapi.admission.WaitEvent;
@@ -14,9 +15,11 @@ import io.massifdb.systemcatalog.state.Activity;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.util.List;
 import java.util.TreeSet;
 
-/// Encodes a [SessionReport] for transfer between nodes.
+/// Encodes a [SessionReport] for transfer between nodes. The fields marked as unused keep the
+/// layout that 0.2.0 reads.
 public final class SessionReportCodec {
   private SessionReportCodec() {}
 
@@ -26,33 +29,34 @@ public final class SessionReportCodec {
     SessionReport.Holding holding = report.holding();
     Wire.writeNullable(holding.transaction(), out, Wire::writeTransaction);
     out.writeBoolean(holding.rows());
-    Wire.writeList(holding.advisory(), out, Wire::writeTransaction);
+    out.writeInt(0); // unused: an empty list
     Wire.writeList(holding.tables(), out, SessionReportCodec::writeTableLock);
     SessionReport.Waiting waiting = report.waiting();
     Wire.writeNullable(waiting.event(), out, (event, _) -> out.writeUTF(event.name()));
     Wire.writeNullable(waiting.tables(), out, SessionReportCodec::writeTableWait);
-    out.writeUTF(waiting.tableMode().name());
+    out.writeUTF(LockMode.ACCESS_SHARE.name()); // unused
     Wire.writeNullable(waiting.row(), out, SessionReportCodec::writeLongWait);
   }
 
   public static SessionReport read(DataInputStream in) throws IOException {
+    SessionActivity activity = BackendCodec.readActivity(in);
+    SessionReport.Details details = in.readBoolean() ? readDetails(in) : null;
+    TransactionId transaction = in.readBoolean() ? Wire.readTransaction(in) : null;
+    boolean holdsRows = in.readBoolean();
+    var _ = Wire.readList(in, Wire::readTransaction);
+    List<SessionReport.TableLock> tables = Wire.readList(in, SessionReportCodec::readTableLock);
+    WaitEvent event = in.readBoolean() ? WaitEvent.valueOf(in.readUTF()) : null;
+    TableWait tableWait = in.readBoolean() ? readTableWait(in) : null;
+    var _ = in.readUTF();
     return new SessionReport(
-        BackendCodec.readActivity(in),
-        in.readBoolean() ? readDetails(in) : null,
-        new SessionReport.Holding(
-            in.readBoolean() ? Wire.readTransaction(in) : null,
-            in.readBoolean(),
-            Wire.readList(in, Wire::readTransaction),
-            Wire.readList(in, SessionReportCodec::readTableLock)),
-        new SessionReport.Waiting(
-            in.readBoolean() ? WaitEvent.valueOf(in.readUTF()) : null,
-            in.readBoolean() ? readTableWait(in) : null,
-            LockMode.valueOf(in.readUTF()),
-            in.readBoolean() ? readLongWait(in) : null),
+        activity,
+        details,
+        new SessionReport.Holding(transaction, holdsRows, tables),
+        new SessionReport.Waiting(event, tableWait, in.readBoolean() ? readLongWait(in) : null),
         SessionReport.Queued.NONE);
   }
 
-  /// This part is written after everything that older nodes read.
+  /// This part follows the reports of all sessions and the locks on rows.
   public static void writeQueued(SessionReport report, DataOutputStream out) throws IOException {
     Wire.writeList(report.queued().locks().held(), out, SessionReportCodec::writeRequest);
     Wire.writeNullable(
@@ -65,7 +69,7 @@ public final class SessionReportCodec {
           Wire.writeList(wait.others(), out, (pid, _) -> out.writeInt(pid));
         });
     out.writeUTF(report.queued().advisoryStatement());
-    out.writeBoolean(report.queued().mayMeetFences());
+    out.writeBoolean(false); // unused
   }
 
   public static SessionReport withQueued(SessionReport report, DataInputStream in)
@@ -80,12 +84,14 @@ public final class SessionReportCodec {
                     in.readBoolean(),
                     Wire.readList(in, DataInputStream::readInt))
                 : null);
+    String advisoryStatement = in.readUTF();
+    var _ = in.readBoolean();
     return new SessionReport(
         report.activity(),
         report.details(),
         report.holding(),
         report.waiting(),
-        new SessionReport.Queued(locks, in.readUTF(), in.readBoolean()));
+        new SessionReport.Queued(locks, advisoryStatement));
   }
 
   private static void writeRequest(LockRequest request, DataOutputStream out) throws IOException {
@@ -117,30 +123,30 @@ public final class SessionReportCodec {
   private static void writeTableLock(SessionReport.TableLock lock, DataOutputStream out)
       throws IOException {
     out.writeLong(lock.table());
-    // Older nodes know only one strong mode; `writeQueued` sends the real one.
-    out.writeUTF((lock.mode().isStrong() ? LockMode.ACCESS_EXCLUSIVE : lock.mode()).name());
-    out.writeLong(lock.catalogVersion());
+    out.writeUTF(lock.mode().name());
+    out.writeLong(0); // unused
     out.writeUTF(lock.statement());
   }
 
   private static SessionReport.TableLock readTableLock(DataInputStream in) throws IOException {
-    return new SessionReport.TableLock(
-        in.readLong(), LockMode.valueOf(in.readUTF()), in.readLong(), in.readUTF());
+    long table = in.readLong();
+    LockMode mode = LockMode.valueOf(in.readUTF());
+    var _ = in.readLong();
+    return new SessionReport.TableLock(table, mode, in.readUTF());
   }
 
   private static void writeTableWait(TableWait wait, DataOutputStream out) throws IOException {
     out.writeUTF(wait.kind().name());
     Wire.writeList(wait.tables(), out, (id, _) -> out.writeLong(id));
-    out.writeLong(wait.version());
+    out.writeLong(0); // unused
     out.writeLong(wait.sinceMillis());
   }
 
   private static TableWait readTableWait(DataInputStream in) throws IOException {
-    return new TableWait(
-        TableWait.Kind.valueOf(in.readUTF()),
-        new TreeSet<>(Wire.readList(in, DataInputStream::readLong)),
-        in.readLong(),
-        in.readLong());
+    TableWait.Kind kind = TableWait.Kind.valueOf(in.readUTF());
+    List<Long> tables = Wire.readList(in, DataInputStream::readLong);
+    var _ = in.readLong();
+    return new TableWait(kind, new TreeSet<>(tables), in.readLong());
   }
 
   private static void writeLongWait(WaitAccount.LongWait wait, DataOutputStream out)

@@ -1,6 +1,5 @@
 package io.massifdb.sqlengine.state.activity;
 
-import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockName;
 import io.massifdb.ddl.lock.LockOwner;
 import io.massifdb.ddl.lock.LockReport;
@@ -15,21 +14,17 @@ import io.massifdb.sqlengine.state.footprint.TransactionTracker;
 import io.massifdb.systemcatalog.state.Activity;
 import io.massifdb.systemcatalog.state.Activity.Party;
 import io.massifdb.systemcatalog.state.SystemState.SessionActivity;
-import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionWatcher;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Exposes a session's transaction to other sessions: the tables that it uses, and the KV
-/// transactions whose locks belong to the session. Written by the session's thread, read by any
+/// Exposes a session's transaction to other sessions: the tables that it uses, and its KV
+/// transaction. Written by the session's thread, read by any
 /// thread.
 public final class ShownTransaction {
   private final RecentTransactions recent;
@@ -39,15 +34,11 @@ public final class ShownTransaction {
   private final WaitAccount waits = new WaitAccount();
   private final TransactionTracker tracker;
 
-  /// One for each advisory lock of the session.
-  private final Set<TransactionTracker> advisory = ConcurrentHashMap.newKeySet();
-
   /// The statement that changed each catalog object, kept until the commit.
   private final Map<Long, String> changed = new TreeMap<>();
 
   private final UsedTables tables = new UsedTables();
   private @Nullable LockRequest wanted;
-  private volatile BooleanSupplier mayMeetFences = () -> false;
   private volatile String advisoryStatement = "";
   private volatile Supplier<LockReport> lockReports = () -> LockReport.NONE;
 
@@ -56,11 +47,7 @@ public final class ShownTransaction {
     this.pid = pid;
     this.user = user;
     this.activity = activity;
-    this.tracker = newTracker();
-  }
-
-  private TransactionTracker newTracker() {
-    return new TransactionTracker(recent, pid, user, activity::query);
+    this.tracker = new TransactionTracker(recent, pid, user, activity::query);
   }
 
   public int pid() {
@@ -71,8 +58,7 @@ public final class ShownTransaction {
     return tracker.id();
   }
 
-  public void showLocksOf(LockOwner owner, BooleanSupplier fences) {
-    mayMeetFences = fences;
+  public void showLocksOf(LockOwner owner) {
     lockReports = () -> owner.report(SessionReport.ADVISORY_MAX);
   }
 
@@ -89,17 +75,6 @@ public final class ShownTransaction {
     return tracker;
   }
 
-  /// Tracks a transaction that exists to hold an advisory lock. Run the result to end it.
-  public Runnable trackAdvisoryLock(Transaction transaction) {
-    TransactionTracker own = newTracker();
-    transaction.watch(own);
-    advisory.add(own);
-    return () -> {
-      transaction.rollback();
-      advisory.remove(own);
-    };
-  }
-
   // ---- tables
 
   /// Records a lock wait until the scope is closed.
@@ -109,9 +84,7 @@ public final class ShownTransaction {
     Work.Scope scope =
         waits.forTables(
             TableWait.Kind.USE,
-            Set.of(name.isAdvisory() || name.kind() == LockName.Kind.NAME ? 0 : name.id()),
-            0,
-            clock);
+            Set.of(name.isAdvisory() || name.kind() == LockName.Kind.NAME ? 0 : name.id()), clock);
     return () -> {
       scope.close();
       wanted = null;
@@ -130,12 +103,6 @@ public final class ShownTransaction {
     if (!locks.isEmpty()) {
       tables.add(locks, activity.query());
     }
-  }
-
-  /// Records that the statement fences these tables. Call it before waiting for their other users,
-  /// whose transactions may fail because of the fence.
-  public void fences(Set<Long> ids) {
-    ids.forEach(id -> recent.changes(id, party()));
   }
 
   /// The running statement has changed an object of the catalog.
@@ -177,12 +144,7 @@ public final class ShownTransaction {
   // ---- reports for other sessions
 
   public SessionReport report(SessionActivity shown, Activity.Encryption encryption) {
-    TableWait tableWait = waits.tableWait();
     LockReport locks = lockReports.get();
-    LockMode wantedMode =
-        tableWait != null && tableWait.kind() == TableWait.Kind.USE
-            ? LockMode.ACCESS_SHARE
-            : LockMode.ACCESS_EXCLUSIVE;
     List<SessionReport.TableLock> held =
         locks.held().stream()
             .filter(it -> it.name().kind() == LockName.Kind.OBJECT)
@@ -190,16 +152,8 @@ public final class ShownTransaction {
                 new SessionReport.TableLock(
                     it.name().id(),
                     it.mode(),
-                    0,
                     Objects.requireNonNullElse(tables.firstStatement(it), shown.query())))
             .toList();
-    List<TransactionId> lent = new ArrayList<>();
-    for (TransactionTracker one : advisory) {
-      TransactionId id = one.id();
-      if (id != null) {
-        lent.add(id);
-      }
-    }
     return new SessionReport(
         shown,
         new SessionReport.Details(
@@ -207,8 +161,8 @@ public final class ShownTransaction {
             activity.transactions(),
             encryption,
             activity.queryId(shown.query())),
-        new SessionReport.Holding(tracker.id(), tracker.holdsRows(), lent, held),
-        new SessionReport.Waiting(waits.event(), tableWait, wantedMode, waits.longWait()),
-        new SessionReport.Queued(locks, advisoryStatement, mayMeetFences.getAsBoolean()));
+        new SessionReport.Holding(tracker.id(), tracker.holdsRows(), held),
+        new SessionReport.Waiting(waits.event(), waits.tableWait(), waits.longWait()),
+        new SessionReport.Queued(locks, advisoryStatement ));
   }
 }

@@ -16,12 +16,12 @@ public sealed interface BlockerHint {
     WRITES
   }
 
-  /// The last statement to have changed or fenced one of these objects since `sinceMillis`.
+  /// The last statement to have changed one of these objects since `sinceMillis`.
   record Ddl(List<Long> objects, long sinceMillis) implements BlockerHint {}
 
   /// The statement that a hint resolved to.
   ///
-  /// @param objectId the object that it changed or fenced; 0 for a row
+  /// @param objectId the object that it changed; 0 for a row
   /// @param atMillis when it did so; 0 for a row
   record Found(Party party, long objectId, long atMillis) {}
 }

@@ -53,7 +53,7 @@ public final class RecentTransactions {
     }
   }
 
-  /// Records that a statement fences the object, or is about to commit a change to it.
+  /// Records that a statement is about to commit a change to the object.
   public void changes(long objectId, Party party) {
     lock.lock();
     try {

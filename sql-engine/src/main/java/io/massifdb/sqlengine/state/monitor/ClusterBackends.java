@@ -65,7 +65,7 @@ public final class ClusterBackends {
                     .filter(node -> standings.get().get(node) != NodeStanding.RETIRED)
                     .toList(),
             node -> standings.get().get(node) == NodeStanding.DECOMMISSIONING);
-    this.census = new LockCensus(questions, local::reports, storeLocks, this::activitiesOf);
+    this.census = new LockCensus(questions, local::reports, storeLocks);
     this.tableWaits = new TableWaitWatch(census, clock, scheduler);
     this.contention = new ContentionLog(questions, clock, scheduler);
   }

@@ -1,20 +1,17 @@
 package io.massifdb.sqlengine.state.monitor;
 
 import io.massifdb.kvapi.LockStrength;
-import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.port.KeyLock;
 import io.massifdb.sqlengine.state.activity.SessionReport;
 import io.massifdb.sqlengine.state.activity.SessionReportCodec;
 import io.massifdb.sqlengine.state.peers.NodeQuestions;
 import io.massifdb.sqlengine.state.peers.Wire;
-import io.massifdb.systemcatalog.state.SystemState.SessionActivity;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +24,6 @@ public final class LockCensus {
   static final int HELD_MAX = 10_000;
 
   private final NodeQuestions questions;
-  private final Function<NodeId, List<SessionActivity>> sessionsOfOlder;
 
   /// The combined replies of the nodes.
   ///
@@ -36,14 +32,11 @@ public final class LockCensus {
 
   /// @param storeLocks returns the lock waiters at this node, and up to the given number of held
   ///   locks
-  /// @param sessionsOfOlder lists the sessions of a node that is too old for questions
   public LockCensus(
       NodeQuestions questions,
       Supplier<List<SessionReport>> ownSessions,
-      IntFunction<List<KeyLock>> storeLocks,
-      Function<NodeId, List<SessionActivity>> sessionsOfOlder) {
+      IntFunction<List<KeyLock>> storeLocks) {
     this.questions = questions;
-    this.sessionsOfOlder = sessionsOfOlder;
     questions.answer(
         TOPIC,
         question ->
@@ -76,7 +69,7 @@ public final class LockCensus {
                     List<KeyLock> onKeys = Wire.readList(in, LockCensus::read);
                     for (SessionReport report : reports) {
                       sessions.add(
-                          in.available() > 0 ? SessionReportCodec.withQueued(report, in) : report);
+                          SessionReportCodec.withQueued(report, in));
                     }
                     return onKeys;
                   });
@@ -98,9 +91,6 @@ public final class LockCensus {
                 + " advisory locks");
       }
     }
-    for (NodeId node : answers.older()) {
-      sessionsOfOlder.apply(node).forEach(session -> sessions.add(SessionReport.of(session)));
-    }
     return new Result(sessions, locks, gaps.isEmpty() ? null : String.join("; ", gaps));
   }
 
@@ -121,7 +111,6 @@ public final class LockCensus {
         in.readLong());
   }
 
-  /// A node before format version 6 reads the byte as whether the lock is shared.
   private static int mode(LockStrength strength) {
     return switch (strength) {
       case NO_KEY_EXCLUSIVE, EXCLUSIVE -> 0;

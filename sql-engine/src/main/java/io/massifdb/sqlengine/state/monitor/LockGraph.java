@@ -1,8 +1,6 @@
 package io.massifdb.sqlengine.state.monitor;
 
-import io.massifdb.ddl.lock.LockName;
 import io.massifdb.ddl.lock.LockRequest;
-import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Contention;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.TransactionId;
@@ -49,14 +47,13 @@ final class LockGraph {
     this.sessions = sessions;
     this.locks = locks;
     for (SessionReport session : sessions) {
-      session.holding().advisory().forEach(id -> owners.put(id, session));
       TransactionId id = session.holding().transaction();
       if (id != null) {
         owners.put(id, session);
       }
     }
     owners.forEach((id, session) -> {
-      if (session.holding().rows() && id.equals(session.holding().transaction())) {
+      if (session.holding().rows()) {
         var _ = xid(id);
       }
     });
@@ -93,7 +90,7 @@ final class LockGraph {
     }
     for (SessionReport session : sessions) {
       KeyLock queue = withEarlierTries(queued.get(session.pid()), session);
-      Blocked found = queue == null ? TableBlocking.of(session, sessions) : onKey(queue);
+      Blocked found = queue == null ? QueueBlocking.of(session, sessions) : onKey(queue);
       if (found != null) {
         blocked.put(session.pid(), found);
       }
@@ -124,12 +121,7 @@ final class LockGraph {
           : queue;
     }
     TransactionId holder = last.other();
-    TransactionId own =
-        Stream.concat(
-                Stream.ofNullable(session.holding().transaction()),
-                session.holding().advisory().stream())
-            .findFirst()
-            .orElse(null);
+    TransactionId own = session.holding().transaction();
     return holder == null || own == null
         ? null
         : new KeyLock(
@@ -148,18 +140,14 @@ final class LockGraph {
         blockers.add(owner);
       }
     }
-    LockTarget target = AdvisoryKeys.target(queue.key());
-    String mode = mode(queue);
-    return target instanceof LockTarget.Advisory
-        ? new Blocked(target, mode, queue.sinceMillis(), blockers, queue, target, mode)
-        : new Blocked(
-            target,
-            mode,
-            queue.sinceMillis(),
-            blockers,
-            queue,
-            new LockTarget.OnTransaction(xid(queue.blockers().getLast())),
-            SHARE);
+    return new Blocked(
+        AdvisoryKeys.target(queue.key()),
+        mode(queue),
+        queue.sinceMillis(),
+        blockers,
+        queue,
+        new LockTarget.OnTransaction(xid(queue.blockers().getLast())),
+        SHARE);
   }
 
   private static String mode(KeyLock lock) {
@@ -216,13 +204,7 @@ final class LockGraph {
             lock(
                 new LockTarget.OnVirtualTransaction(virtualId(session)), EXCLUSIVE, session, null));
       }
-      List<LockRequest> held = session.queued().locks().held();
-      // An older node reports only table locks.
-      for (LockRequest each :
-          held.isEmpty()
-              ? Each.map(
-                  session.holding().tables(), it -> LockName.object(it.table()).in(it.mode()))
-              : held) {
+      for (LockRequest each : session.queued().locks().held()) {
         if (QueueBlocking.isShown(each)) {
           all.add(lock(QueueBlocking.target(each.name()), each.mode().text(), session, null));
         }
@@ -239,8 +221,7 @@ final class LockGraph {
       SessionReport owner = owners.get(lock.transaction());
       LockTarget target = AdvisoryKeys.target(lock.key());
       boolean isShown =
-          target instanceof LockTarget.Advisory
-              || (target instanceof LockTarget.OnRow row && row.tableId() != 0);
+          target instanceof LockTarget.OnRow row && row.tableId() != 0;
       if (lock.isHeld() && owner != null && isShown) {
         all.add(lock(target, mode(lock), owner, null));
       }
@@ -279,7 +260,7 @@ final class LockGraph {
       if (wait.queue() == null) {
         wait.blockers()
             .forEach(it ->
-                locking.put(it.pid(), TableBlocking.lockingStatement(it, session, wait.target())));
+                locking.put(it.pid(), QueueBlocking.lockingStatement(it, session)));
       }
       long since = wait.sinceMillis() * 1000;
       if (wait.blockers().isEmpty()) {

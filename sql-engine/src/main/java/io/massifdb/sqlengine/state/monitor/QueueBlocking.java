@@ -1,5 +1,7 @@
 package io.massifdb.sqlengine.state.monitor;
 
+import static java.util.Objects.requireNonNull;
+
 import io.massifdb.ddl.lock.LockName;
 import io.massifdb.ddl.lock.LockReport;
 import io.massifdb.ddl.lock.LockRequest;
@@ -10,12 +12,18 @@ import io.massifdb.systemcatalog.state.LockTarget;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Finds the sessions that block a session waiting in a lock queue.
 final class QueueBlocking {
   private QueueBlocking() {}
 
-  static Blocked of(SessionReport waiter, LockReport.Wait wait, List<SessionReport> all) {
+  /// Returns null if the session waits in no lock queue.
+  static @Nullable Blocked of(SessionReport waiter, List<SessionReport> all) {
+    LockReport.Wait wait = waiter.queued().locks().waiting();
+    if (wait == null) {
+      return null;
+    }
     LockRequest request = wait.request();
     List<SessionReport> others = Each.filter(all, it -> it.pid() != waiter.pid());
     List<SessionReport> blockers =
@@ -56,7 +64,8 @@ final class QueueBlocking {
 
   /// Returns the blocker's statement that took the conflicting lock, or that is ahead in the queue
   /// for it.
-  static String lockingStatement(SessionReport blocker, LockReport.Wait wait) {
+  static String lockingStatement(SessionReport blocker, SessionReport waiter) {
+    LockReport.Wait wait = requireNonNull(waiter.queued().locks().waiting());
     LockRequest request = wait.request();
     if (request.name().isAdvisory()) {
       return holds(blocker, request)

@@ -51,11 +51,11 @@ public final class TableWaitWatch {
     }
 
     private void lookAt(SessionReport own, List<SessionReport> all) {
-      Blocked blocked = wait.equals(own.waiting().tables()) ? TableBlocking.of(own, all) : null;
+      Blocked blocked = wait.equals(own.waiting().tables()) ? QueueBlocking.of(own, all) : null;
       if (blocked != null && !blocked.blockers().isEmpty()) {
         long table = blocked.target() instanceof LockTarget.OnRelation(long id) ? id : 0;
         SessionReport first = blocked.blockers().getFirst();
-        String statement = TableBlocking.lockingStatement(first, own, blocked.target());
+        String statement = QueueBlocking.lockingStatement(first, own);
         cause = new Cause(table, new Party(first.pid(), first.activity().user(), statement));
         unexplained.remove(pid, this);
       }

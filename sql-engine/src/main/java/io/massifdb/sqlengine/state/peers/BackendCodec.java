@@ -22,9 +22,6 @@ import org.jspecify.annotations.Nullable;
 /// - Request 2 cancels (process id, flag, secret key) and request 3 terminates (process id, longest
 ///   wait in ms). The reply is one byte: whether the session existed.
 /// - A question is 1, topic, content. The reply is -1 and content, or -2 for an unknown topic.
-///
-/// Questions reuse kind 1 because a node of format version 4 closes the connection on an unknown
-/// kind. Such a node replies as to request 1, beginning with a count.
 public final class BackendCodec {
   private static final int ACTIVITIES = 1;
   private static final int CANCEL = 2;
@@ -94,7 +91,7 @@ public final class BackendCodec {
     });
   }
 
-  /// Returns null if the node does not know the topic, or is too old to support questions.
+  /// Returns null if the node does not know the topic.
   static byte @Nullable [] decodeAnswer(byte[] bytes) {
     return ByteBuffer.wrap(bytes).getInt() == ANSWERED
         ? Arrays.copyOfRange(bytes, Integer.BYTES, bytes.length)

@@ -18,15 +18,8 @@ import io.massifdb.sqlfrontend.tree.Statement;
 final class ConcurrentChanges {
   private ConcurrentChanges() {}
 
-  /// @param fences whether older nodes may run, whose jobs know only indexes on plain columns
   static boolean isPossible(
-      Statement statement, CatalogSnapshot before, SchemaChange change, boolean fences) {
-    if (fences
-        && (statement instanceof Ddl.Reindex
-            || !ChangedTables.incompatible(before, change.catalog()).isEmpty()
-            || indexesExpressions(change))) {
-      return false;
-    }
+      Statement statement, CatalogSnapshot before, SchemaChange change) {
     return statement instanceof Ddl.Alter
         || (ColumnBackfill.tables(change).isEmpty()
             && !PartitionUpkeep.spansTree(before, change.catalog())
@@ -64,8 +57,8 @@ final class ConcurrentChanges {
             new SchemaChange.Notice(
                 "00000",
                 statement.tag() + " CONCURRENTLY blocks other users of the table here",
-                "It runs concurrently only outside of a transaction block, in a finalized cluster,"
-                    + " and not for expressions that the rows store."))
+                "It runs concurrently only outside of a transaction block, and not for expressions"
+                    + " that the rows store."))
         : change;
   }
 

@@ -128,7 +128,6 @@ public final class DdlCommit {
       catalogStore.publish(
           commit,
           ChangedTables.of(commit.before(), commit.after()),
-          committed.fences(),
           session.interruption()::check);
     }
   }
@@ -159,7 +158,7 @@ public final class DdlCommit {
       var _ = owner.lock(DetachSteps.definitions(tableId, catalog), lease, true);
       steps(EvaluationContext.NONE, 0)
           .inOwnTransaction(it -> PendingDetach.finalized(tableId, it))
-          .ifPresent(it -> catalogStore.publish(it, Set.of(tableId), List.of(), cancelled));
+          .ifPresent(it -> catalogStore.publish(it, Set.of(tableId), cancelled));
     } finally {
       owner.releaseTo(mark);
     }

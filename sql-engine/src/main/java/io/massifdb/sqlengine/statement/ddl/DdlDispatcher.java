@@ -7,7 +7,6 @@ import static io.massifdb.ddl.lock.LockMode.SHARE_ROW_EXCLUSIVE;
 import static io.massifdb.ddl.lock.LockMode.SHARE_UPDATE_EXCLUSIVE;
 import static io.massifdb.sqlengine.state.authorization.AccessRule.Unchecked.ITEM_BY_ITEM;
 
-import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.column.ColumnTypes;
@@ -40,7 +39,6 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.ignored.StorageParameter;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.seam.RandomSource;
 import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.pgwire.auth.Passwords;
@@ -71,19 +69,16 @@ public final class DdlDispatcher {
   private final SessionTransaction transaction;
   private final PlanExecutor executor;
   private final RangeAdministration ranges;
-  private final ClusterVersion version;
   private final RandomSource random;
 
   public DdlDispatcher(
       SessionTransaction transaction,
       PlanExecutor executor,
       RangeAdministration ranges,
-      ClusterVersion version,
       RandomSource random) {
     this.transaction = transaction;
     this.executor = executor;
     this.ranges = ranges;
-    this.version = version;
     this.random = random;
   }
 
@@ -160,7 +155,7 @@ public final class DdlDispatcher {
       // The privileges depend on what is installed.
       case Ddl.DefineExtension(var it) ->
           new DdlHandler(
-              ITEM_BY_ITEM, context -> Extensions.define(it, version::confirmActive, context));
+              ITEM_BY_ITEM, context -> Extensions.define(it, context));
       case Ddl.DefinePublication(var it) ->
           new DdlHandler(
                   role -> role.publications().check(it),
@@ -309,7 +304,6 @@ public final class DdlDispatcher {
   }
 
   private SchemaChange configureZone(Ddl.ConfigureZone zone, DdlContext context) {
-    version.require(FormatFeature.PLACEMENT, "CONFIGURE ZONE");
     return ZoneChanges.configure(zone, context, ranges::localities);
   }
 

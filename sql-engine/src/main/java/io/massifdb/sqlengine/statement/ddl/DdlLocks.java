@@ -96,8 +96,7 @@ final class DdlLocks {
     add(relation.id(), mode);
   }
 
-  /// @param fences whether older nodes may be running, which only a strong lock blocks
-  DdlLocks changing(SchemaChange change, boolean fences) {
+  DdlLocks changing(SchemaChange change) {
     CatalogSnapshot before = context.catalog();
     CatalogSnapshot after = change.catalog();
     for (DescriptorChange each : after.changesSince(before)) {
@@ -111,11 +110,8 @@ final class DdlLocks {
       others.add(ROLES.in(LockMode.EXCLUSIVE));
     }
     ColumnBackfill.tables(change).forEach(this::rewriting);
-    if (fences || !(onlyValidates(statement) || detachesConcurrently())) {
+    if (!(onlyValidates(statement) || detachesConcurrently())) {
       change.checks().forEach(it -> addTree(it.tableId(), LockMode.SHARE));
-    }
-    if (fences) {
-      ChangedTables.incompatible(before, after).forEach(id -> add(id, LockMode.SHARE));
     }
     return this;
   }

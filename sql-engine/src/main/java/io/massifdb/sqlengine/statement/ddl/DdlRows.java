@@ -9,7 +9,6 @@ import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.partition.TenantGroups;
 import io.massifdb.catalog.privilege.Rights;
-import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.index.IndexIds;
@@ -24,7 +23,6 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlengine.execution.InternalExecutor;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.portal.Arguments;
@@ -51,7 +49,6 @@ import java.util.stream.Stream;
 public final class DdlRows {
   private final CatalogStore catalogStore;
   private final StatementPlanner planner;
-  private final ClusterVersion version;
   private final SessionTransaction transaction;
   private final PlanExecutor executor;
   private final DdlContexts contexts;
@@ -62,7 +59,6 @@ public final class DdlRows {
   public DdlRows(
       CatalogStore catalogStore,
       StatementPlanner planner,
-      ClusterVersion version,
       SessionTransaction transaction,
       PlanExecutor executor,
       DdlContexts contexts,
@@ -70,7 +66,6 @@ public final class DdlRows {
     this.journal = journal;
     this.catalogStore = catalogStore;
     this.planner = planner;
-    this.version = version;
     this.transaction = transaction;
     this.executor = executor;
     this.contexts = contexts;
@@ -130,7 +125,6 @@ public final class DdlRows {
     // ADD PRIMARY KEY can fall back to an index, but ALTER PRIMARY KEY would then do nothing.
     if (moving.size() < candidates.size()
         && Each.any(alter.actions(), it -> it instanceof Ddl.AlterAction.AlterPrimaryKey)) {
-      version.require(FormatFeature.ORDERED_CHANGES, "ALTER PRIMARY KEY of a published table");
       throw new SqlException(
               SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
               "cannot convert a published table in this transaction")

@@ -4,7 +4,6 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
-import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
@@ -25,8 +24,6 @@ import io.massifdb.ddl.type.TableRowTypes;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.kvapi.FormatFeature;
-import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.execution.OwnerWork;
 import io.massifdb.sqlengine.execution.PlanExecutor;
@@ -67,8 +64,6 @@ public final class DdlRunner {
   private final SubscriptionStatements.OfSession subscriptions;
   private final StatementPlanner planner;
   private final RangeAdministration ranges;
-  private final ClusterVersion version;
-  private final ClusterSettings settings;
   private final ResultSink results;
   private final SessionTransaction transaction;
   private final Attempts attempts;
@@ -91,8 +86,6 @@ public final class DdlRunner {
       SubscriptionStatements.OfSession subscriptions,
       StatementPlanner planner,
       RangeAdministration ranges,
-      ClusterVersion version,
-      ClusterSettings settings,
       ResultSink results,
       SessionTransaction transaction,
       Attempts attempts,
@@ -109,8 +102,6 @@ public final class DdlRunner {
     this.subscriptions = subscriptions;
     this.planner = planner;
     this.ranges = ranges;
-    this.version = version;
-    this.settings = settings;
     this.results = results;
     this.transaction = transaction;
     this.attempts = attempts;
@@ -229,7 +220,7 @@ public final class DdlRunner {
     change =
         IndexIds.madeUnique(before, withConsequences(statement, change, context), context.newId());
     executor.triggers().requireIdle(statement.tag(), before, change.catalog());
-    locks(statement, false, context).changing(change, catalogStore.needsFences()).reading().take();
+    locks(statement, false, context).changing(change).reading().take();
     transaction.change(change.catalog(), List.of());
     rows.adapt(
         statement,
@@ -277,11 +268,10 @@ public final class DdlRunner {
     SchemaChange change =
         TableRowTypes.followChanges(
             CollationRefresh.withVersionsRecorded(computed, before),
-            settings.isActive(FormatFeature.TABLE_ROW_TYPES),
             context);
     change = ReplicatedTables.followChanges(change, statement, before);
-    change = DeclarationUpkeep.storable(DeclarationUpkeep.withoutOrphans(change, before), context);
-    ReplicationDdl.check(before, change.catalog(), planner, version);
+    change = DeclarationUpkeep.withoutOrphans(change, before);
+    ReplicationDdl.check(before, change.catalog(), planner);
     largeObjects.follow(statement, context, change.catalog());
     change = backups.followRoles(statement, context, change, transaction);
     subscriptions.follow(statement, context, change.catalog());
@@ -307,14 +297,11 @@ public final class DdlRunner {
   private void apply(
       Ddl statement, SchemaChange computed, DdlContext context, boolean alone, String sql) {
     CatalogSnapshot before = context.catalog();
-    boolean fences = catalogStore.needsFences();
     boolean asked = handler(statement).concurrently;
     boolean concurrent =
         alone
             && asked
-            && ConcurrentChanges.isPossible(statement, before, computed, fences)
-            && (!(statement instanceof Ddl.Alter)
-                || settings.isActive(FormatFeature.PENDING_DETACH));
+            && ConcurrentChanges.isPossible(statement, before, computed);
     SchemaChange change =
         ConcurrentChanges.adapted(statement, asked, concurrent, computed, context);
     List<TableDescriptor> moving = rows.moving(statement, change, before);
@@ -331,7 +318,7 @@ public final class DdlRunner {
     }
     locks(statement, concurrent, context)
         .named()
-        .changing(change, fences)
+        .changing(change)
         .emptying(moving)
         .forJobs(inJob ? change.newIndexes() : List.of())
         .reading()

@@ -9,8 +9,6 @@ import io.massifdb.ddl.store.LargeObjectEntry;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.kvapi.FormatFeature;
-import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.sqlengine.state.history.History;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.largeobject.StoredLargeObjects;
@@ -26,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Applies role DDL to large objects, which are stored outside the catalog.
 public record LargeObjectOwners(
-    History history, ClusterSettings settings, SessionTransaction transaction) {
+    History history,   SessionTransaction transaction) {
   /// @param context the state before the statement
   public void follow(Statement statement, DdlContext context, CatalogSnapshot after) {
     if (statement instanceof Ddl.Owned owned) {
@@ -96,7 +94,7 @@ public record LargeObjectOwners(
 
   private LargeObjectEntry owned(LargeObjectEntry entry, String role, CatalogSnapshot catalog) {
     return LargeObjectEntry.of(
-        entry.length(), role, catalog, settings.isActive(FormatFeature.OWNERS_BY_ID));
+        entry.length(), role, catalog);
   }
 
   /// A transaction without writes reads through a separate snapshot, so that writes to other roles'

@@ -128,7 +128,7 @@ public final class TemporaryTables {
             transaction.locks().owner(),
             0)
         .inOwnTransaction(this::without)
-        .ifPresent(commit -> catalogStore.publish(commit, Set.of(), List.of(), () -> {}));
+        .ifPresent(commit -> catalogStore.publish(commit, Set.of(), () -> {}));
   }
 
   private Optional<SchemaDescriptor> schema(CatalogSnapshot catalog) {

@@ -3,13 +3,11 @@ package io.massifdb.sqlengine.statement.job;
 import io.massifdb.cluster.job.ArchiveErrors;
 import io.massifdb.cluster.job.Job;
 import io.massifdb.cluster.job.Jobs;
-import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.archive.ArchiveException;
 import io.massifdb.pgwire.ResultSink;
 import io.massifdb.pgwire.ResultSink.Column;
@@ -32,7 +30,6 @@ public final class JobCommands {
 
   private final Jobs nodeJobs;
   private final BackupStatements backups;
-  private final ClusterVersion version;
   private final ResultSink results;
   private final SessionTransaction transaction;
   private final PlanExecutor executor;
@@ -42,7 +39,6 @@ public final class JobCommands {
       SessionContext session,
       Jobs nodeJobs,
       BackupStatements backups,
-      ClusterVersion version,
       ResultSink results,
       SessionTransaction transaction,
       PlanExecutor executor,
@@ -51,7 +47,6 @@ public final class JobCommands {
 
     this.nodeJobs = nodeJobs;
     this.backups = backups;
-    this.version = version;
     this.results = results;
     this.transaction = transaction;
     this.executor = executor;
@@ -65,14 +60,12 @@ public final class JobCommands {
   public void run(
       JobStatement statement, ParsedStatement parsed, Arguments bound, boolean describeRows) {
     bound.requireFor(parsed);
-    version.require(FormatFeature.BACKUPS, statement.command());
     transaction.ensure();
     if (!statement.isShow()) {
       requireNoTransaction(statement.command());
     }
     if (statement instanceof JobStatement.Restore restore && restore.uri() == null) {
       requireWritable("RESTORE");
-      version.require(FormatFeature.HISTORY_RESTORES, "RESTORE without FROM");
     }
     EvaluationContext evaluation = executor.evaluation(List.of());
     JobArguments arguments = new JobArguments(bound, evaluation);
@@ -110,7 +103,6 @@ public final class JobCommands {
     transaction.ensure();
     requireWritable(create.tag());
     requireNoTransaction(create.tag());
-    version.require(FormatFeature.HISTORY_RESTORES, "CREATE DATABASE with a TEMPLATE");
     EvaluationContext evaluation = executor.evaluation(List.of());
     JobRows rows = new JobRows(results, List.of(), bound.formats(), evaluation, false);
     backups.cloneDatabase(create, session, new JobArguments(bound, evaluation), rows, ending);

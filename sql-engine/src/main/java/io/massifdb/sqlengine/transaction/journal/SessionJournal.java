@@ -16,9 +16,7 @@ import io.massifdb.execution.journal.JournalStep;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.StorageId;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;
-import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +35,6 @@ import org.jspecify.annotations.Nullable;
 /// empty entry wherever those versions hold more than the changes that were recorded.
 public final class SessionJournal implements Journal {
   private final SessionTransaction transaction;
-  private final ClusterSettings settings;
   private final Map<Long, Use> used = new TreeMap<>();
   private final Set<Long> paused = new TreeSet<>();
   private int steps;
@@ -49,9 +46,7 @@ public final class SessionJournal implements Journal {
     /// The table was not published, so changes count once the transaction's own DDL publishes it.
     /// If another transaction publishes it, nothing is recorded: a subscriber may have copied the
     /// table without the earlier changes, and needs them too.
-    FROM_OWN_DDL,
-    /// The cluster's format has no journals.
-    NONE
+    FROM_OWN_DDL
   }
 
   /// What the transaction has done with one table.
@@ -74,9 +69,8 @@ public final class SessionJournal implements Journal {
     }
   }
 
-  public SessionJournal(SessionTransaction transaction, ClusterSettings settings) {
+  public SessionJournal(SessionTransaction transaction) {
     this.transaction = transaction;
-    this.settings = settings;
     transaction.beforeDdlCommit(this::complete);
     transaction.onEnd(_ -> {
       if (!used.isEmpty()) {
@@ -126,7 +120,6 @@ public final class SessionJournal implements Journal {
     return switch (use(tableId).coverage) {
       case ALL -> false;
       case FROM_OWN_DDL -> isPublished(tableId, committed());
-      case NONE -> isPublished(tableId, transaction.catalog());
     };
   }
 
@@ -153,7 +146,6 @@ public final class SessionJournal implements Journal {
           transaction.schema().catalogBefore() != null
               && isPublished(tableId, transaction.catalog())
               && !isPublished(tableId, committed());
-      case NONE -> false;
     };
   }
 
@@ -162,9 +154,6 @@ public final class SessionJournal implements Journal {
   }
 
   private Coverage coverage(long tableId) {
-    if (!settings.isActive(FormatFeature.ORDERED_CHANGES)) {
-      return Coverage.NONE;
-    }
     CatalogSnapshot committed = transaction.schema().catalogBefore();
     return isPublished(tableId, transaction.catalog())
             || (committed != null && isPublished(tableId, committed))

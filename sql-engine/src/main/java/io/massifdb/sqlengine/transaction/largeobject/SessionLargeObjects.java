@@ -7,11 +7,9 @@ import io.massifdb.ddl.store.LargeObjectKeys;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.LargeObjects;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.WaitPolicy;
-import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.sqlengine.state.authorization.Authorizer;
 import io.massifdb.sqlengine.state.history.History;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
@@ -37,7 +35,6 @@ public final class SessionLargeObjects implements LargeObjects {
   private final long databaseId;
   private final CatalogStore catalog;
   private final History history;
-  private final ClusterSettings settings;
   private final Map<Long, Descriptor> descriptors = new TreeMap<>();
 
   /// The transaction that opened the descriptors.
@@ -59,14 +56,12 @@ public final class SessionLargeObjects implements LargeObjects {
       SessionUser user,
       long databaseId,
       CatalogStore catalog,
-      History history,
-      ClusterSettings settings) {
+      History history) {
     this.current = current;
     this.user = user;
     this.databaseId = databaseId;
     this.catalog = catalog;
     this.history = history;
-    this.settings = settings;
   }
 
   @Override
@@ -249,7 +244,7 @@ public final class SessionLargeObjects implements LargeObjects {
 
   private LargeObjectEntry owned(long length, String owner) {
     return LargeObjectEntry.of(
-        length, owner, current.catalog(), settings.isActive(FormatFeature.OWNERS_BY_ID));
+        length, owner, current.catalog());
   }
 
   /// Returns all large objects of the database in oid order.
@@ -303,7 +298,7 @@ public final class SessionLargeObjects implements LargeObjects {
   /// object.
   private void requireOwnerThenAndNow(long oid, LargeObjectEntry then, Rights rights) {
     LargeObjectEntry byId =
-        LargeObjectEntry.of(0, then.owner(current.catalog()), current.catalog(), true);
+        LargeObjectEntry.of(0, then.owner(current.catalog()), current.catalog());
     Authorizer.checkLargeObject(rights, oid, byId.owner(rights.catalog()));
     history
         .lastWrite(LargeObjectKeys.entry(databaseId, oid), current.open().readTimestamp())

@@ -37,12 +37,8 @@ class BackendCodecTest {
     assertThat(BackendCodec.decodeActivities(BackendCodec.encode(sessions))).isEqualTo(sessions);
   }
 
-  /// A node of format version 4 reads the first byte of a request, and answers with its sessions.
   @Test
-  void anOlderNodeTakesAQuestionForTheRequestOfItsSessions() {
-    byte[] question = BackendCodec.encode(new BackendRequest.Question("topic", new byte[] {7}));
-    assertThat(question).startsWith(BackendCodec.encode(new BackendRequest.Activities()));
-    assertThat(BackendCodec.decodeAnswer(BackendCodec.encode(List.<SessionActivity>of()))).isNull();
+  void anAnswerSaysWhetherTheNodeKnowsTheTopic() {
     assertThat(BackendCodec.decodeAnswer(BackendCodec.encodeAnswer(null))).isNull();
     assertThat(BackendCodec.decodeAnswer(BackendCodec.encodeAnswer(new byte[] {7})))
         .containsExactly(7);

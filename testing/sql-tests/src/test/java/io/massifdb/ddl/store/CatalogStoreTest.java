@@ -6,31 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.cluster.meta.MetaEntries;
-import io.massifdb.cluster.version.ClusterVersion;
-import io.massifdb.cluster.version.VersionRange;
 import io.massifdb.ddl.lease.CatalogLeaseRegistry;
-import io.massifdb.expression.SqlException;
-import io.massifdb.kvapi.Evictions;
 import io.massifdb.kvapi.Keys;
-import io.massifdb.kvapi.NodeId;
-import io.massifdb.kvapi.Timestamp;
 import io.massifdb.server.embedded.EmbeddedCluster;
-import io.massifdb.server.seam.VirtualThreadScheduler;
 import io.massifdb.sqlengine.session.services.SqlServices;
-import io.massifdb.testkit.InMemoryEntries;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
-import io.massifdb.txnlayer.oracle.EvictionService;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -188,61 +175,5 @@ class CatalogStoreTest {
           .hasMessageContaining("superuser");
       run(second, "ALTER ROLE massif LOGIN");
     }
-  }
-
-  @Test
-  void nothingIsWrittenWhileANodeOfAnOlderFormatMayRun() {
-    ClusterVersion old =
-        new ClusterVersion(
-            new NodeId(9),
-            new VersionRange(2, 2),
-            new MetaEntries(new InMemoryEntries()),
-            new ClusterVersion.Members() {
-              @Override
-              public List<NodeId> all() {
-                return List.of(new NodeId(9));
-              }
-
-              @Override
-              public boolean hasLeft(NodeId node) {
-                return false;
-              }
-            },
-            _ -> {});
-    CatalogStore mixed =
-        new CatalogStore(
-            new NodeId(9),
-            services.transactions(),
-            new EvictionService() {
-              @Override
-              public Evictions evictions() {
-                return Evictions.NONE;
-              }
-
-              @Override
-              public boolean evict(NodeId gateway, Timestamp expiry, Duration budget) {
-                return false;
-              }
-
-              @Override
-              public boolean isInContact() {
-                return true;
-              }
-            },
-            new InMemoryEntries(),
-            Duration.ofSeconds(10),
-            services.clock(),
-            new VirtualThreadScheduler(),
-            (_, _, _) -> new CompletableFuture<>(),
-            _ -> Set.of(),
-            () -> old);
-    Transaction writer = services.transactions().begin(IsolationLevel.SERIALIZABLE, false);
-    assertThatThrownBy(() -> mixed.draft(CatalogSnapshot.empty()))
-        .isInstanceOf(SqlException.class)
-        .hasMessageContaining("format version 3");
-    assertThatThrownBy(() -> mixed.write(writer, catalog -> catalog.withoutRole(10)))
-        .isInstanceOf(SqlException.class);
-    assertThat(writer.hasWrites()).isFalse();
-    writer.rollback();
   }
 }

@@ -577,7 +577,7 @@ class RestoreTest {
     Holds holds = node(0).services().history().holds();
     holds.all().forEach(hold -> holds.release(hold.name(), hold.owner()));
     for (Key table : tables) {
-      while (dropped().contains(DroppedKeys.of(table.bytes(), _ -> true))) {
+      while (dropped().contains(DroppedKeys.of(table.bytes()))) {
         node(0).droppedData().hurry();
         Thread.sleep(500);
       }

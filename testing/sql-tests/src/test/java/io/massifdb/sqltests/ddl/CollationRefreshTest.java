@@ -379,7 +379,7 @@ class CollationRefreshTest {
     Transaction writer = node.transactions().begin(IsolationLevel.SERIALIZABLE, false);
     CatalogCommit commit = node.catalog().write(writer, this::aged).orElseThrow();
     writer.commit();
-    node.catalog().publish(commit, Set.of(), List.of(), () -> {});
+    node.catalog().publish(commit, Set.of(), () -> {});
   }
 
   private CatalogSnapshot aged(CatalogSnapshot catalog) {

@@ -144,7 +144,7 @@ public final class IndexJobs implements JobRunner, AutoCloseable {
   private boolean isUnattended(long tableId) {
     LockOwner locks = catalogStore.locks().ownerFor(this::requireOpen);
     try {
-      return catalogStore.isWritable() && lock(tableId, locks, false);
+      return lock(tableId, locks, false);
     } finally {
       locks.releaseTo(0);
     }

@@ -136,12 +136,12 @@ public final class IndexSteps {
             })
         .ifPresent(it ->
             catalog.publish(
-                it, new TreeSet<>(Each.map(indexes, Job.Target::tableId)), List.of(), cancelled));
+                it, new TreeSet<>(Each.map(indexes, Job.Target::tableId)), cancelled));
   }
 
   // ---- creating
 
-  /// If an older node drops the index meanwhile, it counts as created and then dropped.
+  /// If the index is dropped meanwhile, it counts as created and then dropped.
   private String create(JobRun run, Backfill backfill) {
     Job.Target target = run.job().target();
     long table = target.tableId();
@@ -186,7 +186,7 @@ public final class IndexSteps {
             locks.lock(List.of(LockName.definition(tableId).in(LockMode.EXCLUSIVE)), lease, true);
       }
       inOwnTransaction(alongside, before -> stepped(before, target, it -> it.state() == from, step))
-          .ifPresent(it -> catalog.publish(it, Set.of(tableId), List.of(), cancelled));
+          .ifPresent(it -> catalog.publish(it, Set.of(tableId), cancelled));
     } finally {
       locks.releaseTo(mark);
     }
@@ -310,9 +310,6 @@ public final class IndexSteps {
   /// chunk.
   private Progress chunk(Transaction own, Job.Target target, KeySpan from) {
     try (CatalogLease lease = catalog.acquire()) {
-      if (catalog.needsFences()) {
-        catalog.touch(lease, Set.of(target.tableId()), cancelled);
-      }
       own.limitTo(lease::expiry);
       TableDescriptor table = lease.snapshot().table(target.tableId()).orElse(null);
       IndexDescriptor index = table == null ? null : table.findIndex(target.indexId()).orElse(null);
