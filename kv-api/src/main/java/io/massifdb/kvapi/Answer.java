@@ -105,7 +105,7 @@ public sealed interface Answer {
   /// nothing, because earlier answers filled the page.
   record Partial(Key resume) implements Answer {}
 
-  /// Answers MeasureSpan. A node of an older release reports the counts as -1.
+  /// Answers MeasureSpan.
   ///
   /// @param bytes the uncompressed size of all versions and intents
   /// @param deadVersions superseded versions and deletions

@@ -1,6 +1,5 @@
 package io.massifdb.rangestore;
 
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.GroupKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
@@ -50,7 +49,6 @@ final class CrossedBoundaries {
   @Nullable KeySpan spanToJoin(Neighbours pair) throws InterruptedException {
     if (!settings.isLoaded()
         || GroupKeys.isEdge(pair.boundary())
-        || !settings.isActive(FormatFeature.LARGE_RANGES)
         || !pair.right().isLeaseholder()
         || pair.statistics().isEstimate()) {
       return null;

@@ -1,13 +1,9 @@
 package io.massifdb.rangestore;
 
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.RangeStatistics;
 import io.massifdb.kvapi.settings.ClusterSettings;
 
 /// The sizes at which ranges are split and merged now.
-///
-/// While nodes of an older format may hold leases, their limits apply. They would slow the writers
-/// of a larger range down, and split again what was merged.
 final class SizeLimits {
   /// A merged range must grow by this factor before it is split again.
   private static final int MERGED_PART = 4;
@@ -15,18 +11,15 @@ final class SizeLimits {
   /// With its old versions, a range may take this many times the default size.
   private static final int TIMES_WITH_HISTORY = 4;
 
-  private static final long OLDER_SPLIT_BYTES = 64L << 20;
-  private static final long OLDER_MERGE_BYTES = 256L << 10;
+  /// The most that is merged until the settings are loaded, because the cluster's split size may be
+  /// far below this node's.
+  private static final long CAUTIOUS_MERGE_BYTES = 256L << 10;
 
   private SizeLimits() {}
 
   /// A range above this size is split.
   static long splitBytes(ClusterSettings settings) {
-    boolean asOlderNodes =
-        !settings.isActive(FormatFeature.LARGE_RANGES)
-            && settings.isLoaded()
-            && settings.source(StoreSettings.SPLIT_SIZE) == ClusterSettings.Source.DEFAULT;
-    return asOlderNodes ? OLDER_SPLIT_BYTES : settings.get(StoreSettings.SPLIT_SIZE);
+    return settings.get(StoreSettings.SPLIT_SIZE);
   }
 
   /// Returns the size to compare with [#splitBytes]. Old versions are discounted, because busy
@@ -34,8 +27,7 @@ final class SizeLimits {
   /// set the limit, everything counts.
   static long sizeOf(RangeStatistics range, ClusterSettings settings) {
     boolean countsEverything =
-        settings.source(StoreSettings.SPLIT_SIZE) != ClusterSettings.Source.DEFAULT
-            || (settings.isLoaded() && !settings.isActive(FormatFeature.LARGE_RANGES));
+        settings.source(StoreSettings.SPLIT_SIZE) != ClusterSettings.Source.DEFAULT;
     return countsEverything
         ? range.totalBytes()
         : Math.max(
@@ -51,9 +43,6 @@ final class SizeLimits {
   /// Neighbours are merged if their combined size is at most this.
   static long mergeBytes(ClusterSettings settings) {
     long part = splitBytes(settings) / MERGED_PART;
-    // Until the settings are loaded, the cluster's split size may be far below this node's.
-    return settings.isLoaded() && settings.isActive(FormatFeature.LARGE_RANGES)
-        ? part
-        : Math.min(part, OLDER_MERGE_BYTES);
+    return settings.isLoaded() ? part : Math.min(part, CAUTIOUS_MERGE_BYTES);
   }
 }

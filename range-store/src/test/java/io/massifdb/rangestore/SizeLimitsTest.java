@@ -2,7 +2,6 @@ package io.massifdb.rangestore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.RangeStatistics;
 import io.massifdb.kvapi.settings.ClusterSettings;
 import java.util.List;
@@ -18,7 +17,6 @@ class SizeLimitsTest {
 
   @Test
   void mergesFollowTheSplitSizeOnceItIsKnown() {
-    settings.followVersion(FormatFeature.LARGE_RANGES::version);
     assertThat(limitsInKib()).containsExactly(512L << 10, 256L);
     settings.load(Map.of());
     assertThat(limitsInKib()).containsExactly(512L << 10, 128L << 10);
@@ -27,29 +25,15 @@ class SizeLimitsTest {
   }
 
   @Test
-  void besideOlderNodesTheirLimitsHold() {
-    settings.followVersion(() -> FormatFeature.LARGE_RANGES.version() - 1);
-    settings.load(Map.of());
-    assertThat(limitsInKib()).containsExactly(64L << 10, 256L);
-    settings.load(Map.of("range.split_size", "1GiB"));
-    assertThat(limitsInKib()).containsExactly(1L << 20, 256L);
-  }
-
-  @Test
   void oldVersionsGetMoreRoomByDefaultOnly() {
     RangeStatistics live = RangeStatistics.ofNewKeys(1, 100);
     RangeStatistics updated = live.plus(RangeStatistics.ofDeadVersions(2, 200));
-    settings.followVersion(FormatFeature.LARGE_RANGES::version);
     settings.load(Map.of());
     assertThat(SizeLimits.sizeOf(updated, settings)).isEqualTo(100);
     assertThat(SizeLimits.sizeOf(live.plus(RangeStatistics.ofDeadVersions(7, 700)), settings))
         .isEqualTo(200);
 
     settings.load(Map.of("range.split_size", "512MiB"));
-    assertThat(SizeLimits.sizeOf(updated, settings)).isEqualTo(300);
-
-    settings.load(Map.of());
-    settings.followVersion(() -> FormatFeature.LARGE_RANGES.version() - 1);
     assertThat(SizeLimits.sizeOf(updated, settings)).isEqualTo(300);
   }
 }

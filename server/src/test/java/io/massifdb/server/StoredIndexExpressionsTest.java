@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.kvapi.FormatFeature;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -35,7 +34,7 @@ class StoredIndexExpressionsTest {
       useAll(sql);
 
       sql.execute(
-          "SET CLUSTER SETTING version = '" + FormatFeature.COMPUTED_INDEX_KEYS.version() + "'");
+          "SET CLUSTER SETTING version = '7'");
       useAll(sql);
       // The predicate stays stored, and the shared expression becomes virtual.
       sql.execute("CREATE INDEX ON small ((body::int)) WHERE id < 0");

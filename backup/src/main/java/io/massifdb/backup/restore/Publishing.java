@@ -20,7 +20,6 @@ import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.codec.StorageId;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeyValue;
@@ -127,7 +126,7 @@ final class Publishing {
 
   private RestoredPublications publications() {
     return new RestoredPublications(
-        selection, ids, services.settings().isActive(FormatFeature.ORDERED_CHANGES));
+        selection, ids);
   }
 
   /// Returns the restored databases that already exist. Sessions can see their large objects, so

@@ -206,9 +206,7 @@ public final class RestoreCommand {
     Selection selection =
         Selection.of(
             source,
-            mayRenameAndBind()
-                ? LiveObjects.offeredTo(request, source, target, sameCluster)
-                : request);
+            LiveObjects.offeredTo(request, source, target, sameCluster));
     new Coverage(chain).require(selection.owners(), source);
     if (detached && selection.refersToLiveTables()) {
       throw new SqlException(
@@ -307,11 +305,6 @@ public final class RestoreCommand {
     }
   }
 
-  /// An older node that took the job over would do neither.
-  private boolean mayRenameAndBind() {
-    return attended.transaction().context().values().isActive(FormatFeature.HISTORY_RESTORES);
-  }
-
   private @Nullable String table(BackupScope targets) {
     String renamed = newName(NEW_TABLE_NAME);
     if (renamed == null) {
@@ -319,11 +312,6 @@ public final class RestoreCommand {
     }
     if (targets.kind() != BackupScope.Kind.TABLES || targets.ids().size() > 1) {
       throw invalidParameter(NEW_TABLE_NAME + " is for RESTORE TABLE with one table");
-    }
-    if (!mayRenameAndBind()) {
-      throw new SqlException(
-          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-          NEW_TABLE_NAME + " needs format version 13, which is not active in the cluster yet");
     }
     return renamed;
   }

@@ -24,9 +24,7 @@ import java.util.stream.Stream;
 /// was dropped, so its restored rows are sent after a truncation. The protocol cannot truncate a
 /// partition that is sent under the name of an ancestor, so subscribers keep the rows that they
 /// have of it, unless they were told to empty the ancestor.
-///
-/// @param journals whether the cluster's format has the journal that carries the truncation
-record RestoredPublications(Selection selection, IdMap ids, boolean journals) {
+record RestoredPublications(Selection selection, IdMap ids) {
   /// Puts dropped tables back into the publications that listed them, and adds a remark wherever a
   /// subscriber will not end with the restored rows.
   Restoration applyTo(Restoration restoration) {
@@ -63,8 +61,7 @@ record RestoredPublications(Selection selection, IdMap ids, boolean journals) {
       return catalog;
     }
     // Another publication of the same name may have other readers.
-    if (!journals
-        || present.id() != membership.publicationId()
+    if (present.id() != membership.publicationId()
         || selection.request().table() != null
         || catalog.table(old.id()).isPresent()) {
       remarks.add(
@@ -85,8 +82,8 @@ record RestoredPublications(Selection selection, IdMap ids, boolean journals) {
     return catalog.with(table.withProperties(table.properties().withReplication(replication)));
   }
 
-  private boolean truncates(PublishedTable published) {
-    return journals && published.publication().actions().contains(Publication.Action.TRUNCATE);
+  private static boolean truncates(PublishedTable published) {
+    return published.publication().actions().contains(Publication.Action.TRUNCATE);
   }
 
   private static String noTruncation(PublishedTable published) {

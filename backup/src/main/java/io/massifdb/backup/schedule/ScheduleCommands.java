@@ -80,7 +80,7 @@ public final class ScheduleCommands {
             now,
             request.description(),
             new Schedule.Task(
-                ScheduleTargets.stored(request.scope(), services),
+                request.scope(),
                 request.uri(),
                 request.passphrase(),
                 request.revisions()),

@@ -1,27 +1,18 @@
 package io.massifdb.backup.schedule;
 
-import io.massifdb.backup.export.BackupServices;
 import io.massifdb.backup.manifest.BackupScope;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.JobStatement;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Computes the objects that a schedule stores, and those that each of its runs backs up.
+/// Computes the objects that each run of a schedule backs up.
 final class ScheduleTargets {
   private ScheduleTargets() {}
-
-  /// A node of format 6 backs up only the stored ids, so it needs the partitions among them.
-  static BackupScope stored(BackupScope named, BackupServices services) {
-    return services.settings().isActive(FormatFeature.SCHEDULES_FOLLOW_PARTITIONS)
-        ? named
-        : named.withPartitions(services.catalog().latest().relations());
-  }
 
   /// @throws SqlException 42704 if an object that the user named is gone. Backups without it would
   ///   succeed, and retention would delete those that have its data.

@@ -2,7 +2,6 @@ package io.massifdb.backup.schedule;
 
 import io.massifdb.backup.export.BackupServices;
 import io.massifdb.cluster.job.JobErrors;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.port.LeaseView;
 import io.massifdb.kvapi.seam.Scheduler;
@@ -62,8 +61,7 @@ public final class Schedules implements AutoCloseable {
   }
 
   private void roundIfLeader() {
-    if (services.settings().isActive(FormatFeature.BACKUP_SCHEDULES)
-        && lease.leaseTerm(RangeId.SYSTEM).isPresent()) {
+    if (lease.leaseTerm(RangeId.SYSTEM).isPresent()) {
       round();
     }
   }

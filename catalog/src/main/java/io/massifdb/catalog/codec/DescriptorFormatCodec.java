@@ -1,12 +1,9 @@
 package io.massifdb.catalog.codec;
 
-import static java.util.Objects.requireNonNull;
-
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Message;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.proto.CatalogProto;
-import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.kvapi.FormatFeature;
 import java.util.List;
@@ -26,9 +23,6 @@ public final class DescriptorFormatCodec {
     return switch (value) {
       case CatalogProto.Type.BuiltIn type ->
           FormatFeature.later(TypeKind.valueOf(type.getKind()).feature(), ofFields(type));
-      case CatalogProto.Database.Extension it ->
-          FormatFeature.later(
-              requireNonNull(Extension.named(it.getName())).feature(), ofFields(it));
       case Message message -> ofFields(message);
       case List<?> values ->
           values.stream()
@@ -45,26 +39,12 @@ public final class DescriptorFormatCodec {
         .reduce(FormatFeature.BASE, FormatFeature::later);
   }
 
-  /// Each format version numbers its fields and enum constants in a block of its own.
+  /// Each format version numbers its fields and enum constants in a block of its own. The previous
+  /// release knows all below 6000.
   private static FormatFeature ofNumber(int number) {
-    if (number >= 6000) {
-      return FormatFeature.TENANT_GROUPS;
+    if (number == CatalogProto.Table.LOCAL_READS_FIELD_NUMBER) {
+      return FormatFeature.LOCAL_READS;
     }
-    if (number >= 5000) {
-      return FormatFeature.COLLATION_VERSIONS;
-    }
-    if (number >= 4000) {
-      return FormatFeature.DESCRIPTOR_FIELDS_FROM_4000;
-    }
-    if (number >= 3000) {
-      return FormatFeature.PENDING_DETACH;
-    }
-    if (number >= 2000) {
-      return FormatFeature.DESCRIPTOR_FIELDS_FROM_2000;
-    }
-    if (number >= 1000) {
-      return FormatFeature.DESCRIPTOR_FIELDS_FROM_1000;
-    }
-    return number >= 140 ? FormatFeature.APPLICATION_OBJECTS : FormatFeature.BASE;
+    return number >= 6000 ? FormatFeature.TENANT_GROUPS : FormatFeature.BASE;
   }
 }

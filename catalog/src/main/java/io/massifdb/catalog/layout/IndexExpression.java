@@ -8,8 +8,8 @@ import io.massifdb.expression.tree.Expression;
 /// @param value over the table row
 /// @param inOldRows whether rows that are read bring the value along, as those of an index from
 ///   before format 7 do
-/// @param forAllRows whether an older node may read the stored value of a row outside the index's
-///   predicate
+/// @param forAllRows whether the value is also stored for rows outside the index's predicate, as
+///   when a rewrite fills the column while the indexes are hidden
 /// @param repeatable whether a row is sure to give the same value again. A routine, for one, can be
 ///   replaced
 /// @param changed whether it is a predicate whose routines have changed since an index was built

@@ -2,7 +2,6 @@ package io.massifdb.changefeed.decode;
 
 import io.massifdb.changefeed.feed.FeedServices;
 import io.massifdb.changefeed.slot.Slots;
-import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.sqlengine.state.history.History;
 import io.massifdb.sqlengine.state.plancache.StatementPlanner;
@@ -15,5 +14,4 @@ public record StreamServices(
     History history,
     FeedServices feeds,
     Slots slots,
-    StatementPlanner planner,
-    ClusterVersion version) {}
+    StatementPlanner planner) {}

@@ -11,7 +11,6 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.value.Lsns;
 import io.massifdb.expression.value.RecordValue;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.pgwire.MessageWriter;
@@ -234,7 +233,6 @@ public final class SessionReplication implements ChangeStreams.Replication {
   private void authorize() {
     Authorizer.checkReplication(
         session.user().rights(), session.user().current(), "use replication slots");
-    services.version().require(FormatFeature.CHANGE_STREAMS, "a replication slot");
   }
 
   private SlotLease acquire(String slot, boolean wait) {

@@ -19,7 +19,6 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.value.Lsns;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.statement.subscription.SubscriptionStatements;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
@@ -91,19 +90,12 @@ final class SessionSubscriptions implements SubscriptionStatements.OfSession {
     }
   }
 
-  private boolean isAvailable() {
-    return services.version().isActive(FormatFeature.SUBSCRIPTIONS);
-  }
-
   private SubscriptionStore store() {
     return new SubscriptionStore(transaction.open());
   }
 
   @Override
   public List<SubscriptionStatus> shown() {
-    if (!isAvailable()) {
-      return List.of();
-    }
     long now = services.nowMicros();
     CatalogSnapshot catalog = services.catalog().latest();
     return hasChanges
@@ -113,7 +105,6 @@ final class SessionSubscriptions implements SubscriptionStatements.OfSession {
 
   @Override
   public void run(SubscriptionChange change, @Nullable String newOwner, DdlContext context) {
-    services.version().require(FormatFeature.SUBSCRIPTIONS, change.tag());
     if (transaction.isReadOnly()) {
       throw new SqlException(
           SqlState.READ_ONLY_SQL_TRANSACTION,
@@ -341,7 +332,7 @@ final class SessionSubscriptions implements SubscriptionStatements.OfSession {
 
   @Override
   public void reassign(List<String> roles, String newOwner, DdlContext context) {
-    for (Subscription seen : isAvailable() ? store().all() : List.<Subscription>of()) {
+    for (Subscription seen : store().all()) {
       if (seen.databaseId() == session.databaseId()
           && roles.contains(seen.owner().name(context.catalog()))) {
         if (!context.rights().isUnrestricted()) {
@@ -359,9 +350,6 @@ final class SessionSubscriptions implements SubscriptionStatements.OfSession {
 
   @Override
   public void requireKept(CatalogSnapshot before, CatalogSnapshot after) {
-    if (!isAvailable()) {
-      return;
-    }
     for (DescriptorChange change : after.changesSince(before)) {
       if (change.after() == null && change.before() instanceof DatabaseDescriptor database) {
         int count = Each.filter(store().all(), it -> it.databaseId() == database.id()).size();

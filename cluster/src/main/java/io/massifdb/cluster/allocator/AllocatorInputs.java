@@ -1,12 +1,10 @@
 package io.massifdb.cluster.allocator;
 
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.placement.SpanPlacements;
 import io.massifdb.kvapi.settings.ClusterSettings;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,5 +20,4 @@ public record AllocatorInputs(
     ClusterSettings settings,
     IntSupplier hosts,
     int processors,
-    Function<Key, @Nullable String> unitOf,
-    Predicate<FormatFeature> isActive) {}
+    Function<Key, @Nullable String> unitOf) {}

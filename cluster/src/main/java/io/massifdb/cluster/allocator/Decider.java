@@ -2,7 +2,6 @@ package io.massifdb.cluster.allocator;
 
 import io.massifdb.cluster.allocator.ClusterView.Range;
 import io.massifdb.cluster.membership.ClusterReply.StatusReport;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.placement.SpanPlacements;
@@ -63,7 +62,7 @@ final class Decider {
                 view, survey::memory, report.nodes(), demand.elsewherePerSecond(), nowNanos)
             : GroupView.NONE;
     Map<String, UnitLoad> units =
-        inputs.isActive().test(FormatFeature.HOME_NODES) ? survey.units(view) : Map.of();
+        survey.units(view);
     Homes.Decision decision = homes.round(view, units, limits(), nowNanos);
     boolean isInUse = !decision.together().isEmpty() || !groups.ranges().isEmpty();
     Set<Long> unwatched = survey.newerThan(isInUse ? WATCH : Verdict.NEXT_ROUND, nowNanos);

@@ -1,6 +1,5 @@
 package io.massifdb.cluster.allocator;
 
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.settings.ClusterSetting;
 import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.rangestore.load.LoadSettings;
@@ -94,9 +93,7 @@ public record Thresholds(
     String mode = settings.get(BALANCE_LOAD);
     double splitLoad = settings.get(LoadSettings.SPLIT_LOAD).doubleValue();
     return new Thresholds(
-        // A node of an earlier version would merge at once what was split by load.
-        settings.isActive(FormatFeature.PLACEMENT)
-            && (mode.equals("auto") ? hosts > 1 || isTuned(settings) : mode.equals("on")),
+        mode.equals("auto") ? hosts > 1 || isTuned(settings) : mode.equals("on"),
         splitLoad,
         Math.min(settings.get(LOAD).doubleValue(), splitLoad),
         settings.get(LOAD_TOLERANCE),

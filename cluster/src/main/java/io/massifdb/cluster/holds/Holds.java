@@ -51,15 +51,12 @@ public final class Holds implements HistoryKeepers {
   private final KvSender sender;
   private final MetaEntries entries;
   private final ChangeReader ranges;
-  private final Runnable requireVersion;
   private volatile Supplier<@Nullable Retention> retention = () -> Retention.UNIFORM;
 
-  /// @param requireVersion throws while some node may be too old to respect holds
-  public Holds(KvSender sender, ChangeReader ranges, Runnable requireVersion) {
+  public Holds(KvSender sender, ChangeReader ranges) {
     this.sender = sender;
     this.entries = new MetaEntries(sender);
     this.ranges = ranges;
-    this.requireVersion = requireVersion;
   }
 
   /// Sets the source of per-table retention. It is consulted before any history is collected; while
@@ -72,7 +69,6 @@ public final class Holds implements HistoryKeepers {
   ///
   /// @throws SqlException 72000 if the history is gone, 42710 if another owner has the name
   public void create(Hold hold) {
-    requireVersion.run();
     Key key = HoldCodec.key(hold.name());
     byte[] encoded = HoldCodec.encode(hold);
     byte[] replaced;

@@ -1,7 +1,6 @@
 package io.massifdb.cluster.job;
 
 import io.massifdb.cluster.meta.MetaEntries;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeyValue;
@@ -21,7 +20,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -41,15 +39,12 @@ final class JobStore {
   private final TransactionCoordinator transactions;
   private final JobTransactions records;
   private final LegacyIndexJobs legacy;
-  private final Predicate<FormatFeature> formats;
 
   JobStore(
       TransactionCoordinator transactions,
       MetaEntries entries,
-      Predicate<FormatFeature> formats,
       Clock clock) {
     this.legacy = new LegacyIndexJobs(entries);
-    this.formats = formats;
     this.transactions = transactions;
     this.records = new JobTransactions(transactions, clock);
   }
@@ -61,9 +56,6 @@ final class JobStore {
   /// Stores a new job in a transaction of its own, and returns its first record.
   Job create(JobDefinition definition, Job.Claim claim) {
     Job job = Job.of(definition, nowMillis()).with(claim);
-    if (job.kind().isOnIndex() && !formats.test(FormatFeature.INDEX_JOBS)) {
-      return legacy.create(job);
-    }
     change(transaction -> create(transaction, job, definition.details()));
     return job;
   }

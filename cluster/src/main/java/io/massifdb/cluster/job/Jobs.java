@@ -4,7 +4,6 @@ import io.massifdb.cluster.meta.LeaderTask;
 import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.port.LeaseView;
 import io.massifdb.kvapi.seam.Clock;
@@ -21,7 +20,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,12 +51,11 @@ public final class Jobs implements AutoCloseable {
       NodeId self,
       TransactionCoordinator transactions,
       MetaEntries entries,
-      Predicate<FormatFeature> formats,
       LeaseView lease,
       Clock clock,
       Scheduler scheduler) {
     this.self = self;
-    this.store = new JobStore(transactions, entries, formats, clock);
+    this.store = new JobStore(transactions, entries, clock);
     this.clock = clock;
     this.scheduler = scheduler;
     this.rounds = new LeaderTask("job-adoption", clock, lease, ADOPTION, this::adoptAbandoned);

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// Stores index jobs in the form that nodes before format version 12 read: unversioned entries
+/// Reads and finishes the index jobs that formats before version 12 stored: unversioned entries
 /// under `0x01 0x76` and the id. `docs/internals/formats/catalog.md` gives the bytes.
 ///
 /// That form knows only running, succeeded and failed jobs, so users cannot pause or cancel these.
@@ -31,12 +31,6 @@ final class LegacyIndexJobs {
 
   LegacyIndexJobs(MetaEntries entries) {
     this.entries = entries;
-  }
-
-  Job create(Job job) {
-    byte[] record = encode(job);
-    entries.put(JobStore.key(PREFIX, job.id()), record);
-    return decode(record);
   }
 
   Optional<Job> find(long id) {

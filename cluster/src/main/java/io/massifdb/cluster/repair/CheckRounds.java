@@ -3,7 +3,6 @@ package io.massifdb.cluster.repair;
 import io.massifdb.cluster.membership.ClusterReply.RangeReport;
 import io.massifdb.cluster.membership.ClusterReply.StatusReport;
 import io.massifdb.cluster.meta.MetaEntries;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.NodeId;
@@ -69,9 +68,6 @@ final class CheckRounds {
   }
 
   void step() throws InterruptedException {
-    if (!node.settings().isActive(FormatFeature.REPAIR)) {
-      return;
-    }
     long now = node.clock().monotonicNanos();
     if (now - readNanos >= READ_FINDINGS.toNanos()) {
       readNanos = now;

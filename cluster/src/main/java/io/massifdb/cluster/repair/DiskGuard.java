@@ -1,7 +1,6 @@
 package io.massifdb.cluster.repair;
 
 import io.massifdb.cluster.membership.ClusterReply.StatusReport;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
@@ -128,9 +127,7 @@ final class DiskGuard {
     FullDiskPlan plan = FullDiskPlan.of(node.self(), plannedFor, status, node.store().replicas());
     full(node.self(), plan.closed());
     tell(new RepairMessage.Full(plan.closed()));
-    // Before that version, nodes cannot report a full disk, so all of them might pause the same
-    // range.
-    pause(node.settings().isActive(FormatFeature.REPAIR) ? plan.paused() : Set.of());
+    pause(plan.paused());
     if (!plan.leases().isEmpty() && transferring.compareAndSet(false, true)) {
       node.scheduler().spawn("leases of a full disk", () -> transfer(plan.leases()));
     }
@@ -152,12 +149,10 @@ final class DiskGuard {
   }
 
   private void tell(RepairMessage message) {
-    if (node.settings().isActive(FormatFeature.REPAIR)) {
-      byte[] payload = message.encode();
-      for (NodeDescriptor member : node.members().all()) {
-        if (!member.id().equals(node.self())) {
-          node.transport().send(member.id(), Channel.REPAIR, payload);
-        }
+    byte[] payload = message.encode();
+    for (NodeDescriptor member : node.members().all()) {
+      if (!member.id().equals(node.self())) {
+        node.transport().send(member.id(), Channel.REPAIR, payload);
       }
     }
   }

@@ -4,7 +4,6 @@ import io.massifdb.cluster.membership.ClusterReply;
 import io.massifdb.cluster.membership.ClusterReply.RangeReport;
 import io.massifdb.cluster.metrics.MetricSource;
 import io.massifdb.cluster.metrics.Scrape;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.seam.Transport;
@@ -79,9 +78,6 @@ public final class Repairs implements MetricSource, AutoCloseable {
 
   /// Checks a range now. Blocks.
   public ClusterReply check(long id, @Nullable NodeId trusted) throws InterruptedException {
-    if (!node.settings().isActive(FormatFeature.REPAIR)) {
-      return new ClusterReply.Refused("replicas can be compared once the upgrade is finalized");
-    }
     for (int tries = 1; ; tries++) {
       RangeReport range = CheckRounds.find(node.status().get(), id);
       if (range == null) {

@@ -3,10 +3,8 @@ package io.massifdb.cluster.settings;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.massifdb.cluster.meta.MetaEntries;
-import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Keys;
@@ -29,7 +27,6 @@ public final class StoredSettings {
 
   private final MetaEntries entries;
   private final ClusterSettings settings;
-  private final ClusterVersion version;
   private final Runnable tellOthers;
   private final AtomicLong readsBegun = new AtomicLong();
   private final ReentrantLock loading = new ReentrantLock();
@@ -38,11 +35,10 @@ public final class StoredSettings {
 
   /// @param tellOthers makes all reachable nodes call [#reload]
   public StoredSettings(
-      MetaEntries entries, ClusterSettings settings, ClusterVersion version, Runnable tellOthers) {
+      MetaEntries entries, ClusterSettings settings,   Runnable tellOthers) {
     this.tellOthers = tellOthers;
     this.entries = entries;
     this.settings = settings;
-    this.version = version;
   }
 
   /// Name and value of each setting that was set, as the system range has them now.
@@ -112,14 +108,12 @@ public final class StoredSettings {
 
   public void set(String name, String text) {
     String value = check(name, text);
-    version.require(FormatFeature.CLUSTER_SETTINGS, "SET CLUSTER SETTING");
     entries.put(Keys.setting(name), value.getBytes(UTF_8));
     spread();
   }
 
   public void reset(String name) {
     var _ = named(name);
-    version.require(FormatFeature.CLUSTER_SETTINGS, "RESET CLUSTER SETTING");
     byte[] present = entries.get(Keys.setting(name));
     while (present != null && !entries.compareAndRemove(Keys.setting(name), present)) {
       present = entries.get(Keys.setting(name));

@@ -33,8 +33,7 @@ class DeciderTest {
               ClusterSettings.standalone(),
               () -> 4,
               2,
-              _ -> "shop",
-              _ -> true));
+              _ -> "shop"));
 
   @Test
   void anIdleClusterIsBalancedFromTheSecondRound() {

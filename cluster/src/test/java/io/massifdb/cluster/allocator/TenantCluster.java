@@ -97,7 +97,7 @@ final class TenantCluster {
   private final Map<Long, Move> underWay = new TreeMap<>();
   private final Map<NodeId, Long> drawn = new HashMap<>();
   private final AllocatorInputs inputs =
-      new AllocatorInputs(() -> SpanPlacements.DEFAULT, settings, () -> 1, 2, _ -> "db", _ -> true);
+      new AllocatorInputs(() -> SpanPlacements.DEFAULT, settings, () -> 1, 2, _ -> "db");
   private Decider decider = new Decider(AllocatorSettings.DEFAULT, inputs);
   private OracleDemand demand = new OracleDemand();
   private long nanos;

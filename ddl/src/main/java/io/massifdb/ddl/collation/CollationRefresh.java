@@ -13,7 +13,6 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.collation.Collation;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.bind.scope.NamedCollations;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -81,13 +80,6 @@ public final class CollationRefresh {
               SqlState.FEATURE_NOT_SUPPORTED,
               "can only refresh the collations of the currently open database")
           .withHint("Connect to database \"" + database.name() + "\".");
-    }
-    // Nodes of earlier releases compare by their own ICU, whatever version a type has.
-    if (!context.values().isActive(FormatFeature.COLLATION_VERSIONS)) {
-      throw new SqlException(
-              SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-              "cannot refresh collations before the upgrade of the cluster is finalized")
-          .withHint("Upgrade all nodes, and finalize the upgrade.");
     }
   }
 

@@ -8,7 +8,6 @@ import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
 import io.massifdb.sqlfrontend.tree.Ddl.ColumnDefinition;
@@ -48,22 +47,14 @@ public final class ColumnTypes {
 
   /// The type carries COLLATE "C" and similar collations until the column's descriptor stores them.
   private static SqlType declared(SqlType written, DdlContext context) {
-    return collatedAs(written, context.resolveForColumn(written), context);
+    return collatedAs(written, context.resolveForColumn(written));
   }
 
-  public static SqlType collatedAs(SqlType written, SqlType type, DdlContext context) {
+  public static SqlType collatedAs(SqlType written, SqlType type) {
     Collation stated = written.statedCollation();
-    return stated != null && type.isCollatable() && !keptCollation(stated.name(), context).isEmpty()
+    return stated != null && type.isCollatable() && !BuiltInCollations.listedName(stated.name()).isEmpty()
         ? type.withCollation(stated)
         : type;
-  }
-
-  /// Returns the name under which a descriptor stores a code point collation, or an empty string.
-  public static String keptCollation(String name, DdlContext context) {
-    String listed = BuiltInCollations.listedName(name);
-    return listed.isEmpty() || context.values().isActive(FormatFeature.DESCRIPTOR_FIELDS_FROM_1000)
-        ? listed
-        : "";
   }
 
   private static ColumnDefinition resolved(ColumnDefinition column, DdlContext context) {

@@ -10,7 +10,6 @@ import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.kvapi.FormatFeature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -34,7 +33,7 @@ public final class ExpressionColumns {
   }
 
   public static Added addForIndex(TableDescriptor table, String sql, DdlContext context) {
-    return add(table, sql, mayBeVirtual(context), context);
+    return add(table, sql, true, context);
   }
 
   public static Added addForPartitionKey(TableDescriptor table, String sql, DdlContext context) {
@@ -45,7 +44,7 @@ public final class ExpressionColumns {
     String stored =
         context.deparser().stored(new Definition(table, Definition.Kind.INDEXED, 0, sql));
     Predicate<ColumnDescriptor> same = it -> it.isExpression() && stored.equals(it.defaultSql());
-    TableDescriptor present = virtual ? madeVirtual(table, same, context) : table;
+    TableDescriptor present = virtual ? madeVirtual(table, same) : table;
     for (ColumnDescriptor column : present.columns()) {
       if (same.test(column) && (virtual || !column.isVirtual())) {
         return new Added(present, column, false);
@@ -55,10 +54,6 @@ public final class ExpressionColumns {
         next(table, context.values().type(sql, table).withoutTableNames(), virtual);
     GeneratedColumnRules.check(column.withDefault(sql), table.columns());
     return new Added(with(table, column.withDefault(stored)), column.withDefault(stored), !virtual);
-  }
-
-  private static boolean mayBeVirtual(DdlContext context) {
-    return context.values().isActive(FormatFeature.COMPUTED_INDEX_KEYS);
   }
 
   private static ColumnDescriptor next(TableDescriptor table, SqlType type, boolean virtual) {
@@ -75,13 +70,12 @@ public final class ExpressionColumns {
     return table.withColumns(columns);
   }
 
-  /// Replaces stored expressions of indexes by virtual ones, if the format allows it. Rows and
-  /// entries stay valid.
+  /// Replaces stored expressions of indexes by virtual ones. Rows and entries stay valid.
   public static TableDescriptor madeVirtual(
-      TableDescriptor table, Predicate<ColumnDescriptor> which, DdlContext context) {
+      TableDescriptor table, Predicate<ColumnDescriptor> which) {
     TableDescriptor result = table;
     for (ColumnDescriptor old : table.publicColumns()) {
-      if (isOfIndex(old, table) && which.test(old) && mayBeVirtual(context)) {
+      if (isOfIndex(old, table) && which.test(old)) {
         ColumnDescriptor virtual = next(result, old.type(), true).withDefault(old.defaultSql());
         result =
             with(result, virtual)

@@ -17,7 +17,6 @@ import io.massifdb.ddl.role.Roles;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.ignored.PostgresSetting;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
 import java.util.List;
@@ -58,21 +57,14 @@ public final class Databases {
     }
     String owner = databaseOwner(statement.options(), context);
     DatabaseLimits limits = LoginOptions.limits(statement.options(), DatabaseLimits.NONE);
-    // Earlier releases accepted the option, so it must not fail while their format is active.
-    boolean ignored =
-        limits.template() && !context.values().isActive(FormatFeature.DESCRIPTOR_FIELDS_FROM_4000);
     long id = context.newId().getAsLong();
-    SchemaChange change =
-        SchemaChange.of(
-            context
-                .catalog()
-                .with(
-                    new DatabaseDescriptor(id, name, Owner.named(owner), 0)
+    return SchemaChange.of(
+ context
+.catalog()
+.with(
+new DatabaseDescriptor(id, name, Owner.named(owner), 0)
                         .withLimits(
-                            ignored
-                                ? new DatabaseLimits(
-                                    limits.allowConnections(), limits.connections())
-                                : limits))
+                            limits))
                 .with(
                     new SchemaDescriptor(
                         context.newId().getAsLong(),
@@ -81,11 +73,6 @@ public final class Databases {
                         Owner.named(RoleDescriptor.DATABASE_OWNER),
                         Privilege.OF_PUBLIC_SCHEMA,
                         1)));
-    return ignored
-        ? change.with(
-            new SchemaChange.Notice(
-                "00000", "IS_TEMPLATE is ignored until format version 13 is active"))
-        : change;
   }
 
   /// Returns the role that OWNER names. The other options are only checked for their names here.

@@ -10,7 +10,6 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.deparse.Deparser;
 import io.massifdb.sqlfrontend.deparse.Style;
 import io.massifdb.sqlfrontend.parser.SqlParser;
@@ -103,9 +102,6 @@ public final class Definitions {
   }
 
   private static CatalogSnapshot withResolvedBody(RoutineDescriptor routine, DdlContext context) {
-    if (!context.values().isActive(FormatFeature.RESOLVED_BODIES)) {
-      return context.catalog();
-    }
     String text = context.deparser().migrated(Definition.bodyOf(routine));
     return StoredText.isResolved(text)
         ? context

@@ -63,10 +63,7 @@ public final class DefaultGrants {
         all = changed(all, owner, id, kind, statement.grant(), context);
       }
     }
-    CatalogSnapshot changed = context.catalog().with(database.withDefaultPrivileges(all));
-    return kind == Kind.TYPE && statement.grant().revoke() && !Grants.areDefaultsRevocable(context)
-        ? UnenforcedGrants.warning("types", context.with(changed))
-        : SchemaChange.of(changed);
+    return SchemaChange.of(context.catalog().with(database.withDefaultPrivileges(all)));
   }
 
   private static List<DefaultPrivileges> changed(
@@ -129,8 +126,7 @@ public final class DefaultGrants {
         result = result.with(routine.withPrivileges(granted));
       }
       if (owner.isPresent()
-          && relation instanceof TypeDescriptor type
-          && Grants.areDefaultsRevocable(context)) {
+          && relation instanceof TypeDescriptor type) {
         result =
             result.with(
                 type.withPrivileges(granted(database, owner.get(), type.schemaId(), Kind.TYPE)));

@@ -21,7 +21,6 @@ import io.massifdb.ddl.grant.GrantAuthority.Target;
 import io.massifdb.ddl.grant.GrantAuthority.Wanted;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Ddl.GrantedPrivilege;
 import java.util.ArrayList;
@@ -171,15 +170,9 @@ public final class Grants {
     };
   }
 
-  /// Whether the cluster's format can store the revocation of a privilege that roles have by
-  /// default.
-  static boolean areDefaultsRevocable(DdlContext context) {
-    return context.values().isActive(FormatFeature.REVOCABLE_DEFAULTS);
-  }
-
   private SchemaChange type(SqlIdentifier name, DdlContext now) {
     TypeDescriptor type = now.findType(name).orElse(null);
-    if (type == null || !areDefaultsRevocable(now)) {
+    if (type == null ) {
       return UnenforcedGrants.apply(statement, name, now);
     }
     if (statement.objectKind().equals("domain") && !type.isDomain()) {
@@ -194,7 +187,7 @@ public final class Grants {
 
   private SchemaChange language(SqlIdentifier name, DdlContext now) {
     String language = last(name);
-    if (!RoutineBody.LANGUAGES.contains(language) || !areDefaultsRevocable(now)) {
+    if (!RoutineBody.LANGUAGES.contains(language) ) {
       return UnenforcedGrants.apply(statement, name, now);
     }
     DatabaseDescriptor database = now.database();
@@ -394,17 +387,8 @@ public final class Grants {
                   .role(context.catalog())
                   .filter(it -> it.id() == roleId)
                   .isPresent();
-      boolean revocable = ofOwner && areDefaultsRevocable(context);
-      if (ofOwner && statement.revoke() && !revocable) {
-        notices.add(
-            new SchemaChange.Notice(
-                "01006",
-                "the owner of \""
-                    + before.name()
-                    + "\" keeps all privileges until the upgrade is finalized"));
-      }
       for (Wanted each : allowed) {
-        if (revocable && each.columnId() == 0) {
+        if (ofOwner && each.columnId() == 0) {
           Privilege lack = Privilege.revokedFromOwner(each.name());
           privileges =
               statement.revoke()

@@ -15,7 +15,7 @@ import java.util.Locale;
 import org.apache.calcite.sql.SqlIdentifier;
 
 /// Handles GRANT and REVOKE on objects that every role may use: built-in functions and types, the
-/// row types of tables, tablespaces and, until an upgrade is finalized, all types and languages.
+/// row types of tables, tablespaces, and the languages in which no routine can be written.
 /// Revoking such a function or type from PUBLIC is refused, because it would stay usable.
 /// Everything else gives a warning, so that dumps can be restored.
 final class UnenforcedGrants {
@@ -50,7 +50,7 @@ final class UnenforcedGrants {
               SqlState.UNDEFINED_OBJECT,
               "type \"" + String.join(".", name.names) + "\" does not exist");
         }
-        if (revokesFromAll(statement) && Grants.areDefaultsRevocable(context)) {
+        if (revokesFromAll(statement)) {
           throw new SqlException(
               SqlState.FEATURE_NOT_SUPPORTED,
               "revoking USAGE on a built-in type or on the row type of a table is not supported");

@@ -23,6 +23,7 @@ import io.massifdb.ddl.declaration.IndexDeclarations;
 import io.massifdb.ddl.declaration.Warnings;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.function.hash.Shards;
 import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.text.Quoting;
@@ -134,7 +135,7 @@ public final class IndexDefinition {
               column.id(),
               element.descending(),
               element.nullsFirst(),
-              ownCollation ? ColumnTypes.keptCollation(collation, context) : ""));
+              ownCollation ? BuiltInCollations.listedName(collation) : ""));
       parts.add(named == null ? nameOf(element.expression().node()) : last(named));
     }
     for (Statement.IndexElement element : statement.elements()) {

@@ -7,7 +7,6 @@ import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.systemcatalog.dependency.ReachedCode;
 import java.util.List;
 import java.util.Map;
@@ -21,9 +20,6 @@ final class ChangedPredicates {
 
   /// @param context the context before the change
   static CatalogSnapshot marked(DdlContext context, CatalogSnapshot after) {
-    if (!context.values().isActive(FormatFeature.COMPUTED_INDEX_KEYS)) {
-      return after;
-    }
     CatalogSnapshot result = after;
     for (TableDescriptor table : after.tables(context.databaseId())) {
       List<IndexDescriptor> indexes =

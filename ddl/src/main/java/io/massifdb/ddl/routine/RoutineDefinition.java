@@ -19,9 +19,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.admission.Work;
-import io.massifdb.sqlfrontend.bind.context.SqlBodies;
 import io.massifdb.sqlfrontend.deparse.Deparser;
 import io.massifdb.sqlfrontend.tree.RoutineChange;
 import io.massifdb.sqlfrontend.tree.RoutineChange.Create;
@@ -89,8 +87,6 @@ final class RoutineDefinition {
     Deparser deparser = context.deparser();
     try {
       return routine.body().isStandard()
-              && (SqlBodies.isOneQuery(routine.body())
-                  || context.values().isActive(FormatFeature.RESOLVED_BODIES))
           ? routine.withBody(routine.body().resolved(deparser.stored(Definition.bodyOf(routine))))
           : routine;
     } catch (SqlException e) {

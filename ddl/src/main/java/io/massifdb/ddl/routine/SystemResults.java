@@ -9,7 +9,6 @@ import io.massifdb.ddl.DdlContext;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.UserType;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.algebra.SystemColumn;
 import io.massifdb.sqlfrontend.tree.RoutineChange;
 import io.massifdb.systemcatalog.SystemTables;
@@ -18,13 +17,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Before format 13 a signature cannot keep the row type of a system table. An SQL function that
-/// returns such rows, as monitoring tools define for `pg_stat_activity`, then gets an output for
-/// each column, and keeps that form when it is replaced.
+/// Before format 13 a signature could not keep the row type of a system table. An SQL function that
+/// returns such rows, as monitoring tools define for `pg_stat_activity`, got an output for each
+/// column instead. It keeps that form when it is replaced.
 final class SystemResults {
   private SystemResults() {}
 
-  /// Rewrites a statement that returns a system table's rows, and returns any other unchanged.
+  /// Rewrites a statement that replaces such a function, and returns any other unchanged.
   static RoutineChange.Create spelledOut(RoutineChange.Create create, DdlContext context) {
     RoutineChange.TypeName result = create.result();
     // In PL/pgSQL the outputs would be variables that clash with the table's column names.
@@ -36,8 +35,7 @@ final class SystemResults {
     }
     SystemTable table = table(name.parts(), context);
     if (table == null
-        || (context.values().isActive(FormatFeature.TOOL_FUNCTIONS)
-            && !replacesSpelledOut(create, context))) {
+        || !replacesSpelledOut(create, context)) {
       return create;
     }
     RoutineParameter.Mode mode =

@@ -16,7 +16,6 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Ddl.SequenceOptions;
 import java.util.Optional;
@@ -248,8 +247,7 @@ public final class Sequences {
     }
     Boolean cycle = options.cycle();
     SqlType declared = from.declaredType();
-    if ((fresh || type != null)
-        && context.values().isActive(FormatFeature.DESCRIPTOR_FIELDS_FROM_4000)) {
+    if (fresh || type != null) {
       declared = type == null ? SqlType.INT8 : SqlType.of(type.kind());
     } else if (declared != null && !fits(declared, minimum, maximum)) {
       // Releases that did not store the type accepted any limit.

@@ -30,7 +30,6 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.Casts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -211,13 +210,12 @@ public final class ColumnTypeChange {
   private static SchemaChange replaced(
       TableDescriptor old, ColumnDescriptor column, AlterAction.SetType set, DdlContext context) {
     TableDescriptor table =
-        ExpressionColumns.madeVirtual(old, it -> GeneratedColumnRules.reads(it, column), context);
+        ExpressionColumns.madeVirtual(old, it -> GeneratedColumnRules.reads(it, column));
 
     boolean key = table.primary().columnIds().contains(column.id());
     Statement.Expression using = set.using();
     // A key column keeps its id, so its two types tell what a plain cast did to it.
-    if ((!key || using != null)
-        && context.values().isActive(FormatFeature.DESCRIPTOR_FIELDS_FROM_4000)) {
+    if (!key || using != null) {
       table = table.withRewrites(table.rewrites().withConversion(column.id()));
     }
     SchemaChange change =

@@ -7,7 +7,6 @@ import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.index.IndexDefinition;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -21,9 +20,6 @@ final class IndexColumnNames {
 
   /// Records the column's current name in its indexes, before it is renamed.
   static TableDescriptor beforeRename(TableDescriptor table, int columnId, DdlContext context) {
-    if (!context.values().isActive(FormatFeature.INDEX_COLUMN_NAMES)) {
-      return table;
-    }
     return changed(
         table,
         it ->

@@ -168,7 +168,7 @@ public final class TableDefinition {
       SqlType type = storable(types.get(i).plain());
       definition.columns.add(
           ColumnDescriptor.of(definition.columns.size() + 1, columnNames.get(i), type, true)
-              .withDeclaredType(ColumnTypes.collatedAs(types.get(i), type, context)));
+              .withDeclaredType(ColumnTypes.collatedAs(types.get(i), type)));
     }
     SchemaChange change =
         created(

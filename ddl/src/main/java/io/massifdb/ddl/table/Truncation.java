@@ -11,7 +11,6 @@ import io.massifdb.ddl.definition.Definitions;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Only;
 import java.util.ArrayList;
@@ -65,9 +64,7 @@ public final class Truncation {
       TableDescriptor emptied = emptied(after.table(table.id()).orElseThrow());
       after =
           after.with(
-              context.values().isActive(FormatFeature.DESCRIPTOR_FIELDS_FROM_4000)
-                  ? emptied.withRewrites(emptied.rewrites().withTruncation())
-                  : emptied);
+              emptied.withRewrites(emptied.rewrites().withTruncation()));
       if (statement.restartIdentity()) {
         after = restarted(table.id(), after, context.newId());
       }

@@ -23,7 +23,6 @@ import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.tree.Ddl.TableConstraint;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -80,7 +79,7 @@ public final class Domains {
     SchemaChange added =
         warned(
             TypeDefinitions.added(schema, name, SqlType.domain(domain), context), create.checks());
-    if (below == null || !context.values().isActive(FormatFeature.BASE_DOMAINS)) {
+    if (below == null) {
       return added;
     }
     TypeDescriptor type = (TypeDescriptor) added.catalog().relation(domain.oid()).orElseThrow();

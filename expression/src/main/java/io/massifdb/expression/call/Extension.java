@@ -1,7 +1,6 @@
 package io.massifdb.expression.call;
 
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.kvapi.FormatFeature;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -55,12 +54,7 @@ public enum Extension {
     return this == PLPGSQL || this == PG_STAT_STATEMENTS;
   }
 
-  /// The feature without which a descriptor may not name the extension.
-  public FormatFeature feature() {
-    return this == BLOOM ? FormatFeature.DESCRIPTOR_FIELDS_FROM_4000 : FormatFeature.BASE;
-  }
-
-  /// Whether CREATE and DROP EXTENSION accept it regardless of privileges and format version.
+  /// Whether CREATE and DROP EXTENSION accept it regardless of privileges.
   public boolean isAlwaysAccepted() {
     return isPermanent() || ALWAYS_KNOWN.containsValue(this);
   }

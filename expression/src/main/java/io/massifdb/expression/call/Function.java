@@ -56,6 +56,9 @@ public record Function(
     GATEWAY_ONLY,
     /// One of [io.massifdb.expression.call.AsciiFunctions], which no codec can write.
     ASCII_VARIANT,
+    /// The function came after users could define routines. A call that one of their routines can
+    /// take still goes there, so that an upgrade changes no application's results.
+    YIELDS_TO_ROUTINES,
     /// An aggregate that can be computed over parts of the rows and merged in order, with exactly
     /// the same result and the same errors.
     MERGEABLE
@@ -140,10 +143,8 @@ public record Function(
     return flags.contains(Flag.MERGEABLE);
   }
 
-  /// Whether the function came after users could define routines. A call that one of their routines
-  /// can take still goes there, so that an upgrade changes no application's results.
   public boolean yieldsToRoutines() {
-    return feature.version() >= FormatFeature.TOOL_FUNCTIONS.version();
+    return flags.contains(Flag.YIELDS_TO_ROUTINES);
   }
 
   public boolean isOperator() {

@@ -22,7 +22,6 @@ public final class SqlFailures {
     writeOptional(out, exception.subject().table());
     writeOptional(out, exception.subject().column());
     writeOptional(out, exception.subject().constraint());
-    // Nodes before format version 6 neither write nor read it.
     writeOptional(out, exception.subject().dataType());
     return out.toBytes();
   }
@@ -38,7 +37,7 @@ public final class SqlFailures {
             readOptional(in),
             readOptional(in),
             readOptional(in),
-            in.atEnd() ? null : readOptional(in)));
+            readOptional(in)));
   }
 
   public static ScanEvaluator.ProgramFailure toProgramFailure(SqlException exception) {

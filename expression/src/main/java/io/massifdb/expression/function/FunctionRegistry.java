@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// an argument that may be left out, `variadic type` the last one that may be repeated.
 public final class FunctionRegistry {
   private final List<Entry> entries = new ArrayList<>();
-  private FormatFeature feature = FormatFeature.BASE;
+  private boolean yields;
 
   public static final class Entry {
     private final String name;
@@ -76,10 +76,15 @@ public final class FunctionRegistry {
     }
 
     /// Says what a node needs to know this function. Until that is active, only the gateway runs
-    /// it. Every new function must say this.
+    /// it. Every new function must say this, and keeps [#yielding] once the feature is gone.
     public Entry since(FormatFeature added) {
       feature = added;
-      return this;
+      return yielding();
+    }
+
+    /// See [Flag#YIELDS_TO_ROUTINES].
+    public Entry yielding() {
+      return with(Flag.YIELDS_TO_ROUTINES);
     }
 
     /// A function that takes or returns a type of an extension belongs to that extension.
@@ -104,9 +109,9 @@ public final class FunctionRegistry {
     }
   }
 
-  /// Says what a node needs to know the functions that are registered from now on.
-  public void since(FormatFeature added) {
-    feature = added;
+  /// Gives [Flag#YIELDS_TO_ROUTINES] to the functions that are registered from now on.
+  public void yieldFromHereOn() {
+    yields = true;
   }
 
   /// Registers functions as members of an extension.
@@ -117,8 +122,7 @@ public final class FunctionRegistry {
   }
 
   private Entry add(Entry entry) {
-    entry.feature = feature;
-    entries.add(entry);
+    entries.add(yields ? entry.yielding() : entry);
     return entry;
   }
 

@@ -2,7 +2,6 @@ package io.massifdb.expression.json;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.kvapi.FormatFeature;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -84,14 +83,6 @@ public record JsonPath(boolean strict, Node root) {
   }
 
   record StartsWith(Node operand, Node prefix) implements Node {}
-
-  /// What a node needs to read the path that has this canonical text.
-  public static FormatFeature featureOf(String text) {
-    boolean dated =
-        text.contains(".datetime(")
-            && text.replaceAll("\"(?:[^\"\\\\]++|\\\\.)*+\"", "").contains(".datetime(");
-    return dated ? FormatFeature.TOOL_FUNCTIONS : FormatFeature.BASE;
-  }
 
   static boolean isCondition(Node node) {
     return switch (node) {

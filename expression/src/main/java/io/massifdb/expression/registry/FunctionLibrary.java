@@ -56,7 +56,6 @@ import io.massifdb.expression.tree.RoutineFunctions;
 import io.massifdb.expression.type.CollationDerivation;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
-import io.massifdb.kvapi.FormatFeature;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -109,7 +108,6 @@ public final class FunctionLibrary {
     SetFunctions.register(registry);
     EnumFunctions.register(registry);
     AggregateFunctions.register(registry);
-    registry.since(FormatFeature.APPLICATION_TYPES);
     PartitionHash.register(registry);
     ComparisonFunctions.registerDataTypes(registry);
     BitFunctions.register(registry);
@@ -127,7 +125,7 @@ public final class FunctionLibrary {
     registry.extension(Extension.LTREE, LtreeFunctions::register);
     registry.extension(Extension.PGCRYPTO, CryptoFunctions::register);
     registry.extension(Extension.UUID_OSSP, UuidFunctions::register);
-    registry.since(FormatFeature.TOOL_FUNCTIONS);
+    registry.yieldFromHereOn();
     TransitionFunctions.register(registry);
     InformationFunctions.register(registry);
     ComparisonFunctions.registerBytewise(registry);
@@ -135,7 +133,6 @@ public final class FunctionLibrary {
     PatternFunctions.registerEscapes(registry);
     PartitionHash.registerHashes(registry);
     ShapeFunctions.registerClosest(registry);
-    registry.since(FormatFeature.COLLATION_VERSIONS);
     CollationFunctions.registerVersions(registry);
     List<Function> functions = new ArrayList<>(registry.build());
     functions.addAll(DerivedFunctions.of(functions));

@@ -15,7 +15,6 @@ import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
-import io.massifdb.kvapi.FormatFeature;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +73,7 @@ final class SupportFunctions {
     if (code == null) {
       return null;
     }
-    Set<Flag> flags = EnumSet.noneOf(Flag.class);
+    Set<Flag> flags = EnumSet.of(Flag.YIELDS_TO_ROUTINES);
     flags.addAll(code.flags());
     if (signature.volatility().equals("s")) {
       flags.add(Flag.STABLE);
@@ -87,9 +86,7 @@ final class SupportFunctions {
         Function.Kind.SCALAR,
         false,
         flags,
-        code.scalar(),
-        Function.Origin.BUILT_IN,
-        FormatFeature.TOOL_FUNCTIONS);
+        code.scalar());
   }
 
   private static @Nullable Code code(

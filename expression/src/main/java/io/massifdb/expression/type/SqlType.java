@@ -161,7 +161,7 @@ public record SqlType(
   public static @Nullable SqlType fromSettledName(String name, Predicate<String> hides) {
     SqlType type = fromName(name);
     return type == null
-            || type.feature() != FormatFeature.BASE
+            || (type.element == null ? type : type.element).kind.yieldsToUserTypes()
             || TypeSpelling.isHidden(name, hides)
         ? null
         : type;
@@ -420,14 +420,8 @@ public record SqlType(
 
   /// The feature that a node needs to know the type and all its parts.
   public FormatFeature feature() {
-    if (collation() != null) {
-      return FormatFeature.APPLICATION_TYPES;
-    }
     FormatFeature feature = element == null ? kind.feature() : element.feature();
     RowType row = row();
-    if (row != null && row.isOfSystem()) {
-      return FormatFeature.TOOL_FUNCTIONS;
-    }
     for (SqlType field : row == null ? List.<SqlType>of() : row.types()) {
       feature = FormatFeature.later(feature, field.feature());
     }

@@ -1,6 +1,5 @@
 package io.massifdb.expression.type;
 
-import static io.massifdb.kvapi.FormatFeature.APPLICATION_TYPES;
 import static io.massifdb.kvapi.FormatFeature.BASE;
 
 import io.massifdb.kvapi.FormatFeature;
@@ -42,8 +41,8 @@ public enum TypeKind {
   REGOPER(2203, 2208, "regoper", 'N', 4, Datum.LONG, BASE),
   REGOPERATOR(2204, 2209, "regoperator", 'N', 4, Datum.LONG, BASE),
   REGCOLLATION(4191, 4192, "regcollation", 'N', 4, Datum.LONG, BASE),
-  REGCONFIG(3734, 3735, "regconfig", 'N', 4, Datum.LONG, APPLICATION_TYPES),
-  REGDICTIONARY(3769, 3770, "regdictionary", 'N', 4, Datum.LONG, APPLICATION_TYPES),
+  REGCONFIG(3734, 3735, "regconfig", 'N', 4, Datum.LONG, BASE),
+  REGDICTIONARY(3769, 3770, "regdictionary", 'N', 4, Datum.LONG, BASE),
   REGCLASS(2205, 2210, "regclass", 'N', 4, Datum.LONG, BASE),
   REGTYPE(2206, 2211, "regtype", 'N', 4, Datum.LONG, BASE),
   REGROLE(4096, 4097, "regrole", 'N', 4, Datum.LONG, BASE),
@@ -53,41 +52,42 @@ public enum TypeKind {
   JSONPATH(4072, 4073, "jsonpath", 'U', -1, Datum.TEXT, BASE),
   PG_NODE_TREE(194, 0, "pg_node_tree", 'Z', -1, Datum.TEXT, BASE),
   ACLITEM(1033, 1034, "aclitem", 'U', 12, Datum.TEXT, BASE),
-  BIT(1560, 1561, "bit", 'V', -1, Datum.BYTES, APPLICATION_TYPES),
-  VARBIT(1562, 1563, "varbit", "bit varying", 'V', true, -1, Datum.BYTES, APPLICATION_TYPES),
-  MACADDR8(774, 775, "macaddr8", 'U', 8, Datum.BYTES, APPLICATION_TYPES),
-  XML(142, 143, "xml", 'U', -1, Datum.TEXT, APPLICATION_TYPES),
-  MONEY(790, 791, "money", 'N', 8, Datum.LONG, APPLICATION_TYPES),
-  INT4RANGE(3904, 3905, "int4range", 'R', -1, Datum.BYTES, APPLICATION_TYPES),
-  INT8RANGE(3926, 3927, "int8range", 'R', -1, Datum.BYTES, APPLICATION_TYPES),
-  NUMRANGE(3906, 3907, "numrange", 'R', -1, Datum.BYTES, APPLICATION_TYPES),
-  DATERANGE(3912, 3913, "daterange", 'R', -1, Datum.BYTES, APPLICATION_TYPES),
-  TSRANGE(3908, 3909, "tsrange", 'R', -1, Datum.BYTES, APPLICATION_TYPES),
-  TSTZRANGE(3910, 3911, "tstzrange", 'R', -1, Datum.BYTES, APPLICATION_TYPES),
-  INT4MULTIRANGE(4451, 6150, "int4multirange", 'R', -1, Datum.BYTES, APPLICATION_TYPES),
-  INT8MULTIRANGE(4536, 6157, "int8multirange", 'R', -1, Datum.BYTES, APPLICATION_TYPES),
-  NUMMULTIRANGE(4532, 6151, "nummultirange", 'R', -1, Datum.BYTES, APPLICATION_TYPES),
-  DATEMULTIRANGE(4535, 6155, "datemultirange", 'R', -1, Datum.BYTES, APPLICATION_TYPES),
-  TSMULTIRANGE(4533, 6152, "tsmultirange", 'R', -1, Datum.BYTES, APPLICATION_TYPES),
-  TSTZMULTIRANGE(4534, 6153, "tstzmultirange", 'R', -1, Datum.BYTES, APPLICATION_TYPES),
+  // The types from here to LTXTQUERY yield to user types. New types go between the two.
+  BIT(1560, 1561, "bit", 'V', -1, Datum.BYTES, BASE),
+  VARBIT(1562, 1563, "varbit", "bit varying", 'V', true, -1, Datum.BYTES, BASE),
+  MACADDR8(774, 775, "macaddr8", 'U', 8, Datum.BYTES, BASE),
+  XML(142, 143, "xml", 'U', -1, Datum.TEXT, BASE),
+  MONEY(790, 791, "money", 'N', 8, Datum.LONG, BASE),
+  INT4RANGE(3904, 3905, "int4range", 'R', -1, Datum.BYTES, BASE),
+  INT8RANGE(3926, 3927, "int8range", 'R', -1, Datum.BYTES, BASE),
+  NUMRANGE(3906, 3907, "numrange", 'R', -1, Datum.BYTES, BASE),
+  DATERANGE(3912, 3913, "daterange", 'R', -1, Datum.BYTES, BASE),
+  TSRANGE(3908, 3909, "tsrange", 'R', -1, Datum.BYTES, BASE),
+  TSTZRANGE(3910, 3911, "tstzrange", 'R', -1, Datum.BYTES, BASE),
+  INT4MULTIRANGE(4451, 6150, "int4multirange", 'R', -1, Datum.BYTES, BASE),
+  INT8MULTIRANGE(4536, 6157, "int8multirange", 'R', -1, Datum.BYTES, BASE),
+  NUMMULTIRANGE(4532, 6151, "nummultirange", 'R', -1, Datum.BYTES, BASE),
+  DATEMULTIRANGE(4535, 6155, "datemultirange", 'R', -1, Datum.BYTES, BASE),
+  TSMULTIRANGE(4533, 6152, "tsmultirange", 'R', -1, Datum.BYTES, BASE),
+  TSTZMULTIRANGE(4534, 6153, "tstzmultirange", 'R', -1, Datum.BYTES, BASE),
   /// A user-defined range type, described by [SqlType#range].
-  RANGE(0, 0, "anyrange", 'R', -1, Datum.BYTES, APPLICATION_TYPES),
-  MULTIRANGE(0, 0, "anymultirange", 'R', -1, Datum.BYTES, APPLICATION_TYPES),
-  POINT(600, 1017, "point", 'G', 16, Datum.BYTES, APPLICATION_TYPES),
-  LSEG(601, 1018, "lseg", 'G', 32, Datum.BYTES, APPLICATION_TYPES),
-  PATH(602, 1019, "path", 'G', -1, Datum.BYTES, APPLICATION_TYPES),
-  BOX(603, 1020, "box", 'G', 32, Datum.BYTES, APPLICATION_TYPES),
-  POLYGON(604, 1027, "polygon", 'G', -1, Datum.BYTES, APPLICATION_TYPES),
-  LINE(628, 629, "line", 'G', 24, Datum.BYTES, APPLICATION_TYPES),
-  CIRCLE(718, 719, "circle", 'G', 24, Datum.BYTES, APPLICATION_TYPES),
-  REFCURSOR(1790, 2201, "refcursor", 'U', -1, Datum.TEXT, APPLICATION_TYPES),
-  CITEXT(8000, 8001, "citext", 'S', -1, Datum.TEXT, APPLICATION_TYPES),
-  TSVECTOR(3614, 3643, "tsvector", 'U', -1, Datum.BYTES, APPLICATION_TYPES),
-  TSQUERY(3615, 3645, "tsquery", 'U', -1, Datum.BYTES, APPLICATION_TYPES),
-  HSTORE(8010, 8011, "hstore", 'U', -1, Datum.BYTES, APPLICATION_TYPES),
-  LTREE(8012, 8013, "ltree", 'U', -1, Datum.TEXT, APPLICATION_TYPES),
-  LQUERY(8014, 8015, "lquery", 'U', -1, Datum.TEXT, APPLICATION_TYPES),
-  LTXTQUERY(8016, 8017, "ltxtquery", 'U', -1, Datum.TEXT, APPLICATION_TYPES),
+  RANGE(0, 0, "anyrange", 'R', -1, Datum.BYTES, BASE),
+  MULTIRANGE(0, 0, "anymultirange", 'R', -1, Datum.BYTES, BASE),
+  POINT(600, 1017, "point", 'G', 16, Datum.BYTES, BASE),
+  LSEG(601, 1018, "lseg", 'G', 32, Datum.BYTES, BASE),
+  PATH(602, 1019, "path", 'G', -1, Datum.BYTES, BASE),
+  BOX(603, 1020, "box", 'G', 32, Datum.BYTES, BASE),
+  POLYGON(604, 1027, "polygon", 'G', -1, Datum.BYTES, BASE),
+  LINE(628, 629, "line", 'G', 24, Datum.BYTES, BASE),
+  CIRCLE(718, 719, "circle", 'G', 24, Datum.BYTES, BASE),
+  REFCURSOR(1790, 2201, "refcursor", 'U', -1, Datum.TEXT, BASE),
+  CITEXT(8000, 8001, "citext", 'S', -1, Datum.TEXT, BASE),
+  TSVECTOR(3614, 3643, "tsvector", 'U', -1, Datum.BYTES, BASE),
+  TSQUERY(3615, 3645, "tsquery", 'U', -1, Datum.BYTES, BASE),
+  HSTORE(8010, 8011, "hstore", 'U', -1, Datum.BYTES, BASE),
+  LTREE(8012, 8013, "ltree", 'U', -1, Datum.TEXT, BASE),
+  LQUERY(8014, 8015, "lquery", 'U', -1, Datum.TEXT, BASE),
+  LTXTQUERY(8016, 8017, "ltxtquery", 'U', -1, Datum.TEXT, BASE),
   ARRAY(0, 0, "anyarray", 'A', -1, Datum.ARRAY, BASE),
   /// A user-defined enum, described by [SqlType#labels].
   ENUM(0, 0, "anyenum", 'E', 4, Datum.LONG, BASE),
@@ -232,6 +232,14 @@ public enum TypeKind {
   /// The feature that a node needs to know the type.
   public FormatFeature feature() {
     return feature;
+  }
+
+  /// Whether the type came after users could define types, or belongs to an extension. Only the
+  /// catalog can then tell what its name means.
+  public boolean yieldsToUserTypes() {
+    return this == REGCONFIG
+        || this == REGDICTIONARY
+        || (compareTo(BIT) >= 0 && compareTo(LTXTQUERY) <= 0);
   }
 
   /// Types whose value is a Java String.

@@ -141,8 +141,8 @@ final class AnswerCodec {
       case SIZE ->
           new Answer.Size(
               answer.getSize(),
-              answer.hasLiveKeys() ? answer.getLiveKeys() : -1,
-              answer.hasDeadVersions() ? answer.getDeadVersions() : -1);
+              answer.getLiveKeys(),
+              answer.getDeadVersions());
       case CHANGES -> ChangesCodec.of(answer.getChanges());
       case DONE -> new Answer.Done();
       case META_CONFLICT ->

@@ -12,9 +12,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.EnumType;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.planner.plan.ExpressionTree;
-import io.massifdb.planner.plan.OlderNodes;
 import io.massifdb.planner.rex.TableDefinitions;
 import io.massifdb.sqlfrontend.bind.Binder;
 import io.massifdb.systemcatalog.dependency.ReachedCode;
@@ -46,8 +44,7 @@ public final class IndexedLayouts {
       // A rewrite hides the indexes while it fills the column.
       boolean forAllRows =
           stored
-              && (table.indexes().isEmpty()
-                  || !OlderNodes.allSupport(FormatFeature.COMPUTED_INDEX_KEYS));
+              && table.indexes().isEmpty();
       expressions.add(
           new IndexExpression(
               layout.ordinal(column.id()),

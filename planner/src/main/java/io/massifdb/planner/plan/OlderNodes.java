@@ -1,10 +1,8 @@
 package io.massifdb.planner.plan;
 
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.json.JsonPath;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.expression.type.TypeKind;
 import io.massifdb.kvapi.FormatFeature;
 import java.util.List;
 import java.util.function.Predicate;
@@ -27,7 +25,7 @@ public final class OlderNodes {
   }
 
   /// Whether the plan that is being made may rely on all nodes knowing the feature.
-  public static boolean allSupport(FormatFeature feature) {
+  private static boolean allSupport(FormatFeature feature) {
     return !ACTIVE.isBound() || ACTIVE.get().test(feature);
   }
 
@@ -56,11 +54,6 @@ public final class OlderNodes {
   }
 
   private static FormatFeature feature(Expression node) {
-    if (node.type().kind() == TypeKind.JSONPATH
-        && node instanceof Expression.Constant constant
-        && constant.value() instanceof String path) {
-      return JsonPath.featureOf(path);
-    }
     return node instanceof Expression.Call call
         ? FormatFeature.later(call.type().feature(), call.function().feature())
         : node.type().feature();

@@ -2,7 +2,6 @@ package io.massifdb.rangestore.replica;
 
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.BatchResult;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.RangeDescriptor;
@@ -110,11 +109,9 @@ final class SplitExecution {
         : null;
   }
 
-  /// A replica of an older release would ignore the mark, and then differ from the others.
   private boolean needsMark() {
     return byHand
-        && !replica.hasManualSplitPoint()
-        && replica.services().settings().isActive(FormatFeature.KEPT_BOUNDARIES);
+        && !replica.hasManualSplitPoint();
   }
 
   private CompletableFuture<ProposalOutcome> proposeMark(LeaseState lease) {

@@ -27,11 +27,11 @@ import org.jspecify.annotations.Nullable;
 /// They are stored in family META at [LocalKeys#leftLocks]: the format (1 byte, value 1) and the
 /// term (8). Then each lock has its transaction (8), gateway (4), strength (1; 0 SHARED, 1
 /// EXCLUSIVE, 2 KEY_SHARED, 3 NO_KEY_EXCLUSIVE) and key. Span locks come first. Each is three such
-/// entries: its start twice, then its end. An older node reads them as locks on those two keys.
+/// entries: its start twice, then its end.  
 ///
 /// @param term the term of the lease that held them; only the next term takes them over
 public record HandedOverLocks(long term, List<HeldLock> locks) {
-  /// Indexed by their stored byte. A node before format version 6 reads the last two as SHARED.
+  /// Indexed by their stored byte.
   private static final List<LockStrength> STRENGTHS =
       List.of(
           LockStrength.SHARED,

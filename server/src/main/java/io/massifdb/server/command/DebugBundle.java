@@ -115,8 +115,7 @@ final class DebugBundle {
   }
 
   private void addGap(String folder, String reason) {
-    boolean old = reason.contains("empty cluster request");
-    gaps.add(folder + ": " + (old ? "it, or the node at --rpc, runs an older version" : reason));
+    gaps.add(folder + ": " + reason);
   }
 
   private void add(String name, String text) throws IOException {

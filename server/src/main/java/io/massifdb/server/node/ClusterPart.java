@@ -25,9 +25,7 @@ final class ClusterPart {
     this.storedSettings =
         new StoredSettings(
             storage.catalog.entries(),
-            storage.clusterSettings,
-            storage.version,
-            this::tellOfSettings);
+            storage.clusterSettings, this::tellOfSettings);
     storage.version.readThrough(storedSettings::reload);
     this.moves = new RangeMoves(storage.sender, storage.status::gather);
     this.allocator =
@@ -41,8 +39,7 @@ final class ClusterPart {
                 storage.clusterSettings,
                 storage.addresses::hosts,
                 settings.admission().slots(),
-                storage.placements::databaseOf,
-                storage.version::isActive),
+                storage.placements::databaseOf),
             storage.sender,
             storage.localRanges,
             seams.clock(),

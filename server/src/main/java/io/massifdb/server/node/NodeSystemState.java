@@ -73,7 +73,7 @@ final class NodeSystemState implements SystemState {
   }
 
   @Override
-  public @Nullable RowCounts rowCounts(TableDescriptor table) {
+  public RowCounts rowCounts(TableDescriptor table) {
     return sizes.rows(table);
   }
 

@@ -25,8 +25,7 @@ public final class RelationSizes {
 
   private final RangeSender sender;
 
-  /// @param rows null when a node of an older release leads one of the ranges
-  public record Sizes(long tableBytes, long indexBytes, @Nullable Long rows) {}
+  public record Sizes(long tableBytes, long indexBytes, long rows) {}
 
   RelationSizes(RangeSender sender) {
     this.sender = sender;
@@ -36,15 +35,12 @@ public final class RelationSizes {
     return bytes(measure(table, index, BUDGET));
   }
 
-  /// Null when a node of an older release leads one of the ranges.
-  @Nullable RowCounts rows(TableDescriptor table) {
+  RowCounts rows(TableDescriptor table) {
     return counts(measure(table, table.primary(), ROWS_BUDGET));
   }
 
-  private static @Nullable RowCounts counts(List<Answer.Size> parts) {
-    return parts.stream().anyMatch(part -> part.liveKeys() < 0)
-        ? null
-        : new RowCounts(
+  private static RowCounts counts(List<Answer.Size> parts) {
+    return new RowCounts(
             parts.stream().mapToLong(Answer.Size::liveKeys).sum(),
             parts.stream().mapToLong(Answer.Size::deadVersions).sum());
   }
@@ -57,8 +53,7 @@ public final class RelationSizes {
       for (IndexDescriptor index : table.indexes()) {
         indexBytes += bytes(measure(table, index, budget));
       }
-      RowCounts counts = counts(rows);
-      return new Sizes(bytes(rows), indexBytes, counts == null ? null : counts.live());
+      return new Sizes(bytes(rows), indexBytes, counts(rows).live());
     } catch (SqlException _) {
       return null;
     }

@@ -24,7 +24,6 @@ import io.massifdb.execution.flow.worker.FragmentFlow;
 import io.massifdb.execution.memory.MemoryPool;
 import io.massifdb.execution.spill.SpillSpace;
 import io.massifdb.expression.program.ScanProgramEvaluator;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Clock;
@@ -109,8 +108,7 @@ final class SqlPart {
                 storage.clusterSettings,
                 clock,
                 scheduler),
-            new StatementPlanner(SystemTables.standard(), tableStatistics.forPlanner()),
-            storage.version);
+            new StatementPlanner(SystemTables.standard(), tableStatistics.forPlanner()));
     this.backups =
         new BackupServices(
             transactions,
@@ -120,7 +118,6 @@ final class SqlPart {
                 self,
                 transactions,
                 catalog.entries(),
-                storage.version::confirmActive,
                 storage.localRanges,
                 clock,
                 scheduler),
@@ -140,7 +137,6 @@ final class SqlPart {
             transactions,
             catalog,
             backups.jobs(),
-            storage.version,
             seams.publishers(),
             cluster.backends.local(),
             this::openWorkerSession,
@@ -183,10 +179,7 @@ final class SqlPart {
                 storage.admission,
                 transactions,
                 FragmentFlow.factory(memory, spill, usage.tables()),
-                () ->
-                    storage.version.isActive(FormatFeature.SHUFFLES)
-                        ? storage.addresses.hosts()
-                        : 0,
+                storage.addresses::hosts,
                 span -> SpanCuts.of(seams.engine(), span, Flows.PIECE_BYTES),
                 seams.tracer()),
             storage.admission,

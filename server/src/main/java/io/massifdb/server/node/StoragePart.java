@@ -207,8 +207,8 @@ final class StoragePart {
             () -> ranges.system().descriptor());
     recall(self);
     this.changes =
-        new ChangeReader(sender, transactions, clock, clusterSettings, this::requireHistory);
-    this.holds = new Holds(sender, changes, this::requireHistory);
+        new ChangeReader(sender, transactions, clock, clusterSettings);
+    this.holds = new Holds(sender, changes);
     this.store =
         Store.open(
             configuration(self.id(), settings),
@@ -231,10 +231,7 @@ final class StoragePart {
                         liveTransactions,
                         transport,
                         clock,
-                        () ->
-                            clusterSettings.isActive(FormatFeature.RECLAIMED_ROW_LOCKS)
-                                ? addresses.all()
-                                : List.of()),
+                        addresses::all),
                     new LockLosses(sender)),
                 new ScanProgramEvaluator(),
                 snapshots,
@@ -326,10 +323,6 @@ final class StoragePart {
 
   private ClusterVersion version() {
     return version;
-  }
-
-  private void requireHistory() {
-    version.require(FormatFeature.HISTORY, "reading and holding history");
   }
 
   private CompletableFuture<byte[]> askCatalog(NodeId node, byte[] message, Duration timeout) {

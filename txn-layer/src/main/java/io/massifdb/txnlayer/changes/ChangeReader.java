@@ -50,21 +50,17 @@ public final class ChangeReader {
   private final TransactionCoordinator transactions;
   private final Clock clock;
   private final ClusterSettings settings;
-  private final Runnable requireVersion;
   private final AtomicReference<Timestamp> issued = new AtomicReference<>(Timestamp.ZERO);
 
-  /// @param requireVersion throws while a node may not know these requests
   public ChangeReader(
       RangeSender sender,
       TransactionCoordinator transactions,
       Clock clock,
-      ClusterSettings settings,
-      Runnable requireVersion) {
+      ClusterSettings settings) {
     this.sender = sender;
     this.transactions = transactions;
     this.clock = clock;
     this.settings = settings;
-    this.requireVersion = requireVersion;
   }
 
   /// Returns a fresh oracle timestamp.
@@ -79,7 +75,6 @@ public final class ChangeReader {
   /// @param resume the previous page's resume position; null for the first page
   /// @throws IllegalArgumentException if the query ends in the future
   public ChangePage page(ChangeQuery query, @Nullable ChangePosition resume, Duration budget) {
-    requireVersion.run();
     // A new leaseholder's low-water mark would not cover a read above all issued timestamps.
     if (query.to().isAfter(issued.get()) && query.to().isAfter(now())) {
       throw new IllegalArgumentException("changes up to " + query.to() + " lie in the future");

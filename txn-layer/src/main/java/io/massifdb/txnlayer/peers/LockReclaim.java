@@ -23,8 +23,6 @@ import java.util.function.Supplier;
 
 /// Asks all gateways for their row locks when a lease was acquired without a handover. The range
 /// serves nothing meanwhile, so a node that answers late loses its locks. Thread-safe.
-///
-/// @param gateways empty while some node may not support this request
 public record LockReclaim(
     TransactionRegistry own,
     Transport transport,

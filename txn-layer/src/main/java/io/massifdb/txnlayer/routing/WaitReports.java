@@ -80,8 +80,7 @@ final class WaitReports {
     return waitsOn;
   }
 
-  /// A node of format version 4 does not report the conflicting key, so it is taken from a point
-  /// request.
+  /// Takes the conflicting key from a point request if the range has not reported it.
   private static void noteUnexplained(
       WaitAccount account, List<Request> requests, List<Answer> answers) {
     for (int i = 0; i < Math.min(answers.size(), requests.size()); i++) {

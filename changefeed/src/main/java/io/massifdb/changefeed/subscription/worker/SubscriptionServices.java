@@ -4,7 +4,6 @@ import io.massifdb.changefeed.subscription.source.Publishers;
 import io.massifdb.changefeed.subscription.store.SubscriptionStore;
 import io.massifdb.cluster.job.JobTransactions;
 import io.massifdb.cluster.job.Jobs;
-import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
@@ -21,7 +20,6 @@ public record SubscriptionServices(
     TransactionCoordinator transactions,
     CatalogStore catalog,
     Jobs jobs,
-    ClusterVersion version,
     Publishers publishers,
     LocalBackends backends,
     Sessions sessions,

@@ -17,7 +17,6 @@ import io.massifdb.expression.function.json.JsonRows;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.RecordValue;
-import io.massifdb.kvapi.FormatFeature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -55,13 +54,13 @@ public final class RecordFunctions {
             "json_populate_record(anyelement,json,bool) anyelement",
             (a, site) -> a[1] == null ? a[0] : record(text(a, 1), a[0], site))
         .with(Flag.STABLE)
-        .since(FormatFeature.TOOL_FUNCTIONS);
+        .yielding();
     registry
         .laxRows(
             "json_populate_recordset(anyelement,json,bool) anyelement",
             (a, site) -> records(a, site, "json").iterator())
         .with(Flag.STABLE)
-        .since(FormatFeature.TOOL_FUNCTIONS);
+        .yielding();
   }
 
   private static boolean areIdentical(@Nullable Object[] a) {

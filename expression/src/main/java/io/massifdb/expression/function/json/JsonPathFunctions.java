@@ -12,7 +12,6 @@ import io.massifdb.expression.json.JsonPath;
 import io.massifdb.expression.json.JsonPathParser;
 import io.massifdb.expression.json.JsonPathSteps;
 import io.massifdb.expression.json.JsonText;
-import io.massifdb.kvapi.FormatFeature;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +24,7 @@ public final class JsonPathFunctions {
     register(registry, false);
     for (FunctionRegistry.Entry zoned : register(registry, true)) {
       // A range knows the session's zone, but not the date that gives a time of day its offset.
-      zoned.with(Flag.STABLE, Flag.GATEWAY_ONLY).since(FormatFeature.TOOL_FUNCTIONS);
+      zoned.with(Flag.STABLE, Flag.GATEWAY_ONLY).yielding();
     }
     registry.strict("@?(jsonb,jsonpath) bool", (a, site) -> steps(a, site, false).exists(true));
     registry.strict("@@(jsonb,jsonpath) bool", (a, site) -> steps(a, site, false).match(true));

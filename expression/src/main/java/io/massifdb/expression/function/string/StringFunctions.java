@@ -22,7 +22,6 @@ import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
-import io.massifdb.kvapi.FormatFeature;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
 import java.util.ArrayList;
@@ -507,12 +506,12 @@ public final class StringFunctions {
             (a, _) ->
                 ArrayValue.of(
                     SqlType.TEXT, Quoting.parseIdentifier(text(a, 0), Arguments.truth(a, 1))))
-        .since(FormatFeature.TOOL_FUNCTIONS);
+        .yielding();
     registry
         .strict(
             "nameconcatoid(name,oid) name",
             (a, _) -> withSuffix(text(a, 0), "_" + Arguments.integer(a, 1)))
-        .since(FormatFeature.TOOL_FUNCTIONS);
+        .yielding();
   }
 
   /// Shortens the name, so that the ASCII suffix always fits.

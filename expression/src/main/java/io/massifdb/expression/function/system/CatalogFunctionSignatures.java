@@ -206,7 +206,7 @@ public final class CatalogFunctionSignatures {
           .strict(
               signature, (a, site) -> site.context().catalog().call(name, Arrays.asList(a.clone())))
           .with(Flag.STABLE, Flag.GATEWAY_ONLY)
-          .since(FormatFeature.TOOL_FUNCTIONS);
+          .yielding();
     }
     registry
         .rows(
@@ -214,7 +214,7 @@ public final class CatalogFunctionSignatures {
             (_, site) ->
                 site.context().catalog().rows("pg_get_catalog_foreign_keys", List.of()).iterator())
         .with(Flag.STABLE, Flag.GATEWAY_ONLY)
-        .since(FormatFeature.TOOL_FUNCTIONS);
+        .yielding();
     // The first form takes the string types, and literals and parameters without a type.
     registerTenantNode(registry, "text");
     registerTenantNode(registry, "anyelement");
@@ -247,7 +247,7 @@ public final class CatalogFunctionSignatures {
                             Arguments.integer(a, 0), Arguments.small(a, 1), site.context()))
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
     for (TypeKind kind : TypeKind.values()) {
-      if (kind.isRegistered() && kind != TypeKind.REGTYPE && kind.feature() == FormatFeature.BASE) {
+      if (kind.isRegistered() && kind != TypeKind.REGTYPE && !kind.yieldsToUserTypes()) {
         lookUp(registry, kind);
       }
     }

@@ -13,7 +13,6 @@ import io.massifdb.expression.value.DateTimes;
 import io.massifdb.expression.value.NumberText;
 import io.massifdb.expression.value.Numeric;
 import io.massifdb.expression.value.RecordValue;
-import io.massifdb.kvapi.FormatFeature;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Instant;
@@ -46,7 +45,7 @@ public final class CatalogSetSignatures {
     registry.strict("pg_size_pretty(int8) text", (a, _) -> pretty(Arguments.integer(a, 0)));
     registry
         .strict("pg_size_pretty(numeric) text", (a, _) -> pretty(Arguments.numeric(a, 0)))
-        .since(FormatFeature.TOOL_FUNCTIONS);
+        .yielding();
     registry
         .rows(
             "pg_timezone_names() record",

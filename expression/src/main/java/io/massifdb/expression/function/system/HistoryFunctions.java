@@ -4,7 +4,6 @@ import io.massifdb.expression.call.Function;
 import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.function.Arguments;
 import io.massifdb.expression.function.FunctionRegistry;
-import io.massifdb.kvapi.FormatFeature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -21,13 +20,13 @@ public final class HistoryFunctions {
             (a, site) ->
                 site.context().history().rowVersions(Arguments.integer(a, 0), key(a, site)))
         .with(Function.Flag.VOLATILE, Function.Flag.GATEWAY_ONLY)
-        .since(FormatFeature.TOOL_FUNCTIONS);
+        .yielding();
     registry
         .rows(
             "massif_table_changes(regclass) record",
             (a, site) -> site.context().history().tableChanges(Arguments.integer(a, 0)))
         .with(Function.Flag.VOLATILE, Function.Flag.GATEWAY_ONLY)
-        .since(FormatFeature.TOOL_FUNCTIONS);
+        .yielding();
   }
 
   /// The key's columns may have had other types, so each version reads the values from their text.

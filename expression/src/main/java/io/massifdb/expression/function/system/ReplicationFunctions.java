@@ -16,7 +16,6 @@ import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.Lsns;
 import io.massifdb.expression.value.Numeric;
 import io.massifdb.expression.value.RecordValue;
-import io.massifdb.kvapi.FormatFeature;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
@@ -107,10 +106,10 @@ public final class ReplicationFunctions {
         .with(Flag.GATEWAY_ONLY);
     registry
         .strict("+(numeric,pg_lsn) pg_lsn", (a, _) -> datum(unsigned(a, 1).add(whole(a, 0))))
-        .since(FormatFeature.TOOL_FUNCTIONS);
+        .yielding();
     registry
         .strict("pg_lsn(numeric) pg_lsn", (a, _) -> datum(whole(a, 0)))
-        .since(FormatFeature.TOOL_FUNCTIONS);
+        .yielding();
     registry
         .strict("pg_lsn(text) pg_lsn", (a, _) -> Lsns.datum(Lsns.parse(text(a, 0))))
         .with(Flag.GATEWAY_ONLY);

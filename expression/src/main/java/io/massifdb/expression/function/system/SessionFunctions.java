@@ -17,7 +17,6 @@ import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.Interval;
-import io.massifdb.kvapi.FormatFeature;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToDoubleBiFunction;
@@ -201,7 +200,7 @@ public final class SessionFunctions {
               (_, site) ->
                   site.context().hasTransactionId() ? (Long) site.context().transactionId() : null)
           .with(Flag.STABLE, Flag.GATEWAY_ONLY)
-          .since(FormatFeature.TOOL_FUNCTIONS);
+          .yielding();
     }
   }
 

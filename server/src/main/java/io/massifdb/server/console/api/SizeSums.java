@@ -29,7 +29,7 @@ final class SizeSums {
   @Nullable Sizes of(List<TableDescriptor> tables) {
     long tableBytes = 0;
     long indexBytes = 0;
-    Long rows = 0L;
+    long rows = 0;
     for (TableDescriptor table : tables) {
       Sizes size = measure(table);
       if (size == null) {
@@ -37,8 +37,7 @@ final class SizeSums {
       }
       tableBytes += size.tableBytes();
       indexBytes += size.indexBytes();
-      Long more = size.rows();
-      rows = rows == null || more == null ? null : (Long) (rows + more);
+      rows += size.rows();
     }
     return new Sizes(tableBytes, indexBytes, rows);
   }

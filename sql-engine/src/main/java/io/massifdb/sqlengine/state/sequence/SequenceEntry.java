@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// Encodes the stored position of a sequence: the last value taken (8 bytes), an epoch (8), and the
 /// next value (8) while `is_called` is false. The epoch's upper half counts how often the position
 /// was set, and its lower half how often unused values were returned, so the same entry never
-/// occurs twice. Older nodes read and write only the first field.
+/// occurs twice. Early releases stored only the first field.
 final class SequenceEntry {
   static final int CALLED_BYTES = 2 * Long.BYTES;
 
@@ -37,7 +37,7 @@ final class SequenceEntry {
     long last = fields.getLong();
     boolean beforeFirst =
         sequence.increment() > 0 ? last < sequence.minimum() : last > sequence.maximum();
-    // An older node stores "not called" as one step back.
+    // Early releases stored "not called" as one step back.
     return entry.length == Long.BYTES
             && (beforeFirst || last == sequence.start() - sequence.increment())
         ? new SequencePosition(last + sequence.increment(), false)

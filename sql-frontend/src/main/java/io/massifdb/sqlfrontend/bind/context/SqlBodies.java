@@ -31,17 +31,6 @@ public final class SqlBodies {
         body.form() == RoutineBody.Form.RETURN ? "SELECT " + body.source() : body.source());
   }
 
-  /// Whether it is a standard body that consists of one query or expression.
-  public static boolean isOneQuery(RoutineBody body) {
-    if (!body.isStandard()) {
-      return false;
-    }
-    List<ParsedStatement> statements = statements(body);
-    return statements.size() == 1
-        && statements.getFirst().statement() instanceof Statement.Query query
-        && Trees.targets(query).isEmpty();
-  }
-
   /// The names by which the statements read or change tables and views.
   public static List<List<String>> tableNames(List<ParsedStatement> statements) {
     List<List<String>> all = new ArrayList<>();
