@@ -283,52 +283,34 @@ public final class Replica {
         return refused(batch, Answer.Reason.INVALID, malformed);
       }
       Request first = batch.requests().getFirst();
-      if (first instanceof Request.Upkeep.AnnounceCommit commit) {
-        return CommitAnnouncement.receive(this, commit);
-      }
-      if (first instanceof Request.Split split) {
-        return new SplitExecution(this, split, deadline).run();
-      }
-      if (first instanceof Request.Merge) {
-        return merge(deadline);
-      }
-      if (first instanceof Request.Upkeep.Merging asked && isOfOneNode(asked.step())) {
-        return new MergeRightSide(this, applier, asked, deadline).run();
-      }
-      if (first instanceof Request.TransferLease transfer) {
-        return transferLease(transfer, deadline);
-      }
-      if (first instanceof Request.Upkeep upkeep) {
-        return upkeep(batch, upkeep, deadline);
-      }
-      TransactionHeader header = batch.transaction();
-      if (header != null) {
-        origins.note(header.gateway());
-        load.note(batch.requests(), batch.isReadOnly());
-        load.noteGateway(header.gateway(), batch.requests());
-        size.note(batch);
-        if (header.isBeginning()) {
-          return begin(batch, header, deadline);
-        }
-      }
-      if (!isLeaseholder()) {
-        BatchResult served = FollowerRead.serve(this, applier, batch, deadline);
-        if (served != null) {
-          followerReads.increment();
-          return served;
-        }
-      }
-      settler.observe(first);
-      HeartbeatRecorder.note(this, first);
-      size.makeRoom(batch, deadline);
-      if (packed != null) {
-        packed.resolveFinishedRuns(this);
-        return new BatchExecution(this, batch, deadline).sentAs(packed.asSent()).run();
-      }
-      return piggybackedCleanup.accepts(batch)
-          ? piggybackedCleanup.execute(batch, deadline)
-          : ReadTimestampAdvance.after(
-              new BatchExecution(this, batch, deadline).run(), this, batch, deadline);
+      return switch (first) {
+        case Request.Get _,
+            Request.Scan _,
+            Request.Refresh _,
+            Request.Write _,
+            Request.WriteRun _,
+            Request.PointWrite _,
+            Request.EndTransaction _,
+            Request.PushTransaction _,
+            Request.QueryIntent _,
+            Request.RecoverTransaction _,
+            Request.HeartbeatTransaction _,
+            Request.ResolveIntent _,
+            Request.TrimIntents _,
+            Request.RemoveRecord _,
+            Request.ReleaseLocks _,
+            Request.MetaGet _,
+            Request.MetaScan _,
+            Request.MetaPut _ ->
+            evaluate(batch, packed, deadline);
+        case Request.Split split -> new SplitExecution(this, split, deadline).run();
+        case Request.Merge _ -> merge(deadline);
+        case Request.TransferLease transfer -> transferLease(transfer, deadline);
+        case Request.Upkeep.AnnounceCommit commit -> CommitAnnouncement.receive(this, commit);
+        case Request.Upkeep.Merging asked when isOfOneNode(asked.step()) ->
+            new MergeRightSide(this, applier, asked, deadline).run();
+        case Request.Upkeep upkeep -> upkeep(batch, upkeep, deadline);
+      };
     } catch (TimestampUnavailableException unavailable) {
       return new BatchResult.Unavailable("no timestamp: " + unavailable.getMessage());
     } catch (InterruptedException interrupted) {
@@ -337,6 +319,40 @@ public final class Replica {
           ? refused(batch, Answer.Reason.CANCELLED, "cancelled")
           : new BatchResult.Ambiguous("interrupted");
     }
+  }
+
+  /// Executes a batch that reads or writes the range's keys or transaction records.
+  private BatchResult evaluate(BatchRequest batch, @Nullable PackedBatch packed, Deadline deadline)
+      throws InterruptedException {
+    TransactionHeader header = batch.transaction();
+    if (header != null) {
+      origins.note(header.gateway());
+      load.note(batch.requests(), batch.isReadOnly());
+      load.noteGateway(header.gateway(), batch.requests());
+      size.note(batch);
+      if (header.isBeginning()) {
+        return begin(batch, header, deadline);
+      }
+    }
+    if (!isLeaseholder()) {
+      BatchResult served = FollowerRead.serve(this, applier, batch, deadline);
+      if (served != null) {
+        followerReads.increment();
+        return served;
+      }
+    }
+    Request first = batch.requests().getFirst();
+    settler.observe(first);
+    HeartbeatRecorder.note(this, first);
+    size.makeRoom(batch, deadline);
+    if (packed != null) {
+      packed.resolveFinishedRuns(this);
+      return new BatchExecution(this, batch, deadline).sentAs(packed.asSent()).run();
+    }
+    return piggybackedCleanup.accepts(batch)
+        ? piggybackedCleanup.execute(batch, deadline)
+        : ReadTimestampAdvance.after(
+            new BatchExecution(this, batch, deadline).run(), this, batch, deadline);
   }
 
   /// Executes a transaction's first read. It allocates a unique B after the request has arrived
