@@ -17,6 +17,7 @@ import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.collect.PersistentMap;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

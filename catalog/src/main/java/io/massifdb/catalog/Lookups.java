@@ -2,6 +2,7 @@ package io.massifdb.catalog;
 
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.kvapi.collect.PersistentMap;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

@@ -1,39 +1,48 @@
 package io.massifdb.kvapi.memory;
 
+import io.massifdb.kvapi.collect.PersistentMap;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// One immutable state of all column families. Successive states share their unchanged parts.
 public final class MemoryImage implements Engine.Snapshot {
-  public static final MemoryImage EMPTY = new MemoryImage(new SortedTree[Family.values().length]);
+  public static final MemoryImage EMPTY =
+      new MemoryImage(
+          Collections.nCopies(
+              Family.values().length,
+              PersistentMap.<byte[], byte[]>empty(Arrays::compareUnsigned, Arrays::hashCode)));
 
-  private final @Nullable SortedTree[] trees;
+  private final List<PersistentMap<byte[], byte[]>> families;
 
-  private MemoryImage(@Nullable SortedTree[] trees) {
-    this.trees = trees;
+  private MemoryImage(List<PersistentMap<byte[], byte[]>> families) {
+    this.families = families;
   }
 
   public MemoryImage apply(WriteBatch batch) {
-    @Nullable SortedTree[] changed = trees.clone();
+    List<PersistentMap<byte[], byte[]>> changed = new ArrayList<>(families);
     batch.forEach(
         new WriteBatch.Visitor() {
           @Override
           public void put(Family family, byte[] key, byte[] value) {
-            changed[slot(family)] = SortedTree.put(changed[slot(family)], key, value);
+            changed.set(slot(family), changed.get(slot(family)).with(key, value));
           }
 
           @Override
           public void delete(Family family, byte[] key) {
-            changed[slot(family)] = SortedTree.remove(changed[slot(family)], key);
+            changed.set(slot(family), changed.get(slot(family)).without(key));
           }
 
           @Override
           public void deleteRange(Family family, byte[] from, byte[] to) {
-            changed[slot(family)] = SortedTree.removeRange(changed[slot(family)], from, to);
+            changed.set(slot(family), changed.get(slot(family)).withoutRange(from, to));
           }
         });
     return new MemoryImage(changed);
@@ -45,14 +54,7 @@ public final class MemoryImage implements Engine.Snapshot {
 
   /// Gives all keys and values of a family in order; the visitor must not change them.
   public void forEach(Family family, BiConsumer<byte[], byte[]> visitor) {
-    visit(trees[slot(family)], visitor);
-  }
-
-  private static void visit(@Nullable SortedTree tree, BiConsumer<byte[], byte[]> visitor) {
-    for (SortedTree node = tree; node != null; node = node.right()) {
-      visit(node.left(), visitor);
-      visitor.accept(node.key(), node.value());
-    }
+    families.get(slot(family)).forEach(visitor);
   }
 
   /// The bytes of the keys and values in [lower, upper) of `DATA`.
@@ -68,13 +70,13 @@ public final class MemoryImage implements Engine.Snapshot {
 
   @Override
   public byte @Nullable [] get(Family family, byte[] key) {
-    SortedTree entry = SortedTree.find(trees[slot(family)], key);
-    return entry == null ? null : entry.value().clone();
+    byte[] value = families.get(slot(family)).get(key);
+    return value == null ? null : value.clone();
   }
 
   @Override
   public EngineIterator iterator(Family family, byte[] lower, byte[] upper) {
-    return new SortedTreeIterator(trees[slot(family)], lower.clone(), upper.clone());
+    return new MemoryIterator(families.get(slot(family)), lower.clone(), upper.clone());
   }
 
   @Override

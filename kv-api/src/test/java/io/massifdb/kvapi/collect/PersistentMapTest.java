@@ -1,4 +1,4 @@
-package io.massifdb.catalog;
+package io.massifdb.kvapi.collect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,6 +30,10 @@ final class PersistentMapTest {
           String value = key + ":" + random.nextInt(2);
           map = map.with(key, value);
           model.put(key, value);
+        } else if (random.nextInt(10) == 0) {
+          int end = key + random.nextInt(10);
+          map = map.withoutRange(key, end);
+          model.subMap(key, end).clear();
         } else {
           map = map.without(key);
           model.remove(key);
@@ -37,6 +42,10 @@ final class PersistentMapTest {
       List<String> expected = new ArrayList<>();
       for (int key = 0; key < 100; key++) {
         assertThat(map.get(key)).isEqualTo(model.get(key));
+        assertThat(keyOf(map.entryAfter(key, true))).isEqualTo(model.ceilingKey(key));
+        assertThat(keyOf(map.entryAfter(key, false))).isEqualTo(model.higherKey(key));
+        assertThat(keyOf(map.entryBefore(key, true))).isEqualTo(model.floorKey(key));
+        assertThat(keyOf(map.entryBefore(key, false))).isEqualTo(model.lowerKey(key));
         if (!Objects.equals(modelBefore.get(key), model.get(key))) {
           expected.add(modelBefore.get(key) + " " + model.get(key));
         }
@@ -48,6 +57,10 @@ final class PersistentMapTest {
       assertThat(map.valuesFrom(20, key -> key < 60))
           .containsExactlyElementsOf(model.subMap(20, 60).values());
     }
+  }
+
+  private static @Nullable Integer keyOf(PersistentMap.@Nullable Entry<Integer, String> entry) {
+    return entry == null ? null : entry.key();
   }
 
   private record Counted(int number, AtomicInteger comparisons) implements Comparable<Counted> {

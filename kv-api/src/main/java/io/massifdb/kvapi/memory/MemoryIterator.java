@@ -1,18 +1,20 @@
 package io.massifdb.kvapi.memory;
 
+import io.massifdb.kvapi.collect.PersistentMap.Entry;
+import io.massifdb.kvapi.collect.PersistentMap;
 import io.massifdb.kvapi.seam.EngineIterator;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// Walks one version of a tree between two bounds.
-final class SortedTreeIterator implements EngineIterator {
-  private final @Nullable SortedTree tree;
+/// Walks one version of a column family between two bounds.
+final class MemoryIterator implements EngineIterator {
+  private final PersistentMap<byte[], byte[]> entries;
   private final byte[] lower;
   private final byte[] upper;
-  private @Nullable SortedTree current;
+  private @Nullable Entry<byte[], byte[]> current;
 
-  SortedTreeIterator(@Nullable SortedTree tree, byte[] lower, byte[] upper) {
-    this.tree = tree;
+  MemoryIterator(PersistentMap<byte[], byte[]> entries, byte[] lower, byte[] upper) {
+    this.entries = entries;
     this.lower = lower;
     this.upper = upper;
   }
@@ -20,26 +22,26 @@ final class SortedTreeIterator implements EngineIterator {
   @Override
   public void seek(byte[] key) {
     boolean below = Arrays.compareUnsigned(key, lower) < 0;
-    current = bounded(SortedTree.ceiling(tree, below ? lower : key, false));
+    current = bounded(entries.entryAfter(below ? lower : key, true));
   }
 
   @Override
   public void seekForPrevious(byte[] key) {
     boolean above = Arrays.compareUnsigned(key, upper) >= 0;
-    current = bounded(SortedTree.floor(tree, above ? upper : key, above));
+    current = bounded(entries.entryBefore(above ? upper : key, !above));
   }
 
   @Override
   public void seekToFirst() {
-    current = bounded(SortedTree.ceiling(tree, lower, false));
+    current = bounded(entries.entryAfter(lower, true));
   }
 
   @Override
   public void seekToLast() {
-    current = bounded(SortedTree.floor(tree, upper, true));
+    current = bounded(entries.entryBefore(upper, false));
   }
 
-  private @Nullable SortedTree bounded(@Nullable SortedTree entry) {
+  private @Nullable Entry<byte[], byte[]> bounded(@Nullable Entry<byte[], byte[]> entry) {
     return entry != null
             && Arrays.compareUnsigned(entry.key(), lower) >= 0
             && Arrays.compareUnsigned(entry.key(), upper) < 0
@@ -54,12 +56,12 @@ final class SortedTreeIterator implements EngineIterator {
 
   @Override
   public void next() {
-    current = bounded(SortedTree.ceiling(tree, entry().key(), true));
+    current = bounded(entries.entryAfter(entry().key(), false));
   }
 
   @Override
   public void previous() {
-    current = bounded(SortedTree.floor(tree, entry().key(), true));
+    current = bounded(entries.entryBefore(entry().key(), false));
   }
 
   @Override
@@ -72,7 +74,7 @@ final class SortedTreeIterator implements EngineIterator {
     return entry().value().clone();
   }
 
-  private SortedTree entry() {
+  private Entry<byte[], byte[]> entry() {
     if (current == null) {
       throw new IllegalStateException("the iterator stands on no entry");
     }
