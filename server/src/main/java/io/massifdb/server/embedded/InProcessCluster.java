@@ -112,7 +112,6 @@ final class InProcessCluster implements EmbeddedServer, ClusterControl {
     runs.forEach(run -> run.awaitServing(patience));
   }
 
-  /// The folder of an older release refuses the setting until it has finalized its upgrade.
   private void setDefaultIsolation(String level) {
     OperationDeadline patience = new OperationDeadline("set the default isolation level");
     EmbeddedNode first = runs.getFirst();

@@ -146,7 +146,7 @@ final class ModelEvaluator {
         }
         yield new Answer.Done();
       }
-      case Request.ReleaseLocks _ -> new Answer.Done();
+      case Request.ReleaseLocks _, Request.Upkeep.AnnounceCommit _ -> new Answer.Done();
       case Request.MetaGet get -> new Answer.Value(store.meta.get(get.key()), Timestamp.ZERO);
       case Request.MetaScan scan -> metaScan(scan);
       case Request.MetaPut put -> {
