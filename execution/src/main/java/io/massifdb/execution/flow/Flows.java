@@ -103,7 +103,7 @@ public final class Flows implements AutoCloseable {
     this.tracer = tracer;
   }
 
-  /// Returns the number of machines in the cluster, or 0 while some node may not support shuffles.
+  /// Returns the number of machines in the cluster.
   public int machines() {
     return machines.getAsInt();
   }
