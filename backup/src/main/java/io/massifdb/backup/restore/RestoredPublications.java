@@ -124,7 +124,7 @@ record RestoredPublications(Selection selection, IdMap ids) {
     Set<Long> created = new TreeSet<>(Each.map(tables(), it -> ids.id(it.id())));
     for (long id : Stream.concat(created.stream(), refilled.stream()).toList()) {
       TableDescriptor table = catalog.table(id).orElseThrow();
-      if (journals && !PublishedTable.of(table, catalog).isEmpty()) {
+      if (!PublishedTable.of(table, catalog).isEmpty()) {
         JournalEntry entry =
             created.contains(id)
                 ? JournalEntry.of(JournalEntry.Kind.RESTORE, List.of(table))

@@ -12,6 +12,7 @@ import io.massifdb.kvapi.admission.WaitEvent;
 import io.massifdb.sqlengine.state.peers.BackendCodec;
 import io.massifdb.sqlengine.state.peers.Wire;
 import io.massifdb.systemcatalog.state.Activity;
+import io.massifdb.systemcatalog.state.SystemState.SessionActivity;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

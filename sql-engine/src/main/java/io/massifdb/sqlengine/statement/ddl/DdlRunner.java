@@ -436,7 +436,7 @@ public final class DdlRunner {
     SchemaChange change = handler.change.apply(context, Arguments.NONE);
     CatalogSnapshot after = IndexIds.madeUnique(before, change, context.newId()).catalog();
     executor.triggers().requireIdle("TRUNCATE", before, after);
-    locks(statement, false, context).changing(SchemaChange.of(after), false).take();
+    locks(statement, false, context).changing(SchemaChange.of(after)).take();
     transaction.change(after, List.of(new SchemaWork.RemoveStatistics(emptied)));
     journal.truncated(statement, emptied);
   }

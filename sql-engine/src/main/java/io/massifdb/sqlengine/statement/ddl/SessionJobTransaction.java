@@ -92,7 +92,7 @@ public record SessionJobTransaction(
           CatalogSnapshot before = transaction.catalog();
           CatalogSnapshot after = change.apply(before);
           new DdlLocks(statement, LOCKING, false, contexts.of(before), transaction.schema())
-              .changing(SchemaChange.of(after), false)
+              .changing(SchemaChange.of(after))
               .freezing(frozen.apply(before))
               .reading()
               .take();
