@@ -33,8 +33,7 @@ class StoredIndexExpressionsTest {
       assertThat(expressions(cluster, sql)).hasSize(2).noneMatch(ColumnDescriptor::isVirtual);
       useAll(sql);
 
-      sql.execute(
-          "SET CLUSTER SETTING version = '7'");
+      sql.execute("SET CLUSTER SETTING version = '7'");
       useAll(sql);
       // The predicate stays stored, and the shared expression becomes virtual.
       sql.execute("CREATE INDEX ON small ((body::int)) WHERE id < 0");

@@ -125,8 +125,7 @@ final class Publishing {
   }
 
   private RestoredPublications publications() {
-    return new RestoredPublications(
-        selection, ids);
+    return new RestoredPublications(selection, ids);
   }
 
   /// Returns the restored databases that already exist. Sessions can see their large objects, so
@@ -166,10 +165,7 @@ final class Publishing {
 
   /// Schedules the data under a storage id for removal as dropped data.
   static void drop(BackupServices services, Transaction writer, StorageId storageId) {
-    writer.put(
-        DroppedKeys.of(KeyCodec.tablePrefix(storageId)),
-        new byte[0],
-        null);
+    writer.put(DroppedKeys.of(KeyCodec.tablePrefix(storageId)), new byte[0], null);
   }
 
   static void forEach(Transaction transaction, ScanSpec spec, Consumer<KeyValue> action) {

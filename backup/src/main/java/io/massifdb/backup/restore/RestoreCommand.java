@@ -204,9 +204,7 @@ public final class RestoreCommand {
             /* fromHistory= */ false);
     boolean sameCluster = chain.last().clusterId().equals(services.backups().clusterId());
     Selection selection =
-        Selection.of(
-            source,
-            LiveObjects.offeredTo(request, source, target, sameCluster));
+        Selection.of(source, LiveObjects.offeredTo(request, source, target, sameCluster));
     new Coverage(chain).require(selection.owners(), source);
     if (detached && selection.refersToLiveTables()) {
       throw new SqlException(

@@ -80,10 +80,7 @@ public final class ScheduleCommands {
             now,
             request.description(),
             new Schedule.Task(
-                request.scope(),
-                request.uri(),
-                request.passphrase(),
-                request.revisions()),
+                request.scope(), request.uri(), request.passphrase(), request.revisions()),
             times.timing(),
             ScheduleState.firstRunAt(times.firstRunMillis()));
     if (store.create(schedule)) {

@@ -61,8 +61,7 @@ final class Decider {
             ? groupSurvey.round(
                 view, survey::memory, report.nodes(), demand.elsewherePerSecond(), nowNanos)
             : GroupView.NONE;
-    Map<String, UnitLoad> units =
-        survey.units(view);
+    Map<String, UnitLoad> units = survey.units(view);
     Homes.Decision decision = homes.round(view, units, limits(), nowNanos);
     boolean isInUse = !decision.together().isEmpty() || !groups.ranges().isEmpty();
     Set<Long> unwatched = survey.newerThan(isInUse ? WATCH : Verdict.NEXT_ROUND, nowNanos);

@@ -40,10 +40,7 @@ final class JobStore {
   private final JobTransactions records;
   private final LegacyIndexJobs legacy;
 
-  JobStore(
-      TransactionCoordinator transactions,
-      MetaEntries entries,
-      Clock clock) {
+  JobStore(TransactionCoordinator transactions, MetaEntries entries, Clock clock) {
     this.legacy = new LegacyIndexJobs(entries);
     this.transactions = transactions;
     this.records = new JobTransactions(transactions, clock);

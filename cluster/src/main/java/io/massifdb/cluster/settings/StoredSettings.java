@@ -34,8 +34,7 @@ public final class StoredSettings {
   private SortedMap<String, String> loaded = new TreeMap<>();
 
   /// @param tellOthers makes all reachable nodes call [#reload]
-  public StoredSettings(
-      MetaEntries entries, ClusterSettings settings,   Runnable tellOthers) {
+  public StoredSettings(MetaEntries entries, ClusterSettings settings, Runnable tellOthers) {
     this.tellOthers = tellOthers;
     this.entries = entries;
     this.settings = settings;

@@ -29,11 +29,7 @@ class DeciderTest {
       new Decider(
           AllocatorSettings.DEFAULT,
           new AllocatorInputs(
-              () -> SpanPlacements.DEFAULT,
-              ClusterSettings.standalone(),
-              () -> 4,
-              2,
-              _ -> "shop"));
+              () -> SpanPlacements.DEFAULT, ClusterSettings.standalone(), () -> 4, 2, _ -> "shop"));
 
   @Test
   void anIdleClusterIsBalancedFromTheSecondRound() {

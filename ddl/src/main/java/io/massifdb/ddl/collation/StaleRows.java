@@ -141,8 +141,7 @@ final class StaleRows {
     if (isAnyAffected(old.primary().columnIds(), old)) {
       // The copy reads the old rows under the new types. It compares none of them.
       effects.add(new SchemaChange.Rewrite(table, Map.of()));
-      TableDescriptor emptied =
-          Truncation.emptied(ExpressionColumns.madeVirtual(table, _ -> true));
+      TableDescriptor emptied = Truncation.emptied(ExpressionColumns.madeVirtual(table, _ -> true));
       for (IndexDescriptor index : emptied.indexes()) {
         if (index.isDeferrableKey() && !index.excludes()) {
           effects.add(IndexDefinition.duplicates(emptied, index, catalog));

@@ -52,7 +52,9 @@ public final class ColumnTypes {
 
   public static SqlType collatedAs(SqlType written, SqlType type) {
     Collation stated = written.statedCollation();
-    return stated != null && type.isCollatable() && !BuiltInCollations.listedName(stated.name()).isEmpty()
+    return stated != null
+            && type.isCollatable()
+            && !BuiltInCollations.listedName(stated.name()).isEmpty()
         ? type.withCollation(stated)
         : type;
   }

@@ -59,20 +59,17 @@ public final class Databases {
     DatabaseLimits limits = LoginOptions.limits(statement.options(), DatabaseLimits.NONE);
     long id = context.newId().getAsLong();
     return SchemaChange.of(
- context
-.catalog()
-.with(
-new DatabaseDescriptor(id, name, Owner.named(owner), 0)
-                        .withLimits(
-                            limits))
-                .with(
-                    new SchemaDescriptor(
-                        context.newId().getAsLong(),
-                        id,
-                        "public",
-                        Owner.named(RoleDescriptor.DATABASE_OWNER),
-                        Privilege.OF_PUBLIC_SCHEMA,
-                        1)));
+        context
+            .catalog()
+            .with(new DatabaseDescriptor(id, name, Owner.named(owner), 0).withLimits(limits))
+            .with(
+                new SchemaDescriptor(
+                    context.newId().getAsLong(),
+                    id,
+                    "public",
+                    Owner.named(RoleDescriptor.DATABASE_OWNER),
+                    Privilege.OF_PUBLIC_SCHEMA,
+                    1)));
   }
 
   /// Returns the role that OWNER names. The other options are only checked for their names here.

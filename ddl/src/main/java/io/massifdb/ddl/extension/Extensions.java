@@ -31,8 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class Extensions {
   private Extensions() {}
 
-  public static SchemaChange define(
-      ExtensionChange change,   DdlContext context) {
+  public static SchemaChange define(ExtensionChange change, DdlContext context) {
     return switch (change) {
       case ExtensionChange.Create it -> create(it, context);
       case ExtensionChange.Update it -> update(it, context);
@@ -54,8 +53,7 @@ public final class Extensions {
     return store(context.database().installations().with(extension), context);
   }
 
-  private static SchemaChange create(
-      ExtensionChange.Create create,   DdlContext context) {
+  private static SchemaChange create(ExtensionChange.Create create, DdlContext context) {
     Extension extension = create.extension();
     boolean lenient = extension.isAlwaysAccepted();
     if (extension == Extension.PLPGSQL
@@ -69,8 +67,7 @@ public final class Extensions {
     if (extension.isPermanent()) {
       return list(create, context);
     }
-    if (lenient
-        && !context.rights().may("create", context.database())) {
+    if (lenient && !context.rights().may("create", context.database())) {
       return unchanged("CREATE", extension, context);
     }
     if (!context.rights().may("create", context.database())) {
@@ -91,17 +88,13 @@ public final class Extensions {
     }
     InstalledExtension installed =
         new InstalledExtension(
-            extension,
-            schemaId(schema, extension, context),
-            extension.comment(),
-            context.userId());
+            extension, schemaId(schema, extension, context), extension.comment(), context.userId());
     return DefaultGrants.forExtension(context).then(install(installed, context));
   }
 
   /// Lists an extension whose objects every database has. Releases that did not list it accepted
   /// the statement from any role and with any schema.
-  private static SchemaChange list(
-      ExtensionChange.Create create,   DdlContext context) {
+  private static SchemaChange list(ExtensionChange.Create create, DdlContext context) {
     Extension extension = create.extension();
     String name = create.schema() == null ? context.currentSchema().orElse("") : create.schema();
     Optional<Long> schema =
@@ -112,8 +105,7 @@ public final class Extensions {
                 .schema(context.databaseId(), name)
                 .filter(it -> !it.isTemporary())
                 .map(SchemaDescriptor::id);
-    return schema.isPresent()
-            && context.rights().owns(context.database().owner())
+    return schema.isPresent() && context.rights().owns(context.database().owner())
         ? install(new InstalledExtension(extension, schema.get(), extension.comment(), 0), context)
         : unchanged("CREATE", extension, context);
   }

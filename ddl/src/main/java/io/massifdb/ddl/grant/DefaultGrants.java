@@ -125,8 +125,7 @@ public final class DefaultGrants {
         List<Privilege> granted = granted(database, owner.get(), routine.schemaId(), Kind.FUNCTION);
         result = result.with(routine.withPrivileges(granted));
       }
-      if (owner.isPresent()
-          && relation instanceof TypeDescriptor type) {
+      if (owner.isPresent() && relation instanceof TypeDescriptor type) {
         result =
             result.with(
                 type.withPrivileges(granted(database, owner.get(), type.schemaId(), Kind.TYPE)));

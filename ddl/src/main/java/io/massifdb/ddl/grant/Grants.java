@@ -172,7 +172,7 @@ public final class Grants {
 
   private SchemaChange type(SqlIdentifier name, DdlContext now) {
     TypeDescriptor type = now.findType(name).orElse(null);
-    if (type == null ) {
+    if (type == null) {
       return UnenforcedGrants.apply(statement, name, now);
     }
     if (statement.objectKind().equals("domain") && !type.isDomain()) {
@@ -187,7 +187,7 @@ public final class Grants {
 
   private SchemaChange language(SqlIdentifier name, DdlContext now) {
     String language = last(name);
-    if (!RoutineBody.LANGUAGES.contains(language) ) {
+    if (!RoutineBody.LANGUAGES.contains(language)) {
       return UnenforcedGrants.apply(statement, name, now);
     }
     DatabaseDescriptor database = now.database();

@@ -15,9 +15,9 @@ import java.util.Locale;
 import org.apache.calcite.sql.SqlIdentifier;
 
 /// Handles GRANT and REVOKE on objects that every role may use: built-in functions and types, the
-/// row types of tables, tablespaces, and the languages in which no routine can be written.
-/// Revoking such a function or type from PUBLIC is refused, because it would stay usable.
-/// Everything else gives a warning, so that dumps can be restored.
+/// row types of tables, tablespaces, and the languages in which no routine can be written. Revoking
+/// such a function or type from PUBLIC is refused, because it would stay usable. Everything else
+/// gives a warning, so that dumps can be restored.
 final class UnenforcedGrants {
   private UnenforcedGrants() {}
 

@@ -150,8 +150,7 @@ public final class Reindexing {
 
   private void rebuild(TableDescriptor old, List<IndexDescriptor> indexes) {
     TableDescriptor table =
-        ExpressionColumns.madeVirtual(
-                old, column -> Each.any(indexes, it -> it.uses(column.id())))
+        ExpressionColumns.madeVirtual(old, column -> Each.any(indexes, it -> it.uses(column.id())))
             .withVersion(old.version() + 1);
     for (IndexDescriptor index : indexes) {
       int id = table.nextIndexId();

@@ -34,8 +34,7 @@ final class SystemResults {
       return create;
     }
     SystemTable table = table(name.parts(), context);
-    if (table == null
-        || !replacesSpelledOut(create, context)) {
+    if (table == null || !replacesSpelledOut(create, context)) {
       return create;
     }
     RoutineParameter.Mode mode =

@@ -19,8 +19,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Announces catalog commits to the nodes that hold a lease, and handles their
-/// announcements. Thread-safe.
+/// Announces catalog commits to the nodes that hold a lease, and handles their announcements.
+/// Thread-safe.
 final class CatalogBroadcast {
   private final NodeId self;
   private final TransactionCoordinator transactions;

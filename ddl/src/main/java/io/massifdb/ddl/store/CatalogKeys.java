@@ -16,8 +16,8 @@ import java.nio.ByteBuffer;
 /// `10..14` + id: databases, schemas, relations, roles, the cluster, `20` + prefix: rows that were
 /// dropped but still take space (`DroppedData`). Unversioned (system area): `70` + node: descriptor
 /// leases, `71` row id blocks, `72` + sequence id: last value of a sequence, `74`: unused, though
-/// formats before 9 may have left entries, `75` blocks of ids, `76` + id: jobs (`LegacyIndexJobs`), `7A` + storage
-/// id + index id: `PendingLoads`, `7B` + lock: its queue.
+/// formats before 9 may have left entries, `75` blocks of ids, `76` + id: jobs (`LegacyIndexJobs`),
+/// `7A` + storage id + index id: `PendingLoads`, `7B` + lock: its queue.
 public final class CatalogKeys {
   public static final Key VERSION = Key.of(0x03, 0x01);
   static final Key ANCHORS = Key.of(0x03, 0x02);

@@ -116,8 +116,7 @@ public final class CatalogStore implements AutoCloseable {
             locks,
             evictor);
     this.broadcast =
-        new CatalogBroadcast(
-            self, transactions, entries, peers, clock, cache, renewal, evictor);
+        new CatalogBroadcast(self, transactions, entries, peers, clock, cache, renewal, evictor);
 
     this.ids = new NumberBlocks(entries, CatalogKeys.LAST_ID, IDS);
   }
@@ -249,11 +248,7 @@ public final class CatalogStore implements AutoCloseable {
       throw conflict;
     }
     return CatalogWriter.write(
-        transaction,
-        newest,
-        draft.appliedTo(newest),
-        locked.readAt(),
-        draft.objectsRead());
+        transaction, newest, draft.appliedTo(newest), locked.readAt(), draft.objectsRead());
   }
 
   /// Writes a change that is computed from the newest catalog while other DDL waits, so that it
@@ -268,8 +263,7 @@ public final class CatalogStore implements AutoCloseable {
     }
     FormatCheck.require(newest, after, formats.get());
     CatalogWriter.noteDropped(transaction, newest, after);
-    return Optional.of(
-        CatalogWriter.write(transaction, newest, after, locked.readAt(), Set.of()));
+    return Optional.of(CatalogWriter.write(transaction, newest, after, locked.readAt(), Set.of()));
   }
 
   /// Locks the version key and advances the snapshot. A commit from an older snapshot would be

@@ -24,10 +24,7 @@ final class CatalogWriter {
   private CatalogWriter() {}
 
   /// Queues for removal the data that the change leaves without a descriptor.
-  static void noteDropped(
-      Transaction transaction,
-      CatalogSnapshot before,
-      CatalogSnapshot after) {
+  static void noteDropped(Transaction transaction, CatalogSnapshot before, CatalogSnapshot after) {
     for (byte[] prefix : DroppedKeys.prefixesBetween(before, after)) {
       transaction.put(DroppedKeys.of(prefix), new byte[0], null);
     }
@@ -47,7 +44,8 @@ final class CatalogWriter {
     boolean usesPredefinedRole = read.stream().anyMatch(PredefinedRole::hasId);
     CatalogSnapshot after =
         withOwnerIds(
-            before, versioned(before, usesPredefinedRole ? changed.withPredefinedRoles() : changed));
+            before,
+            versioned(before, usesPredefinedRole ? changed.withPredefinedRoles() : changed));
     transaction.put(CatalogKeys.VERSION, CatalogKeys.longBytes(after.version()), lockedAt);
     List<KeyValue> writes = new ArrayList<>();
     SortedSet<Long> onlyRead = new TreeSet<>(read);

@@ -62,9 +62,7 @@ public final class Truncation {
     CatalogSnapshot after = context.catalog();
     for (TableDescriptor table : tables(statement, context)) {
       TableDescriptor emptied = emptied(after.table(table.id()).orElseThrow());
-      after =
-          after.with(
-              emptied.withRewrites(emptied.rewrites().withTruncation()));
+      after = after.with(emptied.withRewrites(emptied.rewrites().withTruncation()));
       if (statement.restartIdentity()) {
         after = restarted(table.id(), after, context.newId());
       }

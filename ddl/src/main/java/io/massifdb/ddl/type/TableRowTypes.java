@@ -24,7 +24,7 @@ public final class TableRowTypes {
   private TableRowTypes() {}
 
   /// Extends the change to the columns whose row types it changes.
-  public static SchemaChange followChanges(SchemaChange change,   DdlContext context) {
+  public static SchemaChange followChanges(SchemaChange change, DdlContext context) {
     SchemaChange result = change;
     for (TableDescriptor changed : change.catalog().tablesChangedSince(context.catalog())) {
       TableDescriptor table = result.catalog().table(changed.id()).orElseThrow();

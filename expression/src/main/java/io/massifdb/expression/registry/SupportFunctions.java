@@ -79,14 +79,7 @@ final class SupportFunctions {
       flags.add(Flag.STABLE);
     }
     return new Function(
-        signature.name(),
-        types,
-        0,
-        result,
-        Function.Kind.SCALAR,
-        false,
-        flags,
-        code.scalar());
+        signature.name(), types, 0, result, Function.Kind.SCALAR, false, flags, code.scalar());
   }
 
   private static @Nullable Code code(

@@ -139,10 +139,7 @@ final class AnswerCodec {
       case IN_PLACE -> new Answer.InPlace(answer.getInPlace());
       case PARTIAL -> new Answer.Partial(new Key(answer.getPartial().toByteArray()));
       case SIZE ->
-          new Answer.Size(
-              answer.getSize(),
-              answer.getLiveKeys(),
-              answer.getDeadVersions());
+          new Answer.Size(answer.getSize(), answer.getLiveKeys(), answer.getDeadVersions());
       case CHANGES -> ChangesCodec.of(answer.getChanges());
       case DONE -> new Answer.Done();
       case META_CONFLICT ->

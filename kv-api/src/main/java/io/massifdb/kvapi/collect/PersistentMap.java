@@ -219,8 +219,7 @@ public final class PersistentMap<K, V> {
     return values;
   }
 
-  private void collect(
-      @Nullable Node<K, V> node, K from, Predicate<K> condition, List<V> values) {
+  private void collect(@Nullable Node<K, V> node, K from, Predicate<K> condition, List<V> values) {
     if (node == null) {
       return;
     }

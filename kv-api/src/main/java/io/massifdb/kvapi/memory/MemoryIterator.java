@@ -1,7 +1,7 @@
 package io.massifdb.kvapi.memory;
 
-import io.massifdb.kvapi.collect.PersistentMap.Entry;
 import io.massifdb.kvapi.collect.PersistentMap;
+import io.massifdb.kvapi.collect.PersistentMap.Entry;
 import io.massifdb.kvapi.seam.EngineIterator;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;

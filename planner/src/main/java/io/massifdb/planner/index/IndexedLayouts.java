@@ -42,9 +42,7 @@ public final class IndexedLayouts {
           definitions.translate(binder.generatedValue(table, column), ordinals).getFirst();
       boolean stored = !column.isVirtual();
       // A rewrite hides the indexes while it fills the column.
-      boolean forAllRows =
-          stored
-              && table.indexes().isEmpty();
+      boolean forAllRows = stored && table.indexes().isEmpty();
       expressions.add(
           new IndexExpression(
               layout.ordinal(column.id()),

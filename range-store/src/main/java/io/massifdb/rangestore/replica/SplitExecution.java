@@ -110,8 +110,7 @@ final class SplitExecution {
   }
 
   private boolean needsMark() {
-    return byHand
-        && !replica.hasManualSplitPoint();
+    return byHand && !replica.hasManualSplitPoint();
   }
 
   private CompletableFuture<ProposalOutcome> proposeMark(LeaseState lease) {

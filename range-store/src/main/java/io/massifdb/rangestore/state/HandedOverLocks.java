@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// They are stored in family META at [LocalKeys#leftLocks]: the format (1 byte, value 1) and the
 /// term (8). Then each lock has its transaction (8), gateway (4), strength (1; 0 SHARED, 1
 /// EXCLUSIVE, 2 KEY_SHARED, 3 NO_KEY_EXCLUSIVE) and key. Span locks come first. Each is three such
-/// entries: its start twice, then its end.  
+/// entries: its start twice, then its end.
 ///
 /// @param term the term of the lease that held them; only the next term takes them over
 public record HandedOverLocks(long term, List<HeldLock> locks) {

@@ -24,8 +24,7 @@ final class ClusterPart {
     this.transport = seams.transport();
     this.storedSettings =
         new StoredSettings(
-            storage.catalog.entries(),
-            storage.clusterSettings, this::tellOfSettings);
+            storage.catalog.entries(), storage.clusterSettings, this::tellOfSettings);
     storage.version.readThrough(storedSettings::reload);
     this.moves = new RangeMoves(storage.sender, storage.status::gather);
     this.allocator =

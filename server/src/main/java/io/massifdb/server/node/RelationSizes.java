@@ -41,8 +41,8 @@ public final class RelationSizes {
 
   private static RowCounts counts(List<Answer.Size> parts) {
     return new RowCounts(
-            parts.stream().mapToLong(Answer.Size::liveKeys).sum(),
-            parts.stream().mapToLong(Answer.Size::deadVersions).sum());
+        parts.stream().mapToLong(Answer.Size::liveKeys).sum(),
+        parts.stream().mapToLong(Answer.Size::deadVersions).sum());
   }
 
   /// Null if a range gives no answer within the budget, which is for each index.

@@ -114,13 +114,7 @@ final class SqlPart {
             transactions,
             catalog,
             history,
-            new Jobs(
-                self,
-                transactions,
-                catalog.entries(),
-                storage.localRanges,
-                clock,
-                scheduler),
+            new Jobs(self, transactions, catalog.entries(), storage.localRanges, clock, scheduler),
             new Backups(
                 transactions,
                 catalog,

@@ -206,8 +206,7 @@ final class StoragePart {
             new KnownClusterFile(seams.disk()),
             () -> ranges.system().descriptor());
     recall(self);
-    this.changes =
-        new ChangeReader(sender, transactions, clock, clusterSettings);
+    this.changes = new ChangeReader(sender, transactions, clock, clusterSettings);
     this.holds = new Holds(sender, changes);
     this.store =
         Store.open(
@@ -227,11 +226,7 @@ final class StoragePart {
                 new WatchedGateways(
                     liveTransactions.statusSource(transport, clock),
                     peers,
-                    new LockReclaim(
-                        liveTransactions,
-                        transport,
-                        clock,
-                        addresses::all),
+                    new LockReclaim(liveTransactions, transport, clock, addresses::all),
                     new LockLosses(sender)),
                 new ScanProgramEvaluator(),
                 snapshots,

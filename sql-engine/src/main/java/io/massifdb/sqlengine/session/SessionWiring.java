@@ -257,7 +257,8 @@ final class SessionWiring {
             new JobCommands(
                 session,
                 services.jobs(),
-                services.backups(), writer,
+                services.backups(),
+                writer,
                 transaction,
                 executor,
                 new SessionJobTransaction(transaction, executor, contexts, ddl, commit::commit)),
@@ -380,7 +381,8 @@ final class SessionWiring {
             services.transactions(),
             services.catalog(),
             services.ranges(),
-            services.spill(), transaction),
+            services.spill(),
+            transaction),
         new StatementRetries(transaction, attempts));
   }
 
@@ -393,18 +395,15 @@ final class SessionWiring {
         resources.subscriptions(),
         services.planner(),
         services.ranges(),
-        writer, transaction, attempts,
+        writer,
+        transaction,
+        attempts,
         executor,
         contexts,
-        new DdlDispatcher(
-            transaction, executor, services.ranges(), services.random()),
+        new DdlDispatcher(transaction, executor, services.ranges(), services.random()),
         journal,
         new DdlRows(
- services.catalog(), services.planner(),
-            transaction,
-            executor,
-            contexts,
-            journal),
+            services.catalog(), services.planner(), transaction, executor, contexts, journal),
         new DatabaseUse(services.backends(), services.clock(), session.interruption()::check),
         new LargeObjectOwners(services.history(), transaction));
   }

@@ -21,10 +21,7 @@ public final class SessionLocks implements AdvisoryLocks {
   /// How often the session has taken each of its own locks.
   private final Map<LockRequest, Integer> counts = new LinkedHashMap<>();
 
-  public SessionLocks(
-      SessionTransaction transaction,
-      long databaseId,
-      ResultSink results) {
+  public SessionLocks(SessionTransaction transaction, long databaseId, ResultSink results) {
     this.results = results;
     this.transaction = transaction;
     this.owner = transaction.locks().owner();

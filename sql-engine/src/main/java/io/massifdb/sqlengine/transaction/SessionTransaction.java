@@ -473,8 +473,7 @@ public final class SessionTransaction {
           open.commit();
         }
       }
-      Committed committed =
-          new Committed(written, schema.work());
+      Committed committed = new Committed(written, schema.work());
       if (written != null) {
         locks.retain(); // until the change is published
       }
@@ -494,8 +493,7 @@ public final class SessionTransaction {
   }
 
   /// The DDL of a committed transaction; null and an empty list if it had none.
-  public record Committed(
-      @Nullable CatalogCommit ddl, List<SchemaWork> work) {}
+  public record Committed(@Nullable CatalogCommit ddl, List<SchemaWork> work) {}
 
   public void rollback() {
     Transaction open = transaction;

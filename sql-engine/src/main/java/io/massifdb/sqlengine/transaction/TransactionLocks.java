@@ -207,8 +207,7 @@ public final class TransactionLocks {
 
   /// Checks the locks taken since the mark against the newest catalog. Returns false if the
   /// transaction moved to that catalog.
-  private boolean fitsCatalog(
-      CatalogLease lease, int mark, boolean mayMove) {
+  private boolean fitsCatalog(CatalogLease lease, int mark, boolean mayMove) {
     try {
       CatalogSnapshot newest = store.latest();
       if (newest.version() == lease.snapshot().version()

@@ -39,16 +39,13 @@ public final class ResolutionQueue {
   private final AtomicBoolean flushDue = new AtomicBoolean();
   private final AtomicInteger unfinished = new AtomicInteger();
 
-  /// A committed transaction. Its commit is announced, so its intents block no request and can wait.
+  /// A committed transaction. Its commit is announced, so its intents block no request and can
+  /// wait.
   ///
   /// @param written its written keys, as point spans
   /// @param staged whether its record may still say STAGING
   public record Commit(
-      TransactionId transaction,
-      Key anchor,
-      Timestamp at,
-      List<KeySpan> written,
-      boolean staged) {}
+      TransactionId transaction, Key anchor, Timestamp at, List<KeySpan> written, boolean staged) {}
 
   private enum Kind {
     COMMIT,
@@ -78,7 +75,7 @@ public final class ResolutionQueue {
   }
 
   private boolean gathers() {
-    return  unfinished.get() > 1;
+    return unfinished.get() > 1;
   }
 
   /// Saves a command for a transaction that is not batched with others: the command that commits
@@ -98,8 +95,7 @@ public final class ResolutionQueue {
             instanceof SendOutcome.Answered answered
         && answered.answers().stream().allMatch(ResolutionQueue::isSuccess)) {
       begin(
-          new Commit(
-              commit.transaction(), commit.anchor(), commit.at(), rest, false),
+          new Commit(commit.transaction(), commit.anchor(), commit.at(), rest, false),
           rest.isEmpty() ? Kind.REMOVE : Kind.RESOLVE);
     } else {
       begin(commit, Kind.COMMIT);

@@ -415,8 +415,7 @@ final class BufferedTransaction implements Transaction {
     if (spec.lock() != LockStrength.NONE) {
       state.ahead.end();
     }
-    return new RangeScanCursor(
-        state, mover, behind, speculative, spec);
+    return new RangeScanCursor(state, mover, behind, speculative, spec);
   }
 
   @Override

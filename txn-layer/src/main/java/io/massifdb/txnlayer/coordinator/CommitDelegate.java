@@ -119,8 +119,7 @@ final class CommitDelegate implements RangeService {
     List<KeySpan> written = new ArrayList<>(stage.writes().size());
     stage.writes().forEach(write -> written.add(KeySpan.of(write.key())));
     cleanup.finish(
-        new ResolutionQueue.Commit(
-            header.id(), commit.anchor(), at, written, /* staged= */ true));
+        new ResolutionQueue.Commit(header.id(), commit.anchor(), at, written, /* staged= */ true));
     return new Answer.Committed(at);
   }
 

@@ -500,8 +500,7 @@ final class Committer {
       } else {
         cleanup.committed(
             header,
-            new ResolutionQueue.Commit(
-                header.id(), plan.anchor(), at, written, staged),
+            new ResolutionQueue.Commit(header.id(), plan.anchor(), at, written, staged),
             readOnly);
       }
       return new CommitResult.Committed(at);

@@ -4,8 +4,8 @@ package io.massifdb.txnlayer.oracle;
 /// timestamps already issued, because it was set back or the previous leader's clock was ahead.
 /// Time then continues from the last timestamp at half speed until the wall clock catches up.
 ///
-/// Time must not stand still, because leases and garbage collection limits end at
-/// timestamps. A table whose DDL node died would otherwise stay locked until the clocks agree.
+/// Time must not stand still, because leases and garbage collection limits end at timestamps. A
+/// table whose DDL node died would otherwise stay locked until the clocks agree.
 final class OracleTime {
   private static final long NANOS_PER_MILLI = 2_000_000;
 

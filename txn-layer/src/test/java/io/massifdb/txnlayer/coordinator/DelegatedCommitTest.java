@@ -53,8 +53,7 @@ class DelegatedCommitTest implements InWorld.Inhabited {
     List.of("a", "n", "z").forEach(it -> assertThat(world.read(it)).isNull());
     RangeService store = world.ranges.service;
     world.ranges.service = world.transactions.withDelegatedCommits(batch -> at(store, batch));
-    world.transactions.useFeaturesWhen(
-        FormatFeature.DELEGATED_COMMITS::equals);
+    world.transactions.useFeaturesWhen(FormatFeature.DELEGATED_COMMITS::equals);
     Transaction transaction = world.begin();
     transaction.put(key("a"), bytes("1"), transaction.readTimestamp());
     transaction.insert(key("z"), bytes("1"));

@@ -16,8 +16,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The system information functions: privilege inquiries, object addresses,
-/// and the functions behind system views. Most of their code is behind the catalog's port.
+/// The system information functions: privilege inquiries, object addresses, and the functions
+/// behind system views. Most of their code is behind the catalog's port.
 public final class InformationFunctions {
   private static final List<String> OF_CATALOG =
       List.of(

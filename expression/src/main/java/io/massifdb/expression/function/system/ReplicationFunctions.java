@@ -107,9 +107,7 @@ public final class ReplicationFunctions {
     registry
         .strict("+(numeric,pg_lsn) pg_lsn", (a, _) -> datum(unsigned(a, 1).add(whole(a, 0))))
         .yielding();
-    registry
-        .strict("pg_lsn(numeric) pg_lsn", (a, _) -> datum(whole(a, 0)))
-        .yielding();
+    registry.strict("pg_lsn(numeric) pg_lsn", (a, _) -> datum(whole(a, 0))).yielding();
     registry
         .strict("pg_lsn(text) pg_lsn", (a, _) -> Lsns.datum(Lsns.parse(text(a, 0))))
         .with(Flag.GATEWAY_ONLY);

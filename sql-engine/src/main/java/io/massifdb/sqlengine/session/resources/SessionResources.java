@@ -100,11 +100,7 @@ public final class SessionResources implements SessionView {
     this.locks = new SessionLocks(transaction, databaseId, writer);
     this.largeObjects =
         new SessionLargeObjects(
-            transaction,
-            user,
-            databaseId,
-            services.catalog(),
-            services.history());
+            transaction, user, databaseId, services.catalog(), services.history());
     SessionMonitor monitor = new SessionMonitor(services.backends(), writer);
     transaction.shown().activity().afterEachStatement(monitor::statementEnded);
     this.signals = new SessionSignals(user, services.backends(), writer, monitor);

@@ -39,17 +39,13 @@ public record SessionReport(
 
   /// @param rows whether the transaction has locked or written any row
   public record Holding(
-      @Nullable TransactionId transaction,
-      boolean rows,
-      List<TableLock> tables) {}
+      @Nullable TransactionId transaction, boolean rows, List<TableLock> tables) {}
 
   /// @param statement the first statement that used the table in this mode
-  public record TableLock(long table, LockMode mode,   String statement) {}
+  public record TableLock(long table, LockMode mode, String statement) {}
 
   public record Waiting(
-      @Nullable WaitEvent event,
-      @Nullable TableWait tables,
-      WaitAccount.@Nullable LongWait row) {}
+      @Nullable WaitEvent event, @Nullable TableWait tables, WaitAccount.@Nullable LongWait row) {}
 
   /// Returns a report for a session of which only the activity is known.
   public static SessionReport of(SessionActivity activity) {

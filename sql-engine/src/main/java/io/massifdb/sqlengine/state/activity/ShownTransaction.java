@@ -24,8 +24,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Exposes a session's transaction to other sessions: the tables that it uses, and its KV
-/// transaction. Written by the session's thread, read by any
-/// thread.
+/// transaction. Written by the session's thread, read by any thread.
 public final class ShownTransaction {
   private final RecentTransactions recent;
   private final int pid;
@@ -84,7 +83,8 @@ public final class ShownTransaction {
     Work.Scope scope =
         waits.forTables(
             TableWait.Kind.USE,
-            Set.of(name.isAdvisory() || name.kind() == LockName.Kind.NAME ? 0 : name.id()), clock);
+            Set.of(name.isAdvisory() || name.kind() == LockName.Kind.NAME ? 0 : name.id()),
+            clock);
     return () -> {
       scope.close();
       wanted = null;
@@ -163,6 +163,6 @@ public final class ShownTransaction {
             activity.queryId(shown.query())),
         new SessionReport.Holding(tracker.id(), tracker.holdsRows(), held),
         new SessionReport.Waiting(waits.event(), waits.tableWait(), waits.longWait()),
-        new SessionReport.Queued(locks, advisoryStatement ));
+        new SessionReport.Queued(locks, advisoryStatement));
   }
 }

@@ -68,8 +68,7 @@ public final class LockCensus {
                     List<SessionReport> reports = Wire.readList(in, SessionReportCodec::read);
                     List<KeyLock> onKeys = Wire.readList(in, LockCensus::read);
                     for (SessionReport report : reports) {
-                      sessions.add(
-                          SessionReportCodec.withQueued(report, in));
+                      sessions.add(SessionReportCodec.withQueued(report, in));
                     }
                     return onKeys;
                   });

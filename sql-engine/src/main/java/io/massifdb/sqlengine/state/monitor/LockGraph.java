@@ -220,8 +220,7 @@ final class LockGraph {
       // A lock without an owner belongs to a job, or to a transaction that has just ended.
       SessionReport owner = owners.get(lock.transaction());
       LockTarget target = AdvisoryKeys.target(lock.key());
-      boolean isShown =
-          target instanceof LockTarget.OnRow row && row.tableId() != 0;
+      boolean isShown = target instanceof LockTarget.OnRow row && row.tableId() != 0;
       if (lock.isHeld() && owner != null && isShown) {
         all.add(lock(target, mode(lock), owner, null));
       }
@@ -259,8 +258,7 @@ final class LockGraph {
           .forEach(one -> locking.put(one.party().pid(), one.party().statement()));
       if (wait.queue() == null) {
         wait.blockers()
-            .forEach(it ->
-                locking.put(it.pid(), QueueBlocking.lockingStatement(it, session)));
+            .forEach(it -> locking.put(it.pid(), QueueBlocking.lockingStatement(it, session)));
       }
       long since = wait.sinceMillis() * 1000;
       if (wait.blockers().isEmpty()) {

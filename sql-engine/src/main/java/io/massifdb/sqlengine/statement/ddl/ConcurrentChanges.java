@@ -18,8 +18,7 @@ import io.massifdb.sqlfrontend.tree.Statement;
 final class ConcurrentChanges {
   private ConcurrentChanges() {}
 
-  static boolean isPossible(
-      Statement statement, CatalogSnapshot before, SchemaChange change) {
+  static boolean isPossible(Statement statement, CatalogSnapshot before, SchemaChange change) {
     return statement instanceof Ddl.Alter
         || (ColumnBackfill.tables(change).isEmpty()
             && !PartitionUpkeep.spansTree(before, change.catalog())

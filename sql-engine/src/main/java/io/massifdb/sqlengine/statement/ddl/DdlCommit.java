@@ -126,9 +126,7 @@ public final class DdlCommit {
       }
     } finally {
       catalogStore.publish(
-          commit,
-          ChangedTables.of(commit.before(), commit.after()),
-          session.interruption()::check);
+          commit, ChangedTables.of(commit.before(), commit.after()), session.interruption()::check);
     }
   }
 

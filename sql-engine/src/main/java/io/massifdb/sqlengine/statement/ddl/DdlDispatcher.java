@@ -154,8 +154,7 @@ public final class DdlDispatcher {
                   Routines.define(it, context, authority(context), executor.routines()::setting));
       // The privileges depend on what is installed.
       case Ddl.DefineExtension(var it) ->
-          new DdlHandler(
-              ITEM_BY_ITEM, context -> Extensions.define(it, context));
+          new DdlHandler(ITEM_BY_ITEM, context -> Extensions.define(it, context));
       case Ddl.DefinePublication(var it) ->
           new DdlHandler(
                   role -> role.publications().check(it),

@@ -267,8 +267,7 @@ public final class DdlRunner {
     }
     SchemaChange change =
         TableRowTypes.followChanges(
-            CollationRefresh.withVersionsRecorded(computed, before),
-            context);
+            CollationRefresh.withVersionsRecorded(computed, before), context);
     change = ReplicatedTables.followChanges(change, statement, before);
     change = DeclarationUpkeep.withoutOrphans(change, before);
     ReplicationDdl.check(before, change.catalog(), planner);
@@ -299,9 +298,7 @@ public final class DdlRunner {
     CatalogSnapshot before = context.catalog();
     boolean asked = handler(statement).concurrently;
     boolean concurrent =
-        alone
-            && asked
-            && ConcurrentChanges.isPossible(statement, before, computed);
+        alone && asked && ConcurrentChanges.isPossible(statement, before, computed);
     SchemaChange change =
         ConcurrentChanges.adapted(statement, asked, concurrent, computed, context);
     List<TableDescriptor> moving = rows.moving(statement, change, before);

@@ -23,8 +23,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
 /// Applies role DDL to large objects, which are stored outside the catalog.
-public record LargeObjectOwners(
-    History history,   SessionTransaction transaction) {
+public record LargeObjectOwners(History history, SessionTransaction transaction) {
   /// @param context the state before the statement
   public void follow(Statement statement, DdlContext context, CatalogSnapshot after) {
     if (statement instanceof Ddl.Owned owned) {
@@ -93,8 +92,7 @@ public record LargeObjectOwners(
   }
 
   private LargeObjectEntry owned(LargeObjectEntry entry, String role, CatalogSnapshot catalog) {
-    return LargeObjectEntry.of(
-        entry.length(), role, catalog);
+    return LargeObjectEntry.of(entry.length(), role, catalog);
   }
 
   /// A transaction without writes reads through a separate snapshot, so that writes to other roles'

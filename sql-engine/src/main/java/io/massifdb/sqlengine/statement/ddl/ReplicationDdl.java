@@ -17,9 +17,7 @@ public final class ReplicationDdl {
 
   /// Refuses row filters that are not immutable.
   public static void check(
-      CatalogSnapshot before,
-      CatalogSnapshot after,
-      StatementPlanner planner) {
+      CatalogSnapshot before, CatalogSnapshot after, StatementPlanner planner) {
     for (DescriptorChange change : after.changesSince(before)) {
       if (change.after() instanceof TableDescriptor table) {
         for (TableReplication.Membership each : table.properties().replication().memberships()) {

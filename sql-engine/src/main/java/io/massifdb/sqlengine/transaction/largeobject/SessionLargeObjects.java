@@ -243,8 +243,7 @@ public final class SessionLargeObjects implements LargeObjects {
   }
 
   private LargeObjectEntry owned(long length, String owner) {
-    return LargeObjectEntry.of(
-        length, owner, current.catalog());
+    return LargeObjectEntry.of(length, owner, current.catalog());
   }
 
   /// Returns all large objects of the database in oid order.

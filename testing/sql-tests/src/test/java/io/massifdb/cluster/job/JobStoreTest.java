@@ -16,8 +16,7 @@ class JobStoreTest {
     try (EmbeddedCluster cluster = EmbeddedCluster.start(1, 0, 0, null)) {
       SqlServices services = cluster.nodes().getFirst().node().services();
       JobStore store =
-          new JobStore(
-              services.transactions(), services.catalog().entries(), services.clock());
+          new JobStore(services.transactions(), services.catalog().entries(), services.clock());
       JobDefinition definition = new JobDefinition(7, JobKind.BACKUP, "d", "o", new byte[] {1});
       var _ = store.create(definition, new Job.Claim(9, 1, Long.MAX_VALUE));
       JobRun former = new JobRun(store, store.find(7).orElseThrow(), new AtomicLong());
@@ -48,8 +47,7 @@ class JobStoreTest {
     try (EmbeddedCluster cluster = EmbeddedCluster.start(1, 0, 0, null)) {
       SqlServices services = cluster.nodes().getFirst().node().services();
       JobStore store =
-          new JobStore(
-              services.transactions(), services.catalog().entries(), services.clock());
+          new JobStore(services.transactions(), services.catalog().entries(), services.clock());
       JobDefinition definition = new JobDefinition(7, JobKind.BACKUP, "d", "o", new byte[] {1});
       Job job = store.create(definition, new Job.Claim(9, 1, Long.MAX_VALUE));
       JobRun run = new JobRun(store, job, new AtomicLong());

@@ -135,8 +135,7 @@ public final class IndexSteps {
               return after;
             })
         .ifPresent(it ->
-            catalog.publish(
-                it, new TreeSet<>(Each.map(indexes, Job.Target::tableId)), cancelled));
+            catalog.publish(it, new TreeSet<>(Each.map(indexes, Job.Target::tableId)), cancelled));
   }
 
   // ---- creating
