@@ -99,7 +99,7 @@ public final class Sequences {
     SequenceDescriptor start =
         SequenceDescriptor.ascending(
             id, context.databaseId(), schema.id(), name, Owner.named(context.user()));
-    return changed(start, options, type, true, context);
+    return changed(start, options, type, true);
   }
 
   public static SchemaChange alter(Ddl.AlterSequence statement, DdlContext context) {
@@ -128,7 +128,7 @@ public final class Sequences {
     if (type == null && (options.noMinimum() || options.noMaximum())) {
       type = typeForLimits(sequence, options, context);
     }
-    SequenceDescriptor changed = changed(sequence, options, type, false, context);
+    SequenceDescriptor changed = changed(sequence, options, type, false);
     SqlIdentifier owner = options.ownedBy();
     if (owner != null) {
       changed = owned(changed, owner, context);
@@ -200,11 +200,7 @@ public final class Sequences {
   }
 
   private static SequenceDescriptor changed(
-      SequenceDescriptor from,
-      SequenceOptions options,
-      @Nullable SqlType type,
-      boolean fresh,
-      DdlContext context) {
+      SequenceDescriptor from, SequenceOptions options, @Nullable SqlType type, boolean fresh) {
     long increment = or(options.increment(), from.increment());
     if (increment == 0) {
       throw invalidParameter("INCREMENT must not be zero");

@@ -390,7 +390,6 @@ final class SessionWiring {
     var journal = new DdlJournal(transaction, executor.journal(), writer);
     return new DdlRunner(
         session,
-        services.catalog(),
         services.backups(),
         resources.subscriptions(),
         services.planner(),

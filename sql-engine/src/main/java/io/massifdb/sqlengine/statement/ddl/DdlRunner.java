@@ -16,7 +16,6 @@ import io.massifdb.ddl.grant.OwnerGrants;
 import io.massifdb.ddl.index.IndexIds;
 import io.massifdb.ddl.partition.PartitionUpkeep;
 import io.massifdb.ddl.publication.ReplicatedTables;
-import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.ddl.table.KeyChange;
 import io.massifdb.ddl.table.Truncation;
 import io.massifdb.ddl.type.DroppedFields;
@@ -59,7 +58,6 @@ import org.apache.calcite.sql.SqlIdentifier;
 /// so that other sessions can keep using the table.
 public final class DdlRunner {
   private final SessionContext session;
-  private final CatalogStore catalogStore;
   private final BackupStatements backups;
   private final SubscriptionStatements.OfSession subscriptions;
   private final StatementPlanner planner;
@@ -81,7 +79,6 @@ public final class DdlRunner {
 
   public DdlRunner(
       SessionContext session,
-      CatalogStore catalogStore,
       BackupStatements backups,
       SubscriptionStatements.OfSession subscriptions,
       StatementPlanner planner,
@@ -97,7 +94,6 @@ public final class DdlRunner {
       DatabaseUse databaseUse,
       LargeObjectOwners largeObjects) {
     this.session = session;
-    this.catalogStore = catalogStore;
     this.backups = backups;
     this.subscriptions = subscriptions;
     this.planner = planner;
