@@ -48,8 +48,16 @@ public record Function(
   public enum Flag {
     /// NULL for any argument gives NULL, without a call.
     STRICT,
-    /// Two calls with the same arguments may differ: never folded, never moved.
+    /// Two calls with the same arguments may differ: never folded, never moved. The function has
+    /// [Effect#SESSION], unless [#NO_EFFECT] or [#DRAWS] declares less.
     VOLATILE,
+    /// A volatile function whose calls neither change nor see what other calls do: [Effect#NONE].
+    NO_EFFECT,
+    /// A volatile function that only draws from the sequence that is its first argument:
+    /// [Effect#DRAWS].
+    DRAWS,
+    /// A stable function that reads what other calls may change: [Effect#OBSERVES].
+    OBSERVES,
     /// Constant within a statement (`now()`), or dependent on the session: not folded into plans.
     STABLE,
     /// Needs the catalogue, the session or a sequence: never part of a program at a range.
@@ -133,6 +141,17 @@ public record Function(
 
   public boolean isStable() {
     return flags.contains(Flag.STABLE);
+  }
+
+  /// The side effects that the function declares. A routine's body may show that it has others.
+  public Effect effect() {
+    if (!isVolatile()) {
+      return flags.contains(Flag.OBSERVES) ? Effect.OBSERVES : Effect.NONE;
+    }
+    if (flags.contains(Flag.DRAWS)) {
+      return Effect.DRAWS;
+    }
+    return flags.contains(Flag.NO_EFFECT) ? Effect.NONE : Effect.SESSION;
   }
 
   public boolean isGatewayOnly() {

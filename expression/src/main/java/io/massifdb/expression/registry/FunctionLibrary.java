@@ -95,7 +95,7 @@ public final class FunctionLibrary {
     // No new plan calls it, but format version 1 stored it in the checks of domains.
     registry
         .lax("massif_case_operand(anyelement) anyelement", (a, _) -> a[0])
-        .with(Function.Flag.VOLATILE);
+        .with(Function.Flag.VOLATILE, Function.Flag.NO_EFFECT);
     SessionFunctions.register(registry);
     AdvisoryFunctions.register(registry);
     LargeObjectFunctions.register(registry);

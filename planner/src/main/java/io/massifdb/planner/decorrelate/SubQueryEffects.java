@@ -2,10 +2,10 @@ package io.massifdb.planner.decorrelate;
 
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.call.Effect;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.planner.algebra.Trees;
 import io.massifdb.planner.algebra.Volatility;
-import io.massifdb.planner.effects.Effect;
 import io.massifdb.sqlfrontend.algebra.ResolvedOperator;
 import io.massifdb.sqlfrontend.algebra.SecurityBarrier;
 import io.massifdb.sqlfrontend.algebra.SharedScan;
@@ -73,7 +73,7 @@ final class SubQueryEffects {
     return part instanceof RexCall call
         && call.getOperator() instanceof ResolvedOperator operator
         && operator.function().isVolatile()
-        && Effect.ofBuiltIn(operator.function()) != Effect.NONE;
+        && operator.function().effect() != Effect.NONE;
   }
 
   private static boolean hasOneRowAtMost(RelNode rows) {

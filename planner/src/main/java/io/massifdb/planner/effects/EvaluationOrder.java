@@ -1,5 +1,6 @@
 package io.massifdb.planner.effects;
 
+import io.massifdb.expression.call.Effect;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.planner.plan.PhysicalPlan;
 import java.util.Collections;

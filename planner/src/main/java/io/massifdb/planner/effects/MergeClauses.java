@@ -1,6 +1,7 @@
 package io.massifdb.planner.effects;
 
 import io.massifdb.catalog.descriptor.Trigger;
+import io.massifdb.expression.call.Effect;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.planner.plan.PhysicalPlan;

@@ -1,6 +1,7 @@
 package io.massifdb.planner.effects;
 
 import io.massifdb.catalog.descriptor.Trigger;
+import io.massifdb.expression.call.Effect;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.RoutineFunctions;
@@ -171,7 +172,7 @@ final class NodeCalls {
       }
       case Expression.Call call -> {
         add(call.function());
-        if (call.function().name().equals("nextval")) {
+        if (call.function().effect() == Effect.DRAWS) {
           sequences.add(sequence(call.arguments().getFirst()));
         }
       }
@@ -185,7 +186,7 @@ final class NodeCalls {
   private void add(Function function) {
     long id = RoutineFunctions.idOf(function);
     callsStableRoutine |= id != 0 && function.isStable();
-    effect = effect.and(id == 0 ? Effect.ofBuiltIn(function) : routines.apply(id));
+    effect = effect.and(id == 0 ? function.effect() : routines.apply(id));
   }
 
   private void addDomains(SqlType type) {

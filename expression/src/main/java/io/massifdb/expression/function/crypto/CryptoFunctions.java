@@ -62,12 +62,13 @@ public final class CryptoFunctions {
       for (String options : List.of("", ",text")) {
         for (String key : List.of("text", "bytea")) {
           String name = key.equals("text") ? "pgp_sym_" : "pgp_pub_";
-          registerRandom(
-              registry,
-              name + "encrypt" + suffix + data + "," + key + options + ") bytea",
-              pgp((a, site) ->
-                  new PgpEncryption(optional(a, 2), site.context())
-                      .encrypt(Arguments.value(a, 0), Arguments.value(a, 1))));
+          registry
+              .strict(
+                  name + "encrypt" + suffix + data + "," + key + options + ") bytea",
+                  pgp((a, site) ->
+                      new PgpEncryption(optional(a, 2), site.context())
+                          .encrypt(Arguments.value(a, 0), Arguments.value(a, 1))))
+              .with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
         }
         registry.strict(
             "pgp_sym_decrypt" + suffix + "bytea,text" + options + ") " + data,
@@ -113,9 +114,9 @@ public final class CryptoFunctions {
     return index < a.length ? text(a, index) : "";
   }
 
-  /// Registers a function that uses random bytes.
+  /// Registers a function that only returns something random.
   static void registerRandom(FunctionRegistry registry, String signature, Function.Scalar code) {
-    registry.strict(signature, code).with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
+    registry.strict(signature, code).with(Flag.VOLATILE, Flag.NO_EFFECT, Flag.GATEWAY_ONLY);
   }
 
   static byte[] random(int count, EvaluationContext context) {

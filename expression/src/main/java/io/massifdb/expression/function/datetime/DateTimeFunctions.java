@@ -58,7 +58,7 @@ public final class DateTimeFunctions {
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
     registry
         .strict("clock_timestamp() timestamptz", (_, site) -> site.context().clockMicros())
-        .with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
+        .with(Flag.VOLATILE, Flag.NO_EFFECT, Flag.GATEWAY_ONLY);
     registry
         .strict("current_date() date", (_, site) -> DateTimes.timestampToDate(localNow(site)))
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
@@ -78,7 +78,7 @@ public final class DateTimeFunctions {
                     site.context().clockMicros(),
                     "Dy Mon DD HH24:MI:SS.US YYYY TZ",
                     site.context().timeZone()))
-        .with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
+        .with(Flag.VOLATILE, Flag.NO_EFFECT, Flag.GATEWAY_ONLY);
   }
 
   private static long localNow(Function.CallSite site) {

@@ -39,7 +39,7 @@ public final class MathFunctions {
     registerBuckets(registry);
     registry
         .strict("random() float8", (_, site) -> site.context().random())
-        .with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
+        .with(Flag.VOLATILE, Flag.NO_EFFECT, Flag.GATEWAY_ONLY);
     registry
         .strict(
             "setseed(float8) void",
@@ -50,7 +50,7 @@ public final class MathFunctions {
         .with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
     registry
         .strict("massif_row_number() int8", (_, site) -> site.context().rowNumber())
-        .with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
+        .with(Flag.VOLATILE, Flag.NO_EFFECT, Flag.GATEWAY_ONLY);
   }
 
   private static void registerRounding(FunctionRegistry registry) {

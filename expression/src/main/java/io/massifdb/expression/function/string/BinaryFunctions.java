@@ -49,7 +49,7 @@ public final class BinaryFunctions {
   private static void registerRandomUuid(FunctionRegistry registry, String name) {
     registry
         .strict(name + "() uuid", (_, site) -> randomUuid(site.context()))
-        .with(Function.Flag.VOLATILE, Function.Flag.GATEWAY_ONLY);
+        .with(Function.Flag.VOLATILE, Function.Flag.NO_EFFECT, Function.Flag.GATEWAY_ONLY);
   }
 
   private static UUID randomUuid(EvaluationContext context) {

@@ -116,7 +116,7 @@ public final class SessionFunctions {
               }
               return value;
             })
-        .with(Flag.STABLE, Flag.GATEWAY_ONLY);
+        .with(Flag.STABLE, Flag.OBSERVES, Flag.GATEWAY_ONLY);
     registry
         .lax(
             "set_config(text,text,bool) text",
@@ -138,7 +138,7 @@ public final class SessionFunctions {
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
     registry
         .strict("current_query() text", (_, site) -> site.context().currentQuery())
-        .with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
+        .with(Flag.VOLATILE, Flag.NO_EFFECT, Flag.GATEWAY_ONLY);
     registry
         .strict("pg_trigger_depth() int4", (_, site) -> (long) site.context().triggerDepth())
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
@@ -227,7 +227,7 @@ public final class SessionFunctions {
         .strict(
             "nextval(regclass) int8",
             (a, site) -> site.context().sequences().next(integer(a, 0), site.rows()))
-        .with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
+        .with(Flag.VOLATILE, Flag.DRAWS, Flag.GATEWAY_ONLY);
     registry
         .strict(
             "currval(regclass) int8",

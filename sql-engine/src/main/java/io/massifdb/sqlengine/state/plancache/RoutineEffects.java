@@ -7,10 +7,10 @@ import io.massifdb.catalog.name.CatalogRoutines;
 import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.catalog.name.SearchOrder;
 import io.massifdb.expression.SqlException;
+import io.massifdb.expression.call.Effect;
 import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.tree.RoutineFunctions;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.planner.effects.Effect;
 import io.massifdb.sqlfrontend.bind.context.Variables;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.plpgsql.Command;
@@ -64,7 +64,7 @@ public final class RoutineEffects implements LongFunction<Effect> {
     ReachedCode code = ReachedCode.of(routine, catalog, searchPath);
     Effect inner =
         strongest(code.routines(), this::ownEffect)
-            .and(strongest(List.copyOf(code.builtIns()), Effect::ofBuiltIn));
+            .and(strongest(List.copyOf(code.builtIns()), it -> it.effect()));
     // The planner does not learn which sequences a body uses.
     return code.isDynamic() ? Effect.TABLES : inner == Effect.DRAWS ? Effect.SESSION : inner;
   }
@@ -158,7 +158,7 @@ public final class RoutineEffects implements LongFunction<Effect> {
       case Expr.Call call ->
           isRoutine(call.name())
               ? Effect.TABLES
-              : strongest(FunctionLibrary.functions(call.simpleName()), Effect::ofBuiltIn);
+              : strongest(FunctionLibrary.functions(call.simpleName()), it -> it.effect());
       default -> Effect.NONE;
     };
   }

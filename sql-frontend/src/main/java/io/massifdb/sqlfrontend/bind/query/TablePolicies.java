@@ -206,7 +206,7 @@ public final class TablePolicies {
         type,
         Function.Kind.SCALAR,
         false,
-        Set.of(Function.Flag.VOLATILE, Function.Flag.GATEWAY_ONLY),
+        Set.of(Function.Flag.VOLATILE, Function.Flag.NO_EFFECT, Function.Flag.GATEWAY_ONLY),
         raise);
   }
 
