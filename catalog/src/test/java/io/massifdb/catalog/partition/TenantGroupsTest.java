@@ -54,7 +54,11 @@ class TenantGroupsTest {
             Tenancy.NONE.withLocalReads(Tenancy.LocalReads.OFF))) {
       TableDescriptor table = ROOT.withTenancy(tenancy);
       assertThat(DescriptorCodec.decode(DescriptorCodec.encode(table))).isEqualTo(table);
-      assertThat(DescriptorFormatCodec.featureOf(table)).isEqualTo(FormatFeature.TENANT_GROUPS);
+      assertThat(DescriptorFormatCodec.featureOf(table))
+          .isEqualTo(
+              tenancy.localReads() == Tenancy.NONE.localReads()
+                  ? FormatFeature.TENANT_GROUPS
+                  : FormatFeature.LOCAL_READS);
     }
   }
 }

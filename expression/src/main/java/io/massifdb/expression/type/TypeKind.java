@@ -3,56 +3,59 @@ package io.massifdb.expression.type;
 import static io.massifdb.kvapi.FormatFeature.BASE;
 
 import io.massifdb.kvapi.FormatFeature;
+import org.jspecify.annotations.Nullable;
 
 /// The types of PostgreSQL that MassifDB knows, with what `pg_type` says about them: identifiers,
 /// names, category (the letter of `typcategory`), whether the type is preferred in its category,
 /// and the width (`typlen`). All that a type does with its values is in its `DataType`.
+///
+/// The types of the first release name no [FormatFeature]. Every later type names one, which is
+/// `BASE` once the previous release knows the type.
 public enum TypeKind {
-  BOOLEAN(16, 1000, "bool", "boolean", 'B', true, 1, Datum.BOOLEAN, BASE),
-  INT2(21, 1005, "int2", "smallint", 'N', false, 2, Datum.LONG, BASE),
-  INT4(23, 1007, "int4", "integer", 'N', false, 4, Datum.LONG, BASE),
-  INT8(20, 1016, "int8", "bigint", 'N', false, 8, Datum.LONG, BASE),
-  NUMERIC(1700, 1231, "numeric", 'N', -1, Datum.NUMERIC, BASE),
-  FLOAT4(700, 1021, "float4", "real", 'N', false, 4, Datum.DOUBLE, BASE),
-  FLOAT8(701, 1022, "float8", "double precision", 'N', true, 8, Datum.DOUBLE, BASE),
-  TEXT(25, 1009, "text", "text", 'S', true, -1, Datum.TEXT, BASE),
-  VARCHAR(1043, 1015, "varchar", "character varying", 'S', false, -1, Datum.TEXT, BASE),
-  CHAR(1042, 1014, "bpchar", "character", 'S', false, -1, Datum.TEXT, BASE),
-  NAME(19, 1003, "name", 'S', 64, Datum.TEXT, BASE),
-  INTERNAL_CHAR(18, 1002, "char", "\"char\"", 'Z', false, 1, Datum.TEXT, BASE),
-  BYTEA(17, 1001, "bytea", 'U', -1, Datum.BYTES, BASE),
-  DATE(1082, 1182, "date", 'D', 4, Datum.LONG, BASE),
-  TIME(1083, 1183, "time", "time without time zone", 'D', false, 8, Datum.LONG, BASE),
-  TIMETZ(1266, 1270, "timetz", "time with time zone", 'D', false, 12, Datum.LONG, BASE),
+  BOOLEAN(16, 1000, "bool", "boolean", 'B', true, 1, Datum.BOOLEAN),
+  INT2(21, 1005, "int2", "smallint", 'N', false, 2, Datum.LONG),
+  INT4(23, 1007, "int4", "integer", 'N', false, 4, Datum.LONG),
+  INT8(20, 1016, "int8", "bigint", 'N', false, 8, Datum.LONG),
+  NUMERIC(1700, 1231, "numeric", 'N', -1, Datum.NUMERIC),
+  FLOAT4(700, 1021, "float4", "real", 'N', false, 4, Datum.DOUBLE),
+  FLOAT8(701, 1022, "float8", "double precision", 'N', true, 8, Datum.DOUBLE),
+  TEXT(25, 1009, "text", "text", 'S', true, -1, Datum.TEXT),
+  VARCHAR(1043, 1015, "varchar", "character varying", 'S', false, -1, Datum.TEXT),
+  CHAR(1042, 1014, "bpchar", "character", 'S', false, -1, Datum.TEXT),
+  NAME(19, 1003, "name", 'S', 64, Datum.TEXT),
+  INTERNAL_CHAR(18, 1002, "char", "\"char\"", 'Z', false, 1, Datum.TEXT),
+  BYTEA(17, 1001, "bytea", 'U', -1, Datum.BYTES),
+  DATE(1082, 1182, "date", 'D', 4, Datum.LONG),
+  TIME(1083, 1183, "time", "time without time zone", 'D', false, 8, Datum.LONG),
+  TIMETZ(1266, 1270, "timetz", "time with time zone", 'D', false, 12, Datum.LONG),
   TIMESTAMP(
-      1114, 1115, "timestamp", "timestamp without time zone", 'D', false, 8, Datum.LONG, BASE),
+      1114, 1115, "timestamp", "timestamp without time zone", 'D', false, 8, Datum.LONG),
   TIMESTAMPTZ(
-      1184, 1185, "timestamptz", "timestamp with time zone", 'D', true, 8, Datum.LONG, BASE),
-  INTERVAL(1186, 1187, "interval", "interval", 'T', true, 16, Datum.INTERVAL, BASE),
-  INET(869, 1041, "inet", "inet", 'I', true, -1, Datum.BYTES, BASE),
-  CIDR(650, 651, "cidr", 'I', -1, Datum.BYTES, BASE),
-  MACADDR(829, 1040, "macaddr", 'U', 6, Datum.BYTES, BASE),
-  PG_LSN(3220, 3221, "pg_lsn", 'U', 8, Datum.BYTES, BASE),
-  UUID(2950, 2951, "uuid", 'U', 16, Datum.UUID, BASE),
-  OID(26, 1028, "oid", "oid", 'N', true, 4, Datum.LONG, BASE),
-  XID(28, 1011, "xid", 'U', 4, Datum.LONG, BASE),
-  REGPROC(24, 1008, "regproc", 'N', 4, Datum.LONG, BASE),
-  REGPROCEDURE(2202, 2207, "regprocedure", 'N', 4, Datum.LONG, BASE),
-  REGOPER(2203, 2208, "regoper", 'N', 4, Datum.LONG, BASE),
-  REGOPERATOR(2204, 2209, "regoperator", 'N', 4, Datum.LONG, BASE),
-  REGCOLLATION(4191, 4192, "regcollation", 'N', 4, Datum.LONG, BASE),
+      1184, 1185, "timestamptz", "timestamp with time zone", 'D', true, 8, Datum.LONG),
+  INTERVAL(1186, 1187, "interval", "interval", 'T', true, 16, Datum.INTERVAL),
+  INET(869, 1041, "inet", "inet", 'I', true, -1, Datum.BYTES),
+  CIDR(650, 651, "cidr", 'I', -1, Datum.BYTES),
+  MACADDR(829, 1040, "macaddr", 'U', 6, Datum.BYTES),
+  PG_LSN(3220, 3221, "pg_lsn", 'U', 8, Datum.BYTES),
+  UUID(2950, 2951, "uuid", 'U', 16, Datum.UUID),
+  OID(26, 1028, "oid", "oid", 'N', true, 4, Datum.LONG),
+  XID(28, 1011, "xid", 'U', 4, Datum.LONG),
+  REGPROC(24, 1008, "regproc", 'N', 4, Datum.LONG),
+  REGPROCEDURE(2202, 2207, "regprocedure", 'N', 4, Datum.LONG),
+  REGOPER(2203, 2208, "regoper", 'N', 4, Datum.LONG),
+  REGOPERATOR(2204, 2209, "regoperator", 'N', 4, Datum.LONG),
+  REGCOLLATION(4191, 4192, "regcollation", 'N', 4, Datum.LONG),
   REGCONFIG(3734, 3735, "regconfig", 'N', 4, Datum.LONG, BASE),
   REGDICTIONARY(3769, 3770, "regdictionary", 'N', 4, Datum.LONG, BASE),
-  REGCLASS(2205, 2210, "regclass", 'N', 4, Datum.LONG, BASE),
-  REGTYPE(2206, 2211, "regtype", 'N', 4, Datum.LONG, BASE),
-  REGROLE(4096, 4097, "regrole", 'N', 4, Datum.LONG, BASE),
-  REGNAMESPACE(4089, 4090, "regnamespace", 'N', 4, Datum.LONG, BASE),
-  JSON(114, 199, "json", 'U', -1, Datum.TEXT, BASE),
-  JSONB(3802, 3807, "jsonb", 'U', -1, Datum.TEXT, BASE),
-  JSONPATH(4072, 4073, "jsonpath", 'U', -1, Datum.TEXT, BASE),
-  PG_NODE_TREE(194, 0, "pg_node_tree", 'Z', -1, Datum.TEXT, BASE),
-  ACLITEM(1033, 1034, "aclitem", 'U', 12, Datum.TEXT, BASE),
-  // The types from here to LTXTQUERY yield to user types. New types go between the two.
+  REGCLASS(2205, 2210, "regclass", 'N', 4, Datum.LONG),
+  REGTYPE(2206, 2211, "regtype", 'N', 4, Datum.LONG),
+  REGROLE(4096, 4097, "regrole", 'N', 4, Datum.LONG),
+  REGNAMESPACE(4089, 4090, "regnamespace", 'N', 4, Datum.LONG),
+  JSON(114, 199, "json", 'U', -1, Datum.TEXT),
+  JSONB(3802, 3807, "jsonb", 'U', -1, Datum.TEXT),
+  JSONPATH(4072, 4073, "jsonpath", 'U', -1, Datum.TEXT),
+  PG_NODE_TREE(194, 0, "pg_node_tree", 'Z', -1, Datum.TEXT),
+  ACLITEM(1033, 1034, "aclitem", 'U', 12, Datum.TEXT),
   BIT(1560, 1561, "bit", 'V', -1, Datum.BYTES, BASE),
   VARBIT(1562, 1563, "varbit", "bit varying", 'V', true, -1, Datum.BYTES, BASE),
   MACADDR8(774, 775, "macaddr8", 'U', 8, Datum.BYTES, BASE),
@@ -88,30 +91,30 @@ public enum TypeKind {
   LTREE(8012, 8013, "ltree", 'U', -1, Datum.TEXT, BASE),
   LQUERY(8014, 8015, "lquery", 'U', -1, Datum.TEXT, BASE),
   LTXTQUERY(8016, 8017, "ltxtquery", 'U', -1, Datum.TEXT, BASE),
-  ARRAY(0, 0, "anyarray", 'A', -1, Datum.ARRAY, BASE),
+  ARRAY(0, 0, "anyarray", 'A', -1, Datum.ARRAY),
   /// A user-defined enum, described by [SqlType#labels].
-  ENUM(0, 0, "anyenum", 'E', 4, Datum.LONG, BASE),
+  ENUM(0, 0, "anyenum", 'E', 4, Datum.LONG),
   /// A name that is not looked up yet.
-  NAMED(0, 0, "unknown", 'X', -2, Datum.TEXT, BASE),
-  INT2VECTOR(22, 1006, "int2vector", 'A', -1, Datum.ARRAY, BASE),
-  OIDVECTOR(30, 1013, "oidvector", 'A', -1, Datum.ARRAY, BASE),
-  RECORD(2249, 2287, "record", 'P', -1, Datum.RECORD, BASE),
-  UNKNOWN(705, 0, "unknown", 'X', -2, Datum.TEXT, BASE),
-  CSTRING(2275, 1263, "cstring", 'P', -2, Datum.TEXT, BASE),
-  VOID(2278, 0, "void", 'P', 4, Datum.TEXT, BASE),
-  TRIGGER(2279, 0, "trigger", 'P', 4, Datum.TEXT, BASE),
-  INTERNAL(2281, 0, "internal", 'P', 8, Datum.TEXT, BASE),
-  ANY(2276, 0, "any", "\"any\"", 'P', false, 4, Datum.ANY, BASE),
-  ANYELEMENT(2283, 0, "anyelement", 'P', 4, Datum.ANY, BASE),
-  ANYARRAY(2277, 0, "anyarray", 'P', -1, Datum.ANY, BASE),
-  ANYNONARRAY(2776, 0, "anynonarray", 'P', 4, Datum.ANY, BASE),
-  ANYENUM(3500, 0, "anyenum", 'P', 4, Datum.LONG, BASE),
-  ANYRANGE(3831, 0, "anyrange", 'P', -1, Datum.TEXT, BASE),
-  ANYMULTIRANGE(4537, 0, "anymultirange", 'P', -1, Datum.TEXT, BASE),
-  ANYCOMPATIBLERANGE(5080, 0, "anycompatiblerange", 'P', -1, Datum.TEXT, BASE),
-  ANYCOMPATIBLEMULTIRANGE(4538, 0, "anycompatiblemultirange", 'P', -1, Datum.TEXT, BASE),
-  ANYCOMPATIBLE(5077, 0, "anycompatible", 'P', 4, Datum.ANY, BASE),
-  ANYCOMPATIBLEARRAY(5078, 0, "anycompatiblearray", 'P', -1, Datum.ANY, BASE);
+  NAMED(0, 0, "unknown", 'X', -2, Datum.TEXT),
+  INT2VECTOR(22, 1006, "int2vector", 'A', -1, Datum.ARRAY),
+  OIDVECTOR(30, 1013, "oidvector", 'A', -1, Datum.ARRAY),
+  RECORD(2249, 2287, "record", 'P', -1, Datum.RECORD),
+  UNKNOWN(705, 0, "unknown", 'X', -2, Datum.TEXT),
+  CSTRING(2275, 1263, "cstring", 'P', -2, Datum.TEXT),
+  VOID(2278, 0, "void", 'P', 4, Datum.TEXT),
+  TRIGGER(2279, 0, "trigger", 'P', 4, Datum.TEXT),
+  INTERNAL(2281, 0, "internal", 'P', 8, Datum.TEXT),
+  ANY(2276, 0, "any", "\"any\"", 'P', false, 4, Datum.ANY),
+  ANYELEMENT(2283, 0, "anyelement", 'P', 4, Datum.ANY),
+  ANYARRAY(2277, 0, "anyarray", 'P', -1, Datum.ANY),
+  ANYNONARRAY(2776, 0, "anynonarray", 'P', 4, Datum.ANY),
+  ANYENUM(3500, 0, "anyenum", 'P', 4, Datum.LONG),
+  ANYRANGE(3831, 0, "anyrange", 'P', -1, Datum.TEXT),
+  ANYMULTIRANGE(4537, 0, "anymultirange", 'P', -1, Datum.TEXT),
+  ANYCOMPATIBLERANGE(5080, 0, "anycompatiblerange", 'P', -1, Datum.TEXT),
+  ANYCOMPATIBLEMULTIRANGE(4538, 0, "anycompatiblemultirange", 'P', -1, Datum.TEXT),
+  ANYCOMPATIBLE(5077, 0, "anycompatible", 'P', 4, Datum.ANY),
+  ANYCOMPATIBLEARRAY(5078, 0, "anycompatiblearray", 'P', -1, Datum.ANY);
 
   /// How values of a type are held in vectors.
   public enum Representation {
@@ -152,7 +155,23 @@ public enum TypeKind {
   private final boolean preferred;
   private final int length;
   private final Datum datum;
-  private final FormatFeature feature;
+  private final @Nullable FormatFeature feature;
+
+  TypeKind(int oid, int arrayOid, String name, char category, int length, Datum datum) {
+    this(oid, arrayOid, name, name, category, false, length, datum, null);
+  }
+
+  TypeKind(
+      int oid,
+      int arrayOid,
+      String catalogName,
+      String sqlName,
+      char category,
+      boolean preferred,
+      int length,
+      Datum datum) {
+    this(oid, arrayOid, catalogName, sqlName, category, preferred, length, datum, null);
+  }
 
   TypeKind(
       int oid,
@@ -174,7 +193,7 @@ public enum TypeKind {
       boolean preferred,
       int length,
       Datum datum,
-      FormatFeature feature) {
+      @Nullable FormatFeature feature) {
     this.oid = oid;
     this.arrayOid = arrayOid;
     this.catalogName = catalogName;
@@ -231,15 +250,13 @@ public enum TypeKind {
 
   /// The feature that a node needs to know the type.
   public FormatFeature feature() {
-    return feature;
+    return feature == null ? BASE : feature;
   }
 
   /// Whether the type came after users could define types, or belongs to an extension. Only the
   /// catalog can then tell what its name means.
   public boolean yieldsToUserTypes() {
-    return this == REGCONFIG
-        || this == REGDICTIONARY
-        || (compareTo(BIT) >= 0 && compareTo(LTXTQUERY) <= 0);
+    return feature != null;
   }
 
   /// Types whose value is a Java String.
@@ -260,7 +277,7 @@ public enum TypeKind {
   /// Whether a release after the first added the type, other than as an alias of `oid`. Such a type
   /// gets its comparison operators, shards and kernels without being listed anywhere.
   public boolean isAdded() {
-    return feature != BASE && !isRegistered();
+    return feature != null && !isRegistered();
   }
 
   public boolean isInteger() {
