@@ -9,6 +9,7 @@ import com.google.common.graph.MutableGraph;
 import com.google.common.io.Resources;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaFieldAccess;
 import io.massifdb.sqlengine.session.services.SqlServices;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +25,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Who may import whom, and who may touch which library.
 class LayerTest {
   private static final String CYCLE_EXCEPTIONS = "packages-in-cycles.txt";
-  private static final int CYCLE_EXCEPTIONS_MAX = 40;
 
   /// The classes that build the parts of the SQL engine and hand each one what it needs.
   private static final Set<String> WIRING =
@@ -125,8 +125,8 @@ class LayerTest {
   void theListOfCyclesOnlyShrinks() throws IOException {
     assertThat(cycleExceptions())
         .doesNotHaveDuplicates()
-        .hasSizeLessThanOrEqualTo(CYCLE_EXCEPTIONS_MAX)
-        .noneMatch(name -> Set.of("sqlengine", "ddl", "execution").contains(Arrows.moduleOf(name)));
+        .isSubsetOf(
+            "io.massifdb.sqlfrontend.bind.expression", "io.massifdb.sqlfrontend.bind.query");
   }
 
   private static List<String> cycleExceptions() throws IOException {
@@ -170,6 +170,26 @@ class LayerTest {
         .forEach(dependency -> users.add(topLevel(dependency.getOriginClass()).getSimpleName()));
     users.remove(SqlServices.class.getSimpleName());
     assertThat(users).as("pass the services that a class needs").isSubsetOf(WIRING);
+  }
+
+  /// The rules for a piece of a transaction's state stay in the class that owns it (ADR 0145).
+  @Test
+  void onlyItsOwnerWritesAFieldOfTheCoordinator() {
+    Set<String> packages =
+        Set.of("io.massifdb.txnlayer.coordinator", "io.massifdb.txnlayer.footprint");
+    List<JavaFieldAccess> writes =
+        ProductionClasses.all().stream()
+            .flatMap(type -> type.getFieldAccessesFromSelf().stream())
+            .filter(access -> access.getAccessType() == JavaFieldAccess.AccessType.SET)
+            .filter(access -> packages.contains(access.getTargetOwner().getPackageName()))
+            .toList();
+    assertThat(writes).as("the coordinator was read").hasSizeGreaterThan(100);
+    assertThat(
+            writes.stream()
+                .filter(it -> !topLevel(it.getOriginOwner()).equals(topLevel(it.getTargetOwner())))
+                .map(JavaFieldAccess::getDescription))
+        .as("give the owner a method that makes this change")
+        .isEmpty();
   }
 
   @Test

@@ -212,9 +212,6 @@ public interface Transaction {
   /// statement's writes. An entry is null if the caller must use [#scan] for it.
   List<@Nullable ScanPage> firstPages(List<ScanSpec> specs);
 
-  /// Locks the keys, even absent ones, without returning their values.
-  void lock(List<Key> keys, LockStrength lock, WaitPolicy waitPolicy);
-
   /// Splits the spans at the range boundaries that this gateway knows, in key order.
   List<RangePart> parts(KeySpans spans);
 

@@ -7,7 +7,7 @@
 ///
 /// ## The life of a transaction
 ///
-/// 1. Reads see the snapshot of the begin timestamp. `ReadSpans` remembers what they covered.
+/// 1. Reads see the snapshot of the begin timestamp. `ReadSet` remembers what they covered.
 /// 2. Writes stay in the `WriteBuffer`. When that is full, `WriteThrough` writes them as intents.
 /// 3. When the timestamp has to move, `Refresher` checks that no read has changed in between.
 /// 4. `Committer` commits in one round where it can; its comment lists the forms.

@@ -1,10 +1,12 @@
 package io.massifdb.txnlayer.coordinator;
 
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RowOutcome;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
@@ -27,15 +29,13 @@ import io.massifdb.txnlayer.ScanPage;
 import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.txnlayer.StatementView;
 import io.massifdb.txnlayer.Transaction;
-import io.massifdb.txnlayer.TransactionLimits;
 import io.massifdb.txnlayer.TransactionToken;
 import io.massifdb.txnlayer.TransactionWatcher;
-import io.massifdb.txnlayer.WriteBufferFullException;
 import io.massifdb.txnlayer.copy.CopiedIndex;
 import io.massifdb.txnlayer.copy.CopyLocks;
 import io.massifdb.txnlayer.copy.LocalCopies;
-import io.massifdb.txnlayer.footprint.LockedRows;
 import io.massifdb.txnlayer.footprint.WriteBuffer;
+import io.massifdb.txnlayer.oracle.SpareIds;
 import io.massifdb.txnlayer.routing.RangeLocation;
 import io.massifdb.txnlayer.speculation.Speculation;
 import java.time.Duration;
@@ -55,51 +55,127 @@ import org.jspecify.annotations.Nullable;
 /// Implements [Transaction]. Writes stay in a buffer until the commit, and reads merge that buffer
 /// over the ranges' data.
 ///
-/// [TransactionState] holds the state, [PointReads] and [RangeScanCursor] read, [SnapshotMover] and
-/// [Refresher] advance the read timestamp, and [Committer] commits.
+/// This class creates the owners of the transaction's state, which the package's comment lists, and
+/// hands each collaborator those that it needs. [PointReads] and [RangeScanCursor] read,
+/// [SnapshotMover] and [Refresher] advance the read timestamp, and [Committer] commits.
 final class BufferedTransaction implements Transaction {
-  private final TransactionState state;
-  private final PointReads points;
-  private final PrefetchedRows behind;
+  private final TransactionContext context;
+  private final Steps steps = new Steps();
+  private final Statements statements = new Statements(steps);
+  private final Timestamps timestamps;
+  private final WriteSet writes;
+  private final ReadSet reads;
+  private final KnownRows known;
+  private final HeldLocks locks;
+
+  private final RangeDraws draws;
+  private final ReadAhead ahead;
+  private final CopyReads copies;
   private final SnapshotMover mover;
   private final SpeculativeLocks speculative;
+  private final RowFollower.Source followers;
+  private final PointReads points;
   private final Committer committer;
-  private final CopyReads copies;
+
   private @Nullable HeldWrites heldWrites;
   private boolean hasSetSavepoint;
   private boolean ended;
   private boolean committedAtOnce;
 
-  /// Creates a read-only transaction that knows no copies.
-  BufferedTransaction(TransactionState state) {
-    this(state, null);
+  /// @param isActive tells which features all nodes know
+  /// @param spares null unless ranges should draw the snapshots
+  BufferedTransaction(
+      TransactionContext context,
+      Predicate<FormatFeature> isActive,
+      @Nullable SpareIds spares,
+      @Nullable LocalCopies localCopies) {
+    this.context = context;
+    timestamps = new Timestamps(context, statements, spares);
+    writes =
+        new WriteSet(context, statements, timestamps, isActive.test(FormatFeature.INTENT_RUNS));
+    reads = new ReadSet(context, statements, steps, timestamps, writes);
+    known = new KnownRows(context, timestamps, writes);
+    locks = new HeldLocks(context, statements, steps, timestamps, writes, reads.guards(), known);
+
+    draws = new RangeDraws(context, timestamps, writes, locks);
+    ahead = new ReadAhead(context, timestamps, writes, locks, known, draws);
+    copies = new CopyReads(context, timestamps, writes, reads, localCopies);
+    LockingGets gets = new LockingGets(context, locks, draws, ahead);
+    Refresher refresher = new Refresher(context, writes, reads, locks, copies::vouchFor);
+    mover =
+        new SnapshotMover(context, statements, timestamps, writes, reads, known, draws, refresher);
+    speculative =
+        new SpeculativeLocks(context, statements, timestamps, writes, locks, ahead, mover);
+    followers =
+        (lock, policy, searched) ->
+            new RowFollower(
+                context,
+                statements,
+                timestamps,
+                writes,
+                ahead,
+                gets,
+                refresher,
+                mover,
+                lock,
+                policy,
+                searched);
+    points =
+        new PointReads(
+            context,
+            timestamps,
+            writes,
+            reads,
+            locks,
+            known,
+            draws,
+            ahead,
+            gets,
+            followers,
+            mover,
+            speculative);
+    committer =
+        new Committer(
+            context,
+            statements,
+            timestamps,
+            writes,
+            reads,
+            locks,
+            draws,
+            gets,
+            refresher,
+            isActive.test(FormatFeature.DELEGATED_COMMITS));
   }
 
-  BufferedTransaction(TransactionState state, @Nullable LocalCopies localCopies) {
-    this.state = state;
-    this.copies = new CopyReads(state, localCopies);
-    Refresher refresher = new Refresher(state, copies::vouchFor);
-    this.mover = new SnapshotMover(state, refresher);
-    this.speculative = new SpeculativeLocks(state, mover);
-    this.points = new PointReads(state, mover, speculative);
-    this.behind = new PrefetchedRows(state);
-    this.committer = new Committer(state, refresher);
+  /// Returns a read-only transaction at a fixed snapshot, which knows no copies.
+  ///
+  /// @param home the gateway at which the id is registered
+  static Transaction readerAt(Gateway gateway, NodeId home, TransactionId id, Timestamp snapshot) {
+    BufferedTransaction reader =
+        new BufferedTransaction(
+            new TransactionContext(gateway, home, IsolationLevel.SERIALIZABLE, true),
+            _ -> false,
+            null,
+            null);
+    reader.timestamps.assume(id, snapshot);
+    return reader;
   }
 
   @Override
   public TransactionId id() {
-    return state.id();
+    return timestamps.id();
   }
 
   @Override
   public Timestamp readTimestamp() {
-    return state.snapshot();
+    return timestamps.read();
   }
 
   @Override
   public Optional<TransactionToken> token() {
-    Key anchor = state.anchor();
-    TransactionId id = state.idIfBegun();
+    Key anchor = writes.anchor();
+    TransactionId id = timestamps.idIfBegun();
     return anchor == null || id == null
         ? Optional.empty()
         : Optional.of(new TransactionToken(id, anchor));
@@ -107,81 +183,66 @@ final class BufferedTransaction implements Transaction {
 
   @Override
   public IsolationLevel isolation() {
-    return state.isolation;
+    return context.isolation;
   }
 
   @Override
   public boolean isReadOnly() {
-    return state.readOnly;
+    return context.readOnly;
   }
 
   @Override
   public boolean hasDistantNodes() {
-    return state.gateway.sender().hasDistantNodes();
+    return context.gateway.sender().hasDistantNodes();
   }
 
   @Override
   public void setLockTimeout(Duration timeout) {
-    state.lockTimeout = timeout;
+    context.setLockTimeout(timeout);
   }
 
   @Override
   public Duration lockTimeout() {
-    return state.lockTimeout;
+    return context.lockTimeout();
   }
 
   @Override
   public void limitTo(Supplier<Timestamp> limit) {
-    state.limit = limit;
+    timestamps.limitTo(limit);
   }
 
   @Override
   public void beginPatiently() {
-    state.isPatient = true;
+    timestamps.beginPatiently();
   }
 
   @Override
   public void moveSnapshot() {
-    if ((state.isolation == IsolationLevel.SERIALIZABLE && !state.exported)
-        || (state.isolation == IsolationLevel.REPEATABLE_READ && !state.hasRead)) {
+    if ((context.isolation == IsolationLevel.SERIALIZABLE && !timestamps.isExported())
+        || (context.isolation == IsolationLevel.REPEATABLE_READ && !statements.anyHasRead())) {
       mover.move();
     }
   }
 
   @Override
-  public <T> T withoutValidation(Supplier<T> reads) {
-    boolean before = state.validatesPlainReads;
-    state.validatesPlainReads = false;
-    try {
-      return reads.get();
-    } finally {
-      state.validatesPlainReads = before;
-    }
+  public <T> T withoutValidation(Supplier<T> work) {
+    return reads.withoutValidation(work);
   }
 
   @Override
   public ExportedSnapshot exportSnapshot() {
-    Timestamp snapshot = state.snapshot();
-    // An export counts as a read that cannot be refreshed.
-    state.exported = true;
-    state.hasRead = true;
-    state.statementHasRead = true;
-    // Only this transaction can commit at its read timestamp (R1), so the timestamp just below
-    // shows the same data without this transaction's writes.
-    Timestamp shared = state.readOnly ? snapshot : new Timestamp(snapshot.value() - 1);
-    return new ExportedSnapshot(state.gateway.self(), state.id(), shared);
+    return timestamps.export();
   }
 
   @Override
   public void observe(@Nullable Consumer<RequestCost> observer) {
-    state.gateway.sender().observe(state.id(), state.observer, observer);
-    state.observer = observer;
+    context.observe(timestamps.id(), observer);
   }
 
   @Override
   public void watch(TransactionWatcher watcher) {
-    state.watcher = watcher;
-    TransactionId id = state.idIfBegun();
+    context.watch(watcher);
+    TransactionId id = timestamps.idIfBegun();
     if (id != null) {
       watcher.begun(id);
     }
@@ -189,63 +250,66 @@ final class BufferedTransaction implements Transaction {
 
   @Override
   public void beginStatement() {
-    state.failIfCancelled();
-    state.writeThrough.failIfDoomed();
-    state.statementStart = state.buffer.position();
-    state.statementHasRead = false;
-    state.locksExplicitly = false;
-    state.keptSnapshot = null;
-    state.statementStep = state.undoStep();
-    state.inFirstStatement = !state.hasRead && !hasWrites();
-    if (!state.ahead.statementBegins()) {
-      state.endSnapshot();
+    context.failIfCancelled();
+    writes.failIfDoomed();
+    statements.begin(writes.position(), hasWrites());
+    if (!ahead.statementBegins()) {
+      timestamps.endSnapshot();
     }
   }
 
   @Override
   public void restartStatement() {
-    truncate(state.statementStart);
-    if (state.isolation != IsolationLevel.READ_COMMITTED) {
-      state.forgetReads();
+    truncate(statements.view().position());
+    if (context.isolation != IsolationLevel.READ_COMMITTED) {
+      // The client has seen nothing of this first statement, so it may take a new snapshot.
+      reads.forgetAll();
+      known.forgetFound();
+      timestamps.discardSnapshot();
     }
-    state.forgetGuardsSince(state.statementStep);
-    boolean explicit = state.locksExplicitly;
+    reads.forgetGuardsSince(statements.firstStep());
+    boolean explicit = statements.view().locksExplicitly();
     beginStatement();
-    state.locksExplicitly = explicit;
+    if (explicit) {
+      statements.lockExplicitly();
+    }
   }
 
   @Override
   public void statementEnded() {
-    state.held.statementEnded();
+    locks.statementEnded();
   }
 
   @Override
   public void locksExplicitly() {
-    state.locksExplicitly = true;
+    statements.lockExplicitly();
   }
 
   @Override
   public <T extends @Nullable Object> T restartable(
       BooleanSupplier possible, Supplier<T> statement) {
-    BooleanSupplier before = state.mayRestart;
-    state.mayRestart = possible;
-    try {
-      return statement.get();
-    } finally {
-      state.mayRestart = before;
-    }
+    return statements.restartable(possible, statement);
   }
 
   @Override
-  public StatementView suspendStatement(boolean locks) {
-    return new SuspendedStatement(state, locks);
+  public StatementView suspendStatement(boolean isLocking) {
+    // A lock needs the newest version of its row, which a kept snapshot may not show.
+    Timestamp snapshot = isLocking ? null : timestamps.read();
+    Timestamp kept = context.isolation == IsolationLevel.READ_COMMITTED ? snapshot : null;
+    return new SuspendedStatement(statements, writes, statements.suspend(kept, isLocking));
   }
 
   @Override
   public EnclosingStatement enclose() {
     releaseHeldWrites();
     speculative.allow(null);
-    return new SavedStatement(state);
+    Timestamp snapshot = timestamps.snapshotToKeep();
+    ahead.end();
+    EnclosingStatement outer = statements.enclose(snapshot);
+    return () -> {
+      ahead.end();
+      outer.close();
+    };
   }
 
   @Override
@@ -270,36 +334,31 @@ final class BufferedTransaction implements Transaction {
 
   @Override
   public List<byte @Nullable []> get(List<Key> keys, LockStrength lock, WaitPolicy waitPolicy) {
-    List<byte @Nullable []> copied =
-        lock == LockStrength.NONE ? copies.get(keys, null, false) : null;
-    if (copied != null) {
-      return copied;
+    if (lock != LockStrength.NONE) {
+      return points.get(statements.view(), keys, lock, waitPolicy);
     }
-    if (lock == LockStrength.NONE && !behind.isEmpty() && !speculative.wouldLock(keys)) {
-      speculative.watch(keys);
-      return behind.get(keys, rest -> points.get(rest, lock, waitPolicy, false));
-    }
-    return points.get(keys, lock, waitPolicy, false);
+    List<byte @Nullable []> copied = copies.get(keys, null, false);
+    return copied != null ? copied : points.lookUp(statements.view(), keys, waitPolicy);
   }
 
   @Override
   public List<byte @Nullable []> getPart(List<Key> keys, PartOfRow part) {
     List<byte @Nullable []> copied = copies.get(keys, part, false);
-    return copied != null ? copied : points.getPart(keys, part);
+    return copied != null ? copied : points.getPart(statements.view(), keys, part);
   }
 
   @Override
   public List<byte @Nullable []> check(List<Key> keys, LockStrength lock, WaitPolicy waitPolicy) {
     List<byte @Nullable []> copied =
         lock == LockStrength.NONE ? copies.get(keys, null, true) : null;
-    return copied != null ? copied : points.get(keys, lock, waitPolicy, true);
+    return copied != null ? copied : points.check(statements.view(), keys, lock, waitPolicy);
   }
 
   @Override
   public List<Boolean> arePresent(List<Key> keys) {
     return copies.areAllPresent(keys)
         ? Collections.nCopies(keys.size(), true)
-        : points.arePresent(keys);
+        : points.arePresent(statements.view(), keys);
   }
 
   @Override
@@ -310,25 +369,25 @@ final class BufferedTransaction implements Transaction {
   @Override
   public List<@Nullable KeyValue> followRows(
       List<Key> keys, LockStrength lock, WaitPolicy waitPolicy, boolean searched) {
-    return state.isolation == IsolationLevel.READ_COMMITTED
-        ? points.lockNewest(keys, lock, waitPolicy, searched)
+    return context.isolation == IsolationLevel.READ_COMMITTED
+        ? points.lockNewest(statements.view(), keys, lock, waitPolicy, searched)
         : KeyValue.ofPresent(keys, get(keys, lock, waitPolicy));
   }
 
   @Override
   public List<byte @Nullable []> claim(List<Key> keys, WaitPolicy waitPolicy) {
-    return points.claim(keys, waitPolicy);
+    return points.claim(statements.view(), keys, waitPolicy);
   }
 
   @Override
   public boolean awaitDeparture(Key row, Predicate<byte[]> isInTheWay) {
     // A check that the commit repeats reads at a timestamp that cannot move.
-    if (state.hasFixedSnapshot() || state.buffer.visible(row, Integer.MAX_VALUE) != null) {
+    if (timestamps.isFixed() || writes.isBuffered(row)) {
       return false;
     }
     Predicate<byte @Nullable []> stays = value -> value != null && isInTheWay.test(value);
     List<Key> keys = List.of(row);
-    long step = state.step();
+    long step = locks.step();
     // A claim waits for the writer, but advances the snapshot only past a deletion. A shared lock
     // advances it past an update too, so it is taken only if that update matters.
     boolean leaves =
@@ -342,63 +401,61 @@ final class BufferedTransaction implements Transaction {
 
   @Override
   public List<byte @Nullable []> checkBesideBuild(List<Key> keys) {
-    return state.isolation == IsolationLevel.REPEATABLE_READ
+    return context.isolation == IsolationLevel.REPEATABLE_READ
         ? points.checkNewest(keys)
         : atPresent(() -> check(keys, LockStrength.EXCLUSIVE, WaitPolicy.WAIT));
   }
 
   @Override
   public <T extends @Nullable Object> T atPresent(Supplier<T> checks) {
-    return state.atPresent(checks);
+    return timestamps.atPresent(checks);
   }
 
   @Override
   public long moves() {
-    return state.moves;
+    return timestamps.moves();
   }
 
   @Override
   public void checkRepeatably(Runnable check, Runnable again) {
-    state.checks.run(check, again);
+    reads.checks().run(check, again);
   }
 
   @Override
   public void guardRepeatably(Runnable check, int rows, @Nullable Runnable again) {
-    state.checks.runGuarding(check, rows, again);
+    reads.checks().runGuarding(check, rows, again);
   }
 
   @Override
   public long lockStep() {
-    return state.step();
+    return locks.step();
   }
 
   @Override
   public void unlockSince(long step) {
-    state.ahead.end();
-    state.forgetGuardsSince(step);
-    state.held.releaseSince(Math.max(step, state.lastingStep));
+    ahead.end();
+    reads.forgetGuardsSince(step);
+    locks.releaseSince(steps.undoableTo(step));
   }
 
   @Override
   public void unlockUnwritten(List<Key> keys, long step) {
-    state.held.releaseNew(
-        keys.stream().filter(key -> state.buffer.visible(key, Integer.MAX_VALUE) == null).toList(),
-        step);
+    locks.releaseNew(keys.stream().filter(key -> !writes.isBuffered(key)).toList(), step);
   }
 
   @Override
   public void catchUp() {
-    state.endSnapshot();
-    if (state.isolation == IsolationLevel.SERIALIZABLE
-        && !state.readOnly
-        && state.keptSnapshot == null) {
+    timestamps.endSnapshot();
+    if (context.isolation == IsolationLevel.SERIALIZABLE
+        && !context.readOnly
+        && !timestamps.isKept()) {
       var _ = mover.tryMove();
     }
   }
 
   @Override
   public NewestValue getNewest(Key key, LockStrength lock) {
-    state.ahead.end();
+    ahead.end();
     return points.getNewest(key, lock);
   }
 
@@ -406,16 +463,33 @@ final class BufferedTransaction implements Transaction {
   public ScanCursor scan(ScanSpec spec) {
     boolean isPlain = spec.lock() == LockStrength.NONE && spec.waitPolicy() == WaitPolicy.WAIT;
     CopiedIndex index = isPlain ? copies.indexOf(spec.spans().hull()) : null;
-    return index == null
-        ? scanRanges(spec)
-        : new CopyScanCursor(state, copies, index, spec, this::scanRanges);
+    return index == null ? scanRanges(statements.view(), spec) : scanCopy(index, spec);
   }
 
-  private ScanCursor scanRanges(ScanSpec spec) {
+  private CopyScanCursor scanCopy(CopiedIndex index, ScanSpec spec) {
+    ReadView view = statements.view();
+    return new CopyScanCursor(
+        context, timestamps, reads, copies, index, spec, rest -> scanRanges(view, rest));
+  }
+
+  private ScanCursor scanRanges(ReadView view, ScanSpec spec) {
     if (spec.lock() != LockStrength.NONE) {
-      state.ahead.end();
+      ahead.end();
     }
-    return new RangeScanCursor(state, mover, behind, speculative, spec);
+    return new RangeScanCursor(
+        context,
+        statements,
+        timestamps,
+        writes,
+        reads,
+        locks,
+        known,
+        draws,
+        followers,
+        mover,
+        speculative,
+        view,
+        spec);
   }
 
   @Override
@@ -426,14 +500,20 @@ final class BufferedTransaction implements Transaction {
       ScanSpec spec = specs.get(i);
       CopiedIndex index = copies.indexOf(spec.spans().hull());
       if (index != null && copies.willAnswer(index)) {
-        pages[i] = new CopyScanCursor(state, copies, index, spec, this::scanRanges).firstPage();
+        pages[i] = scanCopy(index, spec).firstPage();
       } else {
         remote.add(i);
       }
     }
     if (!remote.isEmpty()) {
       List<@Nullable ScanPage> read =
-          new FirstPages(state, remote.stream().map(specs::get).toList()).read();
+          new FirstPages(
+                  context,
+                  writes,
+                  reads,
+                  statements.view(),
+                  remote.stream().map(specs::get).toList())
+              .read();
       for (int i = 0; i < remote.size(); i++) {
         pages[remote.get(i)] = read.get(i);
       }
@@ -442,22 +522,17 @@ final class BufferedTransaction implements Transaction {
   }
 
   @Override
-  public void lock(List<Key> keys, LockStrength lock, WaitPolicy waitPolicy) {
-    points.get(keys, lock, waitPolicy, false);
-  }
-
-  @Override
   public List<RangePart> parts(KeySpans spans) {
     List<RangePart> parts = new ArrayList<>();
     Key end = spans.hull().end();
     for (KeySpans rest = spans; rest != null; ) {
-      RangeLocation range = state.locate(rest.hull().start());
+      RangeLocation range = context.locate(rest.hull().start());
       KeySpan span = range.descriptor().span();
       parts.add(
           new RangePart(
               Objects.requireNonNull(rest.within(span)),
               range.descriptor().id(),
-              Objects.requireNonNullElse(range.leaseholder(), state.gateway.self())));
+              Objects.requireNonNullElse(range.leaseholder(), context.gateway.self())));
       rest = span.end().compareTo(end) < 0 ? rest.within(new KeySpan(span.end(), end)) : null;
     }
     return parts;
@@ -465,22 +540,22 @@ final class BufferedTransaction implements Transaction {
 
   @Override
   public void addReads(List<KeySpan> spans, boolean guard) {
-    spans.forEach(span -> state.noteRead(span, guard));
+    spans.forEach(span -> reads.noteRead(span, guard));
   }
 
   @Override
   public boolean validatesReadIn(KeySpan span) {
-    return state.validatedReads().stream().anyMatch(read -> read.span().overlaps(span));
+    return reads.validatedSpans().stream().anyMatch(read -> read.span().overlaps(span));
   }
 
   @Override
-  public void useCopies(CopyLocks locks) {
-    copies.lockWith(locks);
+  public void useCopies(CopyLocks copyLocks) {
+    copies.lockWith(copyLocks);
   }
 
   @Override
-  public void withoutCopies(Runnable reads) {
-    copies.bypass(reads);
+  public void withoutCopies(Runnable work) {
+    copies.bypass(work);
   }
 
   @Override
@@ -500,146 +575,117 @@ final class BufferedTransaction implements Transaction {
   }
 
   @Override
-  public boolean readAhead(List<KeyRead> reads) {
-    return state.ahead.fetch(copies.toFetch(reads));
+  public boolean readAhead(List<KeyRead> upcoming) {
+    return ahead.fetch(copies.toFetch(upcoming));
   }
 
   @Override
   public boolean keepReadAhead() {
-    return state.ahead.keep();
+    return ahead.keep();
   }
 
   @Override
   public void endReadAhead() {
-    state.ahead.end();
+    ahead.end();
   }
 
   @Override
   public void put(Key key, byte[] value, @Nullable Timestamp readAt) {
     beforeWrite(key);
     copies.notePut(key);
-    limitRow(key, value);
-    state.gateway.sender().writeGate().requireOpen(key);
-    state.buffer.put(key, value, state.guards.handToWrite(key, readAt));
-    limitBuffer();
+    writes.admit(key, value);
+    writes.put(key, value, reads.guards().handToWrite(key, readAt));
+    writes.flushIfFull(locks);
   }
 
   @Override
   public void insert(Key key, byte[] value) {
     beforeWrite(key);
     copies.notePut(key);
-    limitRow(key, value);
-    state.gateway.sender().writeGate().requireOpen(key);
-    WriteBuffer.Write own = state.buffer.visible(key, Integer.MAX_VALUE);
+    writes.admit(key, value);
+    WriteBuffer.Write own = writes.visible(key, Integer.MAX_VALUE);
     if (own == null) {
-      if (isLockedAndAbsent(key)) {
+      if (known.isLockedAndAbsent(key)) {
         // If a row exists at the commit, the lock was lost. That is a conflict, not a duplicate
         // key.
-        state.buffer.put(key, value, state.guards.handToWrite(key, state.snapshot()));
+        writes.put(key, value, reads.guards().handToWrite(key, timestamps.read()));
       } else {
-        state.guards.forget(key, state.lastUndoStep); // the condition replaces the guard
-
-        state.buffer.insert(key, value);
+        reads.guards().forget(key, steps.lastUndoPoint()); // the condition replaces the guard
+        writes.insert(key, value);
       }
     } else {
       byte[] existing = own.value();
       if (existing != null) {
         throw new ConditionFailedException(key, existing);
       }
-      state.buffer.put(key, value, null); // this transaction deleted the row
+      writes.put(key, value, null); // this transaction deleted the row
     }
-    limitBuffer();
-  }
-
-  private boolean isLockedAndAbsent(Key key) {
-    if (state.lockedRows.isEmpty()) {
-      return false;
-    }
-    LockedRows.Row known =
-        state.lockedRows.find(key, LockStrength.NO_KEY_EXCLUSIVE, state.snapshot());
-    return known != null && known.value() == null;
+    writes.flushIfFull(locks);
   }
 
   @Override
   public void delete(Key key, @Nullable Timestamp readAt) {
     beforeWrite(key);
-    WriteBuffer.Write own = state.buffer.visible(key, Integer.MAX_VALUE);
+    WriteBuffer.Write own = writes.visible(key, Integer.MAX_VALUE);
     if (own != null && own.onlyIfAbsent()) {
       // The delete replaces an insert whose uniqueness condition has not been checked yet.
       byte[] existing = points.getIgnoringBuffer(key);
       if (existing != null) {
         throw new ConditionFailedException(key, existing);
       }
-      state.buffer.deleteChecked(key, state.snapshot());
+      writes.deleteChecked(key);
     } else {
-      state.buffer.put(key, null, state.guards.handToWrite(key, readAt));
+      writes.put(key, null, reads.guards().handToWrite(key, readAt));
     }
     if (readAt != null) {
-      state.left.add(key, RowOutcome.Gone.DELETED);
+      writes.vacate(key, RowOutcome.Gone.DELETED);
     }
-    limitBuffer();
+    writes.flushIfFull(locks);
   }
 
   @Override
   public void moved(Key from, RowOutcome outcome) {
-    state.left.add(from, outcome);
-    limitBuffer();
+    writes.vacate(from, outcome);
+    writes.flushIfFull(locks);
   }
 
   @Override
   public void touched(Key key) {
-    state.held.changes(key);
+    locks.changes(key);
   }
 
   @Override
   public boolean upgradeLocks(List<Key> rows, Set<Key> leaving, long step) {
-    return state.atPresent(() -> new LockUpgrade(this, state, leaving, step).run(rows));
+    return timestamps.atPresent(
+        () -> new LockUpgrade(this, timestamps, locks, leaving, step).run(rows));
   }
 
   private void beforeWrite(Key key) {
-    if (state.readOnly) {
+    if (context.readOnly) {
       throw new AssertionError("a write in a read-only transaction");
     }
     if (ended) {
       throw new AssertionError("a write after the end");
     }
-    state.writeThrough.failIfDoomed();
+    writes.failIfDoomed();
     copies.noteWrite(key);
-    state.watcher.writes(key);
-    state.held.changes(key);
-  }
-
-  /// Rejects a row that does not fit into one Raft command.
-  private void limitRow(Key key, byte[] value) {
-    long limit = state.gateway.limits().onePhaseBytesMax();
-    if (key.length() + (long) value.length > limit) {
-      throw new WriteBufferFullException(
-          "row is too big: size " + value.length + ", maximum size " + limit);
-    }
-  }
-
-  /// Starts a flush if the write buffer is full.
-  private void limitBuffer() {
-    TransactionLimits limits = state.gateway.limits();
-    long full = state.writeThrough.hasBegun() ? limits.laterFlushBytes() : limits.bufferBytesMax();
-    if (state.buffer.bytes() > full) {
-      state.writeThrough.startFlush();
-    }
+    context.watcher().writes(key);
+    locks.changes(key);
   }
 
   @Override
   public void flush() {
-    state.writeThrough.flush();
+    writes.flush(locks);
   }
 
   @Override
   public long bufferBytesMax() {
-    return state.gateway.limits().bufferBytesMax();
+    return context.gateway.limits().bufferBytesMax();
   }
 
   @Override
-  public void holdWrites(@Nullable HeldWrites writes) {
-    heldWrites = writes;
+  public void holdWrites(@Nullable HeldWrites held) {
+    heldWrites = held;
   }
 
   @Override
@@ -649,24 +695,24 @@ final class BufferedTransaction implements Transaction {
 
   @Override
   public void releaseHeldWrites() {
-    HeldWrites writes = heldWrites;
-    if (writes != null) {
+    HeldWrites held = heldWrites;
+    if (held != null) {
       heldWrites = null;
-      writes.release();
+      held.release();
     }
   }
 
   @Override
   public boolean hasWrites() {
-    return !state.buffer.isEmpty() || state.writeThrough.hasBegun();
+    return !writes.isEmpty();
   }
 
   @Override
   public Savepoint savepoint() {
     releaseHeldWrites();
     hasSetSavepoint = true;
-    state.mark(state.buffer.position());
-    return new Savepoint(state.buffer.position(), state.undoStep());
+    statements.mark(writes.position());
+    return new Savepoint(writes.position(), steps.markUndoPoint());
   }
 
   @Override
@@ -677,21 +723,19 @@ final class BufferedTransaction implements Transaction {
   @Override
   public void rollbackTo(Savepoint savepoint) {
     truncate(savepoint.sequence());
-    state.unmarkAfter(savepoint.sequence());
+    statements.unmarkAfter(savepoint.sequence());
     unlockSince(savepoint.step());
   }
 
   @Override
   public void release(Savepoint savepoint) {
-    state.unmark(savepoint.sequence());
+    statements.unmark(savepoint.sequence());
   }
 
   private void truncate(int position) {
     heldWrites = null;
-    state.ahead.end();
-    state.buffer.truncate(position);
-    state.left.truncate(position);
-    state.writeThrough.trim(position);
+    ahead.end();
+    writes.truncate(position);
   }
 
   @Override
@@ -704,22 +748,22 @@ final class BufferedTransaction implements Transaction {
       throw new AssertionError("a second end of a transaction");
     }
     releaseHeldWrites();
-    state.keptSnapshot = null;
+    timestamps.releaseKept();
     if (hasWrites()) {
       copies.beforeCommit();
     }
     ended = true;
     try {
-      state.ahead.end();
-      if (state.cancellation.isCancelled()) {
-        state.writeThrough.abandon();
-        state.failIfCancelled();
+      ahead.end();
+      if (context.cancellation.isCancelled()) {
+        writes.abandon();
+        context.failIfCancelled();
       }
-      state.left.leaveTraces();
+      writes.leaveTraces();
       return committer.commit();
     } catch (RuntimeException e) {
       speculative.end(true);
-      releaseLocks();
+      locks.releaseAll();
       throw e;
     } finally {
       speculative.end(false);
@@ -730,17 +774,17 @@ final class BufferedTransaction implements Transaction {
   @Override
   public PointWriteResult writeAndCommit(Key key, byte[] program) {
     beforeWrite(key);
-    if (!state.buffer.isEmpty() || !state.locked.isEmpty() || state.statementHasRead) {
+    if (!writes.isBufferEmpty() || !locks.isEmpty() || statements.runningHasRead()) {
       throw new AssertionError("a write program is the whole of its transaction");
     }
-    state.failIfCancelled();
+    context.failIfCancelled();
     if (copies.mustBeRevoked()) {
       return new PointWriteResult.Declined();
     }
-    if (!state.gateway.sender().writeGate().isOpen(key)) {
+    if (!context.gateway.sender().writeGate().isOpen(key)) {
       return new PointWriteResult.Declined(); // the regular path still admits deletes
     }
-    PointWriteResult result = new PointWriter(state, key, program).run();
+    PointWriteResult result = new PointWriter(context, timestamps, draws, key, program).run();
     if (result instanceof PointWriteResult.Done) {
       ended = true;
       committedAtOnce = true;
@@ -753,46 +797,36 @@ final class BufferedTransaction implements Transaction {
   public void rollback() {
     if (!ended) {
       ended = true;
-      state.ahead.end();
-      state.writeThrough.abandon();
+      ahead.end();
+      writes.abandon();
       speculative.end(true);
-      releaseLocks();
+      locks.releaseAll();
       deregister();
     }
   }
 
-  private void releaseLocks() {
-    TransactionId id = state.idIfBegun();
-    if (id != null && !state.locked.isEmpty()) {
-      state
-          .gateway
-          .cleanup()
-          .releaseLocksAndWait(state.lastHeader(), List.copyOf(state.locked.values()));
-    }
-  }
-
   private void deregister() {
-    state.watcher.ended();
-    state.watcher = TransactionWatcher.NOBODY; // the session reuses the watcher
-    TransactionId id = state.idIfBegun();
+    context.watcher().ended();
+    context.watch(TransactionWatcher.NOBODY); // the session reuses the watcher
+    TransactionId id = timestamps.idIfBegun();
     if (id != null) {
-      state.gateway.registry().deregister(id);
+      context.gateway.registry().deregister(id);
     }
   }
 
   @Override
   public void cancel() {
-    state.cancellation.cancel();
+    context.cancellation.cancel();
   }
 
   @Override
   public void clearCancel() {
-    state.cancellation.clear();
+    context.cancellation.clear();
   }
 
   @Override
   public String toString() {
-    TransactionId id = state.idIfBegun();
+    TransactionId id = timestamps.idIfBegun();
     return id == null ? "transaction without a begin" : id.toString();
   }
 }

@@ -28,6 +28,7 @@ import io.massifdb.txnlayer.routing.SendOutcome;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -49,59 +50,87 @@ import org.jspecify.annotations.Nullable;
 final class Committer {
   private static final int ONE_PHASE_READS_MAX = 1_000;
 
-  private final TransactionState state;
+  private final TransactionContext context;
+  private final Statements statements;
+  private final Timestamps timestamps;
+  private final WriteSet writes;
+  private final ReadSet reads;
+  private final HeldLocks locks;
+  private final RangeDraws draws;
+  private final LockingGets gets;
   private final Refresher refresher;
 
-  Committer(TransactionState state, Refresher refresher) {
-    this.state = state;
+  /// Whether all nodes know [Request.Upkeep.DelegatedCommit].
+  private final boolean delegates;
+
+  Committer(
+      TransactionContext context,
+      Statements statements,
+      Timestamps timestamps,
+      WriteSet writes,
+      ReadSet reads,
+      HeldLocks locks,
+      RangeDraws draws,
+      LockingGets gets,
+      Refresher refresher,
+      boolean delegates) {
+    this.context = context;
+    this.statements = statements;
+    this.timestamps = timestamps;
+    this.writes = writes;
+    this.reads = reads;
+    this.locks = locks;
+    this.draws = draws;
+    this.gets = gets;
     this.refresher = refresher;
+    this.delegates = delegates;
   }
 
   CommitResult commit() {
-    Key flushedAnchor = state.writeThrough.anchor();
-    if (flushedAnchor != null) {
-      return writtenThrough(flushedAnchor);
+    if (writes.hasFlushed()) {
+      return writtenThrough(Objects.requireNonNull(writes.anchor()));
     }
-    if (state.buffer.isEmpty() && refresher.releasesInSameRound()) {
-      if (!refresher.refreshAndRelease(state.lastHeader().readTimestamp())) {
+    if (writes.isBufferEmpty() && refresher.releasesInSameRound()) {
+      if (!refresher.refreshAndRelease(writes.lastHeader().readTimestamp())) {
         throw conflict();
       }
       return new CommitResult.ReadOnly();
     }
-    if (state.buffer.isEmpty()) {
+    if (writes.isBufferEmpty()) {
       // An UPDATE that changes no value writes nothing, but a lost lock must still be detected.
-      if ((!state.validatedReads().isEmpty() || state.held.needConfirmation())
-          && !refresher.refreshForCommit(state.lastHeader().readTimestamp())) {
+      if ((!reads.validatedSpans().isEmpty() || locks.needConfirmation())
+          && !refresher.refreshForCommit(writes.lastHeader().readTimestamp())) {
         throw conflict();
       }
-      if (!state.locked.isEmpty()) {
-        state.gateway.cleanup().releaseLocksAndWait(state.lastHeader(), locked());
-      }
+      locks.releaseAll();
       return new CommitResult.ReadOnly();
     }
-    state.checks.serializeCommits();
+    List<Request> turns = reads.checks().commitLocks(writes::isAnyBuffered);
+    if (!turns.isEmpty()) {
+      var _ = gets.send(writes.header(), turns); // The commit is still correct after a refusal.
+    }
     CommitResult blind = blindWrites();
     if (blind != null) {
       return blind;
     }
-    Timestamp at = state.snapshot();
-    CommitPlan plan = CommitPlan.of(state.buffer, state.left.outcomes(), state.held.toConfirm());
+    Timestamp at = timestamps.read();
+    CommitPlan plan = writes.plan(locks.toConfirm());
     // Validates the guards of earlier statements at READ COMMITTED. At other levels all reads are
     // already valid at the read timestamp.
     if (!refresher.refreshForCommit(at)) {
       throw conflict();
     }
-    Attempt attempt = new Attempt(plan, state.header());
+    Attempt attempt = new Attempt(plan, writes.header());
     CommitResult onePhase = attempt.onePhase();
     if (attempt.metLooseChange) {
       // Rereading and repeating the one-phase commit is cheaper than intents, a record and their
       // cleanup.
-      Timestamp fresh = state.allocateTimestamp();
+      Timestamp fresh = timestamps.allocate();
       if (!refresher.refreshForCommit(fresh)) {
         throw conflict();
       }
-      state.moveSnapshot(fresh);
-      attempt = new Attempt(plan, state.header());
+      timestamps.moveTo(fresh);
+      attempt = new Attempt(plan, writes.header());
       attempt.offersLoose = false;
       onePhase = attempt.onePhase();
     }
@@ -109,22 +138,22 @@ final class Committer {
       return onePhase;
     }
     boolean small =
-        plan.staged().size() <= state.gateway.limits().stagedKeysMax()
-            && plan.keyBytes() <= state.gateway.limits().stagedKeyBytesMax();
+        plan.staged().size() <= context.gateway.limits().stagedKeysMax()
+            && plan.keyBytes() <= context.gateway.limits().stagedKeyBytesMax();
     return small ? attempt.parallel() : attempt.twoRounds();
   }
 
   /// Commits writes that rely on no read at a timestamp that their range draws (ADR 0143). Returns
   /// null, having changed nothing, if the gateway must draw it.
   private @Nullable CommitResult blindWrites() {
-    if (state.hasRead || !state.locked.isEmpty() || !state.draws.areDue()) {
+    if (statements.anyHasRead() || !locks.isEmpty() || !timestamps.isRangeDrawDue()) {
       return null;
     }
-    CommitPlan plan = CommitPlan.of(state.buffer, state.left.outcomes(), state.held.toConfirm());
-    if (state.draws.offer(plan.writes(), state.statementStart) == null) {
+    CommitPlan plan = writes.plan(locks.toConfirm());
+    if (draws.offer(plan.writes(), statements.view().position()) == null) {
       return null;
     }
-    Attempt attempt = new Attempt(plan, state.lastHeader());
+    Attempt attempt = new Attempt(plan, writes.lastHeader());
     attempt.needsSnapshot = true;
     return attempt.onePhase();
   }
@@ -132,26 +161,22 @@ final class Committer {
   /// Commits a transaction that has flushed before: flushes the rest, then commits the PENDING
   /// record.
   private CommitResult writtenThrough(Key anchor) {
-    WriteThrough ahead = state.writeThrough;
+    WriteThrough ahead = writes.intents();
     try {
       TransactionException failed = null;
       try {
-        ahead.flush();
+        writes.flush(locks);
       } catch (TransactionException e) {
         failed = e;
       }
       Attempt attempt =
-          new Attempt(CommitPlan.flushed(anchor), state.lastHeader(), ahead.written());
+          new Attempt(CommitPlan.flushed(anchor), writes.lastHeader(), ahead.written());
       return failed == null
-          ? attempt.commitRecordAt(Timestamp.max(ahead.highest(), state.snapshot()))
+          ? attempt.commitRecordAt(Timestamp.max(ahead.highest(), timestamps.read()))
           : attempt.finishWith(attempt.record.abort(), failed);
     } finally {
       ahead.stopHeartbeat();
     }
-  }
-
-  private List<KeySpan> locked() {
-    return List.copyOf(state.locked.values());
   }
 
   private static TransactionRetryException conflict() {
@@ -178,14 +203,14 @@ final class Committer {
     private boolean needsSnapshot;
 
     Attempt(CommitPlan plan, TransactionHeader header) {
-      this(plan, header, plan.written(state.gateway.limits().stagedKeysMax()));
+      this(plan, header, plan.written(context.gateway.limits().stagedKeysMax()));
     }
 
     Attempt(CommitPlan plan, TransactionHeader header, List<KeySpan> written) {
       this.plan = plan;
       this.header = header;
       this.written = written;
-      this.record = new OwnRecord(state.gateway, header, plan.anchor(), written);
+      this.record = new OwnRecord(context.gateway, header, plan.anchor(), written);
     }
 
     // ---- one phase ----------------------------------------------------------------------------
@@ -193,7 +218,7 @@ final class Committer {
     /// Tries a one-phase commit. Returns null, having changed nothing, if the writes do not fit one
     /// command of one range or if [#metLooseChange] was set.
     @Nullable CommitResult onePhase() {
-      if (plan.keyBytes() + plan.valueBytes() > state.gateway.limits().onePhaseBytesMax()) {
+      if (plan.keyBytes() + plan.valueBytes() > context.gateway.limits().onePhaseBytesMax()) {
         return null;
       }
       while (true) {
@@ -202,14 +227,14 @@ final class Committer {
           return null;
         }
         SendOutcome outcome =
-            state
+            context
                 .gateway
                 .sender()
                 .sendToOneRange(
                     needsSnapshot ? header.needingSnapshot() : header,
                     plan.with(onePhaseForm(range)),
-                    state.lockDeadline(),
-                    state.cancellation);
+                    context.lockDeadline(),
+                    context.cancellation);
         switch (outcome) {
           case SendOutcome.Answered(List<Answer> answers, boolean afterLoss, var _) -> {
             if (offersLoose
@@ -227,7 +252,7 @@ final class Committer {
             return afterLoss();
           }
           case SendOutcome.NotDone(Answer.Reason reason, String message) -> {
-            if (reason != Answer.Reason.LOCK_TIMEOUT || !state.lockTimeout.isZero()) {
+            if (reason != Answer.Reason.LOCK_TIMEOUT || !context.lockTimeout().isZero()) {
               throw Refusals.exception(new Answer.Refused(reason, message));
             }
           }
@@ -243,14 +268,14 @@ final class Committer {
       KeySpan range;
       try {
         range =
-            state
+            context
                 .gateway
                 .sender()
-                .locate(plan.anchor(), state.deadline(), state.cancellation)
+                .locate(plan.anchor(), context.deadline(), context.cancellation)
                 .descriptor()
                 .span();
       } catch (RoutingUnavailableException e) {
-        state.failIfCancelled();
+        context.failIfCancelled();
         throw new TransactionUnavailableException(String.valueOf(e.getMessage()));
       }
       boolean all = plan.staged().stream().allMatch(write -> range.contains(write.key()));
@@ -261,15 +286,12 @@ final class Committer {
     private CommitForm.OnePhase onePhaseForm(KeySpan range) {
       List<KeySpan> here = new ArrayList<>();
       // Only the gateway can repeat a check or ask for the confirmation of a lock.
-      boolean elsewhere =
-          !state.checks.reads().isEmpty()
-              || state.held.needConfirmation()
-              || !state.manyParents.spans.isEmpty();
+      boolean elsewhere = reads.needsGateway() || locks.needConfirmation();
       for (Key key : refresher.looselyRead()) {
         elsewhere |= !offersLoose || !range.contains(key);
         here.add(KeySpan.of(key));
       }
-      for (ReadSpan read : state.validatedReads()) {
+      for (ReadSpan read : reads.validatedSpans()) {
         if (refresher.isValidatedByWrite(read)) {
           continue;
         }
@@ -280,9 +302,9 @@ final class Committer {
         }
       }
       if (elsewhere || here.size() > ONE_PHASE_READS_MAX) {
-        return new CommitForm.OnePhase(List.of(), true, state.limit.get());
+        return new CommitForm.OnePhase(List.of(), true, timestamps.limit());
       }
-      return new CommitForm.OnePhase(here, false, state.limit.get());
+      return new CommitForm.OnePhase(here, false, timestamps.limit());
     }
 
     private CommitResult judgeOnePhase(List<Answer> answers, boolean afterLoss) {
@@ -322,14 +344,14 @@ final class Committer {
 
     /// Releases the locks in other ranges. The range that committed has dropped its own.
     private CommitResult onePhaseDone(Timestamp at) {
-      RangeLocation here = state.gateway.sender().cache().find(plan.anchor());
+      RangeLocation here = context.gateway.sender().cache().find(plan.anchor());
       List<KeySpan> elsewhere = new ArrayList<>();
-      for (KeySpan span : state.locked.values()) {
+      for (KeySpan span : locks.spans()) {
         if (here == null || !here.descriptor().span().contains(span)) {
           elsewhere.add(span);
         }
       }
-      state.gateway.cleanup().releaseLocks(header, elsewhere);
+      context.gateway.cleanup().releaseLocks(header, elsewhere);
       return new CommitResult.Committed(at);
     }
 
@@ -343,20 +365,21 @@ final class Committer {
 
     CommitResult parallel() {
       CommitForm stage =
-          new CommitForm.Stage(List.copyOf(plan.staged()), List.of(), state.limit.get());
+          new CommitForm.Stage(List.copyOf(plan.staged()), List.of(), timestamps.limit());
       List<Request> requests = plan.with(stage);
       try (Heartbeat _ = heartbeat()) {
-        DelegatedRound delegated = DelegatedRound.of(state, plan, requests);
+        DelegatedRound delegated =
+            delegates ? DelegatedRound.of(context, plan, requests, locks) : null;
         Answer answer = delegated == null ? null : delegated.send(header);
         if (delegated != null && answer instanceof Answer.Committed(Timestamp at)) {
-          state.gateway.cleanup().announce(header, at, delegated.lockedElsewhere());
+          context.gateway.cleanup().announce(header, at, delegated.lockedElsewhere());
           return new CommitResult.Committed(at);
         }
         boolean unseen = delegated != null && delegated.mayActUnseen();
         WriteRoundResult verdict =
             WriteRoundResult.of(
                 answer == null || answer instanceof Answer.Partial
-                    ? state.sendWaitingForLocks(header, requests, state.cancellation)
+                    ? context.sendWaitingForLocks(header, requests, context.cancellation)
                     : List.of(new RoutedAnswer(0, requests.getLast(), answer)));
         return switch (verdict) {
           // After a delegate's announcement, a version does not prove that the record has changed.
@@ -383,8 +406,8 @@ final class Committer {
     CommitResult twoRounds() {
       try (Heartbeat _ = heartbeat()) {
         List<RoutedAnswer> answers =
-            state.sendWaitingForLocks(
-                header, plan.with(new CommitForm.Prepare()), state.cancellation);
+            context.sendWaitingForLocks(
+                header, plan.with(new CommitForm.Prepare()), context.cancellation);
         return switch (WriteRoundResult.of(answers)) {
           case WriteRoundResult.Committed(Timestamp at) -> done(at, false);
           case WriteRoundResult.InPlace(Timestamp highest, boolean _) ->
@@ -460,7 +483,7 @@ final class Committer {
       return switch (outcome) {
         case TransactionOutcome.Committed(Timestamp at) -> done(at, false);
         case TransactionOutcome.Aborted() -> {
-          state.gateway.cleanup().aborted(header, written);
+          context.gateway.cleanup().aborted(header, written);
           throw otherwise;
         }
         case TransactionOutcome.Unknown(String message) ->
@@ -471,13 +494,13 @@ final class Committer {
     }
 
     private TransactionException lostReply() {
-      return state.cancellation.isCancelled()
+      return context.cancellation.isCancelled()
           ? new TransactionCancelledException("canceling statement due to user request")
           : new TransactionRetryException("the commit was lost and aborted; it had no effect");
     }
 
     private TransactionException aborted() {
-      state.gateway.cleanup().aborted(header, written);
+      context.gateway.cleanup().aborted(header, written);
       return new TransactionAbortedException("the transaction was aborted by another");
     }
 
@@ -489,13 +512,13 @@ final class Committer {
       Set<Key> keys = new HashSet<>();
       plan.staged().forEach(write -> keys.add(write.key()));
       List<KeySpan> readOnly = new ArrayList<>();
-      for (KeySpan span : state.locked.values()) {
+      for (KeySpan span : locks.spans()) {
         if (!span.isPoint() || !keys.contains(span.start())) {
           readOnly.add(span);
         }
       }
-      Cleanup cleanup = state.gateway.cleanup();
-      if (keys.isEmpty() || keys.size() > state.gateway.limits().stagedKeysMax()) {
+      Cleanup cleanup = context.gateway.cleanup();
+      if (keys.isEmpty() || keys.size() > context.gateway.limits().stagedKeysMax()) {
         cleanup.committedSpans(header, at, written, readOnly);
       } else {
         cleanup.committed(
@@ -507,12 +530,12 @@ final class Committer {
     }
 
     private CommitForm.Commit commitForm(Timestamp at) {
-      return new CommitForm.Commit(at, written, state.limit.get());
+      return new CommitForm.Commit(at, written, timestamps.limit());
     }
 
     private Heartbeat heartbeat() {
       Key anchor = plan.anchor();
-      return new Heartbeat(state.gateway, anchor, header.id());
+      return new Heartbeat(context.gateway, anchor, header.id());
     }
   }
 }

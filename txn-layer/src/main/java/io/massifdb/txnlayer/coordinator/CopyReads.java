@@ -30,7 +30,10 @@ import org.jspecify.annotations.Nullable;
 /// notice: it validates the read at the range, as if it had read there. Confined to the
 /// transaction's thread.
 final class CopyReads {
-  private final TransactionState state;
+  private final TransactionContext context;
+  private final Timestamps timestamps;
+  private final WriteSet writes;
+  private final ReadSet readSet;
   private final @Nullable LocalCopies copies;
 
   /// Null in a transaction that reads no copies, and must not write their tables.
@@ -48,8 +51,16 @@ final class CopyReads {
   private final List<KeySpan> retired = new ArrayList<>();
   private boolean isBypassed;
 
-  CopyReads(TransactionState state, @Nullable LocalCopies copies) {
-    this.state = state;
+  CopyReads(
+      TransactionContext context,
+      Timestamps timestamps,
+      WriteSet writes,
+      ReadSet readSet,
+      @Nullable LocalCopies copies) {
+    this.context = context;
+    this.timestamps = timestamps;
+    this.writes = writes;
+    this.readSet = readSet;
     this.copies = copies;
   }
 
@@ -86,7 +97,7 @@ final class CopyReads {
     if (copy == null) {
       return null;
     }
-    Timestamp snapshot = state.snapshot();
+    Timestamp snapshot = timestamps.read();
     return copy.isValid(snapshot, snapshot) ? copy : null;
   }
 
@@ -96,7 +107,7 @@ final class CopyReads {
 
   /// Like [#current], for a read that is about to happen.
   @Nullable IndexCopy toRead(CopiedIndex index) {
-    state.failIfCancelled();
+    context.failIfCancelled();
     IndexCopy copy = current(index);
     count(index, copy != null);
     return copy;
@@ -140,9 +151,9 @@ final class CopyReads {
       byte[] value = copy.get(key);
       values.add(value);
       if (guard) {
-        state.noteRead(KeySpan.of(key), true);
+        readSet.noteRead(KeySpan.of(key), true);
       } else {
-        state.noteRow(key, value, part);
+        readSet.noteRow(key, value, part);
       }
     }
     return values;
@@ -156,12 +167,12 @@ final class CopyReads {
     if (index == null) {
       return false;
     }
-    state.failIfCancelled();
+    context.failIfCancelled();
     IndexCopy copy = current(index);
     boolean present = copy != null && keys.stream().allMatch(key -> copy.get(key) != null);
     count(index, present);
     if (present) {
-      keys.forEach(state::notePresent);
+      keys.forEach(readSet::notePresent);
     }
     return present;
   }
@@ -169,14 +180,10 @@ final class CopyReads {
   /// Clients at READ COMMITTED do not retry. So they get no conflict, but the error that their
   /// check would have given after the parent's deletion.
   void failIfGone(List<Key> parents, Supplier<? extends RuntimeException> violation) {
-    if (state.isolation != IsolationLevel.READ_COMMITTED || indexOfAll(parents) == null) {
+    if (context.isolation != IsolationLevel.READ_COMMITTED || indexOfAll(parents) == null) {
       return;
     }
-    for (Key parent : parents) {
-      if (state.present.containsKey(parent)) {
-        state.violations.putIfAbsent(parent, violation);
-      }
-    }
+    parents.forEach(parent -> readSet.failIfGone(parent, violation));
   }
 
   /// Leaves out the reads that a copy will answer.
@@ -223,8 +230,8 @@ final class CopyReads {
     if (index == null) {
       return;
     }
-    WriteBuffer.Write own = state.buffer.visible(key, Integer.MAX_VALUE);
-    if (own == null ? state.writeThrough.mayHaveFlushed(key) : own.value() == null) {
+    WriteBuffer.Write own = writes.visible(key, Integer.MAX_VALUE);
+    if (own == null ? writes.mayHaveFlushed(key) : own.value() == null) {
       refilledTables.add(index.tableId());
     }
   }
@@ -259,16 +266,16 @@ final class CopyReads {
   /// such a writer (R4).
   private void markRetired() {
     if (!retired.isEmpty()) {
-      Timestamp now = state.allocateTimestamp();
-      retired.forEach(span -> state.reads.add(span, now));
+      Timestamp now = timestamps.allocate();
+      retired.forEach(span -> readSet.require(span, now));
     }
   }
 
   /// No timestamp cache knows the reads from copies, but all their timestamps were issued before
   /// this one. The commit validates the transaction's own reads there, at every isolation level.
   private void moveAboveReadsOfCopies() {
-    var _ = state.id(); // first, since beginning sets the read timestamp
-    state.moveSnapshot(state.allocateTimestamp());
+    var _ = timestamps.id(); // first, since beginning sets the read timestamp
+    timestamps.moveTo(timestamps.allocate());
   }
 
   /// A range may push a commit and finish it by itself, at a timestamp that the gateway learns too
@@ -282,12 +289,7 @@ final class CopyReads {
         || !isUnrevoked(copy)) {
       return;
     }
-    KeySpan span = index.span();
-    Timestamp since = copy.readAt();
-    state.reads.forget(span, since);
-    state.guards.forget(span, since);
-    state.partialReads.forget(span, since);
-    state.present.subMap(span.start(), span.end()).values().removeIf(at -> !at.isBefore(since));
+    readSet.forget(index.span(), copy.readAt());
   }
 
   private static boolean isUnrevoked(IndexCopy copy) {

@@ -27,14 +27,15 @@ final class CopyScanCursor implements ScanCursor {
   /// A page ends after this many rows, so that a reader who wants few does not pay for all.
   private static final int VISITED_MAX = 8_192;
 
-  private final TransactionState state;
+  private final TransactionContext context;
+  private final Timestamps timestamps;
+  private final ReadSet reads;
   private final CopyReads copies;
   private final CopiedIndex index;
   private final ScanSpec spec;
-  private final Function<ScanSpec, ScanCursor> ranges;
 
-  /// The scan sees the transaction's writes up to here, however late it turns to the ranges.
-  private final int statementStart;
+  /// Opens a scan of the ranges in the view in which this one began, however late that happens.
+  private final Function<ScanSpec, ScanCursor> ranges;
 
   /// The spans that are left, in the order of the scan.
   private final Deque<KeySpan> rest;
@@ -44,17 +45,20 @@ final class CopyScanCursor implements ScanCursor {
   private @Nullable ScanCursor atRanges;
 
   CopyScanCursor(
-      TransactionState state,
+      TransactionContext context,
+      Timestamps timestamps,
+      ReadSet reads,
       CopyReads copies,
       CopiedIndex index,
       ScanSpec spec,
       Function<ScanSpec, ScanCursor> ranges) {
-    this.state = state;
+    this.context = context;
+    this.timestamps = timestamps;
+    this.reads = reads;
     this.copies = copies;
     this.index = index;
     this.spec = spec;
     this.ranges = ranges;
-    this.statementStart = state.statementStart;
     List<KeySpan> spans = spec.spans().all();
     this.rest = new ArrayDeque<>(spec.reverse() ? spans.reversed() : spans);
     this.rowsLeft = spec.rowLimit();
@@ -66,7 +70,7 @@ final class CopyScanCursor implements ScanCursor {
       long rows = rowsMax == 0 || (rowsLeft > 0 && rowsLeft < rowsMax) ? rowsLeft : rowsMax;
       ScanChunk chunk =
           spec.seesOwnStatement()
-              ? state.<@Nullable ScanChunk>atPresent(() -> page(rows))
+              ? timestamps.<@Nullable ScanChunk>atPresent(() -> page(rows))
               : page(rows);
       if (chunk != null) {
         return chunk;
@@ -147,7 +151,7 @@ final class CopyScanCursor implements ScanCursor {
   }
 
   private void noteRead(KeySpan span) {
-    state.noteRead(span, spec.guard());
+    reads.noteRead(span, spec.guard());
   }
 
   private void turnToRanges() {
@@ -165,13 +169,7 @@ final class CopyScanCursor implements ScanCursor {
             spec.seesOwnStatement(),
             spec.guard(),
             spec.rowKeys());
-    int running = state.statementStart;
-    state.statementStart = statementStart;
-    try {
-      atRanges = ranges.apply(others);
-    } finally {
-      state.statementStart = running;
-    }
+    atRanges = ranges.apply(others);
   }
 
   @Override
@@ -192,7 +190,7 @@ final class CopyScanCursor implements ScanCursor {
     private final ScanEvaluator.@Nullable Evaluation evaluation;
     private final long rowsMax;
     private final long bytesMax =
-        spec.chunkBytes() > 0 ? spec.chunkBytes() : state.gateway.limits().pageBytesMax();
+        spec.chunkBytes() > 0 ? spec.chunkBytes() : context.gateway.limits().pageBytesMax();
     private final long visitedBefore = visited;
     private final List<KeyValue> pairs = new ArrayList<>();
     private long pairBytes;

@@ -27,7 +27,7 @@ final class DelegatedRound {
   /// locked.
   private static final int LOCKED_RANGES_MAX = 16;
 
-  private final TransactionState state;
+  private final TransactionContext context;
   private final CommitPlan plan;
   private final RangeCache cache;
   private final NodeId node;
@@ -37,30 +37,29 @@ final class DelegatedRound {
 
   private record Share(RangeDescriptor range, List<Request> requests) {}
 
-  private DelegatedRound(TransactionState state, CommitPlan plan, NodeId node) {
-    this.state = state;
+  private DelegatedRound(TransactionContext context, CommitPlan plan, NodeId node) {
+    this.context = context;
     this.plan = plan;
-    this.cache = state.gateway.sender().cache();
+    this.cache = context.gateway.sender().cache();
     this.node = node;
   }
 
   /// Returns null if the gateway must send the requests itself. It also does so to keep a lock
   /// timeout exact, and to show an observer what each range costs.
   static @Nullable DelegatedRound of(
-      TransactionState state, CommitPlan plan, List<Request> requests) {
-    if (!state.delegatesCommit
-        || !state.lockTimeout.isZero()
-        || state.observer != null
+      TransactionContext context, CommitPlan plan, List<Request> requests, HeldLocks locks) {
+    if (!context.lockTimeout().isZero()
+        || context.isObserved()
         || plan.staged().size() > WRITES_MAX
         || plan.keyBytes() + plan.valueBytes() > BYTES_MAX) {
       return null;
     }
-    RangeLocation anchor = state.gateway.sender().cache().find(plan.anchor());
+    RangeLocation anchor = context.gateway.sender().cache().find(plan.anchor());
     NodeId node = anchor == null ? null : anchor.leaseholder();
     if (node == null) {
       return null;
     }
-    DelegatedRound round = new DelegatedRound(state, plan, node);
+    DelegatedRound round = new DelegatedRound(context, plan, node);
     for (Request request : requests) {
       Share share = round.shareOf(request.span(), CommitDelegate.WRITTEN_RANGES_MAX);
       if (share == null) {
@@ -69,7 +68,7 @@ final class DelegatedRound {
       share.requests().add(request);
     }
     int sharesMax = round.shares.size() + LOCKED_RANGES_MAX;
-    for (KeySpan span : state.locked.values()) {
+    for (KeySpan span : locks.spans()) {
       if (round.shareOf(span, sharesMax) == null) {
         round.lockedElsewhere.add(span);
       }
@@ -104,10 +103,10 @@ final class DelegatedRound {
           new DelegatedCommit.Batch(share.range().id(), share.range().epoch(), share.requests()));
     }
     List<Request> commit = List.of(new DelegatedCommit(plan.anchor(), parts));
-    return switch (state
+    return switch (context
         .gateway
         .sender()
-        .sendToOneRange(header, commit, state.deadline(), state.cancellation)) {
+        .sendToOneRange(header, commit, context.deadline(), context.cancellation)) {
       case SendOutcome.Answered(List<Answer> answers, boolean afterLoss, var _) -> {
         lost = afterLoss;
         yield answers.getFirst();

@@ -36,30 +36,41 @@ final class FirstPages {
   private static final int OVERLAY_MAX = 64;
   private static final long OVERLAY_BYTES_MAX = 8 << 10;
 
-  private final TransactionState state;
+  private final TransactionContext context;
+  private final WriteSet writes;
+  private final ReadSet reads;
   private final RangeSender sender;
+  private final ReadView view;
   private final List<ScanSpec> specs;
 
   private record Part(int index, Request.Scan scan) {}
 
-  FirstPages(TransactionState state, List<ScanSpec> specs) {
-    this.state = state;
-    this.sender = state.gateway.sender();
+  FirstPages(
+      TransactionContext context,
+      WriteSet writes,
+      ReadSet reads,
+      ReadView view,
+      List<ScanSpec> specs) {
+    this.context = context;
+    this.writes = writes;
+    this.reads = reads;
+    this.sender = context.gateway.sender();
+    this.view = view;
     this.specs = specs;
   }
 
   List<@Nullable ScanPage> read() {
-    state.failIfCancelled();
-    TransactionHeader header = state.header();
+    context.failIfCancelled();
+    TransactionHeader header = writes.header(view.position());
     List<List<Part>> batches = batches();
     List<Supplier<SendOutcome>> tasks = new ArrayList<>();
     for (List<Part> batch : batches) {
       List<Request> requests = batch.stream().<Request>map(Part::scan).toList();
       tasks.add(
-          () -> sender.sendToOneRange(header, requests, state.deadline(), state.cancellation));
+          () -> sender.sendToOneRange(header, requests, context.deadline(), context.cancellation));
     }
     List<SendOutcome> outcomes = sender.fanout().run("scans", tasks);
-    state.writeThrough.requireAlive();
+    writes.requireAlive();
     @Nullable ScanPage[] pages = new @Nullable ScanPage[specs.size()];
     for (int b = 0; b < batches.size(); b++) {
       List<Answer> answers = answers(outcomes.get(b));
@@ -74,7 +85,7 @@ final class FirstPages {
   private List<List<Part>> batches() {
     List<List<Part>> batches = new ArrayList<>();
     Map<KeySpan, List<Part>> filling = new LinkedHashMap<>();
-    Deadline deadline = state.deadline();
+    Deadline deadline = context.deadline();
     for (int i = 0; i < specs.size(); i++) {
       KeySpan range = firstRange(specs.get(i), deadline);
       Request.Scan scan = request(specs.get(i), range);
@@ -95,8 +106,8 @@ final class FirstPages {
     KeySpan hull = spec.spans().hull();
     try {
       return (spec.reverse()
-              ? sender.locateBefore(hull.end(), deadline, state.cancellation)
-              : sender.locate(hull.start(), deadline, state.cancellation))
+              ? sender.locateBefore(hull.end(), deadline, context.cancellation)
+              : sender.locate(hull.start(), deadline, context.cancellation))
           .descriptor()
           .span();
     } catch (RoutingUnavailableException e) {
@@ -110,8 +121,7 @@ final class FirstPages {
       throw new AssertionError("only plain scans share a batch");
     }
     KeySpans part = Objects.requireNonNull(spec.spans().within(range));
-    List<KeyValue> overlay =
-        state.buffer.overlay(part, state.statementStart, OVERLAY_MAX + 1, spec.reverse());
+    List<KeyValue> overlay = writes.overlay(part, view.position(), OVERLAY_MAX + 1, spec.reverse());
     long bytes = 0;
     for (KeyValue own : overlay) {
       byte[] value = own.value();
@@ -137,7 +147,7 @@ final class FirstPages {
       case SendOutcome.Split _ -> List.of();
       case SendOutcome.Lost(String message) -> throw lost(message);
       case SendOutcome.NotDone(Answer.Reason reason, String message) -> {
-        state.failIfCancelled();
+        context.failIfCancelled();
         if (reason != Answer.Reason.LOCK_TIMEOUT) {
           throw Refusals.exception(new Answer.Refused(reason, message));
         }
@@ -147,7 +157,7 @@ final class FirstPages {
   }
 
   private TransactionException lost(String message) {
-    state.failIfCancelled();
+    context.failIfCancelled();
     return new TransactionUnavailableException(message);
   }
 
@@ -170,7 +180,7 @@ final class FirstPages {
     Key boundary = resume != null ? resume : spec.reverse() ? hull.start() : hull.end();
     KeySpans read = spec.reverse() ? from(part, boundary) : before(part, boundary);
     if (read != null) {
-      read.all().forEach(span -> state.noteRead(span, spec.guard()));
+      read.all().forEach(span -> reads.noteRead(span, spec.guard()));
     }
     return spec.reverse() ? before(spec.spans(), boundary) : from(spec.spans(), boundary);
   }

@@ -10,6 +10,7 @@ import io.massifdb.txnlayer.TransactionCancelledException;
 import io.massifdb.txnlayer.TransactionException;
 import io.massifdb.txnlayer.TransactionUnavailableException;
 import io.massifdb.txnlayer.footprint.CommitPlan;
+import io.massifdb.txnlayer.footprint.WriteBuffer;
 import io.massifdb.txnlayer.footprint.WriteBuffer.Write;
 import io.massifdb.txnlayer.routing.Cancellation;
 import io.massifdb.txnlayer.routing.WriteRuns;
@@ -31,12 +32,12 @@ record Flush(
     Map<Key, Timestamp> lockedSince,
     @Nullable Key creates) {
   /// Returns the largest timestamp of the intents.
-  Timestamp run(TransactionState state, Cancellation cancellation) {
+  Timestamp run(TransactionContext context, boolean asRuns, Cancellation cancellation) {
     Timestamp highest = Timestamp.ZERO;
     for (int i = 0; i < layers.size(); i++) {
-      List<Request> requests = requests(layers.get(i), i == 0, state.sendsRuns);
+      List<Request> requests = requests(layers.get(i), i == 0, asRuns);
       WriteRoundResult verdict =
-          WriteRoundResult.of(state.sendWaitingForLocks(header, requests, cancellation));
+          WriteRoundResult.of(context.sendWaitingForLocks(header, requests, cancellation));
       highest = Timestamp.max(highest, placedAt(verdict, cancellation));
     }
     return highest;

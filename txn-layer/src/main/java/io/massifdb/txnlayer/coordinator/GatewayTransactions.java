@@ -61,14 +61,18 @@ public final class GatewayTransactions implements TransactionCoordinator {
 
   @Override
   public Transaction begin(IsolationLevel isolation, boolean readOnly) {
-    TransactionState state = new TransactionState(gateway, isolation, readOnly);
-    state.sendsRuns = !readOnly && isActive.test(FormatFeature.INTENT_RUNS);
-    state.delegatesCommit = isActive.test(FormatFeature.DELEGATED_COMMITS);
     SpareIds spares = spareIds;
-    if (spares != null && spares.isInUse()) {
-      state.draws.allow(spares);
-    }
-    return new BufferedTransaction(state, copies);
+    return new BufferedTransaction(
+        new TransactionContext(gateway, gateway.self(), isolation, readOnly),
+        isActive,
+        spares != null && spares.isInUse() ? spares : null,
+        copies);
+  }
+
+  /// Begins a read-only transaction with a fresh id at a past snapshot.
+  private Transaction beginAt(TransactionId id, Timestamp snapshot) {
+    gateway.registry().register(id, snapshot);
+    return BufferedTransaction.readerAt(gateway, gateway.self(), id, snapshot);
   }
 
   /// Must be called before any transaction reads or writes a table.
@@ -112,8 +116,7 @@ public final class GatewayTransactions implements TransactionCoordinator {
       throw new IllegalArgumentException(
           "AS OF SYSTEM TIME: timestamp must be in the past: " + millis);
     }
-    return new BufferedTransaction(
-        new TransactionState(gateway, new TransactionId(present), chosen));
+    return beginAt(new TransactionId(present), chosen);
   }
 
   /// Returns null unless the chosen time lies below a timestamp that the oracle has already issued
@@ -131,7 +134,7 @@ public final class GatewayTransactions implements TransactionCoordinator {
       return null; // The estimate may lag, so only the oracle can call a time the future.
     }
     TransactionId id = chosen.isBefore(recent.issued()) ? spares.take() : null;
-    return id == null ? null : new BufferedTransaction(new TransactionState(gateway, id, chosen));
+    return id == null ? null : beginAt(id, chosen);
   }
 
   @Override
@@ -141,8 +144,7 @@ public final class GatewayTransactions implements TransactionCoordinator {
     if (!at.isBefore(present) || at.isBefore(endOf(0))) {
       return Optional.empty();
     }
-    Transaction importer =
-        new BufferedTransaction(new TransactionState(gateway, new TransactionId(present), at));
+    Transaction importer = beginAt(new TransactionId(present), at);
     boolean taken = false;
     try {
       taken = handover.takeOver(snapshot, gateway.limits().requestBudget());
@@ -163,7 +165,7 @@ public final class GatewayTransactions implements TransactionCoordinator {
 
   @Override
   public Transaction borrow(TransactionHeader lent) {
-    return new BufferedTransaction(new TransactionState(gateway, lent));
+    return BufferedTransaction.readerAt(gateway, lent.gateway(), lent.id(), lent.readTimestamp());
   }
 
   @Override

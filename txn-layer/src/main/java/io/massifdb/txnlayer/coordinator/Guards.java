@@ -4,6 +4,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.footprint.ReadSpans;
 import io.massifdb.txnlayer.footprint.ReadSpans.ReadSpan;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,7 +17,13 @@ import org.jspecify.annotations.Nullable;
 /// step number, so that undoing work also drops its guards. When there are too many, they are
 /// merged into [ReadSpans]. Confined to the transaction's thread.
 final class Guards {
-  private final TransactionState state;
+  private final IsolationLevel isolation;
+  private final Steps steps;
+  private final WriteSet writes;
+
+  /// Takes the guards when there are too many.
+  private final ReadSpans spans;
+
   private final LinkedHashMap<KeySpan, Guard> guards = new LinkedHashMap<>();
 
   /// The newest timestamp of any guard that an intent has replaced.
@@ -24,17 +31,20 @@ final class Guards {
 
   private record Guard(Timestamp validAt, long step) {}
 
-  Guards(TransactionState state) {
-    this.state = state;
+  Guards(IsolationLevel isolation, Steps steps, WriteSet writes, ReadSpans spans) {
+    this.isolation = isolation;
+    this.steps = steps;
+    this.writes = writes;
+    this.spans = spans;
   }
 
   void add(KeySpan span, Timestamp validAt) {
     guards.merge(
         span,
-        new Guard(validAt, state.nextStep()),
+        new Guard(validAt, steps.next()),
         (old, _) -> new Guard(Timestamp.min(old.validAt, validAt), old.step));
-    if (guards.size() > TransactionState.EXACT_ROWS_MAX) {
-      guards.forEach((each, guard) -> state.reads.add(each, guard.validAt));
+    if (guards.size() > ReadSet.EXACT_ROWS_MAX) {
+      guards.forEach((each, guard) -> spans.add(each, guard.validAt));
       guards.clear();
     }
   }
@@ -48,13 +58,13 @@ final class Guards {
       // snapshot.
       return readAt != null
               && readAt.isBefore(replacedUpTo)
-              && TransactionState.isOfTable(key)
-              && state.writeThrough.mayHaveFlushed(key)
+              && ReadSet.isOfTable(key)
+              && writes.mayHaveFlushed(key)
           ? replacedUpTo
           : readAt;
     }
-    if (state.buffer.visible(key, Integer.MAX_VALUE) == null) {
-      forget(key, state.lastUndoStep);
+    if (!writes.isBuffered(key)) {
+      forget(key, steps.lastUndoPoint());
     }
     return guard.validAt;
   }
@@ -72,7 +82,7 @@ final class Guards {
       return;
     }
     guards.remove(KeySpan.of(key));
-    if (state.isolation == IsolationLevel.READ_COMMITTED) {
+    if (isolation == IsolationLevel.READ_COMMITTED) {
       replacedUpTo = Timestamp.max(replacedUpTo, readAt);
     }
   }

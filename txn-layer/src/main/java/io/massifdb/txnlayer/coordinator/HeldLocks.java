@@ -10,8 +10,10 @@ import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.port.ReclaimedLock;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.TransactionLimits;
+import io.massifdb.txnlayer.footprint.LockedSpans;
 import io.massifdb.txnlayer.footprint.WriteBuffer;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -25,12 +27,21 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
-/// The row locks of a transaction, each with a step number, so that all locks taken after a step
-/// can be released. Beyond a limit, locks stay until the transaction ends, and most of them are
-/// [UnlistedLocks]. Confined to the transaction's thread, except [#addTo] and [#isOnlyLocked].
-final class HeldLocks {
+/// Owns the row locks of a transaction. Each has a step number, so that all locks taken after a
+/// step can be released. Beyond a limit, locks stay until the transaction ends, and most of them
+/// are [UnlistedLocks]. Confined to the transaction's thread, except [#addTo] and [#isOnlyLocked].
+final class HeldLocks implements WriteThrough.Locks {
+  /// Beyond this many parents, foreign key checks take no locks and rely on validation alone.
+  private static final int KEY_SHARES_MAX = 1_000;
 
-  private final TransactionState state;
+  private final TransactionContext context;
+  private final Statements statements;
+  private final Steps steps;
+  private final Timestamps timestamps;
+  private final WriteSet writes;
+  private final Guards guards;
+  private final KnownRows known;
+  private final LockedSpans spans = new LockedSpans();
   private final NavigableMap<Key, Grant> granted = new ConcurrentSkipListMap<>();
 
   /// All lock requests, since even a failed one may have locked any row of its span.
@@ -40,7 +51,7 @@ final class HeldLocks {
   /// order, in which they leave [#granted] much faster.
   private final Set<Key> replaced = new LinkedHashSet<>();
 
-  private final UnlistedLocks unlisted;
+  private final UnlistedLocks unlisted = new UnlistedLocks();
 
   private int grantsSinceSurplus;
 
@@ -73,27 +84,97 @@ final class HeldLocks {
 
   private record Asked(KeySpan span, LockStrength strength, long step) {}
 
-  HeldLocks(TransactionState state) {
-    this.state = state;
-    this.unlisted = new UnlistedLocks(state);
+  HeldLocks(
+      TransactionContext context,
+      Statements statements,
+      Steps steps,
+      Timestamps timestamps,
+      WriteSet writes,
+      Guards guards,
+      KnownRows known) {
+    this.context = context;
+    this.statements = statements;
+    this.steps = steps;
+    this.timestamps = timestamps;
+    this.writes = writes;
+    this.guards = guards;
+    this.known = known;
   }
 
+  /// Returns a step number that marks the locks held now.
+  long step() {
+    return steps.current();
+  }
+
+  /// Returns whether the transaction's end has no lock to release.
+  boolean isEmpty() {
+    return spans.isEmpty();
+  }
+
+  /// Returns the spans that the transaction's end must release.
+  List<KeySpan> spans() {
+    return spans.all();
+  }
+
+  boolean cover(KeySpan span) {
+    return spans.cover(span);
+  }
+
+  boolean suggestWriteIn(KeySpan span) {
+    return spans.suggestWriteIn(span);
+  }
+
+  boolean areOnlyKeyShared() {
+    return spans.areOnlyKeyShared();
+  }
+
+  /// Returns the lock that a foreign key check of this many parents takes. READ COMMITTED locks
+  /// more of them, because its clients do not expect to retry.
+  LockStrength presenceLock(long parents) {
+    int most =
+        context.isolation == IsolationLevel.READ_COMMITTED
+            ? ReadSet.EXACT_ROWS_MAX
+            : KEY_SHARES_MAX;
+    return spans.keyShares() + parents <= most ? LockStrength.KEY_SHARED : LockStrength.NONE;
+  }
+
+  /// Returns whether a foreign key check of the row would take no new lock.
+  boolean sufficeForParent(Key key) {
+    return presenceLock(1) == LockStrength.NONE || holds(key, LockStrength.KEY_SHARED);
+  }
+
+  /// Records a request that may have locked any row of the span.
   void asked(KeySpan span, LockStrength strength) {
-    long step = state.nextStep();
+    long step = steps.next();
     if (lists(span.start(), step) && !(span.isPoint() && holds(span.start(), strength))) {
       asked.add(new Asked(span, strength, step));
+    }
+    spans.add(span, strength);
+  }
+
+  /// Records a lock that is requested ahead of its read.
+  void askedAhead(Key key) {
+    spans.addPrefetched(key);
+  }
+
+  /// Releases the locks of [#askedAhead] that no read has used.
+  void releaseUnusedAhead() {
+    List<Key> unused = spans.takeUnusedPrefetched();
+    // A transaction that failed to begin has sent nothing.
+    if (timestamps.idIfBegun() != null) {
+      send(unused.stream().map(key -> release(KeySpan.of(key))).toList());
     }
   }
 
   void granted(Key key, LockStrength strength) {
-    long step = state.nextStep();
-    boolean forWrite = strength.isExclusive() && !state.locksExplicitly;
+    long step = steps.next();
+    boolean forWrite = strength.isExclusive() && !statements.view().locksExplicitly();
     boolean first = false;
     boolean listed = lists(key, step) || listsBeyondLimit(key, strength);
     Grant weaker = listed ? granted.get(key) : null;
     if (listed && (weaker == null || weaker.strength.compareTo(strength) < 0)) {
       if (granted.isEmpty()) {
-        state.gateway.registry().registerLocks(state.id(), this);
+        register();
       }
       grantsSinceSurplus++;
       granted.put(
@@ -101,28 +182,35 @@ final class HeldLocks {
           new Grant(
               strength,
               step,
-              weaker == null ? state.snapshot() : weaker.since,
-              state.locksExplicitly || (weaker != null && weaker.explicit),
+              weaker == null ? timestamps.read() : weaker.since,
+              statements.view().locksExplicitly() || (weaker != null && weaker.explicit),
               weaker));
       first = weaker == null;
     } else if (!listed && mustLastUnlisted(key, strength)) {
+      if (unlisted.isEmpty()) {
+        register();
+      }
       unlisted.add(key);
     }
     if (forWrite && (first || unwritten.contains(key))) {
       changes(key);
-      if (state.isolation == IsolationLevel.READ_COMMITTED
-          && toWrite.size() < TransactionState.EXACT_ROWS_MAX) {
+      if (context.isolation == IsolationLevel.READ_COMMITTED
+          && toWrite.size() < ReadSet.EXACT_ROWS_MAX) {
         toWrite.add(key);
       }
-    } else if (first && !isBuffered(key)) {
+    } else if (first && !writes.isBuffered(key)) {
       unwritten.add(key);
     }
   }
 
+  private void register() {
+    context.gateway.registry().registerLocks(timestamps.id(), this);
+  }
+
   void statementEnded() {
-    if (!toWrite.isEmpty() && !state.writeThrough.hasBegun()) {
+    if (!toWrite.isEmpty() && !writes.hasFlushed()) {
       toWrite.stream()
-          .filter(key -> granted.containsKey(key) && !isBuffered(key))
+          .filter(key -> granted.containsKey(key) && !writes.isBuffered(key))
           .forEach(unwritten::add);
     }
     toWrite.clear();
@@ -131,15 +219,15 @@ final class HeldLocks {
   void changes(Key key) {
     toWrite.remove(key);
     if (!unwritten.isEmpty() && unwritten.remove(key)) {
-      undoLog.put(state.nextStep(), key);
+      undoLog.put(steps.next(), key);
     }
   }
 
   /// Encloses a request that may hold some rows while it waits for another. The gateway learns of
   /// those locks only with the answer, but it knows already that a query does not write their rows.
   Work.Scope askingForSeveral() {
-    if (state.locksExplicitly) {
-      state.gateway.registry().registerLocks(state.id(), this);
+    if (statements.view().locksExplicitly()) {
+      register();
       queryIsAsking = true;
     }
     return () -> queryIsAsking = false;
@@ -151,29 +239,30 @@ final class HeldLocks {
   }
 
   private boolean lists(Key key, long step) {
-    if (Math.max(granted.size(), asked.size()) >= state.gateway.limits().listedLocksMax()) {
+    if (Math.max(granted.size(), asked.size()) >= context.gateway.limits().listedLocksMax()) {
       fullSince = Math.min(fullSince, step);
     }
-    return step < fullSince && TransactionState.isOfTable(key);
+    return step < fullSince && ReadSet.isOfTable(key);
   }
 
   /// Whether the lock is of a kind that [#surplus] soon takes off the list again. A leaseholder
   /// grants only so many of them, so they must still become intents.
   private boolean listsBeyondLimit(Key key, LockStrength strength) {
-    TransactionLimits limits = state.gateway.limits();
+    TransactionLimits limits = context.gateway.limits();
     return strength.isExclusive()
-        && (state.locksExplicitly || state.isolation == IsolationLevel.READ_COMMITTED)
-        && TransactionState.isOfTable(key)
+        && (statements.view().locksExplicitly()
+            || context.isolation == IsolationLevel.READ_COMMITTED)
+        && ReadSet.isOfTable(key)
         && granted.size() < limits.listedLocksMax() + 2 * limits.locksInMemoryMax();
   }
 
   private boolean mustLastUnlisted(Key key, LockStrength strength) {
-    return (strength.isShared() || state.locksExplicitly)
-        && TransactionState.isOfTable(key)
+    return (strength.isShared() || statements.view().locksExplicitly())
+        && ReadSet.isOfTable(key)
         && !holds(key, strength);
   }
 
-  boolean holds(Key key, LockStrength strength) {
+  private boolean holds(Key key, LockStrength strength) {
     Grant grant = granted.get(key);
     return grant != null && grant.strength.compareTo(strength) >= 0;
   }
@@ -187,7 +276,7 @@ final class HeldLocks {
             locks.add(
                 new ReclaimedLock(
                     id,
-                    state.gateway.self(),
+                    context.gateway.self(),
                     it.getKey(),
                     it.getValue().strength,
                     it.getValue().since)));
@@ -213,7 +302,7 @@ final class HeldLocks {
   }
 
   private boolean isGuardedAtPresent(Key key) {
-    return state.isolation == IsolationLevel.READ_COMMITTED && state.guards.has(key);
+    return context.isolation == IsolationLevel.READ_COMMITTED && guards.has(key);
   }
 
   /// Returns the requests that confirm the locks on unwritten rows. A write confirms its own lock.
@@ -221,7 +310,7 @@ final class HeldLocks {
     List<Request> requests = new ArrayList<>();
     toConfirm()
         .forEach((key, since) -> {
-          if (!isBuffered(key)) {
+          if (!writes.isBuffered(key)) {
             requests.add(
                 new Request.Refresh(KeySpan.of(key), since, since, /* ofLock= */ true, false));
           }
@@ -236,40 +325,44 @@ final class HeldLocks {
 
   /// Throws if a lock that [#confirmations] leaves out may have been lost.
   void confirmUnlisted() {
-    unlisted.confirm();
+    if (!unlisted.isEmpty()) {
+      unlisted.confirm(context.gateway, timestamps.id());
+    }
   }
 
-  private boolean isBuffered(Key key) {
-    return state.buffer.visible(key, Integer.MAX_VALUE) != null;
-  }
-
-  boolean areMany() {
-    return Math.min(grantsSinceSurplus, granted.size())
-        >= state.gateway.limits().locksInMemoryMax();
+  /// Replaces locks by intents if there are too many. Call it before a locking read.
+  void limit() {
+    if (Math.min(grantsSinceSurplus, granted.size())
+        >= context.gateway.limits().locksInMemoryMax()) {
+      writes.awaitFlush();
+      List<Request.Lock> surplus = surplus();
+      if (!surplus.isEmpty()) {
+        writes.startFlush(this, surplus);
+      }
+    }
   }
 
   /// Returns the locks to replace by lock-only intents. Only exclusive locks qualify, because an
   /// intent cannot be shared. Above READ COMMITTED the rows of a large write are left to
   /// validation, which takes half as many commands.
-  List<Request.Lock> surplus() {
+  private List<Request.Lock> surplus() {
     grantsSinceSurplus = 0;
     List<Request.Lock> locks = new ArrayList<>();
     granted.forEach((key, grant) -> {
       if (grant.strength.isExclusive()
           && (grant.explicit || isGuardedAtPresent(key))
-          && !isBuffered(key)) {
-        locks.add(
-            new Request.Lock(key, state.guards.validAt(key), grant.explicit ? grant.since : null));
+          && !writes.isBuffered(key)) {
+        locks.add(new Request.Lock(key, guards.validAt(key), grant.explicit ? grant.since : null));
       }
     });
     return locks;
   }
 
-  /// Drops the locks and guards of keys that are about to get intents. Returns the locks that the
-  /// writes must confirm.
-  Map<Key, Timestamp> handToIntents(List<WriteBuffer.Write> writes, List<Request.Lock> locks) {
+  @Override
+  public Map<Key, Timestamp> handToIntents(
+      List<WriteBuffer.Write> flushed, List<Request.Lock> locks) {
     Map<Key, Timestamp> lockedSince = new HashMap<>();
-    for (WriteBuffer.Write write : writes) {
+    for (WriteBuffer.Write write : flushed) {
       Grant grant = granted.get(write.key());
       if (grant != null) {
         if (mustLast(write.key(), grant)) {
@@ -283,13 +376,12 @@ final class HeldLocks {
   }
 
   private void handToIntent(Key key, @Nullable Timestamp readAt) {
-    state.guards.handToIntent(key, readAt);
+    guards.handToIntent(key, readAt);
     replaced.add(key);
   }
 
-  /// Forgets the locks whose intents are now in place. Until now a new leaseholder had to be able
-  /// to reclaim them.
-  void intentsWritten() {
+  @Override
+  public void intentsWritten() {
     if (!replaced.isEmpty()) {
       replaced.forEach(granted::remove);
       replaced.forEach(unwritten::remove);
@@ -340,7 +432,7 @@ final class HeldLocks {
   private @Nullable Grant revert(Key key, long step) {
     Grant grant = granted.get(key);
     while (grant != null && grant.step > step) {
-      state.lockedRows.forget(key);
+      known.forgetLocked(key);
       grant = grant.weaker;
     }
     if (grant == null) {
@@ -364,11 +456,9 @@ final class HeldLocks {
         continue;
       }
       var _ = revert(key, step);
-      state.guards.forget(key, step);
-      if (!state.ahead.hasLocked(key)) {
+      guards.forget(key, step);
+      if (!spans.returnToPrefetched(key)) {
         releases.add(release(KeySpan.of(key)));
-      } else {
-        state.locked.remove(key, KeySpan.of(key));
       }
     }
     send(releases);
@@ -376,7 +466,8 @@ final class HeldLocks {
 
   /// Releases the NO KEY UPDATE locks that were taken after the step on rows that are still
   /// unwritten.
-  void withdraw(List<Key> keys, long step) {
+  void withdraw(List<Key> keys, long after) {
+    long step = steps.undoableTo(after);
     Set<Request> releases = new LinkedHashSet<>();
     for (Key key : keys) {
       Grant grant = granted.get(key);
@@ -384,10 +475,10 @@ final class HeldLocks {
           && grant.step > step
           && grant.strength == LockStrength.NO_KEY_EXCLUSIVE
           && fullSince == Long.MAX_VALUE
-          && !isBuffered(key)
-          && !state.writeThrough.mayHaveFlushed(key)) {
+          && !writes.isBuffered(key)
+          && !writes.mayHaveFlushed(key)) {
         Grant kept = revert(key, grant.step - 1);
-        state.guards.forget(key, step);
+        guards.forget(key, step);
         releases.add(
             new Request.ReleaseLocks(
                 KeySpan.of(key), true, kept == null ? LockStrength.NONE : kept.strength));
@@ -396,13 +487,20 @@ final class HeldLocks {
     send(releases);
   }
 
-  private void send(Set<Request> releases) {
-    if (!releases.isEmpty()) {
-      state.gateway.cleanup().releaseSomeLocks(state.lastHeader(), List.copyOf(releases));
+  /// Releases all locks and waits for that. A commit that writes leaves this to its cleanup.
+  void releaseAll() {
+    if (timestamps.idIfBegun() != null && !isEmpty()) {
+      context.gateway.cleanup().releaseLocksAndWait(writes.lastHeader(), spans());
     }
   }
 
-  static Request release(KeySpan span) {
+  private void send(Collection<Request> releases) {
+    if (!releases.isEmpty()) {
+      context.gateway.cleanup().releaseSomeLocks(writes.lastHeader(), List.copyOf(releases));
+    }
+  }
+
+  private static Request release(KeySpan span) {
     return new Request.ReleaseLocks(span, true, LockStrength.NONE);
   }
 }

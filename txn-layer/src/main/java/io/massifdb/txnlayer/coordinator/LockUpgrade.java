@@ -14,13 +14,14 @@ import org.jspecify.annotations.Nullable;
 
 /// Implements [Transaction#upgradeLocks]. It must run inside [Transaction#atPresent], on the
 /// transaction's thread.
-record LockUpgrade(Transaction transaction, TransactionState state, Set<Key> leaving, long step) {
+record LockUpgrade(
+    Transaction transaction, Timestamps timestamps, HeldLocks locks, Set<Key> leaving, long step) {
   boolean run(List<Key> rows) {
     List<Key> rest = rows.subList(upgradeWhileFree(rows), rows.size());
     while (!rest.isEmpty()) {
-      state.advancePresent();
+      timestamps.advancePresent();
       List<byte @Nullable []> before = transaction.get(rest);
-      state.held.withdraw(rest, Math.max(step, state.lastingStep));
+      locks.withdraw(rest, step);
       List<@Nullable KeyValue> after =
           new ArrayList<>(lock(rest.subList(0, 1), LockStrength.EXCLUSIVE));
       List<Key> later = rest.subList(1, rest.size());
@@ -44,7 +45,7 @@ record LockUpgrade(Transaction transaction, TransactionState state, Set<Key> lea
 
   /// Upgrades locks until one would have to wait, and returns the number of rows before that one.
   private int upgradeWhileFree(List<Key> rows) {
-    long begun = state.step();
+    long begun = locks.step();
     try {
       var _ =
           transaction.check(

@@ -19,10 +19,16 @@ import java.util.List;
 /// round of several keys therefore holds only earlier keys while it waits. Confined to the
 /// transaction's thread.
 final class LockingGets {
-  private final TransactionState state;
+  private final TransactionContext context;
+  private final HeldLocks locks;
+  private final RangeDraws draws;
+  private final ReadAhead ahead;
 
-  LockingGets(TransactionState state) {
-    this.state = state;
+  LockingGets(TransactionContext context, HeldLocks locks, RangeDraws draws, ReadAhead ahead) {
+    this.context = context;
+    this.locks = locks;
+    this.draws = draws;
+    this.ahead = ahead;
   }
 
   /// The gets must differ only in their keys.
@@ -33,18 +39,18 @@ final class LockingGets {
         || first.waitPolicy() != WaitPolicy.WAIT) {
       return sendTogether(header, gets);
     }
-    if (state.isolation != IsolationLevel.READ_COMMITTED) {
-      try (var _ = state.held.askingForSeveral()) {
+    if (context.isolation != IsolationLevel.READ_COMMITTED) {
+      try (var _ = locks.askingForSeveral()) {
         return sendTogether(header, gets);
       }
     }
-    long step = state.step();
+    long step = locks.step();
     List<RoutedAnswer> answers =
         send(header, gets.stream().map(LockingGets::withoutWaiting).toList());
     if (answers.stream().noneMatch(it -> isRefused(it, Answer.Reason.LOCK_NOT_AVAILABLE))) {
       return answers;
     }
-    state.held.releaseSince(step);
+    locks.releaseSince(step);
     int half = gets.size() / 2;
     List<RoutedAnswer> inOrder = new ArrayList<>(send(header, gets.subList(0, half)));
     if (inOrder.stream().allMatch(LockingGets::isAnswered)) {
@@ -57,8 +63,10 @@ final class LockingGets {
 
   private List<RoutedAnswer> sendTogether(TransactionHeader header, List<Request> gets) {
     while (true) {
-      ReclaimHistory.Moment sent = state.gateway.registry().now();
-      List<RoutedAnswer> answers = state.sendWaitingForLocks(header, gets, state.cancellation);
+      ReclaimHistory.Moment sent = context.gateway.registry().now();
+      List<RoutedAnswer> answers =
+          context.sendWaitingForLocks(
+              gets, (open, budget) -> draws.sendAcross(header, open, budget, context.cancellation));
       if (accept(answers, sent)) {
         return answers;
       }
@@ -74,7 +82,7 @@ final class LockingGets {
   /// may have granted theirs. Returns false if a new leaseholder may not know one of the locks.
   /// They are then released, and the caller must request them again.
   boolean accept(List<RoutedAnswer> answers, ReclaimHistory.Moment sent) {
-    long step = state.step();
+    long step = locks.step();
     boolean missed = false;
     for (RoutedAnswer routed : answers) {
       Request.Get get = (Request.Get) routed.request();
@@ -83,16 +91,16 @@ final class LockingGets {
               || (routed.answer() instanceof Answer.Value row
                   && !get.condition().locks(row.value() != null));
       if (get.lock() != LockStrength.NONE && !declined) {
-        state.noteLocked(get.span(), get.lock());
+        locks.asked(get.span(), get.lock());
       }
       if (isGranted(routed)) {
-        state.held.granted(get.key(), get.lock());
+        locks.granted(get.key(), get.lock());
         missed |= sent.precedesReclaimOf(get.key());
       }
     }
     if (missed) {
-      state.held.releaseSince(step);
-      state.ahead.end();
+      locks.releaseSince(step);
+      ahead.end();
     }
     return !missed;
   }

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
-import io.massifdb.txnlayer.footprint.WriteBuffer;
 import io.massifdb.txnlayer.prefetch.ScanOrder;
 import java.util.List;
 
@@ -17,9 +16,9 @@ record OverlaidSpans(KeySpans spans, List<KeyValue> writes) {
 
   /// Ends the spans early if they hold more than `writesMax` writes.
   static OverlaidSpans of(
-      WriteBuffer buffer, KeySpans spans, int position, int writesMax, ScanOrder order) {
+      WriteSet own, KeySpans spans, int position, int writesMax, ScanOrder order) {
     boolean reverse = order == ScanOrder.DESCENDING;
-    List<KeyValue> writes = buffer.overlay(spans, position, writesMax + 1, reverse);
+    List<KeyValue> writes = own.overlay(spans, position, writesMax + 1, reverse);
     if (writes.size() <= writesMax) {
       return new OverlaidSpans(spans, writes);
     }

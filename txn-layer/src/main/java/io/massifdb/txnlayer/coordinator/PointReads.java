@@ -18,8 +18,8 @@ import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.NewestValue;
 import io.massifdb.txnlayer.PartOfRow;
 import io.massifdb.txnlayer.RowMovedException;
+import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionUnavailableException;
-import io.massifdb.txnlayer.footprint.LockedRows;
 import io.massifdb.txnlayer.footprint.ReclaimHistory;
 import io.massifdb.txnlayer.footprint.WriteBuffer;
 import io.massifdb.txnlayer.routing.RoutedAnswer;
@@ -27,6 +27,7 @@ import io.massifdb.txnlayer.routing.SendOutcome;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,9 +37,17 @@ import org.jspecify.annotations.Nullable;
 final class PointReads {
   private static final byte[] PRESENT = {};
 
-  private final TransactionState state;
-  private final SnapshotMover mover;
+  private final TransactionContext context;
+  private final Timestamps timestamps;
+  private final WriteSet writes;
+  private final ReadSet reads;
+  private final HeldLocks locks;
+  private final KnownRows known;
+  private final RangeDraws draws;
+  private final ReadAhead ahead;
   private final LockingGets gets;
+  private final RowFollower.Source followers;
+  private final SnapshotMover mover;
   private final SpeculativeLocks speculative;
 
   /// The deletions and moves that the ranges reported to [#lockNewest].
@@ -47,40 +56,92 @@ final class PointReads {
   /// The new version that a range has sent to [#lockNewest] together with the lock.
   private @Nullable NewestValue brought;
 
-  PointReads(TransactionState state, SnapshotMover mover, SpeculativeLocks speculative) {
-    this.speculative = speculative;
-    this.state = state;
+  PointReads(
+      TransactionContext context,
+      Timestamps timestamps,
+      WriteSet writes,
+      ReadSet reads,
+      HeldLocks locks,
+      KnownRows known,
+      RangeDraws draws,
+      ReadAhead ahead,
+      LockingGets gets,
+      RowFollower.Source followers,
+      SnapshotMover mover,
+      SpeculativeLocks speculative) {
+    this.context = context;
+    this.timestamps = timestamps;
+    this.writes = writes;
+    this.reads = reads;
+    this.locks = locks;
+    this.known = known;
+    this.draws = draws;
+    this.ahead = ahead;
+    this.gets = gets;
+    this.followers = followers;
     this.mover = mover;
-    this.gets = new LockingGets(state);
+    this.speculative = speculative;
   }
 
-  /// @param check whether the read sees the running statement's writes and is a guard
   List<byte @Nullable []> get(
-      List<Key> keys, LockStrength lock, WaitPolicy waitPolicy, boolean check) {
-    return get(keys, new Spec(lock, waitPolicy, check, false));
+      ReadView view, List<Key> keys, LockStrength lock, WaitPolicy waitPolicy) {
+    return get(view, keys, new Spec(lock, waitPolicy, false, false));
   }
 
-  List<byte @Nullable []> getPart(List<Key> keys, PartOfRow part) {
+  /// Reads without locks, and first takes the rows that came with the last page of an index scan.
+  List<byte @Nullable []> lookUp(ReadView view, List<Key> keys, WaitPolicy waitPolicy) {
+    if (!known.hasRowsBehindIndex() || speculative.wouldLock(keys)) {
+      return get(view, keys, LockStrength.NONE, waitPolicy);
+    }
+    speculative.watch(view, keys);
+    Map<Key, byte[]> rows = known.takeBehindIndex();
+    List<Key> missing = new ArrayList<>();
+    List<byte @Nullable []> values = new ArrayList<>(keys.size());
+    for (Key key : keys) {
+      byte[] value = writes.visible(key, view.position()) == null ? rows.get(key) : null;
+      values.add(value);
+      if (value == null) {
+        missing.add(key);
+      } else {
+        reads.noteRead(KeySpan.of(key), false);
+      }
+    }
+    if (!missing.isEmpty()) {
+      Iterator<byte @Nullable []> rest =
+          get(view, missing, LockStrength.NONE, waitPolicy).iterator();
+      values.replaceAll(value -> value == null ? rest.next() : value);
+    }
+    return values;
+  }
+
+  List<byte @Nullable []> getPart(ReadView view, List<Key> keys, PartOfRow part) {
     return get(
+        view,
         keys,
         new Spec(LockStrength.NONE, WaitPolicy.WAIT, false, false, part, LockCondition.ALWAYS));
   }
 
-  List<Boolean> arePresent(List<Key> keys) {
-    LockStrength lock = state.presenceLock(keys.size());
+  /// See [Transaction#check].
+  List<byte @Nullable []> check(
+      ReadView view, List<Key> keys, LockStrength lock, WaitPolicy waitPolicy) {
+    return get(view, keys, new Spec(lock, waitPolicy, true, false));
+  }
+
+  List<Boolean> arePresent(ReadView view, List<Key> keys) {
+    LockStrength lock = locks.presenceLock(keys.size());
     Spec spec = new Spec(lock, WaitPolicy.WAIT, true, true);
-    boolean drawnByRead = state.draws.areDue();
-    Timestamp begun = state.readsPresent && !drawnByRead ? state.snapshot() : null;
-    List<byte @Nullable []> values = get(keys, spec);
-    if (state.readsPresent && drawnByRead) {
-      begun = Objects.requireNonNullElseGet(state.keptSnapshot, state::snapshot);
+    boolean drawnByRead = timestamps.isRangeDrawDue();
+    Timestamp begun = timestamps.readsPresent() && !drawnByRead ? timestamps.read() : null;
+    List<byte @Nullable []> values = get(view, keys, spec);
+    if (timestamps.readsPresent() && drawnByRead) {
+      begun = timestamps.statementSnapshot();
     }
     if (begun != null && values.contains(null)) {
-      if (state.snapshot().isAfter(begun)) {
+      if (timestamps.read().isAfter(begun)) {
         requireSamePartition(keys.get(values.indexOf(null)), begun);
       }
-      state.advancePresent(); // the parent may be newer than the statement
-      values = get(keys, spec);
+      timestamps.advancePresent(); // the parent may be newer than the statement
+      values = get(view, keys, spec);
     }
     return values.stream().map(Objects::nonNull).toList();
   }
@@ -90,15 +151,16 @@ final class PointReads {
     Request get =
         new Request.Get(
             missing, LockStrength.KEY_SHARED, WaitPolicy.WAIT, LockCondition.IF_SAME_ROW);
-    if (gets.send(state.header(Integer.MAX_VALUE).at(since), List.of(get)).getFirst().answer()
+    if (gets.send(writes.header(Integer.MAX_VALUE).at(since), List.of(get)).getFirst().answer()
             instanceof Answer.Outdated outdated
         && outdated.departures().getFirst().outcome() == RowOutcome.Gone.TO_OTHER_PARTITION) {
       throw new RowMovedException();
     }
   }
 
-  List<byte @Nullable []> claim(List<Key> keys, WaitPolicy waitPolicy) {
+  List<byte @Nullable []> claim(ReadView view, List<Key> keys, WaitPolicy waitPolicy) {
     return get(
+        view,
         keys,
         conditional(LockStrength.NO_KEY_EXCLUSIVE, waitPolicy, true, LockCondition.IF_ABSENT));
   }
@@ -110,21 +172,21 @@ final class PointReads {
 
   /// See [Transaction#followRows].
   List<@Nullable KeyValue> lockNewest(
-      List<Key> keys, LockStrength lock, WaitPolicy waitPolicy, boolean searched) {
+      ReadView view, List<Key> keys, LockStrength lock, WaitPolicy waitPolicy, boolean searched) {
     Spec spec = conditional(lock, waitPolicy, false, LockCondition.IF_SAME_ROW);
     boolean opensSnapshot = opensSnapshot(keys);
     byte[] @Nullable [] values = new byte[keys.size()] @Nullable [];
-    List<Integer> open = fillKnown(keys, values, state.statementStart, spec);
+    List<Integer> open = fillKnown(keys, values, view.position(), spec);
     departures.clear();
     brought = null;
     List<Integer> outdated =
         open.isEmpty()
             ? open
-            : round(keys, open, values, state.statementStart, spec, true, opensSnapshot);
+            : round(keys, open, values, view.position(), spec, true, opensSnapshot);
     if (outdated.isEmpty()) {
       return KeyValue.ofPresent(keys, Arrays.asList(values));
     }
-    RowFollower follower = new RowFollower(state, mover, spec.lock(), waitPolicy, searched);
+    RowFollower follower = followers.of(spec.lock(), waitPolicy, searched);
     List<Key> present = new ArrayList<>(keys);
     List<Integer> changed = new ArrayList<>();
     for (int i : outdated) {
@@ -138,13 +200,13 @@ final class PointReads {
     follower.finish(sent == null ? null : sent.readAt());
     if (sent != null) {
       // The read at the present timestamp then needs no request.
-      state.lockedRows.keep(
-          keys.get(outdated.getFirst()), sent.value(), spec.lock(), sent.readAt());
+      known.keepLocked(keys.get(outdated.getFirst()), sent.value(), spec.lock(), sent.readAt());
     }
     if (!changed.isEmpty()) {
       Spec locked = conditional(lock, waitPolicy, false, LockCondition.IF_PRESENT);
       List<byte @Nullable []> newest =
-          state.atPresent(() -> get(changed.stream().map(present::get).toList(), locked));
+          timestamps.atPresent(
+              () -> get(view, changed.stream().map(present::get).toList(), locked));
       // The row is gone, although its leaseholder has reported no deletion or move.
       if (newest.contains(null)) {
         follower.vanished();
@@ -163,21 +225,23 @@ final class PointReads {
     byte[] @Nullable [] values = new byte[keys.size()] @Nullable [];
     List<Integer> open = fillKnown(keys, values, Integer.MAX_VALUE, spec);
     for (boolean first = true; !open.isEmpty(); first = false) {
-      state.readingAt(
-          first ? state.snapshot() : state.allocateTimestamp(),
+      timestamps.readingAt(
+          first ? timestamps.read() : timestamps.allocate(),
           () -> open.retainAll(round(keys, open, values, Integer.MAX_VALUE, spec, true, false)));
     }
     return Arrays.asList(values);
   }
 
-  private List<byte @Nullable []> get(List<Key> keys, Spec spec) {
+  private List<byte @Nullable []> get(ReadView view, List<Key> keys, Spec spec) {
     LockStrength lock = spec.lock();
     boolean check = spec.check();
-    int position = check ? Integer.MAX_VALUE : state.statementStart;
+    int position = check ? Integer.MAX_VALUE : view.position();
     boolean opensSnapshot = opensSnapshot(keys);
     byte[] @Nullable [] values = new byte[keys.size()] @Nullable [];
     List<Integer> open = fillKnown(keys, values, position, spec);
-    if (speculative.areAllowed() && spec.isPlain() && readSpeculatively(keys, open, values, spec)) {
+    if (speculative.areAllowed()
+        && spec.isPlain()
+        && readSpeculatively(view, keys, open, values, spec)) {
       return Arrays.asList(values);
     }
     while (!open.isEmpty()) {
@@ -189,14 +253,13 @@ final class PointReads {
               values,
               position,
               spec,
-              state.isolation == IsolationLevel.SERIALIZABLE,
+              context.isolation == IsolationLevel.SERIALIZABLE,
               opensSnapshot);
       opensSnapshot = false;
       if (!open.isEmpty()) {
-
         mover.move(spec.keepsValues() ? open.stream().map(keys::get).toList() : List.of(), lock);
         open =
-            state.isolation == IsolationLevel.SERIALIZABLE
+            context.isolation == IsolationLevel.SERIALIZABLE
                 ? stillUnknown(keys, open, values, position, spec)
                 : remaining(keys, position, spec);
       }
@@ -205,29 +268,29 @@ final class PointReads {
   }
 
   private boolean opensSnapshot(List<Key> keys) {
-    return keys.size() == 1 && state.needsSnapshot();
+    return keys.size() == 1 && timestamps.needsSnapshot();
   }
 
   /// Fills in the values that the gateway knows, and returns the indexes of the keys to fetch.
   private List<Integer> fillKnown(
       List<Key> keys, byte[] @Nullable [] values, int position, Spec spec) {
     if (spec.lock().isExclusive() && !spec.check()) {
-      state.writeThrough.limitLocks();
+      locks.limit();
     }
     List<Integer> open = new ArrayList<>();
     for (int i = 0; i < keys.size(); i++) {
-      WriteBuffer.Write own = state.buffer.visible(keys.get(i), position);
+      WriteBuffer.Write own = writes.visible(keys.get(i), position);
       if (own != null) {
         values[i] = own.value();
       }
-      if (own == null && spec.presenceOnly() && state.found.relyOn(keys.get(i))) {
+      if (own == null && spec.presenceOnly() && reliesOnFound(keys.get(i))) {
         values[i] = PRESENT;
       } else if (own == null || spec.locksOwnWrites()) {
-        LockedRows.Row known = lockedBefore(keys.get(i), spec.lock(), spec.check());
-        if (known == null) {
+        KnownRows.Locked row = lockedBefore(keys.get(i), spec.lock(), spec.check());
+        if (row == null) {
           open.add(i);
         } else if (own == null) {
-          values[i] = known.value();
+          values[i] = row.value();
         }
       }
     }
@@ -236,21 +299,21 @@ final class PointReads {
 
   /// Returns false if the caller must still read the keys, without a lock.
   private boolean readSpeculatively(
-      List<Key> keys, List<Integer> open, byte[] @Nullable [] values, Spec spec) {
+      ReadView view, List<Key> keys, List<Integer> open, byte[] @Nullable [] values, Spec spec) {
     List<KeySpan> spans = open.stream().map(i -> KeySpan.of(keys.get(i))).toList();
-    SpeculativeLocks.Read read = speculative.begin(spans);
+    SpeculativeLocks.Read read = speculative.begin(view, spans);
     while (read != null && read.locks()) {
       read.mayHold(spans);
-      List<Answer> answers = askSpeculatively(spans, read);
+      List<Answer> answers = askSpeculatively(view, spans, read);
       Answer refusal =
           answers.stream().filter(it -> !(it instanceof Answer.Value)).findFirst().orElse(null);
       if (refusal == null) {
-        state.writeThrough.requireAlive();
+        writes.requireAlive();
         for (int i = 0; i < spans.size(); i++) {
           values[open.get(i)] = ((Answer.Value) answers.get(i)).value();
-          state.noteRow(spans.get(i).start(), values[open.get(i)], spec.part());
+          reads.noteRow(spans.get(i).start(), values[open.get(i)], spec.part());
           if (values[open.get(i)] != null) {
-            state.found.add(spans.get(i).start());
+            known.keepFound(spans.get(i).start());
           }
         }
         read.granted();
@@ -261,8 +324,8 @@ final class PointReads {
     return false;
   }
 
-  private List<Answer> askSpeculatively(List<KeySpan> points, SpeculativeLocks.Read read) {
-
+  private List<Answer> askSpeculatively(
+      ReadView view, List<KeySpan> points, SpeculativeLocks.Read read) {
     List<Request> requests = new ArrayList<>(points.size());
     points.forEach(it ->
         requests.add(new Request.Get(it.start(), LockStrength.SPECULATIVE, read.waitPolicy())));
@@ -280,13 +343,9 @@ final class PointReads {
     if (first != null) {
       return List.of(first);
     }
-    return state
-        .draws
+    return draws
         .sendAcross(
-            state.draws.header(requests, state.statementStart),
-            requests,
-            read.budget(),
-            state.cancellation)
+            draws.header(requests, view.position()), requests, read.budget(), context.cancellation)
         .stream()
         .map(RoutedAnswer::answer)
         .toList();
@@ -297,29 +356,35 @@ final class PointReads {
       List<Key> keys, List<Integer> open, byte[] @Nullable [] values, int position, Spec spec) {
     List<Integer> unknown = new ArrayList<>();
     for (int i : open) {
-      LockedRows.Row known = lockedBefore(keys.get(i), spec.lock(), spec.check());
-      if (known == null) {
+      KnownRows.Locked row = lockedBefore(keys.get(i), spec.lock(), spec.check());
+      if (row == null) {
         unknown.add(i);
-      } else if (state.buffer.visible(keys.get(i), position) == null) {
-        values[i] = known.value();
+      } else if (writes.visible(keys.get(i), position) == null) {
+        values[i] = row.value();
       }
     }
     return unknown;
   }
 
-  /// Returns the cached row if the key was read and locked before.
-  private LockedRows.@Nullable Row lockedBefore(Key key, LockStrength lock, boolean check) {
-    if (state.lockedRows.isEmpty() || state.writeThrough.hasBegun()) {
-      return null; // own intents may cover the row
+  /// Returns the row, and records its read, if the key was read and locked before.
+  private KnownRows.@Nullable Locked lockedBefore(Key key, LockStrength lock, boolean check) {
+    KnownRows.Locked row = known.locked(key, lock);
+    if (row != null) {
+      reads.noteRead(KeySpan.of(key), check || row.value() != null);
     }
-    if (state.draws.areDue()) {
-      return null; // the rows belong to an earlier snapshot
+    return row;
+  }
+
+  /// Returns whether a foreign key check needs neither a read nor a lock for the key, and if so
+  /// requires the row to still exist at the commit.
+  private boolean reliesOnFound(Key key) {
+    if (!known.exists(key) || !locks.sufficeForParent(key)) {
+      return false;
     }
-    LockedRows.Row known = state.lockedRows.find(key, lock, state.snapshot());
-    if (known != null) {
-      state.noteRead(KeySpan.of(key), check || known.value() != null);
+    if (context.isolation != IsolationLevel.SERIALIZABLE) {
+      reads.notePresent(key); // the original read may not be validated
     }
-    return known;
+    return true;
   }
 
   /// NOWAIT and SKIP LOCKED reads cannot begin a transaction: after a lost reply they would mistake
@@ -327,24 +392,24 @@ final class PointReads {
   private boolean mayBeginWith(List<Request> requests, Spec spec) {
     return requests.size() == 1
         && (spec.lock() == LockStrength.NONE || spec.waitPolicy() == WaitPolicy.WAIT)
-        && state.idIfBegun() == null
-        && !state.draws.isOracleNearer(requests.getFirst().span().start());
+        && timestamps.idIfBegun() == null
+        && !draws.isOracleNearer(requests.getFirst().span().start());
   }
 
   /// Sends the transaction's first read and lets the leaseholder allocate the begin timestamp (ADR
   /// 0027). Returns null if the read must be sent in the usual way. The transaction has then begun
   /// if another one was in the way, but not if no answer came.
   private @Nullable Answer beginWith(Request get, Spec spec) {
-    try (var _ = state.gateway.registry().beginning()) {
+    try (var _ = context.gateway.registry().beginning()) {
       SendOutcome outcome =
-          state
+          context
               .gateway
               .sender()
               .sendToOneRange(
-                  TransactionHeader.beginning(state.gateway.self()).withPatience(state.isPatient),
+                  timestamps.beginningHeader(),
                   List.of(get),
-                  state.deadline(),
-                  state.cancellation);
+                  context.deadline(),
+                  context.cancellation);
       if (!(outcome
               instanceof SendOutcome.Answered(List<Answer> answers, boolean _, Timestamp begin))
           || begin == null) {
@@ -357,9 +422,9 @@ final class PointReads {
               || isRefused(answer, Reason.NEWER_VERSION);
       if (isDone || isRefused(answer, Reason.LOCK_NOT_AVAILABLE)) {
         if (spec.lock() != LockStrength.NONE && spec.lock() != LockStrength.SPECULATIVE) {
-          state.noteLocked(get.span(), spec.lock()); // before begin, which may throw
+          locks.asked(get.span(), spec.lock()); // before begin, which may throw
         }
-        state.begin(begin);
+        timestamps.begin(begin);
       }
       return isDone ? answer : null;
     }
@@ -380,19 +445,21 @@ final class PointReads {
   NewestValue getNewest(Key key, LockStrength lock) {
     Spec spec = new Spec(lock, WaitPolicy.WAIT, false, false);
     Request get = new Request.Get(key, lock, WaitPolicy.WAIT);
-    state.writeThrough.awaitFlush();
+    writes.awaitFlush();
     while (true) {
-      boolean begun = state.idIfBegun() != null;
-      TransactionId id = state.id();
-      Timestamp at = begun ? state.allocateTimestamp() : id.begin();
-      TransactionHeader header =
-          new TransactionHeader(id, state.anchor(), state.gateway.self(), at, 0);
+      boolean begun = timestamps.idIfBegun() != null;
+      TransactionId id = timestamps.id();
+      Timestamp at = begun ? timestamps.allocate() : id.begin();
+      TransactionHeader header = writes.headerAt(at, 0);
       if (lock != LockStrength.NONE) {
-        state.watcher.locks(get.span());
-        state.noteLocked(get.span(), lock);
+        context.watcher().locks(get.span());
+        locks.asked(get.span(), lock);
       }
       Answer answer =
-          state.sendWaitingForLocks(header, List.of(get), state.cancellation).getFirst().answer();
+          context
+              .sendWaitingForLocks(header, List.of(get), context.cancellation)
+              .getFirst()
+              .answer();
       if (answer instanceof Answer.Value found) {
         return new NewestValue(found.value(), at);
       }
@@ -439,7 +506,7 @@ final class PointReads {
   private List<Integer> remaining(List<Key> keys, int position, Spec spec) {
     List<Integer> open = new ArrayList<>();
     for (int i = 0; i < keys.size(); i++) {
-      if (spec.locksOwnWrites() || state.buffer.visible(keys.get(i), position) == null) {
+      if (spec.locksOwnWrites() || writes.visible(keys.get(i), position) == null) {
         open.add(i);
       }
     }
@@ -465,22 +532,22 @@ final class PointReads {
     }
     if (spec.lock() != LockStrength.NONE) {
       // Other transactions may meet the first lock while this round still waits for the next.
-      requests.forEach(request -> state.watcher.locks(request.span()));
+      requests.forEach(request -> context.watcher().locks(request.span()));
     }
     List<RoutedAnswer> answers =
         ask(requests, position < 0 ? Integer.MAX_VALUE : position, spec, opensSnapshot);
-    state.writeThrough.requireAlive();
+    writes.requireAlive();
     List<Integer> again = new ArrayList<>();
     List<RoutedAnswer> read = new ArrayList<>();
     for (RoutedAnswer routed : answers) {
       int at = open.get(routed.index());
-      boolean own = state.buffer.visible(keys.get(at), position) != null;
+      boolean own = writes.visible(keys.get(at), position) != null;
       // A check of the transaction's own write needs only the lock. The write validates itself.
       boolean counts = !(own && spec.check());
       Timestamp movedTo = routed.movedTo();
       if (movedTo != null
           && spec.keepsSameRow()
-          && movedTo.isAfter(state.snapshot())
+          && movedTo.isAfter(timestamps.read())
           && routed.answer() instanceof Answer.Value newer) {
         brought = new NewestValue(newer.value(), movedTo);
         again.add(at);
@@ -496,7 +563,7 @@ final class PointReads {
         }
       } else if (routed.answer() instanceof Answer.Outdated outdated) {
         departures.put(keys.get(at), outdated.departures().getFirst());
-        state.noteRead(routed.request().span(), false);
+        reads.noteRead(routed.request().span(), false);
         again.add(at);
       } else if (mustMove(routed.answer(), spec) && counts) {
         again.add(at);
@@ -510,37 +577,36 @@ final class PointReads {
   }
 
   private void note(Key key, byte @Nullable [] value, Spec spec) {
-    boolean locks = spec.lock() != LockStrength.NONE;
+    boolean isLocked = spec.lock() != LockStrength.NONE;
     if (value == null) {
       // A skipped row reads as absent, but nothing relies on that. Below SERIALIZABLE nothing
       // relies on a missing parent either: the statement fails, or the key is checked again.
-      if (!locks || spec.waitPolicy() != WaitPolicy.SKIP_LOCKED) {
-        state.noteRead(KeySpan.of(key), spec.check() && !spec.presenceOnly());
+      if (!isLocked || spec.waitPolicy() != WaitPolicy.SKIP_LOCKED) {
+        reads.noteRead(KeySpan.of(key), spec.check() && !spec.presenceOnly());
       }
       return;
     }
     boolean isTaken = spec.condition() == LockCondition.IF_ABSENT;
-    if (spec.presenceOnly() || (isTaken && state.isolation == IsolationLevel.SERIALIZABLE)) {
-      state.notePresent(key);
+    if (spec.presenceOnly() || (isTaken && context.isolation == IsolationLevel.SERIALIZABLE)) {
+      reads.notePresent(key);
     } else if (spec.part() != null) {
-      state.noteRow(key, value, spec.part());
-    } else if (locks && !spec.check()) {
-      state.noteLockedRow(key, spec.lock());
+      reads.noteRow(key, value, spec.part());
+    } else if (isLocked && !spec.check()) {
+      reads.noteLockedRow(key, spec.lock());
     } else {
-      state.noteRead(KeySpan.of(key), spec.check() && !isTaken);
+      reads.noteRead(KeySpan.of(key), spec.check() && !isTaken);
     }
-    state.found.add(key);
+    known.keepFound(key);
   }
 
   private List<RoutedAnswer> ask(
       List<Request> requests, int position, Spec spec, boolean opensSnapshot) {
-
-    List<RoutedAnswer> fetched = state.ahead.answer(requests, position);
-    if (fetched != null && gets.accept(fetched, state.ahead.since())) {
+    List<RoutedAnswer> fetched = ahead.answer(requests, position);
+    if (fetched != null && gets.accept(fetched, ahead.since())) {
       return fetched;
     }
-    ReclaimHistory.Moment sent = state.gateway.registry().now();
-    TransactionHeader offered = state.draws.offer(requests, position);
+    ReclaimHistory.Moment sent = context.gateway.registry().now();
+    TransactionHeader offered = draws.offer(requests, position);
     Answer first = mayBeginWith(requests, spec) ? beginWith(requests.getFirst(), spec) : null;
     if (first != null) {
       List<RoutedAnswer> answers = List.of(new RoutedAnswer(0, requests.getFirst(), first));
@@ -548,7 +614,7 @@ final class PointReads {
         return answers;
       }
     }
-    TransactionHeader header = offered != null ? offered : state.header(position);
+    TransactionHeader header = offered != null ? offered : writes.header(position);
     return requests.size() == 1
             && (spec.keepsValues() || spec.keepsSameRow())
             && spec.waitPolicy() == WaitPolicy.WAIT
@@ -564,7 +630,7 @@ final class PointReads {
     TransactionHeader offer =
         spec.keepsValues() || opensSnapshot ? mover.offerMove(header, key, opensSnapshot) : header;
     boolean refreshes =
-        state.isolation == IsolationLevel.SERIALIZABLE && !state.hasSnapshotOverride();
+        context.isolation == IsolationLevel.SERIALIZABLE && !timestamps.isOverridden();
     boolean onlyDraws = (refreshes || spec.keepsSameRow()) && mover.mayDrawAtRange(offer, key);
     List<RoutedAnswer> answers =
         gets.send(onlyDraws ? offer.withEarlierReads(List.of()) : offer, get);
@@ -581,17 +647,17 @@ final class PointReads {
     if (lock == LockStrength.NONE || lock == LockStrength.KEY_SHARED) { // the value may change
       return;
     }
-    if (found != null && state.writeThrough.hasBegun()) {
-      state.lockedRows.forget(key); // it may be this transaction's intent
+    if (found != null && writes.hasFlushed()) {
+      known.forgetLocked(key); // it may be this transaction's intent
     } else {
-      state.lockedRows.keep(key, found, lock, state.snapshot());
+      known.keepLocked(key, found, lock, timestamps.read());
     }
   }
 
   /// Returns true if the lock was granted on a newer version, and false if the row was skipped.
   /// Throws for any other refusal.
   private boolean mustMove(Answer answer, Spec spec) {
-    state.failIfCancelled();
+    context.failIfCancelled();
     if (answer instanceof Answer.Unknown(String message)) {
       throw new TransactionUnavailableException(message);
     }

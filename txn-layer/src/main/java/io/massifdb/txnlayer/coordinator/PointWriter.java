@@ -35,7 +35,8 @@ import java.util.List;
 ///
 /// Confined to the transaction's thread.
 final class PointWriter {
-  private final TransactionState state;
+  private final TransactionContext context;
+  private final Timestamps timestamps;
   private final Key key;
   private final TransactionHeader header;
 
@@ -45,29 +46,35 @@ final class PointWriter {
   private final List<Request> requests;
   private final OwnRecord record;
 
-  PointWriter(TransactionState state, Key key, byte[] program) {
-    this.state = state;
+  PointWriter(
+      TransactionContext context,
+      Timestamps timestamps,
+      RangeDraws draws,
+      Key key,
+      byte[] program) {
+    this.context = context;
+    this.timestamps = timestamps;
     this.key = key;
-    TransactionHeader offered = state.draws.offer(KeySpan.of(key), Integer.MAX_VALUE);
+    TransactionHeader offered = draws.offer(KeySpan.of(key), Integer.MAX_VALUE);
     this.needsSnapshot = offered != null;
     this.header =
         new TransactionHeader(
-            state.id(),
+            timestamps.id(),
             key,
-            state.gateway.self(),
-            offered != null ? offered.readTimestamp() : state.snapshot());
+            context.gateway.self(),
+            offered != null ? offered.readTimestamp() : timestamps.read());
     this.requests =
         List.of(
             new Request.PointWrite(
-                key, program, 1, state.isolation == IsolationLevel.READ_COMMITTED),
+                key, program, 1, context.isolation == IsolationLevel.READ_COMMITTED),
             new Request.EndTransaction(
-                key, new CommitForm.OnePhase(List.of(), false, state.limit.get())));
-    this.record = new OwnRecord(state.gateway, header, key, List.of(KeySpan.of(key)));
+                key, new CommitForm.OnePhase(List.of(), false, timestamps.limit())));
+    this.record = new OwnRecord(context.gateway, header, key, List.of(KeySpan.of(key)));
   }
 
   PointWriteResult run() {
     while (true) {
-      switch (send(state.lockDeadline())) {
+      switch (send(context.lockDeadline())) {
         case SendOutcome.Answered(List<Answer> answers, boolean afterLoss, var _) -> {
           return judge(answers, afterLoss);
         }
@@ -75,7 +82,7 @@ final class PointWriter {
           return afterLoss(lostReply());
         }
         case SendOutcome.NotDone(Answer.Reason reason, String message) -> {
-          if (reason != Answer.Reason.LOCK_TIMEOUT || !state.lockTimeout.isZero()) {
+          if (reason != Answer.Reason.LOCK_TIMEOUT || !context.lockTimeout().isZero()) {
             throw Refusals.exception(new Answer.Refused(reason, message));
           }
         }
@@ -85,7 +92,7 @@ final class PointWriter {
 
   private SendOutcome send(Deadline deadline) {
     TransactionHeader sent = needsSnapshot ? header.needingSnapshot() : header;
-    return state.gateway.sender().sendToOneRange(sent, requests, deadline, state.cancellation);
+    return context.gateway.sender().sendToOneRange(sent, requests, deadline, context.cancellation);
   }
 
   private PointWriteResult judge(List<Answer> answers, boolean afterLoss) {
@@ -126,7 +133,7 @@ final class PointWriter {
       throw new AssertionError("a write program was answered " + answer + ", " + end);
     }
     if (needsSnapshot && refused.reason() == Answer.Reason.ABORTED) {
-      state.draws.discardSpareIds(); // they are older than the lease too
+      timestamps.discardSpareIds(); // they are older than the lease too
     }
     TransactionException why = Refusals.exception(refused);
     if (afterLoss) {
@@ -154,7 +161,7 @@ final class PointWriter {
 
   /// Fetches the output of a committed write by sending the same request again.
   private PointWriteResult output() {
-    if (send(state.deadline())
+    if (send(context.deadline())
             instanceof SendOutcome.Answered(List<Answer> answers, boolean _, var _)
         && answers.getFirst() instanceof Answer.Rewritten(var _, long rows, byte[] output)) {
       return new PointWriteResult.Done(rows, output);
@@ -168,7 +175,7 @@ final class PointWriter {
   }
 
   private TransactionException lostReply() {
-    return state.cancellation.isCancelled()
+    return context.cancellation.isCancelled()
         ? new TransactionCancelledException("canceling statement due to user request")
         : new TransactionRetryException("the commit was lost and aborted; it had no effect");
   }

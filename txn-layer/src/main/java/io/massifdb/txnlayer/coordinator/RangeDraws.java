@@ -7,10 +7,8 @@ import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
-import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.txnlayer.TransactionRetryException;
-import io.massifdb.txnlayer.oracle.SpareIds;
 import io.massifdb.txnlayer.routing.Cancellation;
 import io.massifdb.txnlayer.routing.RangeLocation;
 import io.massifdb.txnlayer.routing.RangeSender;
@@ -27,21 +25,21 @@ final class RangeDraws {
   /// More requests may not fit into one batch.
   private static final int REQUESTS_MAX = 1_000;
 
-  private final TransactionState state;
-  private @Nullable SpareIds spares;
+  private final TransactionContext context;
+  private final Timestamps timestamps;
+  private final WriteSet writes;
+  private final HeldLocks locks;
 
-  RangeDraws(TransactionState state) {
-    this.state = state;
-  }
-
-  /// Lets ranges draw snapshots from now on, since the oracle is far away.
-  void allow(SpareIds ids) {
-    spares = ids;
+  RangeDraws(TransactionContext context, Timestamps timestamps, WriteSet writes, HeldLocks locks) {
+    this.context = context;
+    this.timestamps = timestamps;
+    this.writes = writes;
+    this.locks = locks;
   }
 
   /// Returns whether the gateway should draw before it calls the key's range.
   boolean isOracleNearer(Key key) {
-    RangeSender sender = state.gateway.sender();
+    RangeSender sender = context.gateway.sender();
     return sender.isOracleHere() || isOracleNearer(sender.leaseholderDistanceNanos(key));
   }
 
@@ -50,19 +48,13 @@ final class RangeDraws {
     if (leaseholderNanos < RangeSender.DISTANT_NANOS) {
       return false;
     }
-    long oracleNanos = state.gateway.sender().oracleDistanceNanos();
+    long oracleNanos = context.gateway.sender().oracleDistanceNanos();
     return oracleNanos >= 0 && 2 * oracleNanos < leaseholderNanos;
-  }
-
-  /// Returns whether the next read needs a new snapshot, and the oracle is far away. The caller
-  /// should then not ask for the snapshot before it has tried [#offer].
-  boolean areDue() {
-    return spares != null && state.needsSnapshot() && !state.writeThrough.hasBegun();
   }
 
   /// Like [#offer(KeySpan, int)], for all keys of the requests.
   @Nullable TransactionHeader offer(List<Request> requests, int position) {
-    return areDue() && requests.size() <= REQUESTS_MAX
+    return timestamps.isRangeDrawDue() && requests.size() <= REQUESTS_MAX
         ? offer(requests.stream().map(Request::span).reduce(KeySpan::hull).orElseThrow(), position)
         : null;
   }
@@ -70,27 +62,20 @@ final class RangeDraws {
   /// Returns a header that leaves the snapshot to the range of the span, or null if the gateway
   /// should draw it. A transaction without an id gets a spare one.
   @Nullable TransactionHeader offer(KeySpan span, int position) {
-    SpareIds ids = spares;
-    if (ids == null || !areDue()) {
+    if (!timestamps.isRangeDrawDue()) {
       return null;
     }
-    RangeSender sender = state.gateway.sender();
+    RangeSender sender = context.gateway.sender();
     RangeLocation range = sender.cache().find(span.start());
     long distance = sender.leaseholderDistanceNanos(span.start());
     if (range == null
         || !range.descriptor().span().contains(span)
         || distance < RangeSender.DISTANT_NANOS
-        || isOracleNearer(distance)) {
+        || isOracleNearer(distance)
+        || !timestamps.beginWithSpareId()) {
       return null;
     }
-    if (state.idIfBegun() == null) {
-      TransactionId id = ids.take();
-      if (id == null) {
-        return null;
-      }
-      state.beginWithoutSnapshot(id);
-    }
-    TransactionHeader last = state.lastHeader();
+    TransactionHeader last = writes.lastHeader();
     return new TransactionHeader(
             last.id(), last.anchor(), last.gateway(), last.readTimestamp(), position)
         .needingSnapshot();
@@ -99,14 +84,7 @@ final class RangeDraws {
   /// Returns the header for reads, which must be sent through this class.
   TransactionHeader header(List<Request> reads, int position) {
     TransactionHeader offered = offer(reads, position);
-    return offered != null ? offered : state.header(position);
-  }
-
-  /// Makes sure that the next attempt of a refused transaction gets a younger id.
-  void discardSpareIds() {
-    if (spares != null) {
-      spares.discard();
-    }
+    return offered != null ? offered : writes.header(position);
   }
 
   /// Like [RangeSender#sendToOneRange], for reads. It adopts a snapshot that the range has drawn.
@@ -115,14 +93,14 @@ final class RangeDraws {
       List<Request> reads,
       Deadline deadline,
       @Nullable Cancellation cancellation) {
-    RangeSender sender = state.gateway.sender();
+    RangeSender sender = context.gateway.sender();
     if (!header.needsSnapshot()) {
       return sender.sendToOneRange(header, reads, deadline, cancellation);
     }
     SendOutcome outcome = tryAtRange(header, reads, deadline, cancellation);
     return outcome != null
         ? outcome
-        : sender.sendToOneRange(header.at(state.snapshot()), reads, deadline, cancellation);
+        : sender.sendToOneRange(header.at(timestamps.read()), reads, deadline, cancellation);
   }
 
   /// Like [RangeSender#sendAcross]. It adopts a snapshot that the range has drawn for reads.
@@ -131,14 +109,14 @@ final class RangeDraws {
       List<Request> requests,
       Duration budget,
       @Nullable Cancellation cancellation) {
-    RangeSender sender = state.gateway.sender();
+    RangeSender sender = context.gateway.sender();
     if (!header.needsSnapshot()) {
       return sender.sendAcross(header, requests, budget, cancellation);
     }
     SendOutcome outcome =
-        tryAtRange(header, requests, Deadline.in(state.gateway.clock(), budget), cancellation);
+        tryAtRange(header, requests, Deadline.in(context.gateway.clock(), budget), cancellation);
     if (outcome == null || outcome instanceof SendOutcome.Split) {
-      return sender.sendAcross(header.at(state.snapshot()), requests, budget, cancellation);
+      return sender.sendAcross(header.at(timestamps.read()), requests, budget, cancellation);
     }
     List<RoutedAnswer> routed = new ArrayList<>(requests.size());
     for (Answer answer : RangeSender.toAnswers(outcome, requests.size())) {
@@ -154,17 +132,17 @@ final class RangeDraws {
       List<Request> reads,
       Deadline deadline,
       @Nullable Cancellation cancellation) {
-    if (!state.needsSnapshot()) {
+    if (!timestamps.needsSnapshot()) {
       return null;
     }
     SendOutcome outcome =
-        state.gateway.sender().sendToOneRange(header, reads, deadline, cancellation);
+        context.gateway.sender().sendToOneRange(header, reads, deadline, cancellation);
     if (outcome instanceof SendOutcome.Answered(var _, boolean _, Timestamp drawn)) {
       if (drawn == null) {
         return null;
       }
       try {
-        state.adoptSnapshot(drawn);
+        timestamps.adopt(drawn);
       } catch (TransactionRetryException beyondLease) {
         reads.forEach(this::noteLock); // so that the rollback releases them
         throw beyondLease;
@@ -181,7 +159,7 @@ final class RangeDraws {
           default -> LockStrength.NONE;
         };
     if (lock != LockStrength.NONE && lock != LockStrength.SPECULATIVE) {
-      state.noteLocked(read.span(), lock);
+      locks.asked(read.span(), lock);
     }
   }
 }

@@ -46,9 +46,17 @@ final class RangeScanCursor implements ScanCursor {
   /// of it.
   private static final int RETESTED_ROWS_MAX = 4_096;
 
-  private final TransactionState state;
+  private final TransactionContext context;
+  private final Statements statements;
+  private final Timestamps timestamps;
+  private final WriteSet writes;
+  private final ReadSet reads;
+  private final HeldLocks locks;
+  private final KnownRows known;
+  private final RangeDraws draws;
+  private final RowFollower.Source followers;
   private final SnapshotMover mover;
-  private final PrefetchedRows behind;
+  private final SpeculativeLocks speculative;
   private final byte @Nullable [] rowKeys;
   private final SpeculativeLocks.@Nullable Read speculation;
   private final ScanSpec spec;
@@ -67,8 +75,6 @@ final class RangeScanCursor implements ScanCursor {
 
   private boolean closed;
 
-  private final SpeculativeLocks speculative;
-
   /// Scans of the newest versions of locked rows that matched at the snapshot. They come before the
   /// next page.
   private final Deque<RangeScanCursor> retests = new ArrayDeque<>();
@@ -78,27 +84,44 @@ final class RangeScanCursor implements ScanCursor {
   private boolean atPresent;
 
   RangeScanCursor(
-      TransactionState state,
+      TransactionContext context,
+      Statements statements,
+      Timestamps timestamps,
+      WriteSet writes,
+      ReadSet reads,
+      HeldLocks locks,
+      KnownRows known,
+      RangeDraws draws,
+      RowFollower.Source followers,
       SnapshotMover mover,
-      PrefetchedRows behind,
       SpeculativeLocks speculative,
+      ReadView view,
       ScanSpec spec) {
-    this.behind = behind;
-    this.speculative = speculative;
-    this.rowKeys = behind.areUsable() ? spec.rowKeys() : null;
-    this.state = state;
+    this.context = context;
+    this.statements = statements;
+    this.timestamps = timestamps;
+    this.writes = writes;
+    this.reads = reads;
+    this.locks = locks;
+    this.known = known;
+    this.draws = draws;
+    this.followers = followers;
     this.mover = mover;
+    this.speculative = speculative;
     this.spec = spec;
-    this.position = spec.seesOwnStatement() ? Integer.MAX_VALUE : state.statementStart;
+    // The rows behind an index are committed ones, which an own intent may hide.
+    this.rowKeys = writes.hasFlushed() ? null : spec.rowKeys();
+    this.position = spec.seesOwnStatement() ? Integer.MAX_VALUE : view.position();
     this.order = spec.reverse() ? ScanOrder.DESCENDING : ScanOrder.ASCENDING;
-    this.ahead = new ScanPrefetch(state, spec, order, position, this::request);
+    this.ahead =
+        new ScanPrefetch(context, timestamps, writes, spec, order, position, this::request);
     this.rest = spec.spans();
     this.rowsLeft = spec.rowLimit();
     boolean plain =
         spec.lock() == LockStrength.NONE && spec.waitPolicy() == WaitPolicy.WAIT && !spec.guard();
-    this.speculation = plain ? speculative.begin(spec.spans().all()) : null;
+    this.speculation = plain ? speculative.begin(view, spec.spans().all()) : null;
     this.fittingRows = spec.lock() != LockStrength.NONE && mayRetest() ? RETESTED_ROWS_MAX : 0;
-    state.mark(position);
+    statements.mark(position);
   }
 
   @Override
@@ -115,7 +138,7 @@ final class RangeScanCursor implements ScanCursor {
       }
       ScanChunk chunk =
           atPresent || spec.seesOwnStatement()
-              ? state.<@Nullable ScanChunk>atPresent(() -> page(todo))
+              ? timestamps.<@Nullable ScanChunk>atPresent(() -> page(todo))
               : page(todo);
       if (chunk instanceof ScanChunk.Pairs(List<KeyValue> pairs) && pairs.isEmpty()) {
         continue;
@@ -129,7 +152,7 @@ final class RangeScanCursor implements ScanCursor {
 
   private @Nullable ScanChunk nextRetested() {
     while (!retests.isEmpty()) {
-      ScanChunk chunk = state.<@Nullable ScanChunk>atPresent(() -> retests.getFirst().next(0));
+      ScanChunk chunk = timestamps.<@Nullable ScanChunk>atPresent(() -> retests.getFirst().next(0));
       if (chunk instanceof ScanChunk.Output output) {
         count(output.rows());
         return chunk;
@@ -141,17 +164,17 @@ final class RangeScanCursor implements ScanCursor {
 
   /// Handles a page whose rows are locked and of which one has a version above the snapshot.
   private void metNewerVersion() {
-    if (!mayRetest() || state.mayRestart.getAsBoolean()) {
+    if (!mayRetest() || statements.view().mayRestart().getAsBoolean()) {
       mover.move();
     } else {
       atPresent = true;
-      state.advancePresent();
+      timestamps.advancePresent();
     }
   }
 
   private boolean mayRetest() {
-    return state.isolation == IsolationLevel.READ_COMMITTED
-        && !state.readsPresent
+    return context.isolation == IsolationLevel.READ_COMMITTED
+        && !timestamps.readsPresent()
         && spec.program() != null
         && !spec.guard();
   }
@@ -168,8 +191,7 @@ final class RangeScanCursor implements ScanCursor {
     page.departures().forEach(it -> departures.put(it.key(), it));
     // A scan of several spans must be in key order, so the rows are cut into ascending runs.
     List<List<Key>> runs = new ArrayList<>();
-    RowFollower follower =
-        new RowFollower(state, mover, spec.lock(), spec.waitPolicy(), /* searched= */ true);
+    RowFollower follower = followers.of(spec.lock(), spec.waitPolicy(), /* searched= */ true);
     for (Key found : page.rows()) {
       Key key = follower.follow(found, departures.get(found));
       if (key != null && spec.spans().contains(key)) {
@@ -180,8 +202,23 @@ final class RangeScanCursor implements ScanCursor {
       }
     }
     follower.finish(null);
-    runs.forEach(run ->
-        retests.add(new RangeScanCursor(state, mover, behind, speculative, spec.ofRows(run))));
+    for (List<Key> run : runs) {
+      retests.add(
+          new RangeScanCursor(
+              context,
+              statements,
+              timestamps,
+              writes,
+              reads,
+              locks,
+              known,
+              draws,
+              followers,
+              mover,
+              speculative,
+              statements.view(),
+              spec.ofRows(run)));
+    }
   }
 
   @Override
@@ -190,7 +227,7 @@ final class RangeScanCursor implements ScanCursor {
     retests.clear();
     if (!closed) {
       closed = true;
-      state.unmark(position);
+      statements.unmark(position);
       ahead.close();
     }
     rest = null;
@@ -198,9 +235,9 @@ final class RangeScanCursor implements ScanCursor {
 
   /// Reads one page. Returns null if the caller should try again.
   private @Nullable ScanChunk page(KeySpans todo) {
-    state.failIfCancelled();
+    context.failIfCancelled();
     if (spec.lock().isExclusive()) {
-      state.writeThrough.limitLocks();
+      locks.limit();
     }
     if (todo.equals(spec.spans())
         && (speculation == null || !speculation.locks())
@@ -208,8 +245,8 @@ final class RangeScanCursor implements ScanCursor {
       ahead.start(header(todo.hull()));
     }
     TransactionHeader offered =
-        state.draws.areDue() && todo.equals(spec.spans())
-            ? state.draws.offer(firstPart(todo, state.deadline()).hull(), position)
+        timestamps.isRangeDrawDue() && todo.equals(spec.spans())
+            ? draws.offer(firstPart(todo, context.deadline()).hull(), position)
             : null;
     ScanChunk first = mayBegin(todo) ? beginWith(todo) : null;
     if (first != null) {
@@ -218,14 +255,15 @@ final class RangeScanCursor implements ScanCursor {
     TransactionHeader header = offered != null ? offered : header(todo.hull());
     PrefetchQueue.Prefetched early = ahead.take(todo, header, pageRows);
     if (early != null) {
-      state.writeThrough.requireAlive();
+      writes.requireAlive();
       return answered(early.part(), early.answer());
     }
-    KeySpans unread = ahead.before(firstPart(todo, state.deadline()));
-    Deadline deadline = spec.lock() == LockStrength.NONE ? state.deadline() : state.lockDeadline();
+    KeySpans unread = ahead.before(firstPart(todo, context.deadline()));
+    Deadline deadline =
+        spec.lock() == LockStrength.NONE ? context.deadline() : context.lockDeadline();
     boolean isShort = todo.equals(spec.spans()) && pageRows > 0 && pageRows < SHORT_OVERLAY_MAX;
     int overlayMax = isShort ? SHORT_OVERLAY_MAX : OverlaidSpans.WRITES_MAX;
-    OverlaidSpans overlaid = OverlaidSpans.of(state.buffer, unread, position, overlayMax, order);
+    OverlaidSpans overlaid = OverlaidSpans.of(writes, unread, position, overlayMax, order);
     KeySpans part = overlaid.spans();
     List<KeyValue> overlay = overlaid.writes();
     if (speculation != null && speculation.locks()) {
@@ -234,37 +272,34 @@ final class RangeScanCursor implements ScanCursor {
     if (spec.lock() == LockStrength.NONE) {
       return fetch(header, part, overlay, deadline);
     }
-    part.all().forEach(state.watcher::locks);
-    try (var _ = state.held.askingForSeveral()) {
+    part.all().forEach(context.watcher()::locks);
+    try (var _ = locks.askingForSeveral()) {
       return fetch(header, part, overlay, deadline);
     }
   }
 
   private TransactionHeader header(KeySpan todo) {
-    boolean locks =
+    boolean isLocking =
         spec.lock() != LockStrength.NONE || (speculation != null && speculation.locks());
-    state.writeThrough.awaitFlushSeenBy(position, locks ? todo : null);
-    TransactionHeader last = state.lastHeader();
-    return new TransactionHeader(
-        last.id(), last.anchor(), last.gateway(), state.snapshot(), position);
+    return writes.scanHeader(position, isLocking ? todo : null);
   }
 
   /// Returns null if the caller should try again.
   private @Nullable ScanChunk fetch(
       TransactionHeader header, KeySpans part, List<KeyValue> overlay, Deadline deadline) {
-    ReclaimHistory.Moment sent = state.gateway.registry().now();
-    long step = state.step();
+    ReclaimHistory.Moment sent = context.gateway.registry().now();
+    long step = locks.step();
     SendOutcome outcome =
-        state.draws.sendToOneRange(
-            header, List.of(request(part, pageRows, overlay)), deadline, state.cancellation);
+        draws.sendToOneRange(
+            header, List.of(request(part, pageRows, overlay)), deadline, context.cancellation);
     if (spec.lock() != LockStrength.NONE) {
-      part.all().forEach(span -> state.noteLocked(span, spec.lock()));
+      part.all().forEach(span -> locks.asked(span, spec.lock()));
     }
     return switch (outcome) {
       case SendOutcome.Answered(List<Answer> answers, boolean _, var _) -> {
-        state.writeThrough.requireAlive();
+        writes.requireAlive();
         if (spec.lock() != LockStrength.NONE && !acceptLocks(answers.getFirst(), sent)) {
-          state.held.releaseSince(step);
+          locks.releaseSince(step);
           yield null;
         }
         yield answered(part, answers.getFirst());
@@ -272,45 +307,45 @@ final class RangeScanCursor implements ScanCursor {
       case SendOutcome.Split _ -> null;
       case SendOutcome.Lost(String message) -> throw lost(message);
       case SendOutcome.NotDone(Answer.Reason reason, String message) -> {
-        if (reason == Answer.Reason.LOCK_TIMEOUT && state.lockTimeout.isZero()) {
+        if (reason == Answer.Reason.LOCK_TIMEOUT && context.lockTimeout().isZero()) {
           yield null;
         }
-        state.failIfCancelled();
+        context.failIfCancelled();
         throw Refusals.exception(new Answer.Refused(reason, message));
       }
     };
   }
 
   private boolean mayBegin(KeySpans todo) {
-    return state.idIfBegun() == null
+    return timestamps.idIfBegun() == null
         && (speculation == null || !speculation.locks())
         && spec.lock() == LockStrength.NONE
-        && state.buffer.isEmpty()
-        && !state.draws.isOracleNearer(todo.hull().start());
+        && writes.isBufferEmpty()
+        && !draws.isOracleNearer(todo.hull().start());
   }
 
   /// Reads a transaction's first page and lets the leaseholder allocate the begin timestamp, as a
   /// point read does. Returns null if the page must be read in the usual way.
   private @Nullable ScanChunk beginWith(KeySpans todo) {
-    KeySpans part = firstPart(todo, state.deadline());
+    KeySpans part = firstPart(todo, context.deadline());
     Answer answer;
-    try (var _ = state.gateway.registry().beginning()) {
+    try (var _ = context.gateway.registry().beginning()) {
       SendOutcome outcome =
-          state
+          context
               .gateway
               .sender()
               .sendToOneRange(
-                  TransactionHeader.beginning(state.gateway.self()).withPatience(state.isPatient),
+                  timestamps.beginningHeader(),
                   List.of(request(part, pageRows, List.of())),
-                  state.deadline(),
-                  state.cancellation);
+                  context.deadline(),
+                  context.cancellation);
       if (!(outcome
               instanceof SendOutcome.Answered(List<Answer> answers, boolean _, Timestamp begin))
           || begin == null) {
-        state.failIfCancelled();
+        context.failIfCancelled();
         return null;
       }
-      state.begin(begin);
+      timestamps.begin(begin);
       answer = answers.getFirst();
     }
     return answer instanceof Answer.Refused ? null : answered(part, answer);
@@ -325,16 +360,16 @@ final class RangeScanCursor implements ScanCursor {
     Request scan = request(part, rows, overlay, LockStrength.SPECULATIVE, read.waitPolicy());
     read.mayHold(part.all());
     SendOutcome outcome =
-        state.draws.sendToOneRange(
+        draws.sendToOneRange(
             header,
             List.of(scan),
-            Deadline.in(state.gateway.clock(), read.budget()),
-            state.cancellation);
+            Deadline.in(context.gateway.clock(), read.budget()),
+            context.cancellation);
     switch (outcome) {
       case SendOutcome.Answered(List<Answer> answers, boolean _, var _) -> {
         Answer answer = answers.getFirst();
         if (answer instanceof Answer.Pairs || answer instanceof Answer.Output) {
-          state.writeThrough.requireAlive();
+          writes.requireAlive();
           read.granted();
           return answered(part, answer);
         }
@@ -363,7 +398,7 @@ final class RangeScanCursor implements ScanCursor {
         spec.reverse(),
         spec.program(),
         rowLimit,
-        spec.chunkBytes() > 0 ? spec.chunkBytes() : state.gateway.limits().pageBytesMax(),
+        spec.chunkBytes() > 0 ? spec.chunkBytes() : context.gateway.limits().pageBytesMax(),
         lock,
         waitPolicy,
         List.copyOf(overlay),
@@ -374,7 +409,7 @@ final class RangeScanCursor implements ScanCursor {
   }
 
   private TransactionException lost(String message) {
-    state.failIfCancelled();
+    context.failIfCancelled();
     return new TransactionUnavailableException(message);
   }
 
@@ -384,8 +419,14 @@ final class RangeScanCursor implements ScanCursor {
     try {
       location =
           spec.reverse()
-              ? state.gateway.sender().locateBefore(todo.hull().end(), deadline, state.cancellation)
-              : state.gateway.sender().locate(todo.hull().start(), deadline, state.cancellation);
+              ? context
+                  .gateway
+                  .sender()
+                  .locateBefore(todo.hull().end(), deadline, context.cancellation)
+              : context
+                  .gateway
+                  .sender()
+                  .locate(todo.hull().start(), deadline, context.cancellation);
     } catch (RoutingUnavailableException e) {
       throw lost(String.valueOf(e.getMessage()));
     }
@@ -406,7 +447,7 @@ final class RangeScanCursor implements ScanCursor {
       atPresent = false;
       page.locked().forEach(this::noteRow);
       if (rowKeys != null) {
-        behind.keep(page.rowsBehind());
+        known.keepBehindIndex(page.rowsBehind());
       }
       ahead.learnOutput(page.output().length);
       advance(part, page.resume(), page.rows(), page.visited());
@@ -420,7 +461,7 @@ final class RangeScanCursor implements ScanCursor {
       throw lost(message);
     }
     if (answer instanceof Answer.Refused refused) {
-      state.failIfCancelled();
+      context.failIfCancelled();
       if (refused.reason() == Answer.Reason.NEWER_VERSION) {
         metNewerVersion();
         return null;
@@ -479,10 +520,9 @@ final class RangeScanCursor implements ScanCursor {
   /// to constraint checks, and it never applies to SKIP LOCKED.
   private void noteSpan(KeySpan covered) {
     if (spec.waitPolicy() == WaitPolicy.SKIP_LOCKED) {
-      state.hasRead = true;
-      state.statementHasRead = true;
+      statements.noteRead();
     } else {
-      state.noteRead(covered, spec.guard());
+      reads.noteRead(covered, spec.guard());
     }
   }
 
@@ -495,20 +535,19 @@ final class RangeScanCursor implements ScanCursor {
           case Answer.Output page -> page.locked();
           default -> List.of();
         };
-    keys.forEach(key -> state.held.granted(key, spec.lock()));
+    keys.forEach(key -> locks.granted(key, spec.lock()));
     return keys.stream().noneMatch(sent::precedesReclaimOf);
   }
 
   /// Locked rows are guarded one by one (R12), unless their span is.
   private void noteRow(Key key) {
-
     boolean spanIsGuarded =
-        state.isolation == IsolationLevel.SERIALIZABLE
+        context.isolation == IsolationLevel.SERIALIZABLE
             && spec.waitPolicy() != WaitPolicy.SKIP_LOCKED;
     if (spec.lock() == LockStrength.KEY_SHARED && !spanIsGuarded) {
-      state.noteLockedRow(key, spec.lock());
-    } else if (spec.lock() != LockStrength.NONE && !spanIsGuarded && !state.readOnly) {
-      state.guards.add(KeySpan.of(key), state.snapshot());
+      reads.noteLockedRow(key, spec.lock());
+    } else if (spec.lock() != LockStrength.NONE && !spanIsGuarded && !context.readOnly) {
+      reads.guards().add(KeySpan.of(key), timestamps.read());
     }
   }
 }

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.Key;
-import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.LockCondition;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Request;
@@ -18,72 +17,61 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// Prefetches the answers to upcoming point reads in one round. An answer counts as a read only
-/// when it is used, so an unused one causes no conflict.
+/// when it is used, so an unused one causes no conflict. [KnownRows] keeps the answers.
 ///
 /// Locks are prefetched only if all are free, and unused ones are released before the transaction
 /// waits for any lock. So it waits and deadlocks only where it would without prefetching. Confined
 /// to the transaction's thread.
 final class ReadAhead {
-  private static final long BYTES_MAX = 8 << 20;
-
   /// How long a prefetch waits for a committing transaction or a leader election. The actual read
   /// waits longer.
   private static final Duration BUDGET = Duration.ofSeconds(1);
 
-  private final TransactionState state;
-  private final Map<Key, Fetched> fetched = new LinkedHashMap<>();
-  private final NavigableSet<Key> unclaimedLocks = new TreeSet<>();
-  private long bytes;
+  private final TransactionContext context;
+  private final Timestamps timestamps;
+  private final WriteSet writes;
+  private final HeldLocks locks;
+  private final KnownRows known;
+  private final RangeDraws draws;
   private boolean active;
   private boolean kept;
-  private Timestamp readAt = Timestamp.ZERO;
-  private int flushes;
   private ReclaimHistory.@Nullable Moment since;
 
   /// The answers include the transaction's own intents up to this position.
   private int position;
 
-  private static final class Fetched {
-    final LockStrength lock;
-    final Answer answer;
-    boolean used;
-
-    Fetched(LockStrength lock, Answer answer) {
-      this.lock = lock;
-      this.answer = answer;
-    }
-  }
-
-  ReadAhead(TransactionState state) {
-    this.state = state;
+  ReadAhead(
+      TransactionContext context,
+      Timestamps timestamps,
+      WriteSet writes,
+      HeldLocks locks,
+      KnownRows known,
+      RangeDraws draws) {
+    this.context = context;
+    this.timestamps = timestamps;
+    this.writes = writes;
+    this.locks = locks;
+    this.known = known;
+    this.draws = draws;
   }
 
   /// Returns false, and keeps nothing, if the prefetch would have had to wait.
   boolean fetch(List<KeyRead> reads) {
     Map<Key, LockStrength> wanted = new LinkedHashMap<>();
-    boolean drawnByRead = state.draws.areDue();
+    boolean drawnByRead = timestamps.isRangeDrawDue();
     if (drawnByRead || !isCurrent()) {
-      fetched.forEach((key, old) -> {
-        if (!old.used) {
-          wanted.put(key, old.lock);
-        }
-      });
-      fetched.clear();
-      bytes = 0;
-      since = state.gateway.registry().now();
+      wanted.putAll(known.dropAhead());
+      since = context.gateway.registry().now();
       // No cached row belongs to a snapshot that has yet to be drawn.
-      readAt = drawnByRead ? Timestamp.MAX : state.snapshot();
-      flushes = state.buffer.flushes();
-      position = state.writeThrough.hasBegun() ? state.buffer.position() : 0;
+      known.readAheadAt(drawnByRead ? Timestamp.MAX : timestamps.read());
+      position = writes.hasFlushed() ? writes.position() : 0;
     }
     active = true;
     LockStrength onParents =
-        state.presenceLock(reads.stream().filter(KeyRead::presenceOnly).count());
+        locks.presenceLock(reads.stream().filter(KeyRead::presenceOnly).count());
     for (KeyRead asked : reads) {
       LockStrength lock = asked.presenceOnly() ? onParents : asked.lock();
       KeyRead read = new KeyRead(asked.key(), lock, asked.presenceOnly());
@@ -93,18 +81,13 @@ final class ReadAhead {
     }
     if (wanted.isEmpty() || send(wanted)) {
       if (drawnByRead) {
-        readAt = state.snapshot();
+        known.readAheadAt(timestamps.read());
       }
       return true;
     }
     end();
-    state.failIfCancelled();
+    context.failIfCancelled();
     return false;
-  }
-
-  /// Returns whether the key's lock was prefetched. [#end] releases it unless a read has used it.
-  boolean hasLocked(Key key) {
-    return unclaimedLocks.contains(key);
   }
 
   /// Returns a moment before the oldest of the current answers was requested.
@@ -117,50 +100,41 @@ final class ReadAhead {
   }
 
   private boolean isCurrent() {
-    return active && flushes == state.buffer.flushes() && state.snapshot().equals(readAt);
+    return active && known.areAheadValid();
   }
 
   private boolean isKnown(KeyRead read) {
     Key key = read.key();
-    return find(key, read.lock()) != null
-        || (read.presenceOnly() && state.found.suffices(key))
-        || ((read.lock() == LockStrength.NONE || read.presenceOnly())
-            && state.buffer.visible(key, Integer.MAX_VALUE) != null)
-        || (!state.writeThrough.hasBegun()
-            && state.lockedRows.find(key, read.lock(), readAt) != null);
-  }
-
-  private @Nullable Fetched find(Key key, LockStrength lock) {
-    Fetched known = fetched.get(key);
-    return known == null || known.lock.compareTo(lock) < 0 ? null : known;
+    return known.makesReadAheadNeedless(key, read.lock())
+        || (read.presenceOnly() && known.exists(key) && locks.sufficeForParent(key))
+        || ((read.lock() == LockStrength.NONE || read.presenceOnly()) && writes.isBuffered(key));
   }
 
   private boolean send(Map<Key, LockStrength> wanted) {
     List<Request> requests = new ArrayList<>(wanted.size());
     wanted.forEach((key, lock) -> {
-      boolean locks = lock != LockStrength.NONE;
-      requests.add(new Request.Get(key, lock, locks ? WaitPolicy.NO_WAIT : WaitPolicy.WAIT));
-      if (locks) {
-        unclaimedLocks.add(key);
+      boolean isLocking = lock != LockStrength.NONE;
+      requests.add(new Request.Get(key, lock, isLocking ? WaitPolicy.NO_WAIT : WaitPolicy.WAIT));
+      if (isLocking) {
+        locks.askedAhead(key);
       }
     });
-    Duration timeout = state.lockTimeout;
+    Duration timeout = context.lockTimeout();
     Duration budget = timeout.isZero() || timeout.compareTo(BUDGET) > 0 ? BUDGET : timeout;
     List<RoutedAnswer> answers =
-        state.draws.sendAcross(
-            state.draws.header(requests, Integer.MAX_VALUE), requests, budget, state.cancellation);
-    state.writeThrough.requireAlive();
+        draws.sendAcross(
+            draws.header(requests, Integer.MAX_VALUE), requests, budget, context.cancellation);
+    writes.requireAlive();
     for (RoutedAnswer routed : answers) {
-      if (routed.answer() instanceof Answer.Value(byte[] value, var _)) {
-        bytes += value == null ? 0 : value.length;
-      } else if (!(routed.answer() instanceof Answer.Refused refused)
-          || refused.reason() != Answer.Reason.NEWER_VERSION) {
+      if (!(routed.answer() instanceof Answer.Value)
+          && !(routed.answer() instanceof Answer.Refused refused
+              && refused.reason() == Answer.Reason.NEWER_VERSION)) {
         return false;
       }
       Request.Get get = (Request.Get) requests.get(routed.index());
-      fetched.put(get.key(), new Fetched(get.lock(), routed.answer()));
+      known.keepAhead(get.key(), get.lock(), routed.answer());
     }
-    return bytes <= BYTES_MAX;
+    return !known.isAheadOverfull();
   }
 
   /// Returns the prefetched answers to the gets, or null if the caller must ask the ranges.
@@ -170,7 +144,7 @@ final class ReadAhead {
     if (!active) {
       return null;
     }
-    if (state.keptSnapshot != null) {
+    if (timestamps.isKept()) {
       end();
       return null;
     }
@@ -191,22 +165,22 @@ final class ReadAhead {
     List<RoutedAnswer> answers = new ArrayList<>(gets.size());
     for (Request request : gets) {
       Request.Get get = (Request.Get) request;
-      Fetched known = find(get.key(), get.lock());
-      if (known != null
+      KnownRows.Fetched fetched = known.ahead(get.key(), get.lock());
+      if (fetched != null
           && (get.condition() == LockCondition.IF_ABSENT
               || get.condition() == LockCondition.IF_SAME_ROW)
-          && !(known.answer instanceof Answer.Value)) {
+          && !(fetched.answer() instanceof Answer.Value)) {
         return null; // Only the range knows the kind of change.
       }
       // The answer "newer version" applies only to a read whose lock conflicts with changes.
-      if (known == null
+      if (fetched == null
           || (get.lock().compareTo(LockStrength.KEY_SHARED) <= 0
-              && known.lock != get.lock()
-              && !(known.answer instanceof Answer.Value))) {
+              && fetched.lock() != get.lock()
+              && !(fetched.answer() instanceof Answer.Value))) {
         return null;
       }
-      answers.add(new RoutedAnswer(answers.size(), get, known.answer));
-      known.used = true;
+      answers.add(new RoutedAnswer(answers.size(), get, fetched.answer()));
+      known.useAhead(get.key());
     }
     return answers;
   }
@@ -234,22 +208,7 @@ final class ReadAhead {
     }
     active = false;
     kept = false;
-    fetched.clear();
-    if (state.idIfBegun() == null) {
-      unclaimedLocks.clear(); // the transaction failed to begin, so nothing was sent
-    }
-    unclaimedLocks.removeIf(state.locked::containsKey);
-    if (unclaimedLocks.isEmpty()) {
-      return;
-    }
-    for (KeySpan span : state.locked.values()) {
-      if (!span.isPoint()) {
-        unclaimedLocks.subSet(span.start(), span.end()).clear();
-      }
-    }
-    List<Request> releases =
-        unclaimedLocks.stream().map(key -> HeldLocks.release(KeySpan.of(key))).toList();
-    unclaimedLocks.clear();
-    state.gateway.cleanup().releaseSomeLocks(state.lastHeader(), releases);
+    var _ = known.dropAhead();
+    locks.releaseUnusedAhead();
   }
 }

@@ -28,7 +28,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -44,17 +43,24 @@ final class Refresher {
   /// So few releases surely share a batch with the confirmations of their locks.
   private static final int RELEASED_MAX = 64;
 
-  private final TransactionState state;
+  private final TransactionContext context;
+  private final WriteSet writes;
+  private final ReadSet reads;
+  private final HeldLocks locks;
 
   /// Tells, without a request, that a read is valid at a timestamp.
   private final BiPredicate<ReadSpan, Timestamp> isKnownValid;
 
-  Refresher(TransactionState state) {
-    this(state, (_, _) -> false);
-  }
-
-  Refresher(TransactionState state, BiPredicate<ReadSpan, Timestamp> isKnownValid) {
-    this.state = state;
+  Refresher(
+      TransactionContext context,
+      WriteSet writes,
+      ReadSet reads,
+      HeldLocks locks,
+      BiPredicate<ReadSpan, Timestamp> isKnownValid) {
+    this.context = context;
+    this.writes = writes;
+    this.reads = reads;
+    this.locks = locks;
     this.isKnownValid = isKnownValid;
   }
 
@@ -65,7 +71,7 @@ final class Refresher {
 
   /// Like [#refresh]. If that takes a round, it also reads the keys into `rows`.
   boolean refreshAndRead(Timestamp to, List<Key> keys, Map<Key, byte @Nullable []> rows) {
-    return refresh(to, false, List.of(), state.cancellation, keys, rows);
+    return refresh(to, false, List.of(), context.cancellation, keys, rows);
   }
 
   /// Like [#refresh], but skips the rows that their writes validate. The range refuses those writes
@@ -78,26 +84,27 @@ final class Refresher {
   /// round is resent after a lost reply, it finds its locks gone and fails. So it is used only
   /// where a second round would be slow.
   boolean releasesInSameRound() {
-    return !state.locked.isEmpty()
-        && state.locked.size() <= RELEASED_MAX
-        && state.gateway.sender().leaseholderDistanceNanos(state.locked.firstKey())
+    List<KeySpan> locked = locks.spans();
+    return !locked.isEmpty()
+        && locked.size() <= RELEASED_MAX
+        && context.gateway.sender().leaseholderDistanceNanos(locked.getFirst().start())
             >= RangeSender.DISTANT_NANOS
-        && state.held.needConfirmation()
-        && state.held.confirmations().size() + state.validatedReads().size() <= 2 * RELEASED_MAX;
+        && locks.needConfirmation()
+        && locks.confirmations().size() + reads.validatedSpans().size() <= 2 * RELEASED_MAX;
   }
 
   /// Like [#refreshForCommit]. Each range releases the transaction's locks once it has confirmed
   /// them.
   boolean refreshAndRelease(Timestamp to) {
     return refreshForCommit(
-        to, state.locked.values().stream().<Request>map(Request.ReleaseLocks::new).toList());
+        to, locks.spans().stream().<Request>map(Request.ReleaseLocks::new).toList());
   }
 
   private boolean refreshForCommit(Timestamp to, List<Request> releases) {
-    if (!areUnchanged(state.checks.reads(), to)) {
-      state.checks.repeatAt(to);
+    if (!areUnchanged(reads.checks().reads(), to)) {
+      reads.checks().repeatAt(to);
     }
-    ParentKeyOverflow parents = state.manyParents;
+    ParentKeyOverflow parents = reads.manyParents();
     // This transaction may have inserted the parent, or deleted it since the check.
     if (!areUnchanged(parents.spans.all(), to)
         && !parents.allPages(
@@ -105,14 +112,14 @@ final class Refresher {
       return false;
     }
     parents.spans.allValidAt(to);
-    state.held.confirmUnlisted();
-    List<Request> confirmations = state.held.confirmations();
+    locks.confirmUnlisted();
+    List<Request> confirmations = locks.confirmations();
     confirmations.addAll(releases);
     return refresh(
         to,
         true,
         confirmations,
-        isPatient() ? state.cancellation : null,
+        isPatient() ? context.cancellation : null,
         List.of(),
         new TreeMap<>());
   }
@@ -120,7 +127,7 @@ final class Refresher {
   /// Clients at READ COMMITTED do not retry, so a refresh waits for intents and does not report a
   /// timeout as a conflict.
   private boolean isPatient() {
-    return state.isolation == IsolationLevel.READ_COMMITTED;
+    return context.isolation == IsolationLevel.READ_COMMITTED;
   }
 
   private boolean mayHaveChanged(ReadSpan read, Timestamp to) {
@@ -131,9 +138,9 @@ final class Refresher {
     return validAt.isBefore(to) && mayHaveChanged(new ReadSpan(KeySpan.of(key), validAt), to);
   }
 
-  private boolean areUnchanged(List<ReadSpan> reads, Timestamp to) {
+  private boolean areUnchanged(List<ReadSpan> spans, Timestamp to) {
     List<Request> requests = new ArrayList<>();
-    for (ReadSpan read : reads) {
+    for (ReadSpan read : spans) {
       if (mayHaveChanged(read, to)) {
         requests.add(new Request.Refresh(read.span(), read.validAt(), to));
       }
@@ -143,13 +150,13 @@ final class Refresher {
 
   /// Returns whether all the refreshes succeed. They need not belong to this transaction's reads.
   boolean pass(List<Request> refreshes, Timestamp latest) {
-    return refreshes.isEmpty() || send(refreshes, latest, 0, state.cancellation, new TreeMap<>());
+    return refreshes.isEmpty() || send(refreshes, latest, 0, context.cancellation, new TreeMap<>());
   }
 
   private List<Key> missing(List<Key> keys, Timestamp at, int position) {
     Map<Key, byte @Nullable []> rows = new HashMap<>();
     List<Request> gets = keys.stream().<Request>map(Request.Get::new).toList();
-    return !keys.isEmpty() && send(gets, at, position, state.cancellation, rows)
+    return !keys.isEmpty() && send(gets, at, position, context.cancellation, rows)
         ? keys.stream().filter(key -> rows.get(key) == null).toList()
         : keys;
   }
@@ -162,25 +169,27 @@ final class Refresher {
       List<Key> alsoRead,
       Map<Key, byte @Nullable []> rows) {
     List<Request> requests = new ArrayList<>(confirmations);
-    for (ReadSpan read : state.validatedReads()) {
+    for (ReadSpan read : reads.validatedSpans()) {
       if (mayHaveChanged(read, to) && !(writesValidate && isValidatedByWrite(read))) {
         requests.add(
             new Request.Refresh(read.span(), read.validAt(), to, /* ofLock= */ false, isPatient()));
       }
     }
     List<PartialReads.Read> parts = new ArrayList<>();
-    for (PartialReads.Read read : state.partialReads.all()) {
+    for (PartialReads.Read read : reads.partialReads()) {
       if (mayHaveChanged(read.key(), read.validAt(), to)
           && !(writesValidate && isValidatedByWrite(read.key(), read.validAt()))) {
         parts.add(read);
       }
     }
     List<Key> parents = new ArrayList<>();
-    state.present.forEach((key, seen) -> {
-      if (mayHaveChanged(key, seen, to)) {
-        parents.add(key);
-      }
-    });
+    reads
+        .parents()
+        .forEach((key, seen) -> {
+          if (mayHaveChanged(key, seen, to)) {
+            parents.add(key);
+          }
+        });
     if (!requests.isEmpty() || !parts.isEmpty() || !parents.isEmpty()) {
       Set<Key> again = new TreeSet<>(alsoRead);
       again.addAll(parents);
@@ -190,27 +199,15 @@ final class Refresher {
         return false;
       }
       if (!areStillPresent(parents, rows) || !areAlike(parts, rows)) {
-        failIfViolated(parents, rows);
+        parents.stream().filter(key -> rows.get(key) == null).forEach(reads::failIfViolation);
         askWhoChanged(parents, parts, rows, to, cancellation);
         return false;
       }
     }
     if (!writesValidate) {
-      state.reads.allValidAt(to);
-      state.guards.allValidAt(to);
-      state.partialReads.allValidAt(to);
-      state.present.replaceAll((_, seen) -> Timestamp.max(seen, to));
+      reads.allValidAt(to);
     }
     return true;
-  }
-
-  private void failIfViolated(List<Key> parents, Map<Key, byte @Nullable []> rows) {
-    for (Key parent : parents) {
-      Supplier<? extends RuntimeException> violation = state.violations.get(parent);
-      if (violation != null && rows.get(parent) == null) {
-        throw violation.get();
-      }
-    }
   }
 
   /// The gateway found the change, so no range has reported its writer. A refresh of the row
@@ -226,24 +223,23 @@ final class Refresher {
             .filter(key -> rows.get(key) == null)
             .map(key ->
                 new Request.Refresh(
-                    KeySpan.of(key), Objects.requireNonNull(state.present.get(key)), to));
+                    KeySpan.of(key), Objects.requireNonNull(reads.parents().get(key)), to));
     Stream<Request> changed =
         parts.stream()
             .filter(read -> !read.holdsFor(rows.get(read.key())))
             .map(read -> new Request.Refresh(KeySpan.of(read.key()), read.validAt(), to));
     Request first = Stream.concat(gone, changed).findFirst().orElseThrow();
     Work.waits().recordConflict(Contention.changed(first.span().start(), null));
-    TransactionHeader header =
-        new TransactionHeader(state.id(), state.anchor(), state.gateway.self(), to, 0);
-    var _ = state.gateway.sender().sendAcross(header, List.of(first), ASKING, cancellation);
+    TransactionHeader header = writes.headerAt(to, 0);
+    var _ = context.gateway.sender().sendAcross(header, List.of(first), ASKING, cancellation);
   }
 
   private static boolean areStillPresent(List<Key> keys, Map<Key, byte @Nullable []> rows) {
     return keys.stream().allMatch(key -> rows.get(key) != null);
   }
 
-  private static boolean areAlike(List<PartialReads.Read> reads, Map<Key, byte @Nullable []> rows) {
-    return reads.stream().allMatch(read -> read.holdsFor(rows.get(read.key())));
+  private static boolean areAlike(List<PartialReads.Read> parts, Map<Key, byte @Nullable []> rows) {
+    return parts.stream().allMatch(read -> read.holdsFor(rows.get(read.key())));
   }
 
   /// Returns false if a span has changed. The results of gets are put into `rows`.
@@ -253,15 +249,13 @@ final class Refresher {
       int position,
       @Nullable Cancellation cancellation,
       Map<Key, byte @Nullable []> rows) {
-    Gateway gateway = state.gateway;
+    Gateway gateway = context.gateway;
     Duration budget = gateway.limits().requestBudget();
-    state.writeThrough.awaitFlush();
-    TransactionHeader header =
-        new TransactionHeader(state.id(), state.anchor(), gateway.self(), at, position);
+    TransactionHeader header = writes.headerAt(at, position);
     List<Request> rest = new ArrayList<>();
     List<RoutedAnswer> answers =
         isPatient()
-            ? state.sendWaitingForLocks(header, requests, cancellation)
+            ? context.sendWaitingForLocks(header, requests, cancellation)
             : gateway.sender().sendAcross(header, requests, budget, cancellation);
     for (RoutedAnswer routed : answers) {
       if (routed.answer() instanceof Answer.Value row) {
@@ -307,7 +301,7 @@ final class Refresher {
   }
 
   private boolean isValidatedByWrite(Key key, Timestamp validAt) {
-    WriteBuffer.Write write = state.buffer.visible(key, Integer.MAX_VALUE);
+    WriteBuffer.Write write = writes.visible(key, Integer.MAX_VALUE);
     Timestamp readAt = write == null ? null : write.readAt();
     return readAt != null && !readAt.isAfter(validAt);
   }
@@ -315,8 +309,8 @@ final class Refresher {
   /// Returns the rows of which only the existence or some columns matter, so that other changes are
   /// no conflict.
   Set<Key> looselyRead() {
-    Set<Key> keys = new TreeSet<>(state.present.keySet());
-    for (PartialReads.Read read : state.partialReads.all()) {
+    Set<Key> keys = new TreeSet<>(reads.parents().keySet());
+    for (PartialReads.Read read : reads.partialReads()) {
       if (!isValidatedByWrite(read.key(), read.validAt())) {
         keys.add(read.key());
       }

@@ -11,6 +11,7 @@ import io.massifdb.txnlayer.footprint.ReadSpans.ReadSpan;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The constraint checks of a READ COMMITTED transaction and the spans that they read. A change in
@@ -21,16 +22,18 @@ final class RepeatableChecks {
   /// checks.
   private static final int TURNS_MAX = 16;
 
-  private final TransactionState state;
+  private final IsolationLevel isolation;
+  private final Timestamps timestamps;
   private final ReadSpans reads;
   private final Set<Runnable> checks = new LinkedHashSet<>();
   private int running;
   private boolean takesGuards;
   private long keptRows;
 
-  RepeatableChecks(TransactionState state) {
-    this.state = state;
-    this.reads = new ReadSpans(state.gateway.limits().readSpansMax());
+  RepeatableChecks(IsolationLevel isolation, Timestamps timestamps, int spansMax) {
+    this.isolation = isolation;
+    this.timestamps = timestamps;
+    this.reads = new ReadSpans(spansMax);
   }
 
   void run(Runnable work, @Nullable Runnable again) {
@@ -49,8 +52,8 @@ final class RepeatableChecks {
   /// are kept.
   void runGuarding(Runnable work, int rows, @Nullable Runnable again) {
     if (takesGuards
-        || state.isolation != IsolationLevel.READ_COMMITTED
-        || keptRows + rows > TransactionState.EXACT_ROWS_MAX) {
+        || isolation != IsolationLevel.READ_COMMITTED
+        || keptRows + rows > ReadSet.EXACT_ROWS_MAX) {
       work.run();
       return;
     }
@@ -73,7 +76,7 @@ final class RepeatableChecks {
 
   void noteRead(KeySpan span) {
     if (running > 0) {
-      reads.add(span, state.snapshot());
+      reads.add(span, timestamps.read());
     }
   }
 
@@ -81,31 +84,27 @@ final class RepeatableChecks {
     return reads.all();
   }
 
-  /// Must be called before the commit writes intents. Two transactions that both write into a span
-  /// that both have checked would deadlock on each other's intents when they repeat their checks. A
-  /// lock on a key that no row can have makes them commit one after the other.
-  void serializeCommits() {
+  /// Returns the locks to take before the commit writes intents. Two transactions that both write
+  /// into a span that both have checked would deadlock on each other's intents when they repeat
+  /// their checks. A lock on a key that no row can have makes them commit one after the other.
+  List<Request> commitLocks(Predicate<KeySpan> isWritten) {
     if (reads.isEmpty()) {
-      return;
+      return List.of();
     }
     List<Request> locks =
         reads.all().stream()
             .map(ReadSpan::span)
-            .filter(it ->
-                !it.isPoint() && !state.buffer.overlay(it, Integer.MAX_VALUE, 1, false).isEmpty())
+            .filter(it -> !it.isPoint() && isWritten.test(it))
             .<Request>map(
                 it -> new Request.Get(it.start().next(), LockStrength.EXCLUSIVE, WaitPolicy.WAIT))
             .toList();
-    if (!locks.isEmpty() && locks.size() <= TURNS_MAX) {
-      // The commit is still correct if this lock is refused.
-      var _ = new LockingGets(state).send(state.header(), locks);
-    }
+    return locks.size() <= TURNS_MAX ? locks : List.of();
   }
 
   /// Repeats the checks at the timestamp, and throws the error of one that fails.
   void repeatAt(Timestamp at) {
     reads.clear();
-    state.readingAt(
+    timestamps.readingAt(
         at, () -> takingGuards(() -> List.copyOf(checks).forEach(check -> run(check, null))));
   }
 }

@@ -21,7 +21,13 @@ import org.jspecify.annotations.Nullable;
 /// Follows the rows of one locking read across changes of their primary keys (ADR 0100). Confined
 /// to the transaction's thread.
 final class RowFollower {
-  private final TransactionState state;
+  private final TransactionContext context;
+  private final Statements statements;
+  private final Timestamps timestamps;
+  private final WriteSet writes;
+  private final ReadAhead ahead;
+  private final LockingGets gets;
+  private final Refresher refresher;
   private final SnapshotMover mover;
   private final LockStrength lock;
   private final WaitPolicy policy;
@@ -33,20 +39,37 @@ final class RowFollower {
   /// `to` means until now.
   private record Stay(Key key, Timestamp from, @Nullable Timestamp to) {}
 
-  /// @param searched whether the rows were found by other columns, so that a moved row may still
-  ///   match and must not be missed
+  /// Creates the followers of one transaction.
+  interface Source {
+    /// @param searched whether the rows were found by other columns, so that a moved row may still
+    ///   match and must not be missed
+    RowFollower of(LockStrength lock, WaitPolicy policy, boolean searched);
+  }
+
   RowFollower(
-      TransactionState state,
+      TransactionContext context,
+      Statements statements,
+      Timestamps timestamps,
+      WriteSet writes,
+      ReadAhead ahead,
+      LockingGets gets,
+      Refresher refresher,
       SnapshotMover mover,
       LockStrength lock,
       WaitPolicy policy,
       boolean searched) {
-    this.state = state;
+    this.context = context;
+    this.statements = statements;
+    this.timestamps = timestamps;
+    this.writes = writes;
+    this.ahead = ahead;
+    this.gets = gets;
+    this.refresher = refresher;
     this.mover = mover;
     this.lock = lock;
     this.policy = policy;
     this.searched = searched && policy != WaitPolicy.SKIP_LOCKED;
-    this.foundAt = state.snapshot();
+    this.foundAt = timestamps.read();
   }
 
   /// Locks the row and returns its current key, or null if it is gone or was skipped. The result is
@@ -85,7 +108,7 @@ final class RowFollower {
   /// Handles a row that is gone without a note. A statement that can run again does so; any other
   /// relies on the traces that [#finish] looks for.
   void vanished() {
-    if (searched && state.mayRestart.getAsBoolean()) {
+    if (searched && statements.view().mayRestart().getAsBoolean()) {
       throw mover.conflict();
     }
   }
@@ -98,12 +121,12 @@ final class RowFollower {
     if (stays.stream().noneMatch(it -> searched || it.to == null)) {
       return;
     }
-    state.advancePresent(drawn);
-    Timestamp present = state.atPresent(state::snapshot);
+    timestamps.advancePresent(drawn);
+    Timestamp present = timestamps.atPresent(timestamps::read);
     List<Request> traces = new ArrayList<>();
     for (Stay stay : stays) {
       Timestamp to = Objects.requireNonNullElse(stay.to, present);
-      if (searched && stay.from.isBefore(to) && TransactionState.isOfTable(stay.key)) {
+      if (searched && stay.from.isBefore(to) && ReadSet.isOfTable(stay.key)) {
         traces.add(
             new Request.Refresh(
                 KeySpan.of(MoveTraces.of(stay.key)),
@@ -113,7 +136,7 @@ final class RowFollower {
                 /* patient= */ true));
       }
     }
-    if (!new Refresher(state).pass(traces, present)) {
+    if (!refresher.pass(traces, present)) {
       throw mover.conflict();
     }
   }
@@ -121,17 +144,17 @@ final class RowFollower {
   /// Reads at the timestamp at which the row got this key, so that the range reports any later
   /// move.
   private Answer lock(Request.Get get, Timestamp arrival) {
-    state.ahead.end();
-    state.watcher.locks(get.span());
-    state.advancePresent();
-    return state
-        .atPresent(() -> new LockingGets(state).send(state.header().at(arrival), List.of(get)))
+    ahead.end();
+    context.watcher().locks(get.span());
+    timestamps.advancePresent();
+    return timestamps
+        .atPresent(() -> gets.send(writes.header().at(arrival), List.of(get)))
         .getFirst()
         .answer();
   }
 
   private boolean isLocked(Answer answer) {
-    state.failIfCancelled();
+    context.failIfCancelled();
     if (answer instanceof Answer.Unknown(String message)) {
       throw new TransactionUnavailableException(message);
     }

@@ -28,7 +28,9 @@ import org.jspecify.annotations.Nullable;
 /// so a locking scan can use only the pages without rows. At its snapshot it would find none there
 /// either (R3). Confined to the transaction's thread, except [#read].
 final class ScanPrefetch {
-  private final TransactionState state;
+  private final TransactionContext context;
+  private final Timestamps timestamps;
+  private final WriteSet writes;
   private final RangeSender sender;
   private final ScanSpec spec;
   private final ScanOrder order;
@@ -50,15 +52,23 @@ final class ScanPrefetch {
 
   /// @param position the scan sees the transaction's writes up to it
   ScanPrefetch(
-      TransactionState state, ScanSpec spec, ScanOrder order, int position, Requests requests) {
-    this.state = state;
-    this.sender = state.gateway.sender();
+      TransactionContext context,
+      Timestamps timestamps,
+      WriteSet writes,
+      ScanSpec spec,
+      ScanOrder order,
+      int position,
+      Requests requests) {
+    this.context = context;
+    this.timestamps = timestamps;
+    this.writes = writes;
+    this.sender = context.gateway.sender();
     this.spec = spec;
     this.order = order;
     this.position = position;
     this.requests = requests;
-    this.pages = new PagePrefetcher(sender.cache(), state.gateway.scheduler());
-    this.ranges = new RangePrefetcher(sender.cache(), state.gateway.scheduler(), order);
+    this.pages = new PagePrefetcher(sender.cache(), context.gateway.scheduler());
+    this.ranges = new RangePrefetcher(sender.cache(), context.gateway.scheduler(), order);
   }
 
   /// Returns whether a scan whose pages have this row limit can use whatever is read ahead.
@@ -113,7 +123,7 @@ final class ScanPrefetch {
     // At the present timestamp a locking scan only rereads rows that it has found.
     if (hasPassedRange
         && !wantsAll(pageRows)
-        && !(locks() && state.readsPresent)
+        && !(locks() && timestamps.readsPresent())
         && firstPartIfDistant(rest) != null) {
       ranges.expectLittle();
       fetch(rest, header, pageRows);
@@ -139,14 +149,14 @@ final class ScanPrefetch {
   }
 
   private ScanPart.View view(TransactionHeader header) {
-    return new ScanPart.View(header.readTimestamp(), Math.min(position, state.buffer.position()));
+    return new ScanPart.View(header.readTimestamp(), Math.min(position, writes.position()));
   }
 
   /// The part takes its buffered writes along now. If a flush sends them meanwhile, the range finds
   /// the same values in their intents.
   private ScanPart partOf(KeySpans spans, TransactionHeader header, long pageRows) {
     OverlaidSpans overlaid =
-        OverlaidSpans.of(state.buffer, spans, position, OverlaidSpans.WRITES_MAX, order);
+        OverlaidSpans.of(writes, spans, position, OverlaidSpans.WRITES_MAX, order);
     boolean keepsPolicy = wantsAll(pageRows) || (!locks() && spec.waitPolicy() != WaitPolicy.WAIT);
     WaitPolicy policy = keepsPolicy ? spec.waitPolicy() : WaitPolicy.NO_WAIT;
     return new ScanPart(
@@ -161,7 +171,7 @@ final class ScanPrefetch {
 
   private @Nullable Answer read(TransactionHeader header, Request scan) {
     SendOutcome outcome =
-        sender.sendToOneRange(header, List.of(scan), state.deadline(), state.cancellation);
+        sender.sendToOneRange(header, List.of(scan), context.deadline(), context.cancellation);
     return outcome instanceof SendOutcome.Answered answered
             && isUsable(answered.answers().getFirst())
         ? answered.answers().getFirst()

@@ -29,11 +29,31 @@ final class SnapshotMover {
   /// How many earlier read spans a locking read may carry for the range to validate.
   private static final int OFFERED_MAX = 16;
 
-  private final TransactionState state;
+  private final TransactionContext context;
+  private final Statements statements;
+  private final Timestamps timestamps;
+  private final WriteSet writes;
+  private final ReadSet reads;
+  private final KnownRows known;
+  private final RangeDraws draws;
   private final Refresher refresher;
 
-  SnapshotMover(TransactionState state, Refresher refresher) {
-    this.state = state;
+  SnapshotMover(
+      TransactionContext context,
+      Statements statements,
+      Timestamps timestamps,
+      WriteSet writes,
+      ReadSet reads,
+      KnownRows known,
+      RangeDraws draws,
+      Refresher refresher) {
+    this.context = context;
+    this.statements = statements;
+    this.timestamps = timestamps;
+    this.writes = writes;
+    this.reads = reads;
+    this.known = known;
+    this.draws = draws;
     this.refresher = refresher;
   }
 
@@ -42,40 +62,38 @@ final class SnapshotMover {
     move(List.of(), LockStrength.NONE);
   }
 
-  /// Like [#move()]. It may also fetch the given keys, which are locked, into [LockedRows].
+  /// Like [#move()]. It may also fetch the given keys, which are locked, into [KnownRows].
   void move(List<Key> locked, LockStrength lock) {
-    switch (state.isolation) {
+    switch (context.isolation) {
       case SERIALIZABLE -> {
-        if (state.exported) {
+        if (timestamps.isExported()) {
           throw conflict();
         }
-        Timestamp fresh = state.allocateTimestamp();
-        List<Key> wanted =
-            state.writeThrough.hasBegun() || locked.size() > BROUGHT_MAX ? List.of() : locked;
+        Timestamp fresh = timestamps.allocate();
+        List<Key> wanted = writes.hasFlushed() || locked.size() > BROUGHT_MAX ? List.of() : locked;
         Map<Key, byte @Nullable []> rows = new TreeMap<>();
         if (!refresher.refreshAndRead(fresh, wanted, rows)) {
           throw conflict();
         }
-        state.lockedRows.moveTo(fresh);
-        state.moveSnapshot(fresh);
+        moveValidated(fresh);
         wanted.stream()
             .filter(rows::containsKey)
-            .forEach(key -> state.lockedRows.keep(key, rows.get(key), lock, fresh));
+            .forEach(key -> known.keepLocked(key, rows.get(key), lock, fresh));
       }
       // The snapshot is fixed and the first committer wins, unless nothing has been read yet.
       case REPEATABLE_READ -> {
-        if (state.hasRead) {
+        if (statements.anyHasRead()) {
           throw conflict();
         }
-        state.moveSnapshot(state.allocateTimestamp());
+        timestamps.moveTo(timestamps.allocate());
       }
       case READ_COMMITTED -> {
-        if (state.readsPresent) {
-          state.advancePresent();
-        } else if (state.statementHasRead || state.keptSnapshot != null) {
+        if (timestamps.readsPresent()) {
+          timestamps.advancePresent();
+        } else if (statements.runningHasRead() || timestamps.isKept()) {
           throw conflict();
         } else {
-          state.moveSnapshot(state.allocateTimestamp());
+          timestamps.moveTo(timestamps.allocate());
         }
       }
     }
@@ -86,7 +104,7 @@ final class SnapshotMover {
   ///
   /// @param opensSnapshot whether nothing but this read has used the read timestamp
   TransactionHeader offerMove(TransactionHeader header, Key key, boolean opensSnapshot) {
-    if (state.buffer.visible(key, Integer.MAX_VALUE) != null) {
+    if (writes.isBuffered(key)) {
       return header;
     }
     if (opensSnapshot && mayBeginLater(key)) {
@@ -95,9 +113,9 @@ final class SnapshotMover {
     if (!hasFewReadSpans()) {
       return header;
     }
-    RangeLocation range = state.gateway.sender().cache().find(key);
+    RangeLocation range = context.gateway.sender().cache().find(key);
     List<KeySpan> spans = new ArrayList<>();
-    for (ReadSpans.ReadSpan read : state.validatedReads()) {
+    for (ReadSpans.ReadSpan read : reads.validatedSpans()) {
       if (range == null
           || !range.descriptor().span().contains(read.span())
           || !read.validAt().equals(header.readTimestamp())) {
@@ -112,32 +130,29 @@ final class SnapshotMover {
   /// after the wait, as if it had begun then. The guards of earlier statements keep their
   /// timestamps.
   private boolean mayBeginLater(Key key) {
-    return (state.isolation == IsolationLevel.READ_COMMITTED
-            || (state.isolation == IsolationLevel.REPEATABLE_READ && !state.hasRead))
-        && !state.readsPresent
-        && !state.writeThrough.hasBegun()
-        && state.gateway.sender().leaseholderDistanceNanos(key) >= RangeSender.DISTANT_NANOS;
+    return (context.isolation == IsolationLevel.READ_COMMITTED
+            || (context.isolation == IsolationLevel.REPEATABLE_READ && !statements.anyHasRead()))
+        && !timestamps.readsPresent()
+        && !writes.hasFlushed()
+        && context.gateway.sender().leaseholderDistanceNanos(key) >= RangeSender.DISTANT_NANOS;
   }
 
   private boolean hasFewReadSpans() {
-    return state.isolation == IsolationLevel.SERIALIZABLE
-        && !state.readOnly
-        && !state.exported
-        && !state.hasSnapshotOverride()
-        && !state.writeThrough.hasBegun()
-        && state.present.isEmpty()
-        && state.partialReads.all().isEmpty()
-        && state.reads.size() <= OFFERED_MAX;
+    return context.isolation == IsolationLevel.SERIALIZABLE
+        && !context.readOnly
+        && !timestamps.isExported()
+        && !timestamps.isOverridden()
+        && !writes.hasFlushed()
+        && reads.fitsInSpans(OFFERED_MAX);
   }
 
   /// Adopts the timestamp at which the range has validated the reads of [#offerMove].
   void movedByRange(Timestamp fresh) {
-    if (state.isolation == IsolationLevel.SERIALIZABLE) {
-      state.reads.allValidAt(fresh);
-      state.guards.allValidAt(fresh);
-      state.lockedRows.moveTo(fresh);
+    if (context.isolation == IsolationLevel.SERIALIZABLE) {
+      reads.allValidAt(fresh);
+      known.validatedAt(fresh);
     }
-    state.moveSnapshot(fresh);
+    timestamps.moveTo(fresh);
   }
 
   /// Returns whether the range of a distant key should draw the new timestamp and read the row
@@ -146,48 +161,52 @@ final class SnapshotMover {
   boolean mayDrawAtRange(TransactionHeader header, Key key) {
     return header.earlierReads() == null
         && !header.needsSnapshot()
-        && !state.readOnly
-        && !state.exported
-        && !state.hasFixedSnapshot()
-        && !state.writeThrough.hasBegun()
-        && state.gateway.sender().leaseholderDistanceNanos(key) >= RangeSender.DISTANT_NANOS
-        && !state.draws.isOracleNearer(key)
-        && state.buffer.visible(key, Integer.MAX_VALUE) == null;
+        && !context.readOnly
+        && !timestamps.isExported()
+        && !timestamps.isFixed()
+        && !writes.hasFlushed()
+        && context.gateway.sender().leaseholderDistanceNanos(key) >= RangeSender.DISTANT_NANOS
+        && !draws.isOracleNearer(key)
+        && !writes.isBuffered(key);
   }
 
   /// Like [#move()] at SERIALIZABLE, to a timestamp that a range has drawn.
   void validateAt(Timestamp fresh) {
-    if (!refresher.refresh(fresh, state.cancellation)) {
+    if (!refresher.refresh(fresh, context.cancellation)) {
       throw conflict();
     }
-    state.lockedRows.moveTo(fresh);
-    state.moveSnapshot(fresh);
+    moveValidated(fresh);
   }
 
   /// Tries to advance the read timestamp for a plain read, which can do without. Returns false if
   /// it must stay.
   boolean tryMove() {
-    if (state.exported || (state.isolation != IsolationLevel.SERIALIZABLE && state.hasRead)) {
+    if (timestamps.isExported()
+        || (context.isolation != IsolationLevel.SERIALIZABLE && statements.anyHasRead())) {
       return false;
     }
-    Timestamp fresh = state.allocateTimestamp();
+    Timestamp fresh = timestamps.allocate();
     try {
-      if (!fresh.isBefore(state.limit.get()) || !refresher.refresh(fresh, state.cancellation)) {
+      if (!fresh.isBefore(timestamps.limit()) || !refresher.refresh(fresh, context.cancellation)) {
         return false;
       }
     } catch (DeadlockException _) {
       return false; // the refresh stopped waiting for an intent
     }
-    state.lockedRows.moveTo(fresh);
-    state.moveSnapshot(fresh);
+    moveValidated(fresh);
     return true;
+  }
+
+  private void moveValidated(Timestamp fresh) {
+    known.validatedAt(fresh);
+    timestamps.moveTo(fresh);
   }
 
   /// A first statement is retried while it keeps its lock. A new transaction would have to queue
   /// again, perhaps for ever.
   TransactionException conflict() {
     String message = "could not serialize access due to concurrent update";
-    return state.inFirstStatement || state.isolation == IsolationLevel.READ_COMMITTED
+    return statements.isFirst() || context.isolation == IsolationLevel.READ_COMMITTED
         ? new StatementRetryException(message)
         : new TransactionRetryException(message, Origin.CHANGE);
   }

@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +34,12 @@ final class SpeculativeLocks {
   /// ranges, which no single range can detect.
   private static final Duration DESCENDING_WAIT = Duration.ofMillis(50);
 
-  private final TransactionState state;
+  private final TransactionContext context;
+  private final Statements statements;
+  private final Timestamps timestamps;
+  private final WriteSet writes;
+  private final HeldLocks heldLocks;
+  private final ReadAhead ahead;
   private final SnapshotMover mover;
   private final List<Read> reads = new ArrayList<>();
   private final Set<KeySpan> held = new LinkedHashSet<>();
@@ -47,22 +51,34 @@ final class SpeculativeLocks {
 
   private record Running(Speculation speculation, Deadline waits) {}
 
-  SpeculativeLocks(TransactionState state, SnapshotMover mover) {
-    this.state = state;
+  SpeculativeLocks(
+      TransactionContext context,
+      Statements statements,
+      Timestamps timestamps,
+      WriteSet writes,
+      HeldLocks heldLocks,
+      ReadAhead ahead,
+      SnapshotMover mover) {
+    this.context = context;
+    this.statements = statements;
+    this.timestamps = timestamps;
+    this.writes = writes;
+    this.heldLocks = heldLocks;
+    this.ahead = ahead;
     this.mover = mover;
   }
 
   void allow(@Nullable Speculation speculation) {
     // Speculation can move the snapshot, which a suspended statement must keep.
     boolean fits =
-        !state.readOnly
-            && state.isolation != IsolationLevel.READ_COMMITTED
-            && !state.hasSuspendedStatements()
-            && !state.ahead.isActive();
+        !context.readOnly
+            && context.isolation != IsolationLevel.READ_COMMITTED
+            && !statements.areAnySuspended()
+            && !ahead.isActive();
     running =
         speculation == null || !fits
             ? null
-            : new Running(speculation, Deadline.in(state.gateway.clock(), speculation.waitMax()));
+            : new Running(speculation, Deadline.in(context.gateway.clock(), speculation.waitMax()));
   }
 
   boolean areAllowed() {
@@ -80,14 +96,14 @@ final class SpeculativeLocks {
 
   /// Tracks keys that are read without a lock, so that their profile still learns whether a write
   /// follows.
-  void watch(List<Key> keys) {
+  void watch(ReadView view, List<Key> keys) {
     if (running != null) {
-      var _ = begin(keys.stream().map(KeySpan::of).toList());
+      var _ = begin(view, keys.stream().map(KeySpan::of).toList());
     }
   }
 
   /// Starts to track a plain read of the spans. Returns null if it is no candidate for speculation.
-  @Nullable Read begin(List<KeySpan> spans) {
+  @Nullable Read begin(ReadView view, List<KeySpan> spans) {
     Running now = running;
     if (now == null || spans.isEmpty() || spans.size() > ROWS_MAX || reads.size() == READS_MAX) {
       return null;
@@ -98,9 +114,9 @@ final class SpeculativeLocks {
     }
     Read read = new Read(now, target, spans);
     reads.add(read);
-    boolean holdsNothing = held.isEmpty() && state.locked.size() == state.onlyKeyShared.size();
+    boolean holdsNothing = held.isEmpty() && heldLocks.areOnlyKeyShared();
     if (read.locks && holdsNothing && read.profile.isGated(nanos())) {
-      read.passGate();
+      read.passGate(view);
     }
     return read;
   }
@@ -116,29 +132,20 @@ final class SpeculativeLocks {
       }
     }
     reads.clear();
-    held.removeIf(this::isLocked);
-    if (!held.isEmpty() && state.idIfBegun() != null) {
-      state.gateway.cleanup().releaseLocks(state.lastHeader(), List.copyOf(held));
+    held.removeIf(heldLocks::cover);
+    if (!held.isEmpty() && timestamps.idIfBegun() != null) {
+      context.gateway.cleanup().releaseLocks(writes.lastHeader(), List.copyOf(held));
     }
     held.clear();
   }
 
   /// A lock counts like a write, because a conflict can end an UPDATE before it writes.
   private boolean isWanted(KeySpan span) {
-    Map.Entry<Key, KeySpan> locked = state.locked.lowerEntry(span.end());
-    return (locked != null
-            && locked.getValue().overlaps(span)
-            && !state.onlyKeyShared.contains(locked.getKey()))
-        || !state.buffer.overlay(span, Integer.MAX_VALUE, 1, false).isEmpty();
-  }
-
-  private boolean isLocked(KeySpan span) {
-    Map.Entry<Key, KeySpan> locked = state.locked.floorEntry(span.start());
-    return locked != null && locked.getValue().contains(span);
+    return heldLocks.suggestWriteIn(span) || writes.isAnyBuffered(span);
   }
 
   private long nanos() {
-    return state.gateway.clock().monotonicNanos();
+    return context.gateway.clock().monotonicNanos();
   }
 
   /// One tracked read. It is sent with a lock while [#locks] is true.
@@ -180,15 +187,16 @@ final class SpeculativeLocks {
       return span.start().compareTo(other.end()) >= 0;
     }
 
-    private void passGate() {
+    private void passGate(ReadView view) {
       Request gate = new Request.Get(target.gate(), LockStrength.SPECULATIVE, WaitPolicy.WAIT);
       mayHold(List.of(gate.span()));
       // A refusal does not matter, since the rows have their own locks.
       var _ =
-          state
+          context
               .gateway
               .sender()
-              .sendAcross(state.header(), List.of(gate), budget(), state.cancellation);
+              .sendAcross(
+                  writes.header(view.position()), List.of(gate), budget(), context.cancellation);
     }
 
     boolean locks() {
@@ -209,7 +217,7 @@ final class SpeculativeLocks {
     void mayHold(List<KeySpan> asked) {
       for (KeySpan span : asked) {
         if (held.add(span)) {
-          state.watcher.speculates(span);
+          context.watcher().speculates(span);
         }
       }
     }
@@ -229,10 +237,10 @@ final class SpeculativeLocks {
 
     /// Decides whether the refused read is retried with or without the lock.
     void refused(Answer answer) {
-      state.failIfCancelled();
+      context.failIfCancelled();
       Reason reason = answer instanceof Answer.Refused refused ? refused.reason() : null;
       if (reason == Reason.NEWER_VERSION) {
-        locks = (waits || state.inFirstStatement) && move();
+        locks = (waits || statements.isFirst()) && move();
       } else if (reason == Reason.LOCK_NOT_AVAILABLE && !waits) {
         waits = true;
         contended = true;
@@ -256,8 +264,8 @@ final class SpeculativeLocks {
       if (mover.tryMove()) {
         return true;
       }
-      if (state.inFirstStatement
-          && state.mayRestart.getAsBoolean()
+      if (statements.isFirst()
+          && statements.view().mayRestart().getAsBoolean()
           && statement.speculation().mayRestart().getAsBoolean()) {
         reads.clear();
         throw new StatementRetryException("could not serialize access due to concurrent update");

@@ -4,6 +4,7 @@ import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Keys;
+import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.txnlayer.TransactionUnavailableException;
 import io.massifdb.txnlayer.footprint.LossMark;
@@ -19,21 +20,12 @@ import java.util.concurrent.ConcurrentHashMap;
 ///
 /// Confined to the transaction's thread, except [#reclaimed].
 final class UnlistedLocks {
-  private final TransactionState state;
-
   /// The span from the first locked key to the last, by index.
   private final Map<Key, KeySpan> spans = new ConcurrentHashMap<>();
 
   private volatile boolean lost;
 
-  UnlistedLocks(TransactionState state) {
-    this.state = state;
-  }
-
   void add(Key key) {
-    if (spans.isEmpty()) {
-      state.gateway.registry().registerLocks(state.id(), state.held);
-    }
     spans.merge(Keys.indexPrefix(key), KeySpan.of(key), KeySpan::hull);
   }
 
@@ -55,14 +47,13 @@ final class UnlistedLocks {
   }
 
   /// Throws unless all these locks were held until now.
-  void confirm() {
-    if (!spans.isEmpty() && (lost || state.id().begin().value() <= mark())) {
+  void confirm(Gateway gateway, TransactionId id) {
+    if (lost || id.begin().value() <= mark(gateway)) {
       throw Refusals.exception(Answer.Refused.LOCK_LOST);
     }
   }
 
-  private long mark() {
-    Gateway gateway = state.gateway;
+  private static long mark(Gateway gateway) {
     try {
       return new LossMark(gateway.sender(), gateway.self(), gateway.limits().requestBudget())
           .read();

@@ -3,6 +3,7 @@ package io.massifdb.txnlayer.coordinator;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.RowOutcome;
 import io.massifdb.txnlayer.footprint.MoveTraces;
+import io.massifdb.txnlayer.footprint.WriteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -13,26 +14,26 @@ import java.util.TreeMap;
 /// commit passes this to the ranges, so that READ COMMITTED statements that found those rows
 /// earlier can follow them (ADR 0100). Confined to the transaction's thread.
 final class VacatedKeys {
-  private final TransactionState state;
+  private final WriteBuffer buffer;
   private final List<Event> events = new ArrayList<>();
 
   /// A move is first recorded as a deletion, since an UPDATE frees all old keys before it takes new
   /// ones.
   private record Event(Key key, RowOutcome outcome, int position) {}
 
-  VacatedKeys(TransactionState state) {
-    this.state = state;
+  VacatedKeys(WriteBuffer buffer) {
+    this.buffer = buffer;
   }
 
-  void add(Key key, RowOutcome outcome) {
-    if (!TransactionState.isOfTable(key)) {
+  void add(Key key, RowOutcome outcome, boolean hasFlushed) {
+    if (!ReadSet.isOfTable(key)) {
       return;
     }
     // A flushed write cannot know where its row finally ends up, so only a trace is written.
-    if (state.writeThrough.hasBegun()) {
+    if (hasFlushed) {
       trace(key, outcome);
     } else {
-      events.add(new Event(key, outcome, state.buffer.position()));
+      events.add(new Event(key, outcome, buffer.position()));
     }
   }
 
@@ -46,7 +47,7 @@ final class VacatedKeys {
 
   private void trace(Key key, RowOutcome outcome) {
     if (outcome != RowOutcome.Gone.DELETED) {
-      state.buffer.put(MoveTraces.of(key), null, null);
+      buffer.put(MoveTraces.of(key), null, null);
     }
   }
 

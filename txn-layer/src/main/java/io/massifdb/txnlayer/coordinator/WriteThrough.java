@@ -13,6 +13,7 @@ import io.massifdb.txnlayer.TransactionCancelledException;
 import io.massifdb.txnlayer.TransactionException;
 import io.massifdb.txnlayer.TransactionUnavailableException;
 import io.massifdb.txnlayer.cleanup.SpanSweep;
+import io.massifdb.txnlayer.footprint.WriteBuffer;
 import io.massifdb.txnlayer.footprint.WriteBuffer.Write;
 import io.massifdb.txnlayer.footprint.WrittenSpans;
 import io.massifdb.txnlayer.routing.Cancellation;
@@ -46,7 +47,11 @@ final class WriteThrough {
   /// their values.
   private static final int LIVE_SEQUENCES_MAX = 1_000;
 
-  private final TransactionState state;
+  private final TransactionContext context;
+  private final Statements statements;
+  private final Timestamps timestamps;
+  private final WriteBuffer buffer;
+  private final boolean sendsRuns;
   private final WrittenSpans written = new WrittenSpans();
   private @Nullable Key anchor;
   private @Nullable Heartbeat heartbeat;
@@ -54,9 +59,24 @@ final class WriteThrough {
   private @Nullable String doom;
   private Timestamp highest = Timestamp.ZERO;
 
+  /// The row locks of the transaction, which a flush replaces by intents.
+  interface Locks {
+    /// Drops the locks and guards of keys that are about to get intents. Returns the locks that the
+    /// writes must confirm.
+    Map<Key, Timestamp> handToIntents(List<Write> writes, List<Request.Lock> lockIntents);
+
+    /// Forgets the locks whose intents are now in place. Until now a new leaseholder had to be able
+    /// to reclaim them.
+    void intentsWritten();
+  }
+
   /// @param unseenUpTo no reader at this position or below sees one of its writes
   private record Running(
-      Flush flush, int unseenUpTo, CompletableFuture<Timestamp> done, Cancellation cancellation) {
+      Flush flush,
+      Locks replaced,
+      int unseenUpTo,
+      CompletableFuture<Timestamp> done,
+      Cancellation cancellation) {
     boolean writesIn(KeySpan span) {
       List<Write> ascending = flush.layers().getFirst();
       Write start = new Write(span.start(), null, 0, false, null, null);
@@ -66,17 +86,26 @@ final class WriteThrough {
     }
   }
 
-  WriteThrough(TransactionState state) {
-    this.state = state;
+  WriteThrough(
+      TransactionContext context,
+      Statements statements,
+      Timestamps timestamps,
+      WriteBuffer buffer,
+      boolean sendsRuns) {
+    this.context = context;
+    this.statements = statements;
+    this.timestamps = timestamps;
+    this.buffer = buffer;
+    this.sendsRuns = sendsRuns;
   }
 
   boolean hasBegun() {
     return anchor != null;
   }
 
-  /// Returns the key of the record, or null before the first flush.
+  /// Returns the key at which the record is stored or, before the first flush, would be.
   @Nullable Key anchor() {
-    return anchor;
+    return anchor != null ? anchor : buffer.firstKey();
   }
 
   /// Returns the highest timestamp of an intent, which is a lower bound for the commit timestamp.
@@ -100,76 +129,58 @@ final class WriteThrough {
     }
   }
 
-  /// Flushes the buffer and waits until the intents are in place.
-  void flush() {
-    startFlush();
-    awaitFlush();
-  }
-
   /// Waits for the previous flush, then starts one with the buffer's contents.
-  void startFlush() {
-    startFlush(List.of());
-  }
-
-  /// Replaces the transaction's locks by intents if there are too many. Call it before a locking
-  /// read.
-  void limitLocks() {
-    if (state.held.areMany()) {
-      awaitFlush();
-      List<Request.Lock> locks = state.held.surplus();
-      if (!locks.isEmpty()) {
-        startFlush(locks);
-      }
-    }
-  }
-
-  /// The locks must be in key order.
-  private void startFlush(List<Request.Lock> locks) {
+  ///
+  /// @param locks further keys that get lock-only intents, in key order
+  void startFlush(Locks held, List<Request.Lock> locks) {
     failIfDoomed();
     awaitFlush();
-    if (state.buffer.isEmpty() && locks.isEmpty()) {
+    if (buffer.isEmpty() && locks.isEmpty()) {
       return;
     }
     // A read cannot be trusted before the record exists, and lock intents have no sequence.
-    int unseenUpTo = hasBegun() && locks.isEmpty() ? state.buffer.firstSequence() - 1 : -1;
-    Flush flush = takeBuffer(locks);
-    Running started = new Running(flush, unseenUpTo, new CompletableFuture<>(), new Cancellation());
+    int unseenUpTo = hasBegun() && locks.isEmpty() ? buffer.firstSequence() - 1 : -1;
+    Flush flush = takeBuffer(held, locks);
+    Running started =
+        new Running(flush, held, unseenUpTo, new CompletableFuture<>(), new Cancellation());
     running = started;
-    state
+    context
         .gateway
         .scheduler()
         .spawn(
             "flush",
             Work.inherit(() -> {
               try {
-                started.done.complete(flush.run(state, started.cancellation));
+                started.done.complete(flush.run(context, sendsRuns, started.cancellation));
               } catch (RuntimeException | Error e) {
                 started.done.completeExceptionally(e);
               }
             }));
   }
 
-  private Flush takeBuffer(List<Request.Lock> locks) {
-    TransactionHeader header = state.header(); // first, since abandon() needs an id
+  private Flush takeBuffer(Locks held, List<Request.Lock> locks) {
+    int position = statements.view().position();
+    // The header comes first, since abandon() needs an id.
+    TransactionHeader header = timestamps.header(anchor(), position);
     Key creates =
-        anchor != null ? null : state.buffer.isEmpty() ? locks.getFirst().key() : header.anchor();
+        anchor != null ? null : buffer.isEmpty() ? locks.getFirst().key() : header.anchor();
     if (creates != null) {
       anchor = creates;
+      timestamps.drawOnlyAtGateway();
       // Heartbeats start now, because other transactions meet the first intents long before the
       // flush ends.
-      heartbeat = new Heartbeat(state.gateway, creates, header.id());
-      header = state.header();
+      heartbeat = new Heartbeat(context.gateway, creates, header.id());
+      header = timestamps.header(anchor(), position);
     }
-    NavigableSet<Integer> positions = state.positions();
+    NavigableSet<Integer> positions = statements.livePositions();
     List<List<Write>> layers = List.of(List.of());
-    if (!state.buffer.isEmpty()) {
-      layers = state.buffer.layers(positions);
-      written.add(
-          layers.getFirst(), state.buffer.firstSequence() - 1, state.buffer.position(), positions);
+    if (!buffer.isEmpty()) {
+      layers = buffer.layers(positions);
+      written.add(layers.getFirst(), buffer.firstSequence() - 1, buffer.position(), positions);
     }
     written.addLocks(locks.stream().map(Request.Lock::key).toList());
-    Map<Key, Timestamp> lockedSince = state.held.handToIntents(layers.getFirst(), locks);
-    state.buffer.forgetSent();
+    Map<Key, Timestamp> lockedSince = held.handToIntents(layers.getFirst(), locks);
+    buffer.forgetSent();
     List<Integer> live = positions.size() > LIVE_SEQUENCES_MAX ? List.of() : List.copyOf(positions);
     return new Flush(header.withLiveSequences(live), layers, locks, lockedSince, creates);
   }
@@ -205,7 +216,7 @@ final class WriteThrough {
     if (!flush.done.isCompletedExceptionally()) {
       highest = Timestamp.max(highest, flush.done.resultNow());
       running = null;
-      state.held.intentsWritten();
+      flush.replaced.intentsWritten();
       doom = null;
       return;
     }
@@ -224,15 +235,15 @@ final class WriteThrough {
 
   /// Returns false if the statement was cancelled first.
   private boolean await(CompletableFuture<?> done) {
-    Cancellation.enter(state.cancellation);
+    Cancellation.enter(context.cancellation);
     try {
-      while (!done.isDone() && !state.cancellation.isCancelled()) {
-        var _ = state.gateway.clock().await(done, WAIT_ROUND);
+      while (!done.isDone() && !context.cancellation.isCancelled()) {
+        var _ = context.gateway.clock().await(done, WAIT_ROUND);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
-      Cancellation.exit(state.cancellation);
+      Cancellation.exit(context.cancellation);
     }
     return done.isDone();
   }
@@ -242,16 +253,20 @@ final class WriteThrough {
     failIfDoomed();
     List<Request> requests = new ArrayList<>();
     for (KeySpan span : written.takeAfter(above)) {
-      requests.add(new Request.TrimIntents(span, above, state.buffer.position()));
+      requests.add(new Request.TrimIntents(span, above, buffer.position()));
     }
     if (requests.isEmpty()) {
       return;
     }
     awaitFlush();
     doom = "a rollback to a savepoint did not finish"; // cleared on success
-    Gateway gateway = state.gateway;
+    Gateway gateway = context.gateway;
     Answer answer =
-        new SpanSweep(gateway.sender(), state.lastHeader(), gateway.limits().requestBudget(), null)
+        new SpanSweep(
+                gateway.sender(),
+                timestamps.lastHeader(anchor()),
+                gateway.limits().requestBudget(),
+                null)
             .run(requests);
     if (!(answer instanceof Answer.Done)) {
       throw new TransactionUnavailableException(String.valueOf(answer));
@@ -264,7 +279,7 @@ final class WriteThrough {
   void requireAlive() {
     Heartbeat beating = heartbeat;
     if (beating != null) {
-      beating.requireAlive(state.deadline(), state.cancellation);
+      beating.requireAlive(context.deadline(), context.cancellation);
     }
   }
 
@@ -289,6 +304,6 @@ final class WriteThrough {
     }
     CompletableFuture<?> quiet =
         flush == null ? CompletableFuture.completedFuture(null) : flush.done;
-    state.gateway.cleanup().abandoned(state.lastHeader(), at, written(), quiet);
+    context.gateway.cleanup().abandoned(timestamps.lastHeader(anchor()), at, written(), quiet);
   }
 }

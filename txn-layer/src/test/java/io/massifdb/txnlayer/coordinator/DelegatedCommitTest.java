@@ -111,7 +111,7 @@ class DelegatedCommitTest implements InWorld.Inhabited {
   @Test
   void oneRequestCommitsAndAnnouncesAlsoWhereOnlyLocksAre() {
     Transaction transaction = writer();
-    transaction.lock(List.of(key("n")), LockStrength.EXCLUSIVE, WaitPolicy.WAIT);
+    var _ = transaction.get(key("n"), LockStrength.EXCLUSIVE, WaitPolicy.WAIT);
     assertCommitsOnce(transaction);
     assertThat(world.ranges.sent(DelegatedCommit.class)).hasSize(1);
     assertThat(world.ranges.sent(Request.Write.class)).isEmpty();
