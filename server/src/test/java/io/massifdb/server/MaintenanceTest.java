@@ -1,9 +1,9 @@
 package io.massifdb.server;
 
-import static io.massifdb.server.ThreeNodes.ask;
-import static io.massifdb.server.ThreeNodes.assertFails;
-import static io.massifdb.server.ThreeNodes.eventually;
-import static io.massifdb.server.ThreeNodes.run;
+import static io.massifdb.server.Sql.ask;
+import static io.massifdb.server.Sql.assertFails;
+import static io.massifdb.server.Sql.run;
+import static io.massifdb.testkit.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,15 +11,21 @@ import io.massifdb.cluster.membership.ClusterReply;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.settings.ClusterSetting;
+import io.massifdb.rangestore.ReplicaStatus;
 import io.massifdb.server.embedded.EmbeddedCluster;
 import io.massifdb.server.node.KnownSettings;
-import io.massifdb.server.process.NodeProcess;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -37,12 +43,15 @@ import org.junit.jupiter.api.io.TempDir;
 class MaintenanceTest {
   private static final String NODE =
       "SELECT node_id FROM massif_internal.massif_nodes WHERE is_current";
-  private static ThreeNodes nodes;
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static TestNodes nodes;
 
   @BeforeAll
   static void start(@TempDir Path directory) throws Exception {
-    nodes = new ThreeNodes(directory);
-    try (Connection session = nodes.plain(1)) {
+    nodes = new TestNodes(directory, 3);
+    nodes.options(3).gcTtl = Duration.ofHours(7);
+    nodes.found();
+    try (Connection session = nodes.connect(1)) {
       run(session, "CREATE TABLE t (id int PRIMARY KEY, what text)");
     }
   }
@@ -50,14 +59,32 @@ class MaintenanceTest {
   @AfterEach
   void serveAgain() throws SQLException {
     assertThat(Main.run("node", "drain", "1", "--undo", "--rpc", nodes.rpc(1))).isZero();
-    try (Connection session = nodes.plain(1)) {
+    try (Connection session = nodes.connect(1)) {
       run(session, "DELETE FROM t; RESET CLUSTER SETTING drain.timeout");
     }
   }
 
   @AfterAll
-  static void stop() {
+  static void stop() throws IOException {
     nodes.close();
+  }
+
+  /// Returns the status and the body of `/health`.
+  private static String health(int node) throws IOException {
+    URI uri = URI.create("http://" + nodes.process(node).httpAddress() + "/health");
+    HttpURLConnection http = (HttpURLConnection) uri.toURL().openConnection();
+    int status = http.getResponseCode();
+    try (InputStream body = status == 200 ? http.getInputStream() : http.getErrorStream()) {
+      return status + " " + new String(body.readAllBytes(), StandardCharsets.UTF_8);
+    } finally {
+      http.disconnect();
+    }
+  }
+
+  private static long leases(int node) {
+    return nodes.node(node).store().replicas().stream()
+        .filter(ReplicaStatus::isLeaseholder)
+        .count();
   }
 
   private static CompletableFuture<Integer> drainFirst() {
@@ -67,38 +94,46 @@ class MaintenanceTest {
   }
 
   /// A connection of our driver at node 1; it avoids that node for a moment after a drain.
-  private static Connection atFirst(String properties) throws Throwable {
+  private static Connection atFirst(String properties) {
+    // The driver tries the nodes in the order of their numbers.
+    String url =
+        "jdbc:massif://%s,%s,%s/massif?massif.loadBalance=false&massif.hostDownSeconds=0"
+            .formatted(nodes.sql(1), nodes.sql(2), nodes.sql(3));
     List<Connection> found = new ArrayList<>();
-    eventually(() -> {
-      Connection connection = DriverManager.getConnection(nodes.url() + properties);
-      String node = ask(connection, NODE);
-      if (node.equals("1")) {
-        found.add(connection);
-      } else {
-        connection.close();
-      }
-      assertThat(node).isEqualTo("1");
-    });
+    eventually(
+        PATIENCE,
+        () -> {
+          Connection connection = DriverManager.getConnection(url + properties);
+          String node = ask(connection, NODE);
+          if (node.equals("1")) {
+            found.add(connection);
+          } else {
+            connection.close();
+          }
+          assertThat(node).isEqualTo("1");
+        });
     return found.getFirst();
   }
 
   @Test
   void aDrainLetsATransactionFinishAndEndsIdleSessions() throws Throwable {
-    try (Connection idle = nodes.plain(1);
-        Connection busy = nodes.plain(1);
-        Connection other = nodes.plain(2)) {
+    try (Connection idle = nodes.connect(1);
+        Connection busy = nodes.connect(1);
+        Connection other = nodes.connect(2)) {
       run(other, "SET CLUSTER SETTING drain.timeout = '1m'");
-      eventually(() ->
-          assertThat(nodes.node(1).moveLease(RangeId.SYSTEM.value(), new NodeId(1)))
-              .isInstanceOf(ClusterReply.Done.class));
+      eventually(
+          PATIENCE,
+          () ->
+              assertThat(nodes.node(1).moveLease(RangeId.SYSTEM.value(), new NodeId(1)))
+                  .isInstanceOf(ClusterReply.Done.class));
       busy.setAutoCommit(false);
       run(busy, "INSERT INTO t VALUES (1, 'before')");
       CompletableFuture<Integer> drain = drainFirst();
 
-      eventually(() -> assertThat(nodes.health(1)).startsWith("503").contains("draining"));
-      eventually(() -> assertFails("57P03", () -> nodes.plain(1).close()));
+      eventually(PATIENCE, () -> assertThat(health(1)).startsWith("503").contains("draining"));
+      eventually(PATIENCE, () -> assertFails("57P03", () -> nodes.connect(1).close()));
       assertFails("57P01", () -> ask(idle, "SELECT 1"));
-      eventually(() -> assertThat(nodes.leases(1)).isZero());
+      eventually(PATIENCE, () -> assertThat(leases(1)).isZero());
       assertThat(ask(other, "SELECT status FROM massif_internal.massif_nodes WHERE node_id = 1"))
           .isEqualTo("draining");
       assertThat(drain).isNotDone();
@@ -109,27 +144,30 @@ class MaintenanceTest {
       assertFails("57P01", () -> ask(busy, "SELECT 1"));
       assertThat(ask(other, "SELECT count(*) FROM t")).isEqualTo("2");
       assertThat(Main.run("node", "drain", "1", "--undo", "--rpc", nodes.rpc(3))).isZero();
-      assertThat(nodes.health(1)).startsWith("200");
+      assertThat(health(1)).startsWith("200");
     }
   }
 
   @Test
   void theLimitEndsWhatIsStillOpen() throws Throwable {
-    try (Connection open = nodes.plain(1);
-        Connection running = nodes.plain(1);
-        Connection other = nodes.plain(2)) {
+    try (Connection open = nodes.connect(1);
+        Connection running = nodes.connect(1);
+        Connection other = nodes.connect(2)) {
       run(other, "SET CLUSTER SETTING drain.timeout = 0");
       run(open, "BEGIN; INSERT INTO t VALUES (1, 'never committed')");
       CompletableFuture<Void> sleeper =
           CompletableFuture.runAsync(
               () -> assertFails("57P01", () -> run(running, "SELECT pg_sleep(80)")),
               task -> new Thread(task).start());
-      eventually(() ->
-          assertThat(
-                  ask(
-                      other,
-                      "SELECT count(*) FROM pg_stat_activity WHERE query = 'SELECT pg_sleep(80)'"))
-              .isEqualTo("1"));
+      eventually(
+          PATIENCE,
+          () ->
+              assertThat(
+                      ask(
+                          other,
+                          "SELECT count(*) FROM pg_stat_activity WHERE query = 'SELECT"
+                              + " pg_sleep(80)'"))
+                  .isEqualTo("1"));
 
       assertThat(drainFirst().join()).isZero();
       sleeper.join();
@@ -188,7 +226,7 @@ class MaintenanceTest {
   @Test
   void aRestartedNodeWaitsForAMajorityAndThenHasSettingsAndRows() throws Throwable {
     nodes.process(3).shutDown();
-    try (Connection session = nodes.plain(1)) {
+    try (Connection session = nodes.connect(1)) {
       run(session, "INSERT INTO t SELECT g, 'missed' FROM generate_series(1, 500) g");
       run(session, "SET CLUSTER SETTING drain.timeout = '1m'");
     }
@@ -196,21 +234,27 @@ class MaintenanceTest {
     assertThat(drainFirst().join()).as("node 1 is needed for a majority").isEqualTo(1);
     nodes.close();
 
-    NodeProcess third = nodes.launch(3);
-    eventually(() ->
-        assertThat(nodes.health(3))
-            .startsWith("503")
-            .contains("waits for a majority")
-            .doesNotContain("initialis"));
-    eventually(() ->
-        assertThatThrownBy(() -> nodes.plain(3).close())
-            .hasMessageContaining("waits for a majority"));
-    List.of(nodes.launch(1), nodes.launch(2), third).forEach(node -> node.ready().join());
+    nodes.launch(3);
+    eventually(
+        PATIENCE,
+        () ->
+            assertThat(health(3))
+                .startsWith("503")
+                .contains("waits for a majority")
+                .doesNotContain("initialis"));
+    eventually(
+        PATIENCE,
+        () ->
+            assertThatThrownBy(() -> nodes.connect(3).close())
+                .hasMessageContaining("waits for a majority"));
+    nodes.launch(1);
+    nodes.launch(2);
+    nodes.awaitReady();
 
-    eventually(() -> assertThat(nodes.health(3)).startsWith("200"));
+    eventually(PATIENCE, () -> assertThat(health(3)).startsWith("200"));
     assertThat(nodes.node(3).store().replicas().getLast().appliedIndex())
         .isGreaterThanOrEqualTo(missed);
-    try (Connection session = nodes.plain(3)) {
+    try (Connection session = nodes.connect(3)) {
       assertThat(ask(session, "SHOW CLUSTER SETTING drain.timeout")).isEqualTo("1m");
     }
   }
@@ -220,17 +264,17 @@ class MaintenanceTest {
     String source =
         "SELECT value || ' ' || source FROM massif_internal.massif_cluster_settings WHERE variable"
             + " = 'gc.ttl'";
-    try (Connection first = nodes.plain(1);
-        Connection third = nodes.plain(3)) {
+    try (Connection first = nodes.connect(1);
+        Connection third = nodes.connect(3)) {
       assertThat(ask(first, source)).isEqualTo("4h default");
       assertThat(ask(third, source)).isEqualTo("7h flag");
       run(first, "SET CLUSTER SETTING gc.ttl TO '90 minutes'");
       assertThat(ask(first, source)).isEqualTo("1h30m cluster");
-      eventually(() -> assertThat(ask(third, source)).isEqualTo("1h30m cluster"));
+      eventually(PATIENCE, () -> assertThat(ask(third, source)).isEqualTo("1h30m cluster"));
       run(first, "SET CLUSTER SETTING gc.ttl = DEFAULT");
-      eventually(() -> assertThat(ask(third, source)).isEqualTo("7h flag"));
+      eventually(PATIENCE, () -> assertThat(ask(third, source)).isEqualTo("7h flag"));
     }
-    try (var files = Files.list(nodes.data(1).resolve("audit"))) {
+    try (var files = Files.list(nodes.options(1).data.resolve("audit"))) {
       StringBuilder audit = new StringBuilder();
       for (Path file : files.toList()) {
         audit.append(Files.readString(file));
@@ -241,7 +285,7 @@ class MaintenanceTest {
 
   @Test
   void aPlainSetOfAClusterSettingWarns() throws SQLException {
-    try (Connection session = nodes.plain(2);
+    try (Connection session = nodes.connect(2);
         var statement = session.createStatement()) {
       statement.execute("SET gc.ttl = '25h'");
       assertThat(statement.getWarnings().getMessage()).contains("use SET CLUSTER SETTING");
@@ -258,7 +302,7 @@ class MaintenanceTest {
 
   @Test
   void mistakesChangeNothing() throws SQLException {
-    try (Connection session = nodes.plain(2)) {
+    try (Connection session = nodes.connect(2)) {
       assertFails("42704", () -> run(session, "SET CLUSTER SETTING no.such = 1"));
       assertFails("42704", () -> run(session, "SHOW CLUSTER SETTING no.such"));
       assertFails("42704", () -> run(session, "RESET CLUSTER SETTING no.such"));

@@ -1,9 +1,9 @@
 package io.massifdb.server.driver;
 
-import static io.massifdb.server.driver.Nodes.ask;
-import static io.massifdb.server.driver.Nodes.eventually;
-import static io.massifdb.server.driver.Nodes.nodeOf;
-import static io.massifdb.server.driver.Nodes.run;
+import static io.massifdb.server.Sql.ask;
+import static io.massifdb.server.Sql.nodeOf;
+import static io.massifdb.server.Sql.run;
+import static io.massifdb.testkit.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +11,8 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.massifdb.cluster.membership.NodeStanding;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.server.Relay;
+import io.massifdb.server.TestNodes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -42,11 +44,11 @@ import org.postgresql.PGConnection;
 @Tag("slow")
 class DiscoveryTest {
   private static final String SPREAD = "massif.connectionsTogether=1";
-  private static Nodes nodes;
+  private static TestNodes nodes;
 
   @BeforeAll
   static void start(@TempDir Path directory) throws Throwable {
-    nodes = new Nodes(directory, 3);
+    nodes = new TestNodes(directory, 3).behindRelays().found();
     try (Connection c = DriverManager.getConnection(nodes.pinned(1))) {
       run(c, "CREATE TABLE t (a int PRIMARY KEY); CREATE ROLE ann LOGIN");
     }
@@ -55,7 +57,7 @@ class DiscoveryTest {
 
   private static void awaitAllUp() throws Throwable {
     for (int node = 1; node <= 3; node++) {
-      var directory = nodes.process(node).node().directory();
+      var directory = nodes.node(node).directory();
       eventually(() -> assertThat(directory.text().split(",up,", -1)).hasSize(4));
     }
   }
@@ -63,7 +65,7 @@ class DiscoveryTest {
   @AfterEach
   void advertisedAddressesLeadToTheirNodes() throws IOException {
     for (int node = 1; node <= 3; node++) {
-      nodes.advertised(node).leadTo(nodes.listening(node));
+      nodes.advertised(node).leadTo(nodes.sql(node));
     }
   }
 
@@ -208,9 +210,9 @@ class DiscoveryTest {
 
   @Test
   void anotherClusterAtAnAdvertisedAddressGetsNoLogin(@TempDir Path other) throws Throwable {
-    try (Nodes strangers = new Nodes(other, 1)) {
+    try (TestNodes strangers = new TestNodes(other, 1).behindRelays().found()) {
       Relay taken = nodes.advertised(1);
-      taken.leadTo(strangers.listening(1));
+      taken.leadTo(strangers.sql(1));
       Relay second = nodes.relayTo(2);
       String url = url(second, SPREAD + "&user=ann&password=secret");
       try (HikariDataSource pool = pool(url, 4)) {
@@ -263,7 +265,7 @@ class DiscoveryTest {
   /// At every node, or the others would learn of it only seconds later.
   private static void setStanding(int node, NodeStanding standing) {
     for (int each = 1; each <= 3; each++) {
-      var _ = nodes.process(each).node().setStanding(new NodeId(node), standing);
+      var _ = nodes.node(each).setStanding(new NodeId(node), standing);
     }
   }
 

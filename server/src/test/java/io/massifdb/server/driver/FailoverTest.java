@@ -1,7 +1,7 @@
 package io.massifdb.server.driver;
 
-import static io.massifdb.server.driver.Nodes.ask;
-import static io.massifdb.server.driver.Nodes.nodeOf;
+import static io.massifdb.server.Sql.ask;
+import static io.massifdb.server.Sql.nodeOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +9,9 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.massifdb.jdbc.MassifDataSource;
 import io.massifdb.jdbc.TransactionRunner;
+import io.massifdb.server.Relay;
+import io.massifdb.server.Sql;
+import io.massifdb.server.TestNodes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -30,12 +33,12 @@ import org.junit.jupiter.api.io.TempDir;
 /// A URL of two hosts, without discovery; sessions break and one host dies under the driver.
 @Tag("slow")
 class FailoverTest {
-  private static Nodes nodes;
+  private static TestNodes nodes;
   private List<Relay> hosts;
 
   @BeforeAll
   static void start(@TempDir Path directory) throws Exception {
-    nodes = new Nodes(directory, 2);
+    nodes = new TestNodes(directory, 2).behindRelays().found();
     try (Connection c = DriverManager.getConnection(nodes.pinned(1));
         Statement s = c.createStatement()) {
       s.execute("create table t (a int primary key, b text)");
@@ -69,8 +72,8 @@ class FailoverTest {
   /// Ends every session without a word, as the death of its node would.
   private void terminate() {
     try {
-      hosts.get(0).leadTo(nodes.listening(1));
-      hosts.get(1).leadTo(nodes.listening(2));
+      hosts.get(0).leadTo(nodes.sql(1));
+      hosts.get(1).leadTo(nodes.sql(2));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -198,12 +201,12 @@ class FailoverTest {
     try (Connection c = connect("&massif.replay=true");
         Connection rival = DriverManager.getConnection(nodes.pinned(1))) {
       c.setAutoCommit(false);
-      Nodes.run(c, "update t set b = 'lost' where a = 1");
+      Sql.run(c, "update t set b = 'lost' where a = 1");
       terminate();
       assertThatThrownBy(c::commit).isInstanceOf(SQLException.class);
       ask(c, "select b is null from t where a = 2");
-      Nodes.run(rival, "update t set b = b || '*' where a = 2");
-      Nodes.run(c, "update t set b = b || '+' where a = 2");
+      Sql.run(rival, "update t set b = b || '*' where a = 2");
+      Sql.run(c, "update t set b = b || '+' where a = 2");
       c.commit();
       assertThat(ask(c, "select string_agg(b, ',' order by a) from t where a <= 2"))
           .isEqualTo("row 1,row 2*+");

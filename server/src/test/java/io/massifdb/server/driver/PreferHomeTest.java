@@ -1,11 +1,12 @@
 package io.massifdb.server.driver;
 
-import static io.massifdb.server.driver.Nodes.eventually;
-import static io.massifdb.server.driver.Nodes.nodeOf;
+import static io.massifdb.server.Sql.nodeOf;
+import static io.massifdb.testkit.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.server.TestNodes;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PreferHomeTest {
   @Test
   void connectionsAndHealthChecksFollowTheHome(@TempDir Path directory) throws Throwable {
-    try (Nodes nodes = new Nodes(directory, 3);
+    try (TestNodes nodes = new TestNodes(directory, 3).behindRelays().found();
         HttpClient http = HttpClient.newHttpClient()) {
       String url = "jdbc:massif://" + nodes.relayTo(1).address() + "/massif";
       try (Connection follower = DriverManager.getConnection(url + "?massif.preferHome=true")) {
@@ -44,7 +45,7 @@ class PreferHomeTest {
         }
         eventually(
             () -> assertThat(accepting(http, nodes, "?database=other")).containsExactly(1, 2, 3));
-        nodes.process(2).node().directory().drain(true);
+        nodes.node(2).directory().drain(true);
         eventually(() -> assertThat(accepting(http, nodes, "?database=massif")).contains(1, 3));
       }
       assertThatThrownBy(
@@ -53,7 +54,7 @@ class PreferHomeTest {
     }
   }
 
-  private static List<Integer> accepting(HttpClient http, Nodes nodes, String query)
+  private static List<Integer> accepting(HttpClient http, TestNodes nodes, String query)
       throws Exception {
     List<Integer> accepting = new ArrayList<>();
     for (int node = 1; node <= 3; node++) {

@@ -1,12 +1,14 @@
 package io.massifdb.server.driver;
 
-import static io.massifdb.server.driver.Nodes.ask;
-import static io.massifdb.server.driver.Nodes.eventually;
-import static io.massifdb.server.driver.Nodes.nodeOf;
-import static io.massifdb.server.driver.Nodes.run;
+import static io.massifdb.server.Sql.ask;
+import static io.massifdb.server.Sql.nodeOf;
+import static io.massifdb.server.Sql.run;
+import static io.massifdb.testkit.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.massifdb.server.Relay;
+import io.massifdb.server.TestNodes;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
@@ -26,11 +28,11 @@ import org.junit.jupiter.api.io.TempDir;
 /// socket timeout, a driver that does not notice waits for good.
 @Tag("slow")
 class SilentNodeTest {
-  private static Nodes nodes;
+  private static TestNodes nodes;
 
   @BeforeAll
   static void start(@TempDir Path directory) throws Throwable {
-    nodes = new Nodes(directory, 3);
+    nodes = new TestNodes(directory, 3).behindRelays().found();
     try (Connection c = DriverManager.getConnection(nodes.pinned(1))) {
       run(c, "CREATE TABLE t (a int PRIMARY KEY)");
     }

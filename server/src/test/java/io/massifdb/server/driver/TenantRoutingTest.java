@@ -1,15 +1,16 @@
 package io.massifdb.server.driver;
 
-import static io.massifdb.server.driver.Nodes.ask;
-import static io.massifdb.server.driver.Nodes.eventually;
-import static io.massifdb.server.driver.Nodes.nodeOf;
-import static io.massifdb.server.driver.Nodes.run;
+import static io.massifdb.server.Sql.ask;
+import static io.massifdb.server.Sql.nodeOf;
+import static io.massifdb.server.Sql.run;
+import static io.massifdb.testkit.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.server.TestNodes;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Path;
@@ -40,12 +41,12 @@ import org.junit.jupiter.api.io.TempDir;
 class TenantRoutingTest {
   private static final String TENANT = "massif.tenant";
   private static final String GROUPS = " FROM massif_internal.massif_tenant_groups";
-  private static Nodes nodes;
+  private static TestNodes nodes;
   private static Connection admin;
 
   @BeforeAll
   static void start(@TempDir Path directory) throws Throwable {
-    nodes = new Nodes(directory, 3);
+    nodes = new TestNodes(directory, 3).behindRelays().found();
     admin = DriverManager.getConnection(nodes.pinned(1));
     run(
         admin,
@@ -69,7 +70,7 @@ class TenantRoutingTest {
     String violations = "SELECT count(*) FROM massif_internal.massif_placement_violations";
     eventually(() -> assertThat(ask(admin, violations)).isEqualTo("0"));
     for (int node = 1; node <= 3; node++) {
-      var members = nodes.process(node).node().directory();
+      var members = nodes.node(node).directory();
       eventually(() -> assertThat(members.text().split(",up,", -1)).hasSize(4));
     }
   }
@@ -86,7 +87,7 @@ class TenantRoutingTest {
     String own = GROUPS + " WHERE tables = '{public.t" + tenant + "}'";
     eventually(() -> {
       long range = Long.parseLong(ask(admin, "SELECT ranges[1]" + own));
-      var _ = nodes.process(1).node().moveLease(range, new NodeId(node));
+      var _ = nodes.node(1).moveLease(range, new NodeId(node));
       assertThat(ask(admin, "SELECT leaseholder" + own)).isEqualTo(Integer.toString(node));
     });
   }
@@ -160,7 +161,7 @@ class TenantRoutingTest {
       c.setClientInfo(TENANT, "2");
       assertThat(ask(c, both)).isEqualTo("2 2");
       assertThat(ask(c, "SELECT host(inet_server_addr()) || ':' || inet_server_port()"))
-          .isEqualTo(nodes.listening(2));
+          .isEqualTo(nodes.sql(2));
     }
   }
 

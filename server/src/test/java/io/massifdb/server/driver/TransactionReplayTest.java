@@ -1,7 +1,7 @@
 package io.massifdb.server.driver;
 
-import static io.massifdb.server.driver.Nodes.ask;
-import static io.massifdb.server.driver.Nodes.run;
+import static io.massifdb.server.Sql.ask;
+import static io.massifdb.server.Sql.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;

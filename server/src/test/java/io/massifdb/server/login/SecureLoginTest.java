@@ -1,10 +1,15 @@
 package io.massifdb.server.login;
 
+import static io.massifdb.server.Sql.ask;
+import static io.massifdb.server.Sql.run;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.massifdb.cluster.rpc.HostAndPort;
 import io.massifdb.pgwire.auth.Passwords;
+import io.massifdb.server.TestNodes;
+import io.massifdb.server.security.Certificates;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
@@ -14,13 +19,14 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.sql.Connection;
-import java.sql.ResultSet;
+import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Properties;
 import javax.crypto.Mac;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
@@ -39,18 +45,27 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SecureLoginTest {
   private static final byte[] SSL_REQUEST =
       ByteBuffer.allocate(8).putInt(8).putInt(80877103).array();
+  private static final String PASSWORD = "root-secret";
+  private static final int MAX_CONNECTIONS = 10;
   private static final String CLIENT_FIRST = "n=,r=abc";
 
   @TempDir static Path directory;
-  private static SecureNodes nodes;
+  private static SelfSignedCertificate certificate;
+  private static TestNodes nodes;
   private static Connection admin;
   private static Socket silent;
 
   @BeforeAll
   static void start() throws Exception {
-    nodes = new SecureNodes(directory);
-    silent = nodes.socket(1);
-    admin = nodes.connect("massif", SecureNodes.PASSWORD, "massif");
+    certificate = new SelfSignedCertificate(directory);
+    nodes = new TestNodes(directory, 2);
+    nodes.options(1).certificates = new Certificates(directory);
+    nodes.options(2).certificates = new Certificates(directory);
+    nodes.options(1).logins = new LoginSettings(MAX_CONNECTIONS, Duration.ofSeconds(60));
+    nodes.options(2).logins = new LoginSettings(MAX_CONNECTIONS, Duration.ofSeconds(4));
+    nodes.found(PASSWORD);
+    silent = socket(2);
+    admin = connect("massif", PASSWORD, "massif");
   }
 
   @AfterAll
@@ -63,7 +78,7 @@ class SecureLoginTest {
   @Test
   void aQuickClientCompletesEveryHandshake() throws IOException {
     for (int i = 0; i < 60; i++) {
-      try (Socket socket = encrypted(0)) {
+      try (Socket socket = encrypted(1)) {
         socket.getOutputStream().write(startup(0, "massif"));
         assertThat(new String(read(socket, 'R'), UTF_8)).contains("SCRAM-SHA-256-PLUS");
       }
@@ -73,7 +88,7 @@ class SecureLoginTest {
   @Test
   void plainTextBehindTheSslRequestIsRefused() throws IOException {
     byte[] startup = startup(0, "massif");
-    try (Socket socket = nodes.socket(0)) {
+    try (Socket socket = socket(1)) {
       socket
           .getOutputStream()
           .write(ByteBuffer.allocate(8 + startup.length).put(SSL_REQUEST).put(startup).array());
@@ -83,18 +98,17 @@ class SecureLoginTest {
 
   @Test
   void aNewerProtocolIsNegotiatedDown() throws Exception {
-    try (Socket socket = encrypted(0)) {
+    try (Socket socket = encrypted(1)) {
       socket.getOutputStream().write(startup(2, "massif"));
       assertThat(ByteBuffer.wrap(read(socket, 'v')).getInt()).isEqualTo(0x00030000);
     }
-    nodes.connect("massif", SecureNodes.PASSWORD, "massif?protocolVersion=3.2").close();
+    connect("massif", PASSWORD, "massif?protocolVersion=3.2").close();
   }
 
   @Test
   void channelBindingCanBeRequired() throws SQLException {
-    try (Connection bound =
-        nodes.connect("massif", SecureNodes.PASSWORD, "massif?channelBinding=require")) {
-      assertThat(value(bound, "SHOW ssl")).isEqualTo("on");
+    try (Connection bound = connect("massif", PASSWORD, "massif?channelBinding=require")) {
+      assertThat(ask(bound, "SHOW ssl")).isEqualTo("on");
     }
   }
 
@@ -105,11 +119,11 @@ class SecureLoginTest {
 
   @Test
   void anUnknownUserHasOneSaltOnAllNodes() throws IOException {
-    assertThat(salt(0, "nobody"))
-        .isEqualTo(salt(0, "nobody"))
+    assertThat(salt(1, "nobody"))
         .isEqualTo(salt(1, "nobody"))
-        .isNotEqualTo(salt(0, "nobody2"))
-        .hasSameSizeAs(salt(0, "massif"));
+        .isEqualTo(salt(2, "nobody"))
+        .isNotEqualTo(salt(1, "nobody2"))
+        .hasSameSizeAs(salt(1, "massif"));
   }
 
   @ParameterizedTest
@@ -121,7 +135,7 @@ class SecureLoginTest {
   void aRoleDroppedBetweenTheScramMessagesIsNotLetIn(String between, String outcome)
       throws Exception {
     run(admin, "DROP ROLE IF EXISTS racer; CREATE USER racer PASSWORD 'p'");
-    try (Socket socket = encrypted(0)) {
+    try (Socket socket = encrypted(1)) {
       byte[] answer = clientFinal(serverFirst(socket, "racer"), "p").getBytes(UTF_8);
       run(admin, between);
       ByteBuffer message = ByteBuffer.allocate(5 + answer.length).put((byte) 'p');
@@ -136,7 +150,7 @@ class SecureLoginTest {
     run(admin, "CREATE USER brief PASSWORD 'p' VALID UNTIL '2020-01-01 09:00'");
     run(admin, "ALTER ROLE brief SET work_mem = '8MB'; ALTER ROLE brief RESET ALL");
     assertThat(
-            value(
+            ask(
                 admin,
                 "SELECT rolvaliduntil = '2020-01-01 00:00+00' FROM pg_roles WHERE rolname ="
                     + " 'brief'"))
@@ -144,7 +158,7 @@ class SecureLoginTest {
     assertThat(refusal("brief", "p", "massif")).isEqualTo("28P01");
     assertThat(state(() -> run(admin, "ALTER ROLE brief VALID UNTIL 'soon'"))).isEqualTo("22007");
     run(admin, "ALTER ROLE brief VALID UNTIL 'infinity'");
-    try (Connection own = nodes.connect("brief", "p", "massif")) {
+    try (Connection own = connect("brief", "p", "massif")) {
       assertThat(state(() -> run(own, "ALTER ROLE brief PASSWORD 'q' VALID UNTIL '2999-01-01'")))
           .isEqualTo("42501");
     }
@@ -156,24 +170,24 @@ class SecureLoginTest {
   void rolesAndDatabasesHaveLimitsThatSuperusersPass() throws SQLException {
     run(admin, "CREATE USER single PASSWORD 'p' CONNECTION LIMIT 1");
     for (int i = 0; i < 2; i++) {
-      try (var _ = nodes.connect("single", "p", "massif")) {
+      try (var _ = connect("single", "p", "massif")) {
         assertThat(refusal("single", "p", "massif")).isEqualTo("53300");
       }
     }
     assertThat(state(() -> run(admin, "ALTER ROLE single CONNECTION LIMIT -2"))).isEqualTo("22023");
     run(admin, "CREATE DATABASE small CONNECTION LIMIT 0");
     assertThat(refusal("single", "p", "small")).isEqualTo("53300");
-    nodes.connect("massif", SecureNodes.PASSWORD, "small").close();
+    connect("massif", PASSWORD, "small").close();
     run(admin, "ALTER DATABASE small WITH ALLOW_CONNECTIONS false CONNECTION LIMIT = 5");
-    assertThat(refusal("massif", SecureNodes.PASSWORD, "small")).isEqualTo("55000");
+    assertThat(refusal("massif", PASSWORD, "small")).isEqualTo("55000");
     assertThat(
-            value(
+            ask(
                 admin,
                 "SELECT datconnlimit FROM pg_database WHERE datname = 'small' AND NOT"
                     + " datallowconn"))
         .isEqualTo("5");
     run(admin, "ALTER DATABASE small ALLOW_CONNECTIONS true");
-    try (Connection stranger = nodes.connect("single", "p", "small")) {
+    try (Connection stranger = connect("single", "p", "small")) {
       assertThat(state(() -> run(stranger, "ALTER DATABASE small CONNECTION LIMIT -1")))
           .isEqualTo("42501");
     }
@@ -183,18 +197,18 @@ class SecureLoginTest {
 
   @Test
   void theLastConnectionsOfANodeAreForSuperusers() throws SQLException {
-    assertThat(value(admin, "SHOW max_connections")).isEqualTo("10");
+    assertThat(ask(admin, "SHOW max_connections")).isEqualTo("10");
     run(admin, "CREATE USER many PASSWORD 'p'");
     List<Connection> open = new ArrayList<>();
     try {
-      for (int i = 1; i < SecureNodes.MAX_CONNECTIONS - LoginSettings.RESERVED_CONNECTIONS; i++) {
-        open.add(nodes.connect("many", "p", "massif"));
+      for (int i = 1; i < MAX_CONNECTIONS - LoginSettings.RESERVED_CONNECTIONS; i++) {
+        open.add(connect("many", "p", "massif"));
       }
       assertThat(refusal("many", "p", "massif")).isEqualTo("53300");
       for (int i = 0; i < LoginSettings.RESERVED_CONNECTIONS; i++) {
-        open.add(nodes.connect("massif", SecureNodes.PASSWORD, "massif"));
+        open.add(connect("massif", PASSWORD, "massif"));
       }
-      assertThat(refusal("massif", SecureNodes.PASSWORD, "massif")).isEqualTo("53300");
+      assertThat(refusal("massif", PASSWORD, "massif")).isEqualTo("53300");
     } finally {
       for (Connection connection : open) {
         connection.close();
@@ -209,10 +223,10 @@ class SecureLoginTest {
     for (String hash : List.of(Passwords.verifier("p", new byte[16]), md5)) {
       run(admin, "DROP ROLE IF EXISTS old; CREATE USER old PASSWORD '" + hash + "'");
       assertThat(refusal("old", hash, "massif")).isEqualTo("28P01");
-      nodes.connect("old", "p", "massif").close();
+      connect("old", "p", "massif").close();
     }
     run(admin, "ALTER ROLE old RENAME TO older");
-    assertThat(value(admin, "SELECT rolpassword FROM pg_authid WHERE rolname = 'older'")).isNull();
+    assertThat(ask(admin, "SELECT rolpassword FROM pg_authid WHERE rolname = 'older'")).isNull();
   }
 
   @Test
@@ -220,13 +234,13 @@ class SecureLoginTest {
     run(admin, "CREATE USER wide");
     for (String password : List.of("½😀", "½", "a\u00adb")) {
       run(admin, "ALTER ROLE wide PASSWORD '" + password + "'");
-      nodes.connect("wide", password, "massif").close();
+      connect("wide", password, "massif").close();
     }
   }
 
   @Test
   void theAuditLogTellsWhatHappenedWithoutSecrets() throws Exception {
-    int before = Files.readAllLines(nodes.auditLog()).size();
+    int before = Files.readAllLines(auditLog()).size();
     run(admin, "CREATE USER spy /* hush */ PASSWORD $x$hush$x$");
     assertThat(state(() -> run(admin, "CREATE USER spy PASSWORD E'hush'"))).isEqualTo("42710");
     run(admin, "BEGIN; CREATE TABLE kept (a int); SAVEPOINT s; GRANT SELECT ON kept TO spy");
@@ -237,11 +251,11 @@ class SecureLoginTest {
     }
     run(admin, "PREPARE hidden AS SET CLUSTER SETTING changes.lag = '300ms'; EXECUTE hidden");
     assertThat(refusal("line\n\"break", "hush", "massif")).isEqualTo("28P01");
-    try (Connection spy = nodes.connect("spy", "hush", "massif")) {
+    try (Connection spy = connect("spy", "hush", "massif")) {
       assertThat(state(() -> run(spy, "SELECT 'hush' FROM kept"))).isEqualTo("42501");
       assertThat(state(() -> run(spy, "ALTER ROLE massif PASSWORD 'hush'"))).isEqualTo("42501");
     }
-    List<String> lines = Files.readAllLines(nodes.auditLog());
+    List<String> lines = Files.readAllLines(auditLog());
     assertThat(lines).noneMatch(line -> line.contains("hush"));
     assertThat(lines.subList(before, lines.size()))
         .satisfiesExactly(
@@ -266,7 +280,7 @@ class SecureLoginTest {
   }
 
   private static String refusal(String user, String password, String database) {
-    return state(() -> nodes.connect(user, password, database).close());
+    return state(() -> connect(user, password, database).close());
   }
 
   private static String state(ThrowingCallable call) {
@@ -274,25 +288,33 @@ class SecureLoginTest {
     return error == null ? "no error" : error.getSQLState();
   }
 
-  private static void run(Connection connection, String sql) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute(sql);
-    }
+  /// @param path the database, and parameters of the URL
+  private static Connection connect(String user, String password, String path) throws SQLException {
+    Properties properties = new Properties();
+    properties.setProperty("user", user);
+    properties.setProperty("password", password);
+    properties.setProperty("sslmode", "require");
+    return DriverManager.getConnection(
+        "jdbc:postgresql://" + nodes.sql(1) + "/" + path, properties);
   }
 
-  private static String value(Connection connection, String sql) throws SQLException {
-    try (Statement statement = connection.createStatement();
-        ResultSet rows = statement.executeQuery(sql)) {
-      assertThat(rows.next()).isTrue();
-      return rows.getString(1);
-    }
+  private static Path auditLog() {
+    return nodes.options(1).data.resolve("audit/audit.log");
+  }
+
+  private static Socket socket(int node) throws IOException {
+    HostAndPort address = HostAndPort.parse(nodes.sql(node));
+    Socket socket = new Socket(address.host(), address.port());
+    socket.setSoTimeout(30_000);
+    socket.setTcpNoDelay(true);
+    return socket;
   }
 
   private static Socket encrypted(int node) throws IOException {
-    Socket plain = nodes.socket(node);
+    Socket plain = socket(node);
     plain.getOutputStream().write(SSL_REQUEST);
     assertThat(plain.getInputStream().read()).isEqualTo('S');
-    return nodes.encrypt(plain);
+    return certificate.encrypt(plain);
   }
 
   private static byte[] startup(int minor, String user) {

@@ -3,8 +3,10 @@ package io.massifdb.server.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.massifdb.server.TestNodes;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -26,23 +28,28 @@ import org.postgresql.jdbc.PgConnection;
 @Timeout(120)
 @Tag("slow")
 class ReconnectTest {
+  private static final String PASSWORD = "se:cret";
   private static final String STATE =
       "SELECT session_user || ' ' || current_user || ' ' || coalesce(nullif(current_setting('my.x',"
           + " true), ''), '-')";
 
   @TempDir static Path directory;
-  private static SecureNodes nodes;
+  private static TestNodes nodes;
 
   @BeforeAll
   static void start() throws Exception {
-    nodes = new SecureNodes(directory, TestAuthority.NODE);
-    try (Connection connection = nodes.connect()) {
+    nodes = new TestAuthority(directory).certifyNodes(TestAuthority.NODE).found(PASSWORD);
+    try (Connection connection = connect()) {
       execute(connection, "CREATE ROLE a; CREATE ROLE b; GRANT b TO a; CREATE ROLE gone");
     }
   }
 
+  private static Connection connect() throws SQLException {
+    return DriverManager.getConnection(nodes.pinned(1), "massif", PASSWORD);
+  }
+
   @AfterAll
-  static void stop() {
+  static void stop() throws Exception {
     if (nodes != null) {
       nodes.close();
     }
@@ -71,7 +78,7 @@ class ReconnectTest {
           BEGIN; SET ROLE a; COMMIT; SET my.x = 1; SELECT 1/0                    | massif a -
           """)
   void theSessionIsTheSame(String calls, String expected) throws SQLException {
-    try (Connection connection = nodes.connect()) {
+    try (Connection connection = connect()) {
       for (String sql : calls.split(" / ", -1)) {
         if (sql.contains("1/0")) {
           assertThatThrownBy(() -> execute(connection, sql)).hasMessageContaining("by zero");
@@ -85,7 +92,7 @@ class ReconnectTest {
 
   @Test
   void batchesAndJdbcTransactionsCount() throws SQLException {
-    try (Connection connection = nodes.connect();
+    try (Connection connection = connect();
         Statement batch = connection.createStatement();
         PreparedStatement prepared = connection.prepareStatement("SET my.x = 3")) {
       connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
@@ -113,8 +120,8 @@ class ReconnectTest {
 
   @Test
   void aRoleThatCannotBeRestoredEndsTheConnection() throws SQLException {
-    try (Connection connection = nodes.connect();
-        Connection other = nodes.connect()) {
+    try (Connection connection = connect();
+        Connection other = connect()) {
       execute(connection, "SET ROLE gone");
       lose(connection);
       execute(other, "DROP ROLE gone");
@@ -129,7 +136,7 @@ class ReconnectTest {
         "SELECT set_config('ro' || 'le', 'a', false)"
       })
   void aRoleThatIsNotKnownEndsTheConnection(String sql) throws SQLException {
-    try (Connection connection = nodes.connect()) {
+    try (Connection connection = connect()) {
       execute(connection, sql);
       lose(connection);
       assertStaysDead(connection);

@@ -1,8 +1,10 @@
 package io.massifdb.server.security;
 
+import static io.massifdb.testkit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.cluster.rpc.HostAndPort;
+import io.massifdb.server.TestNodes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 @Tag("slow")
 public class SecureDiscoveryTest {
+  private static final String PASSWORD = "se:cret";
   private static final AtomicInteger REFUSED = new AtomicInteger();
 
   /// As if the certificates named the URL's host, and not the advertised one.
@@ -38,29 +41,29 @@ public class SecureDiscoveryTest {
 
   @Test
   void theUrlsChecksApplyToEveryNode(@TempDir Path directory) throws Exception {
-    try (SecureNodes nodes = new SecureNodes(directory, TestAuthority.NODE, TestAuthority.NODE)) {
+    try (TestNodes nodes =
+        new TestAuthority(directory)
+            .certifyNodes(TestAuthority.NODE, TestAuthority.NODE)
+            .found(PASSWORD)) {
       String rest =
           ":%d/massif?massif.connectionsTogether=1&sslmode=verify-full&sslrootcert=%s"
               .formatted(
-                  HostAndPort.parse(nodes.first().sqlAddress()).port(),
+                  HostAndPort.parse(nodes.process(1).sqlAddress()).port(),
                   directory.resolve("ca.crt"));
       try (Connection a = connect("127.0.0.1" + rest);
           Connection b = connect("127.0.0.1" + rest)) {
-        while (nodeOf(a) == nodeOf(b)) {
-          Thread.sleep(20);
-        }
+        await("the connections have spread").until(() -> nodeOf(a) != nodeOf(b));
         meetAtTheNodeOfTheirTenant(a, b);
       }
       String strict = "localhost" + rest + "&sslhostnameverifier=" + OnlyLocalhost.class.getName();
       try (Connection a = connect(strict);
           Connection b = connect(strict)) {
-        while (nodeOf(a) == 1 && REFUSED.get() < 2) {
-          Thread.sleep(20);
-        }
+        await("the driver has tried the other node")
+            .until(() -> nodeOf(a) != 1 || REFUSED.get() >= 2);
         assertThat(nodeOf(a)).isEqualTo(nodeOf(b)).isEqualTo(1);
       }
     }
-    try (Stream<Path> files = Files.list(directory.resolve("node1/audit"))) {
+    try (Stream<Path> files = Files.list(directory.resolve("node2/audit"))) {
       StringBuilder audit = new StringBuilder();
       for (Path file : files.toList()) {
         audit.append(Files.readString(file));
@@ -77,13 +80,11 @@ public class SecureDiscoveryTest {
     }
     a.setClientInfo("massif.tenant", "1");
     b.setClientInfo("massif.tenant", "1");
-    while (nodeOf(a) != nodeOf(b)) {
-      Thread.sleep(20);
-    }
+    await("the connections have met").until(() -> nodeOf(a) == nodeOf(b));
   }
 
   private static Connection connect(String address) throws SQLException {
-    return DriverManager.getConnection("jdbc:massif://" + address, "massif", SecureNodes.PASSWORD);
+    return DriverManager.getConnection("jdbc:massif://" + address, "massif", PASSWORD);
   }
 
   /// After the check with which a pool lets a connection move.

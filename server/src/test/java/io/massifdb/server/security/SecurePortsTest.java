@@ -1,26 +1,36 @@
 package io.massifdb.server.security;
 
+import static io.massifdb.testkit.Await.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.cluster.membership.AddressList;
+import io.massifdb.cluster.membership.ClusterMessageCodec;
 import io.massifdb.cluster.membership.ClusterReply;
 import io.massifdb.cluster.membership.ClusterRequest;
 import io.massifdb.cluster.rpc.HostAndPort;
+import io.massifdb.cluster.rpc.NettyTransport;
+import io.massifdb.cluster.rpc.TransportConfiguration;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Transport.Channel;
+import io.massifdb.server.TestNodes;
+import io.massifdb.server.seam.SystemClock;
 import io.massifdb.sqlengine.state.audit.AuditSettings;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
@@ -35,27 +45,56 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 @Tag("slow")
 class SecurePortsTest {
+  private static final String PASSWORD = "se:cret";
   private static final SocketFactory PLAIN = SocketFactory.getDefault();
 
   @TempDir static Path directory;
-  private static SecureNodes nodes;
+  private static TestNodes nodes;
+  private static TestAuthority authority;
+  private static Path adminCerts;
   private static SocketFactory tls;
 
   @BeforeAll
   static void start() throws Exception {
-    nodes = new SecureNodes(directory, TestAuthority.NODE, "subjectAltName=IP:127.0.0.1");
-    try (Connection connection = nodes.connect();
+    authority = new TestAuthority(directory);
+    adminCerts = authority.issue("client.massif", "massif", TestAuthority.CLIENT);
+    nodes = authority.certifyNodes(TestAuthority.NODE, "subjectAltName=IP:127.0.0.1");
+    nodes.launchFounders();
+    assertThat(request(adminCerts, new ClusterRequest.Initialise(PASSWORD, "")))
+        .isInstanceOf(ClusterReply.Initialised.class);
+    nodes.awaitReady();
+    try (Connection connection = connect();
         Statement statement = connection.createStatement()) {
       statement.execute("CREATE ROLE alice LOGIN PASSWORD 'a'");
       statement.execute("CREATE ROLE locked SUPERUSER NOLOGIN PASSWORD 'l'");
     }
     SSLContext context = SSLContext.getInstance("TLS");
-    context.init(null, new TrustManager[] {nodes.authority.trust()}, null);
+    context.init(null, new TrustManager[] {authority.trust()}, null);
     tls = context.getSocketFactory();
   }
 
+  private static Connection connect() throws SQLException {
+    return DriverManager.getConnection(nodes.pinned(1), "massif", PASSWORD);
+  }
+
+  private static ClusterReply request(Path certs, ClusterRequest request) throws Exception {
+    return ClusterMessageCodec.decodeReply(
+        call(certs, Channel.CLUSTER, ClusterMessageCodec.encode(request)));
+  }
+
+  private static byte[] call(Path certs, Channel channel, byte[] payload) throws Exception {
+    Duration patience = Duration.ofSeconds(90);
+    var configuration =
+        new TransportConfiguration("", patience, null, Certificates.administrator(certs));
+    try (SystemClock clock = new SystemClock();
+        NettyTransport transport =
+            new NettyTransport(configuration, clock, _ -> Optional.empty())) {
+      return transport.call(nodes.rpc(1), channel, payload, patience).get();
+    }
+  }
+
   @AfterAll
-  static void stop() {
+  static void stop() throws Exception {
     if (nodes != null) {
       nodes.close();
     }
@@ -63,19 +102,18 @@ class SecurePortsTest {
 
   @Test
   void administratorsAndNodesRunAdminCommands() throws Exception {
-    for (Path certs :
-        List.of(nodes.adminCerts, nodes.authority.issue("node", "third", TestAuthority.NODE))) {
-      assertThat(nodes.ask(certs, new ClusterRequest.Status()))
+    for (Path certs : List.of(adminCerts, authority.issue("node", "third", TestAuthority.NODE))) {
+      assertThat(request(certs, new ClusterRequest.Status()))
           .isInstanceOf(ClusterReply.StatusReport.class);
     }
   }
 
   @Test
   void adminCommandsAreAuditedWithoutThePassword() throws IOException {
-    Path log = AuditSettings.DEFAULT.directoryFor(directory.resolve("node0")).resolve("audit.log");
+    Path log = AuditSettings.DEFAULT.directoryFor(nodes.options(1).data).resolve("audit.log");
     assertThat(Files.readString(log))
         .contains("\"certificate\":\"CN=massif\",\"command\":\"init\",\"outcome\":\"ok\"")
-        .doesNotContain(SecureNodes.PASSWORD);
+        .doesNotContain(PASSWORD);
   }
 
   @Test
@@ -86,21 +124,21 @@ class SecurePortsTest {
             new ClusterRequest.Join(node),
             new ClusterRequest.Bootstrap("x", List.of(node)),
             new ClusterRequest.Exchange(new AddressList("x", node, List.of())))) {
-      assertThatThrownBy(() -> nodes.ask(nodes.adminCerts, request))
+      assertThatThrownBy(() -> request(adminCerts, request))
           .hasMessageContaining("is not a node's");
     }
     for (Channel channel : List.of(Channel.KV, Channel.RAFT, Channel.CLUSTER)) {
-      assertThatThrownBy(() -> nodes.call(nodes.adminCerts, channel, new byte[0]))
+      assertThatThrownBy(() -> call(adminCerts, channel, new byte[0]))
           .hasMessageContaining("is not a node's");
     }
   }
 
   @Test
   void anotherClientCertificateMayDoNothing() throws Exception {
-    Path certs = nodes.authority.issue("node", "alice", TestAuthority.CLIENT);
-    assertThatThrownBy(() -> nodes.ask(certs, new ClusterRequest.Status()))
+    Path certs = authority.issue("node", "alice", TestAuthority.CLIENT);
+    assertThatThrownBy(() -> request(certs, new ClusterRequest.Status()))
         .hasMessageContaining("CN=alice is neither a node's nor an administrator's");
-    assertThatThrownBy(() -> nodes.call(certs, Channel.KV, new byte[0]))
+    assertThatThrownBy(() -> call(certs, Channel.KV, new byte[0]))
         .hasMessageContaining("neither a node's");
   }
 
@@ -126,7 +164,7 @@ class SecurePortsTest {
     assertThat(get(tls, "/health/other", "")).startsWith("HTTP/1.1 401 ");
     assertThat(get(PLAIN, "/", "massif:se:cret"))
         .startsWith("HTTP/1.1 307 ")
-        .contains("Location: https://" + nodes.first().httpAddress() + "/\r\n")
+        .contains("Location: https://" + nodes.process(1).httpAddress() + "/\r\n")
         .doesNotContain("Basic realm", "<html");
     assertThat(get(PLAIN, "/%zz", "")).startsWith("HTTP/1.1 400 ");
   }
@@ -154,15 +192,14 @@ class SecurePortsTest {
   void theConsoleShowsAndDoesOnlyWhatSqlWould() throws Exception {
     String alice = logIn("user=alice&password=a");
     String admin = logIn("user=massif&password=se:cret");
-    try (Connection connection = nodes.connect();
+    try (Connection connection = connect();
         Statement statement = connection.createStatement()) {
       statement.execute("CREATE TABLE salaries (name text PRIMARY KEY)");
       statement.execute("ALTER TABLE salaries SPLIT AT VALUES ('classified')");
       ResultSet own = statement.executeQuery("SELECT pg_backend_pid() AS classified");
       own.next();
-      while (!ask(tls, "GET /api/ranges", admin, "").contains("('classified')")) {
-        Thread.sleep(50);
-      }
+      eventually(
+          () -> assertThat(ask(tls, "GET /api/ranges", admin, "")).contains("('classified')"));
       for (String route : List.of("ranges", "sessions", "statements")) {
         assertThat(ask(tls, "GET /api/" + route, admin, "")).contains("classified");
         assertThat(ask(tls, "GET /api/" + route, alice, ""))
@@ -176,7 +213,7 @@ class SecurePortsTest {
   }
 
   private static void run(String sql) throws Exception {
-    try (Connection connection = nodes.connect();
+    try (Connection connection = connect();
         Statement statement = connection.createStatement()) {
       statement.execute(sql);
     }
@@ -208,7 +245,7 @@ class SecurePortsTest {
 
   private static String ask(SocketFactory sockets, String line, String headers, String body)
       throws IOException {
-    HostAndPort address = HostAndPort.parse(nodes.first().httpAddress());
+    HostAndPort address = HostAndPort.parse(nodes.process(1).httpAddress());
     try (Socket socket = sockets.createSocket(address.host(), address.port())) {
       String request =
           "%s HTTP/1.0\r\nHost: %s\r\n%sContent-Length: %d\r\n\r\n%s"

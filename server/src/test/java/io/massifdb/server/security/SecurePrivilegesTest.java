@@ -3,6 +3,7 @@ package io.massifdb.server.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.massifdb.server.TestNodes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -22,18 +23,23 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 @Tag("slow")
 class SecurePrivilegesTest {
+  private static final String PASSWORD = "se:cret";
   @TempDir static Path directory;
-  private static SecureNodes nodes;
+  private static TestNodes nodes;
   private static Connection admin;
 
   @BeforeAll
   static void start() throws Exception {
-    nodes = new SecureNodes(directory, TestAuthority.NODE);
-    admin = nodes.connect();
+    nodes = new TestAuthority(directory).certifyNodes(TestAuthority.NODE).found(PASSWORD);
+    admin = connect();
+  }
+
+  private static Connection connect() throws SQLException {
+    return DriverManager.getConnection(nodes.pinned(1), "massif", PASSWORD);
   }
 
   @AfterAll
-  static void stop() throws SQLException {
+  static void stop() throws Exception {
     if (nodes != null) {
       try (var _ = nodes) {
         admin.close();
@@ -128,14 +134,13 @@ class SecurePrivilegesTest {
 
   @Test
   void theDataDirectoryIsPrivate() throws Exception {
-    assertThat(Files.getPosixFilePermissions(directory.resolve("node0")))
+    assertThat(Files.getPosixFilePermissions(nodes.options(1).data))
         .isEqualTo(PosixFilePermissions.fromString("rwx------"));
   }
 
   private static Connection newUser(String name) throws SQLException {
     run(admin, "CREATE USER " + name + " PASSWORD 'p'");
-    return DriverManager.getConnection(
-        "jdbc:massif://" + nodes.first().sqlAddress() + "/massif?massif.discover=false", name, "p");
+    return DriverManager.getConnection(nodes.pinned(1), name, "p");
   }
 
   private static void denied(Connection connection, String sql) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.massifdb.server.TestNodes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import javax.net.ssl.X509TrustManager;
 /// A certificate authority made with openssl; a test that uses it is skipped without that tool.
 final class TestAuthority {
   static final String NODE = "subjectAltName=IP:127.0.0.1\nextendedKeyUsage=serverAuth,clientAuth";
+
   static final String CLIENT = "extendedKeyUsage=clientAuth";
 
   private static final String NEW_KEY = "-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes";
@@ -50,6 +52,15 @@ final class TestAuthority {
             + " -out",
         file + ".crt");
     return folder;
+  }
+
+  /// Returns nodes that have not started, one for each text of certificate extensions.
+  TestNodes certifyNodes(String... extensions) throws Exception {
+    TestNodes nodes = new TestNodes(root, extensions.length);
+    for (int i = 0; i < extensions.length; i++) {
+      nodes.options(i + 1).certificates = new Certificates(issue("node", "node", extensions[i]));
+    }
+    return nodes;
   }
 
   X509TrustManager trust() throws IOException, GeneralSecurityException {

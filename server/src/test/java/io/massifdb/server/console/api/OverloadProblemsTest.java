@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.server.console.api.Overview.Problem;
-import io.massifdb.server.console.history.SampledNodes;
+import io.massifdb.server.console.history.SampledMetrics;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,7 @@ class OverloadProblemsTest {
   private static final Map<String, Double> CALM = Map.of(OWN, 0.2, IDLE, 3.7);
   private static final Map<String, Double> FULL = Map.of(OWN, 3.8, IDLE, 0.0);
 
-  private final SampledNodes nodes = new SampledNodes();
+  private final SampledMetrics nodes = new SampledMetrics();
 
   @BeforeEach
   void fourProcessors() {

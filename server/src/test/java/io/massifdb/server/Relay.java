@@ -1,4 +1,4 @@
-package io.massifdb.server.driver;
+package io.massifdb.server;
 
 import io.massifdb.cluster.rpc.HostAndPort;
 import java.io.ByteArrayOutputStream;
@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// A port of the loopback address that forwards to another, as a tunnel or load balancer does.
-final class Relay implements AutoCloseable {
+public final class Relay implements AutoCloseable {
   /// Connections are accepted and never answered.
-  static final String SILENCE = "silence";
+  public static final String SILENCE = "silence";
 
   /// Connections are closed at once.
-  static final String NOWHERE = "nowhere";
+  public static final String NOWHERE = "nowhere";
 
   private final ServerSocket listener;
   private final List<Socket> sockets = new CopyOnWriteArrayList<>();
@@ -31,12 +31,12 @@ final class Relay implements AutoCloseable {
     Thread.ofVirtual().start(this::accept);
   }
 
-  String address() {
+  public String address() {
     return "127.0.0.1:" + listener.getLocalPort();
   }
 
   /// Breaks the open connections without a word, and sends new ones elsewhere.
-  void leadTo(String next) throws IOException {
+  public void leadTo(String next) throws IOException {
     target = next;
     silent = false;
     for (Socket socket : sockets) {
@@ -46,13 +46,13 @@ final class Relay implements AutoCloseable {
   }
 
   /// Acts as a dead host until the next [#leadTo]: no connection gets an answer, nor is it closed.
-  void fallSilent() {
+  public void fallSilent() {
     target = SILENCE;
     silent = true;
   }
 
   /// What clients have sent since the last [#leadTo].
-  String received() {
+  public String received() {
     return received.toString(StandardCharsets.ISO_8859_1);
   }
 

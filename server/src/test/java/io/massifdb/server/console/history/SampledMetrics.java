@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// Feeds a history with the metrics of made-up nodes, which all report the same.
-public final class SampledNodes {
+public final class SampledMetrics {
   public final ChartHistory history = new ChartHistory();
 
   /// What the nodes report at the next sample, by the series' text.
