@@ -1,6 +1,7 @@
 package io.massifdb.shell;
 
 import static io.massifdb.shell.TestServer.sql;
+import static io.massifdb.testkit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -88,11 +89,9 @@ class TerminalTest {
   }
 
   /// Returns once [LoggingShell] has written the line.
-  private void log(String line) throws IOException, InterruptedException {
+  private void log(String line) throws IOException {
     Path file = Files.move(Files.writeString(home.resolve("draft"), line), home.resolve("line"));
-    while (Files.exists(file)) {
-      Thread.sleep(10);
-    }
+    await("the shell has taken the line").until(() -> !Files.exists(file));
   }
 
   @Test

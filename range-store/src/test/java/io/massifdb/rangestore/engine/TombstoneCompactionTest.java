@@ -1,5 +1,6 @@
 package io.massifdb.rangestore.engine;
 
+import static io.massifdb.testkit.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.seam.Family;
@@ -55,13 +56,16 @@ class TombstoneCompactionTest {
     engine.write(batch);
   }
 
-  private static void awaitNoData(RocksEngine engine, Runnable eachRound)
-      throws InterruptedException {
-    for (int tries = 0; tries < 1_000 && dataBytes(engine) > 0; tries++) {
-      eachRound.run();
-      Thread.sleep(Duration.ofMillis(20));
-    }
-    assertThat(dataBytes(engine)).isZero();
+  private static void awaitNoData(RocksEngine engine, Runnable eachRound) {
+    eventually(
+        Duration.ofSeconds(20),
+        () -> {
+          long bytes = dataBytes(engine);
+          if (bytes > 0) {
+            eachRound.run();
+          }
+          assertThat(bytes).isZero();
+        });
   }
 
   /// Other families keep files of their own, if only for the marker of flushes.

@@ -24,7 +24,7 @@ class WriteQueueTest {
     CompletableFuture<List<LogWrite>> taken = new CompletableFuture<>();
     Thread writer = Thread.ofPlatform().start(() -> taken.complete(queue.take()));
     queue.add(first);
-    Thread.sleep(20);
+    Thread.sleep(20); // The writer must not wake in this time.
     assertThat(taken).isNotDone();
     queue.add(List.of(second, third));
     writer.join();

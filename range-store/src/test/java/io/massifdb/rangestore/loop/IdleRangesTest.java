@@ -1,5 +1,6 @@
 package io.massifdb.rangestore.loop;
 
+import static io.massifdb.testkit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.NodeId;
@@ -113,10 +114,9 @@ class IdleRangesTest {
     try {
       long began = System.nanoTime();
       nodes.forEach(node -> node.loop.start());
-      while (!nodes.stream().allMatch(node -> node.loop.isAllAsleep())) {
-        Thread.sleep(50);
-        assertThat(System.nanoTime() - began).isLessThan(Duration.ofMinutes(2).toNanos());
-      }
+      await("all ranges are asleep", Duration.ofMinutes(2))
+          .pollInterval(Duration.ofMillis(50))
+          .until(() -> nodes.stream().allMatch(node -> node.loop.isAllAsleep()));
       double settled = (System.nanoTime() - began) / 1e9;
       measure(count, before, settled);
     } finally {

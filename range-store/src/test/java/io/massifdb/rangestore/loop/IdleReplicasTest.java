@@ -1,5 +1,6 @@
 package io.massifdb.rangestore.loop;
 
+import static io.massifdb.testkit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.OperatingSystemMXBean;
@@ -188,10 +189,9 @@ class IdleReplicasTest {
     try {
       stores.forEach(Store::start);
       long began = System.nanoTime();
-      while (leases() < count) {
-        Thread.sleep(500);
-        assertThat(System.nanoTime() - began).isLessThan(Duration.ofMinutes(2).toNanos());
-      }
+      await("all ranges have a lease", Duration.ofMinutes(2))
+          .pollInterval(Duration.ofMillis(500))
+          .until(() -> leases() >= count);
       double elected = (System.nanoTime() - began) / 1e9;
       Thread.sleep(SETTLING);
       measure(count, before, elected);

@@ -1,5 +1,6 @@
 package io.massifdb.rangestore.loop;
 
+import static io.massifdb.testkit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -65,10 +66,10 @@ class MailboxTest {
   void whatIsForLaterWaitsForTheNextPost() throws InterruptedException {
     List<String> done = new ArrayList<>();
     Thread reader = Thread.ofPlatform().start(() -> mailbox.take().forEach(Runnable::run));
-    Thread.sleep(20);
+    await("the reader is parked").until(() -> reader.getState() == Thread.State.WAITING);
     mailbox.postForLater(() -> done.add("a"));
     mailbox.postForLater(() -> done.add("b"));
-    Thread.sleep(20);
+    Thread.sleep(20); // The reader must not wake in this time.
     assertThat(reader.isAlive()).isTrue();
     mailbox.post(() -> done.add("c"));
     reader.join();
@@ -85,7 +86,7 @@ class MailboxTest {
               mailbox.take().forEach(Runnable::run);
               done.add(Thread.currentThread().isInterrupted() ? "interrupted" : "not");
             });
-    Thread.sleep(20);
+    Thread.sleep(20); // The reader must not return in this time.
     assertThat(reader.isAlive()).isTrue();
     mailbox.post(() -> done.add("a"));
     reader.join();

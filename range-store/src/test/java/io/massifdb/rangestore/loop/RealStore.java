@@ -1,5 +1,7 @@
 package io.massifdb.rangestore.loop;
 
+import static io.massifdb.testkit.Await.await;
+
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.seam.Family;
@@ -56,11 +58,9 @@ final class RealStore implements AutoCloseable, ReplicaFactory {
     loop.start();
   }
 
-  ReplicaGroup awaitLease() throws InterruptedException {
+  ReplicaGroup awaitLease() {
     ReplicaGroup group = loop.group(TestCluster.RANGE).orElseThrow();
-    while (group.leaseTerm().isEmpty()) {
-      Thread.sleep(5);
-    }
+    await("the replica has the lease").until(() -> group.leaseTerm().isPresent());
     return group;
   }
 

@@ -2,6 +2,7 @@ package io.massifdb.rangestore.replica;
 
 import static io.massifdb.rangestore.replica.ReplicaHarness.NEVER;
 import static io.massifdb.rangestore.replica.ReplicaHarness.key;
+import static io.massifdb.testkit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.Answer;
@@ -19,7 +20,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -92,13 +92,6 @@ class LargeTransactionTest {
 
   private int commands() {
     return harness.group("b").proposals.get();
-  }
-
-  private static void eventually(BooleanSupplier condition) throws InterruptedException {
-    for (int i = 0; i < 3_000 && !condition.getAsBoolean(); i++) {
-      Thread.sleep(10);
-    }
-    assertThat(condition.getAsBoolean()).isTrue();
   }
 
   @Test
@@ -185,7 +178,8 @@ class LargeTransactionTest {
     for (CompletableFuture<Integer> reader : readers) {
       assertThat(reader.get()).isEqualTo(committed ? ROWS : 0);
     }
-    eventually(() -> !replica.reader().hasIntentIn(SPAN));
+    await("the intents are gone", Duration.ofSeconds(30))
+        .until(() -> !replica.reader().hasIntentIn(SPAN));
     assertThat(commands() - before).isLessThanOrEqualTo(3 * ROWS / PAGE);
   }
 
@@ -217,7 +211,8 @@ class LargeTransactionTest {
     Client other = harness.begin();
     other.budget = Duration.ofSeconds(30);
     CompletableFuture<List<Answer>> waiting = ReplicaHarness.async(() -> other.send(lock(5)));
-    eventually(() -> replica.concurrency().waiters() == 1);
+    await("a request waits", Duration.ofSeconds(30))
+        .until(() -> replica.concurrency().waiters() == 1);
     assertThat(client.send(lock(5)).getFirst()).isInstanceOf(Answer.Value.class);
     assertThat(client.send(client.put(row(5), "again")).getFirst())
         .isInstanceOf(Answer.Placed.class);

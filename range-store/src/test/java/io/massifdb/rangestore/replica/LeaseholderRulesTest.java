@@ -3,6 +3,7 @@ package io.massifdb.rangestore.replica;
 import static io.massifdb.rangestore.replica.ReplicaHarness.NEVER;
 import static io.massifdb.rangestore.replica.ReplicaHarness.key;
 import static io.massifdb.rangestore.replica.ReplicaHarness.text;
+import static io.massifdb.testkit.Await.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -234,10 +235,9 @@ class LeaseholderRulesTest {
     Thread reader =
         Thread.ofVirtual()
             .start(() -> answer.set(h.execute(client.header(), read, Duration.ofMinutes(1))));
-    while (reader.getState() != Thread.State.WAITING
-        && reader.getState() != Thread.State.TIMED_WAITING) {
-      Thread.onSpinWait();
-    }
+    await("the reader waits")
+        .until(
+            reader::getState, it -> it == Thread.State.WAITING || it == Thread.State.TIMED_WAITING);
     h.group("a").loseLease();
     writing.release();
     reader.join();

@@ -2,6 +2,7 @@ package io.massifdb.rangestore.replica;
 
 import static io.massifdb.rangestore.replica.ReplicaHarness.async;
 import static io.massifdb.rangestore.replica.ReplicaHarness.key;
+import static io.massifdb.testkit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.Answer;
@@ -157,9 +158,7 @@ class LockHandOverTest {
                 h.begin().header(),
                 List.of(lock("aa20", LockStrength.EXCLUSIVE, WaitPolicy.WAIT)),
                 Duration.ofHours(1)));
-    while (h.at(key("a")).concurrency().waiters() == 0) {
-      Thread.onSpinWait();
-    }
+    await("a request waits").until(() -> h.at(key("a")).concurrency().waiters() > 0);
     assertThat(holder.send(lock("aa20", LockStrength.EXCLUSIVE, WaitPolicy.NO_WAIT)).getFirst())
         .isInstanceOf(Answer.Value.class);
     holder.send(new Request.ReleaseLocks(KeySpan.of(key("aa20"))));
@@ -194,9 +193,7 @@ class LockHandOverTest {
     List<LatchSpan> evaluation = List.of(LatchSpan.read(KeySpan.of(key("a"))));
     Guard evaluating = Objects.requireNonNull(concurrency.acquire(evaluation, Duration.ZERO));
     CompletableFuture<Boolean> moved = async(() -> transferred(replica));
-    while (concurrency.isIdle()) {
-      Thread.onSpinWait();
-    }
+    await("the transfer has begun").until(() -> !concurrency.isIdle());
     assertThat(h.group("a").isLeader()).isTrue();
     evaluating.release();
     assertThat(moved.join()).isTrue();
@@ -256,9 +253,7 @@ class LockHandOverTest {
                 h.begin().header(),
                 List.of(lock("a", LockStrength.EXCLUSIVE, WaitPolicy.WAIT)),
                 Duration.ofSeconds(20)));
-    while (h.at(key("a")).concurrency().waiters() == 0) {
-      Thread.onSpinWait();
-    }
+    await("a request waits").until(() -> h.at(key("a")).concurrency().waiters() > 0);
     assertThat(h.ask(new Request.TransferLease(key("a"), new NodeId(2))))
         .isEqualTo(new Answer.Done());
     h.group("a").tellLost();

@@ -3,6 +3,7 @@ package io.massifdb.rangestore.replica;
 import static io.massifdb.rangestore.replica.ReplicaHarness.NEVER;
 import static io.massifdb.rangestore.replica.ReplicaHarness.async;
 import static io.massifdb.rangestore.replica.ReplicaHarness.key;
+import static io.massifdb.testkit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.Answer;
@@ -94,9 +95,7 @@ class MergeTest {
     assertThat(h.begin().scan("a", "z")).isEqualTo("b=1 x=2");
     h.write("x", "3");
     assertThat(h.begin().read("x")).isEqualTo("3");
-    while (h.published.isEmpty()) {
-      Thread.onSpinWait();
-    }
+    await("the range is published").until(() -> !h.published.isEmpty());
     assertThat(h.published).containsExactly(whole);
   }
 
@@ -223,9 +222,7 @@ class MergeTest {
     group.holdBack(true);
     int before = group.proposals.get();
     CompletableFuture<Answer> commit = async(() -> writer.onePhase(writer.put("x", "3")));
-    while (group.proposals.get() == before) {
-      Thread.onSpinWait();
-    }
+    await("the commit is proposed").until(() -> group.proposals.get() != before);
     CompletableFuture<BatchResult> freeze = async(() -> step(MergeStep.FREEZE));
     assertThat(freeze.isDone()).isFalse();
     assertThat(group.proposals.get()).isEqualTo(before + 1);

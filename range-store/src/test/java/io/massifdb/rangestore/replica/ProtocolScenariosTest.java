@@ -3,6 +3,7 @@ package io.massifdb.rangestore.replica;
 import static io.massifdb.rangestore.replica.ReplicaHarness.NEVER;
 import static io.massifdb.rangestore.replica.ReplicaHarness.async;
 import static io.massifdb.rangestore.replica.ReplicaHarness.key;
+import static io.massifdb.testkit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.Answer;
@@ -240,6 +241,7 @@ class ProtocolScenariosTest {
     group.holdBack(true);
     writer.budget = Duration.ofMillis(50);
     CompletableFuture<Answer> commit = async(() -> writer.onePhase(writer.put("a", "1")));
+    // A poll could miss the writer's short budget.
     while (group.proposals.get() == 0) {
       Thread.onSpinWait();
     }
@@ -262,9 +264,7 @@ class ProtocolScenariosTest {
     Client writer = h.begin();
     group.holdBack(true);
     CompletableFuture<Answer> commit = async(() -> writer.onePhase(writer.put("d", "3")));
-    while (group.proposals.get() < 3) {
-      Thread.onSpinWait();
-    }
+    await("the commit is proposed").until(() -> group.proposals.get() >= 3);
     CompletableFuture<Answer> split = async(() -> h.ask(new Request.Split(key("c"))));
     assertThat(split.isDone()).isFalse();
     group.holdBack(false);
@@ -279,9 +279,8 @@ class ProtocolScenariosTest {
     assertThat(((Answer.Committed) early.onePhase(early.put("e", "x"))).at())
         .isGreaterThan(reader.s);
     // The new range first; its leaseholder may list it once more.
-    while (h.published.stream().noneMatch(each -> each.span().start().equals(Key.MIN))) {
-      Thread.onSpinWait();
-    }
+    await("the left range is published")
+        .until(() -> h.published.stream().anyMatch(each -> each.span().start().equals(Key.MIN)));
     assertThat(h.published)
         .extracting(d -> d.span().start())
         .containsSubsequence(key("c"), Key.MIN);

@@ -2,6 +2,7 @@ package io.massifdb.rangestore.replica;
 
 import static io.massifdb.rangestore.replica.ReplicaHarness.async;
 import static io.massifdb.rangestore.replica.ReplicaHarness.key;
+import static io.massifdb.testkit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.Answer;
@@ -65,9 +66,7 @@ class QuiescenceTest {
     holder.send(lock("a"));
     ReplicaHarness.Client waiter = harness.begin();
     CompletableFuture<List<Answer>> waiting = async(() -> waiter.send(lock("a")));
-    while (harness.at(key("a")).concurrency().waiters() == 0) {
-      Thread.onSpinWait();
-    }
+    await("a request waits").until(() -> harness.at(key("a")).concurrency().waiters() > 0);
     waiter.send(new Request.ReleaseLocks(new KeySpan(key("a"), key("m"))));
     holder.send(new Request.ReleaseLocks(new KeySpan(key("a"), key("m"))));
     waiting.join();

@@ -2,6 +2,7 @@ package io.massifdb.rangestore.replica;
 
 import static io.massifdb.rangestore.replica.ReplicaHarness.NEVER;
 import static io.massifdb.rangestore.replica.ReplicaHarness.key;
+import static io.massifdb.testkit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.Answer;
@@ -45,14 +46,12 @@ class ResolutionPageTest {
   }
 
   @Test
-  void rowsBehindThePageCanBeReadWhileItIsReplicated() throws InterruptedException {
+  void rowsBehindThePageCanBeReadWhileItIsReplicated() {
     SynchronousGroup group = h.group("b");
     int proposals = group.proposals.get();
     group.holdBack(true);
     CompletableFuture<List<Answer>> step = ReplicaHarness.async(() -> resolve(SPAN));
-    while (group.proposals.get() == proposals) {
-      Thread.sleep(1);
-    }
+    await("the page is proposed").until(() -> group.proposals.get() != proposals);
     assertThat(h.begin().read(row(ROWS - 1))).isEqualTo("new");
     assertThat(step).isNotDone();
     group.holdBack(false);

@@ -1,5 +1,6 @@
 package io.massifdb.server.command;
 
+import static io.massifdb.testkit.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -30,7 +31,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("repair")
 @Timeout(90)
 class RepairCommandsTest {
+  private static final Duration PATIENCE = Duration.ofSeconds(20);
   private static final String SUM = "SELECT count(*) || '/' || sum(hashtext(v)::int8) FROM t";
 
   @TempDir Path folder;
@@ -83,7 +84,7 @@ class RepairCommandsTest {
     assertThat(nodes.get(3).process().node().status().standings())
         .containsEntry(new NodeId(1), NodeStanding.RETIRED)
         .containsEntry(new NodeId(2), NodeStanding.RETIRED);
-    eventually(() -> assertThat(new EngineFolder(folder.resolve("3")).kept()).isEmpty());
+    eventually(PATIENCE, () -> assertThat(new EngineFolder(folder.resolve("3")).kept()).isEmpty());
     assertThat(before.resolve("engine.damaged.1/7.sst")).hasContent("last copy");
   }
 
@@ -100,17 +101,20 @@ class RepairCommandsTest {
     }
     start(3);
     NodeProcess damaged = nodes.get(3).process();
-    eventually(() -> massif("range transfer-lease 4 --to 3 --rpc " + rpc.getFirst()).succeeds());
+    eventually(
+        PATIENCE, () -> massif("range transfer-lease 4 --to 3 --rpc " + rpc.getFirst()).succeeds());
     assertThat(ask(1, SUM)).isEqualTo(total);
     assertThat(damaged.awaitFailure()).contains("corrupt");
     assertThat(damaged.wantsRestart()).isTrue();
 
     nodes.put(3, nodes.get(3).restarted());
     Node repaired = ready(3).node();
-    eventually(() -> {
-      assertThat(new EngineFolder(folder.resolve("3")).kept()).isEmpty();
-      assertThat(repaired.repairs().warnings()).isEmpty();
-    });
+    eventually(
+        PATIENCE,
+        () -> {
+          assertThat(new EngineFolder(folder.resolve("3")).kept()).isEmpty();
+          assertThat(repaired.repairs().warnings()).isEmpty();
+        });
     assertThat(((ClusterReply.RangeChecked) repaired.checkRange(4, null)).outcome())
         .isEqualTo("consistent");
   }
@@ -174,21 +178,6 @@ class RepairCommandsTest {
       return statement.execute(sql) && statement.getResultSet().next()
           ? statement.getResultSet().getString(1)
           : "";
-    }
-  }
-
-  private static void eventually(Executable assertions) throws Throwable {
-    long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-    while (true) {
-      try {
-        assertions.execute();
-        return;
-      } catch (AssertionError e) {
-        if (System.nanoTime() - deadline > 0) {
-          throw e;
-        }
-        Thread.sleep(50);
-      }
     }
   }
 }

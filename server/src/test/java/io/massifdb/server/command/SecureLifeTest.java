@@ -1,6 +1,8 @@
 package io.massifdb.server.command;
 
 import static io.massifdb.server.command.Massif.FREE_PORTS;
+import static io.massifdb.testkit.Await.await;
+import static io.massifdb.testkit.Await.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,9 +23,9 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import javax.net.SocketFactory;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -130,7 +132,11 @@ class SecureLifeTest {
 
     Files.delete(marker);
     Massif unaudited = restart(insecure + " --audit-dir @elsewhere");
-    await(() -> unaudited.err.toString().contains("holds passwords and may have run with --certs"));
+    eventually(
+        Duration.ofMinutes(2),
+        () ->
+            assertThat(unaudited.err.toString())
+                .contains("holds passwords and may have run with --certs"));
 
     Files.writeString(marker, "insecure\n");
     assertThat(restart(insecure).err.toString()).isEmpty();
@@ -158,17 +164,13 @@ class SecureLifeTest {
 
   private void awaitMetric(String name, long value) throws Exception {
     String start = "massif_certificate_" + name + " ";
-    await(() ->
-        http(SocketFactory.getDefault(), "GET /metrics", "", "")
-            .lines()
-            .filter(line -> line.startsWith(start))
-            .anyMatch(line -> Double.parseDouble(line.substring(start.length())) == value));
-  }
-
-  private static void await(Callable<Boolean> condition) throws Exception {
-    while (!condition.call()) {
-      Thread.sleep(100);
-    }
+    await(start + value, Duration.ofMinutes(2))
+        .pollInterval(Duration.ofMillis(100))
+        .until(() ->
+            http(SocketFactory.getDefault(), "GET /metrics", "", "")
+                .lines()
+                .filter(line -> line.startsWith(start))
+                .anyMatch(line -> Double.parseDouble(line.substring(start.length())) == value));
   }
 
   private Connection connect() throws SQLException {

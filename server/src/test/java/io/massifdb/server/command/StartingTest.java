@@ -1,6 +1,7 @@
 package io.massifdb.server.command;
 
 import static io.massifdb.server.command.Massif.FREE_PORTS;
+import static io.massifdb.testkit.Await.eventually;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -44,8 +45,6 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
@@ -66,6 +65,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(120)
 @Tag("slow")
 class StartingTest {
+  private static final Duration PATIENCE = Duration.ofSeconds(40);
   private static final List<AutoCloseable> OPEN = new ArrayList<>();
   private static final Logger CLUSTER = Logger.getLogger("io.massifdb.cluster");
   private static final Queue<String> LOG = new ConcurrentLinkedQueue<>();
@@ -147,8 +147,8 @@ class StartingTest {
     }
     String join = "start --data @single --insecure --join " + plain.rpcAddress() + FREE_PORTS;
     try (StartedNode _ = massif(join).start()) {
-      await(
-          () -> LOG.stream().anyMatch(line -> line.contains("different clusters")), LOG::toString);
+      eventually(
+          PATIENCE, () -> assertThat(LOG).anyMatch(line -> line.contains("different clusters")));
     }
   }
 
@@ -184,9 +184,9 @@ class StartingTest {
 
       Massif patient = massif(init);
       CompletableFuture<String> output = CompletableFuture.supplyAsync(patient::succeeds);
-      await(
-          () -> patient.err.toString().contains("waiting for a node: " + second),
-          patient.err::toString);
+      eventually(
+          PATIENCE,
+          () -> assertThat(patient.err.toString()).contains("waiting for a node: " + second));
       late.close();
       String options =
           " --sql 0 --http 0 --rpc " + second + " --join " + first.process().rpcAddress();
@@ -339,14 +339,14 @@ class StartingTest {
         nodes.add(massif(line.toString()).start());
       }
       for (Mistake mistake : mistakes) {
-        await(
+        eventually(
+            PATIENCE,
             () ->
-                LOG.stream()
+                assertThat(LOG)
                     .anyMatch(line ->
                         line.startsWith("cannot join yet")
                             && line.contains(mistake.message)
-                            && (line.contains(mistake.address) || line.contains("advertises"))),
-            () -> mistake + " in " + LOG);
+                            && (line.contains(mistake.address) || line.contains("advertises"))));
       }
     } finally {
       nodes.forEach(StartedNode::close);
@@ -478,15 +478,6 @@ class StartingTest {
         assertThat(rows.next()).isTrue();
         return rows.getString(1);
       }
-    }
-  }
-
-  private static void await(BooleanSupplier condition, Supplier<String> state)
-      throws InterruptedException {
-    long deadline = clock.monotonicNanos() + Duration.ofSeconds(40).toNanos();
-    while (!condition.getAsBoolean()) {
-      assertThat(clock.monotonicNanos()).as(state).isLessThan(deadline);
-      clock.sleep(Duration.ofMillis(20));
     }
   }
 }

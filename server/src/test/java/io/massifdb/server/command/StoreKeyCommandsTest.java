@@ -1,5 +1,6 @@
 package io.massifdb.server.command;
 
+import static io.massifdb.testkit.Await.await;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -18,6 +19,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -53,9 +55,9 @@ class StoreKeyCommandsTest {
     Files.copy(folder.resolve("one"), folder.resolve("key"));
     try (StartedNode node = massif(START + " --store-key-file @key").start()) {
       assertThat(ask(node, "SELECT v FROM t")).isEqualTo(PLANTED);
-      while (node.process().node().condition().report(null).encryption().plainBytes() > 0) {
-        Thread.sleep(50);
-      }
+      await("all files are encrypted", Duration.ofMinutes(2))
+          .until(
+              () -> node.process().node().condition().report(null).encryption().plainBytes() == 0);
       assertThat(holdsPlanted()).isFalse();
       assertThat(rotate(node).fails(1)).contains("which is in use");
       Files.writeString(folder.resolve("key"), "nonsense");

@@ -35,7 +35,7 @@ class TimedWaitsTest {
   void endsWithTheFuture() throws Exception {
     CompletableFuture<String> future = new CompletableFuture<>();
     FutureTask<Boolean> wait = waiting(future, Duration.ofHours(1));
-    Thread.sleep(50);
+    Thread.sleep(50); // The wait must not end in this time.
     assertThat(wait.isDone()).isFalse();
     future.complete("now");
     assertThat(wait.get()).isTrue();
@@ -80,7 +80,7 @@ class TimedWaitsTest {
   @Test
   void waitsEndInTimeAfterTheClose() throws Exception {
     FutureTask<Boolean> before = waiting(new CompletableFuture<>(), Duration.ofMillis(150));
-    Thread.sleep(50);
+    Thread.sleep(50); // The close falls into the middle of the wait.
     waits.close();
     assertThat(before.get()).isFalse();
     assertEndsWhenTheTimeIsOver();

@@ -1,5 +1,6 @@
 package io.massifdb.server.security;
 
+import static io.massifdb.testkit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.cluster.relay.RelayingTransport;
@@ -131,18 +132,23 @@ class RelayedConnectionsTest {
     c.addresses.putAll(Map.of(A, a.address(), B, b.address()));
   }
 
-  private void pingUntil(BooleanSupplier condition) throws InterruptedException {
-    while (!condition.getAsBoolean()) {
-      for (Member member : all) {
-        for (NodeId other : member.addresses.keySet()) {
-          var _ = member.transport.call(other, Channel.WALL_CLOCK, new byte[0], LONG);
-        }
-      }
-      Thread.sleep(100);
-    }
+  private void pingUntil(BooleanSupplier condition) {
+    await("the pings have had their effect", Duration.ofMinutes(2))
+        .pollInterval(Duration.ofMillis(100))
+        .until(() -> {
+          if (condition.getAsBoolean()) {
+            return true;
+          }
+          for (Member member : all) {
+            for (NodeId other : member.addresses.keySet()) {
+              var _ = member.transport.call(other, Channel.WALL_CLOCK, new byte[0], LONG);
+            }
+          }
+          return false;
+        });
   }
 
-  private void assertNoDetour(Member... members) throws InterruptedException {
+  private void assertNoDetour(Member... members) {
     long end = System.nanoTime() + Duration.ofMillis(1_200).toNanos();
     pingUntil(() -> System.nanoTime() - end > 0);
     for (Member member : members) {
@@ -227,7 +233,7 @@ class RelayedConnectionsTest {
     int sent = 0;
     for (; !call.isDone() && sent < 40; sent++) {
       call = c.direct.call(B, Channel.RELAY_BULK, chunk, LONG);
-      Thread.sleep(30);
+      Thread.sleep(30); // A refusal comes within this time; a call that was accepted never ends.
     }
     assertThat(call).isCompletedExceptionally();
     assertThat(call.exceptionNow()).hasMessageContaining("congested");
@@ -242,10 +248,12 @@ class RelayedConnectionsTest {
     b.answersPings = false;
     a.addresses.put(B, b.address());
     CompletableFuture<byte[]> stuck = a.direct.call(B, Channel.KV, new byte[0], Duration.ofDays(1));
-    while (!stuck.isDone()) {
-      var _ = a.direct.call(B, Channel.ORACLE, new byte[0], LONG).get();
-      Thread.sleep(100);
-    }
+    await("the connection is given up", Duration.ofMinutes(2))
+        .pollInterval(Duration.ofMillis(100))
+        .until(() -> {
+          var _ = a.direct.call(B, Channel.ORACLE, new byte[0], LONG).get();
+          return stuck.isDone();
+        });
     assertThat(stuck.exceptionNow()).hasMessageContaining("was lost");
   }
 }

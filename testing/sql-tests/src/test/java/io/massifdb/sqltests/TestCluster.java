@@ -1,5 +1,7 @@
 package io.massifdb.sqltests;
 
+import static io.massifdb.testkit.Await.await;
+
 import io.massifdb.server.embedded.EmbeddedCluster;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -9,6 +11,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -98,6 +101,14 @@ public final class TestCluster implements BeforeAllCallback, AfterAllCallback {
         statement.execute(sql);
       }
     }
+  }
+
+  /// Returns when `watcher` sees a session wait for a lock, or when `statement` has ended.
+  public static void awaitLockWait(Connection watcher, Future<?> statement) {
+    await("a statement waits for a lock")
+        .until(() ->
+            statement.isDone()
+                || !rows(watcher, "SELECT 1 FROM pg_locks WHERE NOT granted").isEmpty());
   }
 
   /// The columns of each row are joined by bars.

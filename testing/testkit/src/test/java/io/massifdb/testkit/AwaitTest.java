@@ -28,8 +28,8 @@ class AwaitTest {
 
   @Test
   void aFailureNamesWhatWasAwaitedAndTheLastError() {
-    assertThatThrownBy(() ->
-            await("the answer", SHORT).untilAsserted(() -> assertThat("no").isEqualTo("yes")))
+    assertThatThrownBy(
+            () -> await("the answer", SHORT).untilAsserted(() -> assertThat("no").isEqualTo("yes")))
         .hasMessageContainingAll("the answer", "\"no\"");
     assertThatThrownBy(() ->
             await("the answer", SHORT)

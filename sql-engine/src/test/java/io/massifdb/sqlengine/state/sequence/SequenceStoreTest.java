@@ -1,5 +1,6 @@
 package io.massifdb.sqlengine.state.sequence;
 
+import static io.massifdb.testkit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.catalog.descriptor.Owner;
@@ -111,9 +112,7 @@ class SequenceStoreTest {
       FutureTask<Long> session = new FutureTask<>(() -> slow.reserve(SEQUENCE, 1, 1).next());
       sessions.add(session);
       Thread thread = Thread.ofPlatform().daemon().start(session);
-      while (thread.getState() != Thread.State.WAITING) {
-        Thread.sleep(1);
-      }
+      await("the session waits").until(() -> thread.getState() == Thread.State.WAITING);
     }
     passage.release();
     for (int i = 0; i < sessions.size(); i++) {

@@ -2,6 +2,7 @@ package io.massifdb.sqltests.backup;
 
 import static io.massifdb.sqltests.TestCluster.rows;
 import static io.massifdb.sqltests.TestCluster.run;
+import static io.massifdb.testkit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -36,7 +37,6 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
@@ -102,7 +102,7 @@ class BackupScheduleTest {
         "CREATE SCHEDULE a FOR BACKUP TABLE a INTO 'scheduled://a?AWS_SECRET_ACCESS_KEY=HUSH'"
             + RARELY
             + " WITH SCHEDULE OPTIONS first_run = 'now'");
-    await(() -> state("a").last() != null);
+    roundsUntil(() -> state("a").last() != null);
     run(sql, "INSERT INTO a VALUES (2)");
     runOnce("a");
 
@@ -116,7 +116,7 @@ class BackupScheduleTest {
     run(sql, "DROP SCHEDULE a", "DROP TABLE a", "RESTORE TABLE a FROM LATEST IN 'scheduled://a'");
     assertThat(rows(sql, "SELECT id FROM a ORDER BY id")).containsExactly("1", "2");
     // A slower runner may take the hold once more, and releases it when it finds the schedule gone.
-    await(() -> holds().isEmpty());
+    roundsUntil(() -> holds().isEmpty());
   }
 
   @Test
@@ -125,7 +125,7 @@ class BackupScheduleTest {
     create("owned", RARELY);
     run(sql, "RESET ROLE", "ALTER ROLE hired RENAME TO leaving", "ALTER ROLE leaving NOSUPERUSER");
     makeDue("owned");
-    await(() -> state("owned").last() != null);
+    roundsUntil(() -> state("owned").last() != null);
     assertThat(rows(sql, "SHOW SCHEDULES").getFirst()).contains("\"leaving\" is not a superuser");
     assertThatThrownBy(() -> run(sql, "DROP ROLE leaving"))
         .hasMessageContaining("owner of schedule owned");
@@ -144,20 +144,20 @@ class BackupScheduleTest {
       }
     });
     makeDue("b");
-    await(() -> state("b").running() != null);
+    roundsUntil(() -> state("b").running() != null);
     makeDue("b");
     someRounds();
     assertThat(jobs("b")).hasSize(1);
 
     run(sql, "PAUSE SCHEDULE b");
     gate.complete(null);
-    await(() -> state("b").running() == null);
+    roundsUntil(() -> state("b").running() == null);
     someRounds();
     assertThat(jobs("b")).hasSize(1);
     assertThat(rows(sql, "SHOW SCHEDULES").getFirst()).contains("|PAUSED|null|");
 
     run(sql, "RESUME SCHEDULE 'b'");
-    await(() -> jobs("b").size() > 1 && state("b").running() == null);
+    roundsUntil(() -> jobs("b").size() > 1 && state("b").running() == null);
     someRounds();
     assertThat(jobs("b")).hasSize(2);
     assertThat(state("b").nextRunMillis()).isGreaterThan(System.currentTimeMillis());
@@ -192,10 +192,11 @@ class BackupScheduleTest {
     destination.list(damaged).stream()
         .filter(file -> !file.name().endsWith("manifest.mbk"))
         .forEach(file -> destination.delete(file.name()));
-    await(() -> services.transactions().now().millis() > BackupNames.end(damaged).millis() + 1000);
+    roundsUntil(
+        () -> services.transactions().now().millis() > BackupNames.end(damaged).millis() + 1000);
     String newest = runOnce("d").chain();
 
-    await(() -> destination.list(first).isEmpty());
+    roundsUntil(() -> destination.list(first).isEmpty());
     assertThat(collection("d").chains()).containsExactly(manual, second, damaged, newest);
     assertThat(holds()).noneMatch(name -> name.startsWith("schedule"));
   }
@@ -212,11 +213,11 @@ class BackupScheduleTest {
       }
     });
     long expiry = BackupNames.end(old.getLast()).millis() + 1000;
-    await(() -> services.transactions().now().millis() > expiry);
+    roundsUntil(() -> services.transactions().now().millis() > expiry);
     String newest = runOnce("k").chain();
 
     // The failure is the mark that the deletion has run.
-    await(() -> state("k").cleanupError().contains("not readable"));
+    roundsUntil(() -> state("k").cleanupError().contains("not readable"));
     assertThat(collection("k").chains()).containsExactly(old.getFirst(), old.getLast(), newest);
   }
 
@@ -233,7 +234,7 @@ class BackupScheduleTest {
     create("l", " RECURRING '@yearly' WITH SCHEDULE OPTIONS retention = '1 day'");
     remember("l", Folders.LEFTOVERS, BackupNames.folder(chain, chain));
     String newest = runOnce("l").chain();
-    await(() -> store.folders(schedule("l").id(), Folders.LEFTOVERS).isEmpty());
+    roundsUntil(() -> store.folders(schedule("l").id(), Folders.LEFTOVERS).isEmpty());
 
     run(sql, "RESTORE TABLE l FROM '" + chain + "' IN 'scheduled://l'");
     assertThat(rows(sql, "SELECT id FROM l ORDER BY id")).containsExactly("1", "2");
@@ -262,7 +263,8 @@ class BackupScheduleTest {
 
     STORAGE.beforeEach((_, _) -> {});
     assertThat(runOnce("e").last().status()).isEqualTo("succeeded");
-    await(() -> STORAGE.open("scheduled://e").list("").stream().noneMatch(leftovers::contains));
+    roundsUntil(
+        () -> STORAGE.open("scheduled://e").list("").stream().noneMatch(leftovers::contains));
     assertThat(collection("e").chains()).containsExactly(state("e").chain());
   }
 
@@ -445,22 +447,26 @@ class BackupScheduleTest {
   private static ScheduleState runOnce(String name) {
     ScheduleState.Result before = state(name).last();
     makeDue(name);
-    await(() -> state(name).last() != null && !state(name).last().equals(before));
+    roundsUntil(() -> state(name).last() != null && !state(name).last().equals(before));
     return state(name);
   }
 
-  private static void await(BooleanSupplier condition) {
-    long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-    while (!condition.getAsBoolean()) {
-      assertThat(deadline - System.nanoTime()).as("waiting; %s", store.all()).isPositive();
-      RUNNERS.forEach(Schedules::round);
-      LockSupport.parkNanos(Duration.ofMillis(15).toNanos());
-    }
+  /// Runs rounds of the schedulers until `condition` holds.
+  private static void roundsUntil(BooleanSupplier condition) {
+    await("the schedules have got there", Duration.ofSeconds(20))
+        .pollInterval(Duration.ofMillis(15))
+        .untilAsserted(() -> {
+          boolean holds = condition.getAsBoolean();
+          if (!holds) {
+            RUNNERS.forEach(Schedules::round);
+          }
+          assertThat(holds).as(() -> store.all().toString()).isTrue();
+        });
   }
 
   private static void someRounds() {
     AtomicInteger rounds = new AtomicInteger();
-    await(() -> rounds.incrementAndGet() > 8);
+    roundsUntil(() -> rounds.incrementAndGet() > 8);
   }
 
   private static Schedule schedule(String name) {

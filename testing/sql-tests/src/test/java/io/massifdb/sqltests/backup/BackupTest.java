@@ -2,6 +2,7 @@ package io.massifdb.sqltests.backup;
 
 import static io.massifdb.sqltests.TestCluster.rows;
 import static io.massifdb.sqltests.TestCluster.run;
+import static io.massifdb.testkit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -379,10 +380,12 @@ class BackupTest {
   private void awaitJob(long job, String column, String value) throws Exception {
     String sql =
         "SELECT " + column + ", error FROM massif_internal.massif_jobs WHERE job_id = " + job;
-    for (String row = ""; !row.equals(value + "|null"); Thread.sleep(10)) {
-      row = rows(admin, sql).getFirst();
-      assertThat(row).endsWith("|null");
-    }
+    String row =
+        await("the job's " + column + " is " + value)
+            .until(
+                () -> rows(admin, sql).getFirst(),
+                it -> it.equals(value + "|null") || !it.endsWith("|null"));
+    assertThat(row).isEqualTo(value + "|null");
   }
 
   private void refused(String sql, String state, String text) {

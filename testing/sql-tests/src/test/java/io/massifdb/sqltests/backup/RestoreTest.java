@@ -2,6 +2,7 @@ package io.massifdb.sqltests.backup;
 
 import static io.massifdb.sqltests.TestCluster.rows;
 import static io.massifdb.sqltests.TestCluster.run;
+import static io.massifdb.testkit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -43,6 +44,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -56,7 +58,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -532,7 +533,7 @@ class RestoreTest {
       }
     });
     long job = start("RESTORE TABLE t" + latest);
-    await(() -> job(job).progress().rows() == 5000);
+    await("5,000 rows are restored").until(() -> job(job).progress().rows() == 5000);
     assertThat(job(job).progress().fraction()).isBetween(0.5, 0.95);
     // Once the job has released its boundaries, such small ranges may be merged at any moment.
     run(session, "CREATE TEMP TABLE during AS TABLE massif_internal.massif_ranges");
@@ -540,7 +541,7 @@ class RestoreTest {
     run(session, "PAUSE JOB " + job);
     release.countDown();
     run(session, "RESUME JOB " + job);
-    await(() -> job(job).status().isFinished());
+    await("the job has ended").until(() -> job(job).status().isFinished());
 
     job(job).requireSuccess();
     assertThat(job(job).progress().rows()).isEqualTo(6000);
@@ -577,10 +578,12 @@ class RestoreTest {
     Holds holds = node(0).services().history().holds();
     holds.all().forEach(hold -> holds.release(hold.name(), hold.owner()));
     for (Key table : tables) {
-      while (dropped().contains(DroppedKeys.of(table.bytes()))) {
-        node(0).droppedData().hurry();
-        Thread.sleep(500);
-      }
+      await("the dropped rows are removed")
+          .pollInterval(Duration.ofMillis(500))
+          .until(() -> {
+            node(0).droppedData().hurry();
+            return !dropped().contains(DroppedKeys.of(table.bytes()));
+          });
       assertThat(keys(table)).isEmpty();
     }
   }
@@ -599,11 +602,11 @@ class RestoreTest {
         }
       });
       long job = start("RESTORE TABLE t" + latest);
-      await(() -> job(job).progress().rows() == 5000);
+      await("5,000 rows are restored").until(() -> job(job).progress().rows() == 5000);
       Set<Key> dropped = dropped();
       run(session, cancel ? "CANCEL JOB " + job : "CREATE VIEW t AS SELECT 1");
       release.countDown();
-      await(() -> job(job).status().isFinished());
+      await("the job has ended").until(() -> job(job).status().isFinished());
 
       assertThat(job(job).status()).isEqualTo(cancel ? JobStatus.CANCELED : JobStatus.FAILED);
       assertThat(job(job).errorState()).isEqualTo(cancel ? "" : "42P07");
@@ -726,12 +729,6 @@ class RestoreTest {
       reader.rollback();
     }
     return keys;
-  }
-
-  private static void await(BooleanSupplier condition) throws InterruptedException {
-    while (!condition.getAsBoolean()) {
-      Thread.sleep(10);
-    }
   }
 
   private static void block(CountDownLatch release) {

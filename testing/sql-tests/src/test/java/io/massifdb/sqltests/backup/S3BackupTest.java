@@ -2,6 +2,7 @@ package io.massifdb.sqltests.backup;
 
 import static io.massifdb.sqltests.TestCluster.rows;
 import static io.massifdb.sqltests.TestCluster.run;
+import static io.massifdb.testkit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.junit.jupiter.api.Assumptions.abort;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -96,9 +98,8 @@ class S3BackupTest {
     Jobs jobs = cluster.nodes().getFirst().node().services().jobs();
     String started = rows(sql, "BACKUP TABLE b INTO '" + uri + "' WITH detached").getFirst();
     long job = Long.parseLong(started.split("\\|")[0]);
-    while (destination.list("").isEmpty()) {
-      Thread.sleep(5);
-    }
+    await("the backup has written a file", Duration.ofSeconds(90))
+        .until(() -> !destination.list("").isEmpty());
 
     server.kill();
     assertRefused("58030", "SHOW BACKUPS IN '" + uri + "'");

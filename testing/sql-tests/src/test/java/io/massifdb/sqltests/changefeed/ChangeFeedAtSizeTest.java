@@ -2,6 +2,7 @@ package io.massifdb.sqltests.changefeed;
 
 import static io.massifdb.sqltests.TestCluster.run;
 import static io.massifdb.sqltests.changefeed.FeedReading.node;
+import static io.massifdb.testkit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.changefeed.feed.ChangeFeed;
@@ -119,12 +120,13 @@ class ChangeFeedAtSizeTest {
     }
   }
 
-  private void catchUp(CompletableFuture<Void> following) throws InterruptedException {
+  private void catchUp(CompletableFuture<Void> following) {
     Timestamp target = now();
-    while (resolved.isBefore(target)) {
-      var _ = following.getNow(null);
-      Thread.sleep(10);
-    }
+    await("the feed has caught up", Duration.ofMinutes(20))
+        .until(() -> {
+          var _ = following.getNow(null); // throws if the reader has failed
+          return !resolved.isBefore(target);
+        });
   }
 
   /// A hundred point writes a second.

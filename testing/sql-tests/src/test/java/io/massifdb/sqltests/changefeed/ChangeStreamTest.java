@@ -2,6 +2,7 @@ package io.massifdb.sqltests.changefeed;
 
 import static io.massifdb.sqltests.TestCluster.rows;
 import static io.massifdb.sqltests.TestCluster.run;
+import static io.massifdb.testkit.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -181,7 +182,7 @@ class ChangeStreamTest {
       assertThat(rows(admin, "SELECT temporary, active FROM pg_replication_slots"))
           .containsExactly("t|t");
     }
-    await("SELECT count(*) = 0 FROM pg_replication_slots");
+    eventually(() -> assertThat(rows(admin, "TABLE pg_replication_slots")).isEmpty());
   }
 
   @Test
@@ -473,7 +474,8 @@ class ChangeStreamTest {
     run(admin, "SELECT pg_create_logical_replication_slot('unread', 'pgoutput')");
     try (Reader reader = new Reader(1, 0)) {
       run(admin, "SET CLUSTER SETTING replication.max_slot_lag = '3s'");
-      await("SELECT wal_status = 'lost' FROM pg_replication_slots WHERE slot_name = 'unread'");
+      String status = "SELECT wal_status FROM pg_replication_slots WHERE slot_name = 'unread'";
+      eventually(() -> assertThat(rows(admin, status)).containsExactly("lost"));
       assertState("55000", () -> PgOutputText.take(admin, "unread", "p", false));
       run(admin, "INSERT INTO t VALUES (1, 'a')");
       assertThat(reader.transaction()).hasSize(3);
@@ -492,7 +494,8 @@ class ChangeStreamTest {
     run(admin, "INSERT INTO t SELECT g, repeat('x', 100000) FROM generate_series(1, 150) g");
     try (Reader _ = new Reader(0, 0)) {
       run(admin, "SET CLUSTER SETTING replication.sender_timeout = '1s'");
-      await("SELECT NOT active FROM pg_replication_slots");
+      eventually(() ->
+          assertThat(rows(admin, "SELECT active FROM pg_replication_slots")).containsExactly("f"));
     } finally {
       run(admin, "RESET CLUSTER SETTING replication.sender_timeout");
     }
@@ -564,12 +567,6 @@ class ChangeStreamTest {
     return PgOutputText.take(admin, slot, publication, false).stream()
         .filter(it -> "IUDT".indexOf(it.charAt(0)) >= 0)
         .toList();
-  }
-
-  private void await(String condition) throws Exception {
-    while (!rows(admin, condition).equals(List.of("t"))) {
-      Thread.sleep(20);
-    }
   }
 
   private static Connection replication(int node, String user) throws SQLException {

@@ -1,10 +1,13 @@
 package io.massifdb.sqltests.changefeed;
 
+import static io.massifdb.testkit.Await.await;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 
 /// One node of another build, such as the last release, started by that build's launcher.
 public record LaunchedDemo(Process process, int port) implements AutoCloseable {
@@ -22,12 +25,17 @@ public record LaunchedDemo(Process process, int port) implements AutoCloseable {
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())
             .start();
-    while (Files.readString(log).lines().noneMatch(it -> it.startsWith("ready"))) {
-      if (!process.isAlive()) {
-        throw new IOException(launcher + " ended:\n" + Files.readString(log));
-      }
-      Thread.sleep(100);
-    }
+    await("the demo is ready", Duration.ofMinutes(10))
+        .until(() -> {
+          boolean isAlive = process.isAlive();
+          if (Files.readString(log).lines().anyMatch(it -> it.startsWith("ready"))) {
+            return true;
+          }
+          if (!isAlive) {
+            throw new IOException(launcher + " ended:\n" + Files.readString(log));
+          }
+          return false;
+        });
     return new LaunchedDemo(process, port);
   }
 

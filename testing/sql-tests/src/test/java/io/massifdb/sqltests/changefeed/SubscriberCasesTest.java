@@ -2,6 +2,7 @@ package io.massifdb.sqltests.changefeed;
 
 import static io.massifdb.sqltests.TestCluster.rows;
 import static io.massifdb.sqltests.TestCluster.run;
+import static io.massifdb.testkit.Await.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -76,7 +78,7 @@ class SubscriberCasesTest {
         subscriber,
         "CREATE SUBSCRIPTION s CONNECTION 'host=127.0.0.1 port=%d user=streamer dbname=massif' PUBLICATION progress WITH (disable_on_error)"
             .formatted(CLUSTER.running().sqlPort(0)));
-    await("copy", subscriber);
+    awaitApplied("copy", subscriber);
     run(
         subscriber,
         "ALTER SUBSCRIPTION s ADD PUBLICATION %s WITH (copy_data = false)"
@@ -95,7 +97,7 @@ class SubscriberCasesTest {
       }
     }
     run(publisher, "INSERT INTO public.done VALUES ('" + each.name() + "')");
-    await(each.name(), subscriber);
+    awaitApplied(each.name(), subscriber);
     assertThat(digest(subscriber, all))
         .as(each.name())
         .isNotEmpty()
@@ -109,17 +111,15 @@ class SubscriberCasesTest {
         .toList();
   }
 
-  private static void await(String name, Connection subscriber) throws Exception {
-    while (!rows(subscriber, "SELECT name FROM public.done").contains(name)) {
-      if (rows(subscriber, "SELECT subenabled FROM pg_subscription").contains("f")) {
-        throw new AssertionError(
-            name
-                + " stopped the subscriber: "
-                + rows(
-                    subscriber,
-                    "SELECT pg_read_file(current_setting('data_directory') || '/../log')"));
-      }
-      Thread.sleep(20);
+  private static void awaitApplied(String name, Connection subscriber) throws SQLException {
+    String done = "SELECT name FROM public.done";
+    await(name + " is applied", Duration.ofMinutes(2))
+        .until(() ->
+            rows(subscriber, done).contains(name)
+                || rows(subscriber, "SELECT subenabled FROM pg_subscription").contains("f"));
+    if (!rows(subscriber, done).contains(name)) {
+      String log = "SELECT pg_read_file(current_setting('data_directory') || '/../log')";
+      throw new AssertionError(name + " stopped the subscriber: " + rows(subscriber, log));
     }
   }
 

@@ -2,6 +2,7 @@ package io.massifdb.sqltests.ddl;
 
 import static io.massifdb.sqltests.TestCluster.rows;
 import static io.massifdb.sqltests.TestCluster.run;
+import static io.massifdb.testkit.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -89,6 +90,7 @@ class ConcurrentDdlTest {
     Thread.ofVirtual().start(older);
     try {
       awaitWaiter();
+      // The second wait must begin clearly later, because that decides who the victim is.
       Thread.sleep(300);
       assertThatThrownBy(() -> ask(two, "TABLE a#"))
           .isInstanceOfSatisfying(
@@ -141,11 +143,10 @@ class ConcurrentDdlTest {
     assertThat(ask(one, "TABLE a# UNION ALL TABLE b#")).isEmpty();
   }
 
-  private static void awaitWaiter() throws SQLException, InterruptedException {
+  private static void awaitWaiter() throws SQLException {
     try (Connection watcher = CLUSTER.connect(2)) {
-      while (rows(watcher, "SELECT 1 FROM pg_locks WHERE NOT granted").isEmpty()) {
-        Thread.sleep(10);
-      }
+      eventually(
+          () -> assertThat(rows(watcher, "SELECT 1 FROM pg_locks WHERE NOT granted")).isNotEmpty());
     }
   }
 

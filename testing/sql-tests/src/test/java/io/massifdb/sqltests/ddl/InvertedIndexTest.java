@@ -206,9 +206,7 @@ class InvertedIndexTest {
               return error.getSQLState();
             }
           });
-      while (!second.isDone() && rows(one, "SELECT FROM pg_locks WHERE NOT granted").isEmpty()) {
-        Thread.sleep(10);
-      }
+      TestCluster.awaitLockWait(one, second);
       run(one, end);
       assertThat(second.get()).isEqualTo(outcome);
     }

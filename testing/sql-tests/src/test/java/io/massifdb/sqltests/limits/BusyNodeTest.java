@@ -2,6 +2,7 @@ package io.massifdb.sqltests.limits;
 
 import static io.massifdb.sqltests.TestCluster.rows;
 import static io.massifdb.sqltests.TestCluster.run;
+import static io.massifdb.testkit.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.sqltests.TestCluster;
@@ -49,12 +50,9 @@ class BusyNodeTest {
         THREADS);
   }
 
-  private static void awaitSessions(String from, int count)
-      throws SQLException, InterruptedException {
+  private static void awaitSessions(String from, int count) throws SQLException {
     try (Connection connection = CLUSTER.connect(0)) {
-      while (rows(connection, "SELECT pid " + from).size() != count) {
-        Thread.sleep(20);
-      }
+      eventually(() -> assertThat(rows(connection, "SELECT pid " + from)).hasSize(count));
     }
   }
 

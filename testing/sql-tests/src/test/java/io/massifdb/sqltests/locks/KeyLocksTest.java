@@ -184,9 +184,8 @@ class KeyLocksTest {
 
   private static void awaitWaiter(Future<String> statement) throws SQLException {
     try (Connection watcher = CLUSTER.connect(2)) {
-      while (number(watcher, "SELECT count(*) FROM pg_locks WHERE NOT granted") == 0) {
-        assertThat(statement).as("the statement waits").isNotDone();
-      }
+      TestCluster.awaitLockWait(watcher, statement);
+      assertThat(statement).as("the statement waits").isNotDone();
     }
   }
 

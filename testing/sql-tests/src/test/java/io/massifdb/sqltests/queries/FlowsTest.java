@@ -2,6 +2,7 @@ package io.massifdb.sqltests.queries;
 
 import static io.massifdb.sqltests.TestCluster.rows;
 import static io.massifdb.sqltests.TestCluster.run;
+import static io.massifdb.testkit.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +11,7 @@ import io.massifdb.sqlengine.session.services.SqlServices;
 import io.massifdb.sqltests.TestCluster;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -60,21 +62,16 @@ class FlowsTest {
   }
 
   @AfterEach
-  void nothingIsLeft() throws InterruptedException {
+  void nothingIsLeft() {
     for (NodeProcess node : CLUSTER.running().nodes()) {
       SqlServices services = Objects.requireNonNull(node.node()).services();
-      for (int i = 0;
-          i < 300
-              && services.flows().size()
-                      + services.memory().usedBytes()
-                      + services.spill().usedBytes()
-                  > 0;
-          i++) {
-        Thread.sleep(10);
-      }
-      assertThat(services.flows().size()).isZero();
-      assertThat(services.spill().usedBytes()).isZero();
-      assertThat(services.memory().usedBytes()).isZero();
+      eventually(
+          Duration.ofSeconds(3),
+          () -> {
+            assertThat(services.flows().size()).isZero();
+            assertThat(services.spill().usedBytes()).isZero();
+            assertThat(services.memory().usedBytes()).isZero();
+          });
     }
   }
 

@@ -2,6 +2,7 @@ package io.massifdb.sqltests.queries;
 
 import static io.massifdb.sqltests.TestCluster.rows;
 import static io.massifdb.sqltests.TestCluster.run;
+import static io.massifdb.testkit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -216,9 +217,8 @@ class RoutineCallsTest {
       Future<Boolean> running =
           thread.submit(() ->
               statement.execute("DO $$ BEGIN RAISE NOTICE 'begun'; PERFORM pg_sleep(600); END $$"));
-      while (!running.isDone() && statement.getWarnings() == null) {
-        Thread.sleep(5);
-      }
+      await("the notice has arrived")
+          .until(() -> running.isDone() || statement.getWarnings() != null);
       statement.cancel();
 
       assertThatThrownBy(running::get).hasMessageContaining("due to user request");
@@ -264,10 +264,15 @@ class RoutineCallsTest {
         Statement statement = connection.createStatement();
         ExecutorService thread = Executors.newSingleThreadExecutor()) {
       Future<Boolean> running = thread.submit(() -> statement.execute("SELECT spin()"));
-      while (!running.isDone()) {
-        connection.unwrap(org.postgresql.PGConnection.class).cancelQuery();
-        Thread.sleep(20);
-      }
+      // A request to cancel has no effect before the statement has begun.
+      await("the statement has ended")
+          .until(() -> {
+            if (running.isDone()) {
+              return true;
+            }
+            connection.unwrap(org.postgresql.PGConnection.class).cancelQuery();
+            return false;
+          });
       assertThatThrownBy(running::get).hasMessageContaining("due to user request");
     }
   }

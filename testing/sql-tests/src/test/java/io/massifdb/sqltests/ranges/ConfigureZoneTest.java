@@ -2,13 +2,13 @@ package io.massifdb.sqltests.ranges;
 
 import static io.massifdb.sqltests.TestCluster.rows;
 import static io.massifdb.sqltests.TestCluster.run;
+import static io.massifdb.testkit.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -66,10 +66,10 @@ class ConfigureZoneTest {
         "INSERT INTO placed VALUES (1)",
         "ALTER TABLE placed CONFIGURE ZONE USING constraints = '[+region=eu]', lease_preferences ="
             + " '[[+zone=b]]'");
-    while (!rows(sql, "TABLE " + VIOLATIONS).isEmpty()
-        || rows(sql, "SELECT 1 FROM massif_ranges_of('placed') WHERE leaseholder = 2").isEmpty()) {
-      Thread.sleep(200);
-    }
+    eventually(() -> {
+      assertThat(rows(sql, "TABLE " + VIOLATIONS)).isEmpty();
+      assertThat(rows(sql, "SELECT leaseholder FROM massif_ranges_of('placed')")).contains("2");
+    });
     assertThat(
             rows(
                 sql,
@@ -115,10 +115,10 @@ class ConfigureZoneTest {
         "ALTER TABLE people_us CONFIGURE ZONE USING constraints = '[+region=us]', num_replicas = 1",
         "INSERT INTO people VALUES (1, 'eu'), (2, 'eu')");
     String replicas = "SELECT DISTINCT unnest(replicas) FROM massif_ranges_of('%s') ORDER BY 1";
-    while (!rows(sql, replicas.formatted("people_eu")).equals(List.of("1", "2", "3"))
-        || !rows(sql, replicas.formatted("people_us")).equals(List.of("4"))) {
-      Thread.sleep(200);
-    }
+    eventually(() -> {
+      assertThat(rows(sql, replicas.formatted("people_eu"))).containsExactly("1", "2", "3");
+      assertThat(rows(sql, replicas.formatted("people_us"))).containsExactly("4");
+    });
     run(sql, "UPDATE people SET region = 'us' WHERE id = 2");
     assertThat(rows(sql, "TABLE people_eu")).containsExactly("1|eu");
     assertThat(rows(sql, "TABLE people_us")).containsExactly("2|us");

@@ -1,6 +1,7 @@
 package io.massifdb.sqltests.ranges;
 
 import static io.massifdb.sqltests.TestCluster.run;
+import static io.massifdb.testkit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -141,13 +141,15 @@ class EmbeddedClusterTest {
   private static final String RANGES_OF_CUT =
       "SELECT count(*) FROM massif_internal.massif_ranges WHERE table_name = 'public.cut'";
 
-  private static void awaitRanges(Connection connection, String count) throws Exception {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-    while (!ask(connection, RANGES_OF_CUT).equals(count) && System.nanoTime() < end) {
-      Thread.sleep(100);
-      assertThat(ask(connection, "SELECT sum(n) FROM cut")).isEqualTo("405450\n");
-    }
-    assertThat(ask(connection, RANGES_OF_CUT)).isEqualTo(count);
+  /// All rows must be readable at every moment of the merge.
+  private static void awaitRanges(Connection connection, String count) {
+    await("the ranges have merged")
+        .until(
+            () -> {
+              assertThat(ask(connection, "SELECT sum(n) FROM cut")).isEqualTo("405450\n");
+              return ask(connection, RANGES_OF_CUT);
+            },
+            count::equals);
   }
 
   @Test

@@ -58,7 +58,8 @@ class WhoseRightsTest {
     }
   }
 
-  /// The clause that reads the present state later.
+  /// The clause that reads the present state later. The pauses keep the moment apart from the
+  /// timestamps of the commits before and after it.
   private String moment() throws Exception {
     Thread.sleep(20);
     String now = rows(admin, "SELECT clock_timestamp()").getFirst();

@@ -1,6 +1,7 @@
 package io.massifdb.sqltests.sessions;
 
 import static io.massifdb.sqltests.TestCluster.run;
+import static io.massifdb.testkit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -65,14 +66,12 @@ class SignalsAcrossNodesTest {
     return state;
   }
 
-  private static void awaitSleep(Connection connection, String pid) throws Exception {
+  private static void awaitSleep(Connection connection, String pid) {
     String active =
         "SELECT count(*) FROM pg_stat_activity WHERE state = 'active' AND pid = "
             + pid
             + " AND query LIKE '%pg_sleep%'";
-    while (!ask(connection, active).equals("1")) {
-      Thread.sleep(20);
-    }
+    await("the session runs pg_sleep").until(() -> ask(connection, active).equals("1"));
   }
 
   @Test

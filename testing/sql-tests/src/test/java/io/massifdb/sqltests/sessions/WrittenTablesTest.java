@@ -1,5 +1,6 @@
 package io.massifdb.sqltests.sessions;
 
+import static io.massifdb.testkit.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +10,7 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -177,10 +179,9 @@ class WrittenTablesTest {
       statement.close();
       connection.close();
       String left = "SELECT count(*) FROM pg_class WHERE relname = 'gone'";
-      for (int i = 0; i < 100 && !rows(otherStatement, left).equals(List.of("0")); i++) {
-        Thread.sleep(50); // the server sees the end of the connection a little later
-      }
-      assertThat(rows(otherStatement, left)).containsExactly("0");
+      // The server sees the end of the connection a little later.
+      eventually(
+          Duration.ofSeconds(5), () -> assertThat(rows(otherStatement, left)).containsExactly("0"));
     }
   }
 

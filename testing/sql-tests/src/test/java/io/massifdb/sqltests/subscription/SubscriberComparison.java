@@ -2,6 +2,7 @@ package io.massifdb.sqltests.subscription;
 
 import static io.massifdb.sqltests.TestCluster.rows;
 import static io.massifdb.sqltests.TestCluster.run;
+import static io.massifdb.testkit.Await.await;
 
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -9,6 +10,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.awaitility.core.ConditionTimeoutException;
 
 /// Plays one [SubscriberCase]: MassifDB and PostgreSQL subscribe to one publisher, and must end
 /// with the same rows. If a conflict stops one, it must stop the other at the same transaction.
@@ -68,7 +70,7 @@ final class SubscriberComparison implements AutoCloseable {
     // PostgreSQL cannot create a slot on itself from within CREATE SUBSCRIPTION.
     run(publisher, "SELECT pg_create_logical_replication_slot('postgres', 'pgoutput')");
     subscribe(postgres, "slot_name = postgres, create_slot = false");
-    await(
+    awaitTrue(
         postgres, "NOT EXISTS (SELECT FROM pg_subscription_rel WHERE srsubstate <> 'r')", postgres);
     subscribe(massif, "slot_name = massif");
     compare("the first copy");
@@ -118,7 +120,7 @@ final class SubscriberComparison implements AutoCloseable {
     String copied = "NOT EXISTS (SELECT FROM pg_subscription_rel WHERE srsubstate IN ('i', 'd'))";
     if (rows(massif, "SELECT 1 WHERE " + copied).isEmpty() && isEnabled(massif)) {
       differences.add("the slot has caught up before " + phase);
-      await(massif, copied, massif);
+      awaitTrue(massif, copied, massif);
     }
     List<List<String>> ours = contents(massif);
     awaitPostgres();
@@ -168,7 +170,7 @@ final class SubscriberComparison implements AutoCloseable {
 
   private void awaitMassif() throws Exception {
     String mark = rows(publisher, "SELECT pg_current_wal_lsn()").getFirst();
-    await(
+    awaitTrue(
         publisher,
         "(SELECT confirmed_flush_lsn >= '%s' FROM pg_replication_slots WHERE slot_name = 'massif')"
             .formatted(mark),
@@ -177,17 +179,18 @@ final class SubscriberComparison implements AutoCloseable {
 
   private void awaitPostgres() throws Exception {
     run(publisher, "INSERT INTO beat VALUES (" + ++beats + ")");
-    await(postgres, "EXISTS (SELECT FROM beat WHERE n = " + beats + ")", postgres);
+    awaitTrue(postgres, "EXISTS (SELECT FROM beat WHERE n = " + beats + ")", postgres);
   }
 
   /// Also returns when a conflict has disabled the subscriber.
-  private void await(Connection side, String condition, Connection subscriber) throws Exception {
-    long end = System.nanoTime() + PATIENCE.toNanos();
-    while (rows(side, "SELECT 1 WHERE " + condition).isEmpty() && isEnabled(subscriber)) {
-      if (System.nanoTime() - end > 0) {
-        throw new AssertionError("never true: " + condition + "; " + lastError());
-      }
-      Thread.sleep(30);
+  private void awaitTrue(Connection side, String condition, Connection subscriber)
+      throws Exception {
+    try {
+      await(condition, PATIENCE)
+          .until(
+              () -> !rows(side, "SELECT 1 WHERE " + condition).isEmpty() || !isEnabled(subscriber));
+    } catch (ConditionTimeoutException e) {
+      throw new AssertionError("never true: " + condition + "; " + lastError(), e);
     }
   }
 

@@ -4,9 +4,10 @@ import static io.massifdb.sqltests.TestCluster.rows;
 import static io.massifdb.sqltests.TestCluster.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.testkit.Await;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.List;
+import org.awaitility.core.ConditionTimeoutException;
 
 /// A publisher and a subscriber with the publication `p` and the subscription `name`.
 record SubscriptionPair(String name, String conninfo, Connection source, Connection target)
@@ -68,15 +69,11 @@ record SubscriptionPair(String name, String conninfo, Connection source, Connect
 
   /// Returns the query's first row once it has one.
   String await(Connection side, String query) throws Exception {
-    for (long end = System.nanoTime() + 60_000_000_000L;
-        System.nanoTime() < end;
-        Thread.sleep(20)) {
-      List<String> found = rows(side, query);
-      if (!found.isEmpty()) {
-        return found.getFirst();
-      }
+    try {
+      return Await.await(query).until(() -> rows(side, query), it -> !it.isEmpty()).getFirst();
+    } catch (ConditionTimeoutException e) {
+      throw new AssertionError(query + ": " + rows(target, "TABLE pg_stat_subscription"), e);
     }
-    throw new AssertionError(query + ": " + rows(target, "TABLE pg_stat_subscription"));
   }
 
   @Override

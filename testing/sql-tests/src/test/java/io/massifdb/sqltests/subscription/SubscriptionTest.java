@@ -2,6 +2,7 @@ package io.massifdb.sqltests.subscription;
 
 import static io.massifdb.sqltests.TestCluster.rows;
 import static io.massifdb.sqltests.TestCluster.run;
+import static io.massifdb.testkit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -9,6 +10,7 @@ import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.sqltests.TestCluster;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -135,10 +137,11 @@ class SubscriptionTest {
         Objects.requireNonNull(CLUSTER.running().nodes().getFirst().node()).services().metrics();
     String hits = "massif_local_read_hits_total";
     double before = metrics.values(hits).sum(hits);
-    while (metrics.values(hits).sum(hits) == before) {
-      Thread.sleep(20);
-      var _ = rows(session, "TABLE item");
-    }
+    await("a read is served from the node's copy", Duration.ofMinutes(3))
+        .until(() -> {
+          var _ = rows(session, "TABLE item");
+          return metrics.values(hits).sum(hits) != before;
+        });
   }
 
   @Test
@@ -177,11 +180,8 @@ class SubscriptionTest {
           "INSERT INTO parent VALUES (9)",
           "INSERT INTO child VALUES (9)");
       run(pair.source(), "TRUNCATE parent CASCADE");
-      while (rows(
-              pair.target(), "SELECT 1 FROM pg_stat_subscription_stats WHERE apply_error_count > 0")
-          .isEmpty()) {
-        Thread.sleep(20);
-      }
+      pair.await(
+          pair.target(), "SELECT 1 FROM pg_stat_subscription_stats WHERE apply_error_count > 0");
       assertThat(rows(pair.target(), "TABLE child")).containsExactlyInAnyOrder("3", "9");
     }
   }

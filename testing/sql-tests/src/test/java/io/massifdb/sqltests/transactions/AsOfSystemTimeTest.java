@@ -114,6 +114,7 @@ class AsOfSystemTimeTest {
       run(one, "CREATE TABLE followed (id int PRIMARY KEY, v int)");
       run(one, "INSERT INTO followed SELECT x, x FROM generate_series(1, 100) x");
     }
+    // The reads below go up to five seconds into the past, where the rows must exist.
     Thread.sleep(5_500);
     long before = followerReads();
     for (int node = 0; node < 3; node++) {

@@ -2,6 +2,7 @@ package io.massifdb.sqltests.transactions;
 
 import static io.massifdb.sqltests.TestCluster.rows;
 import static io.massifdb.sqltests.TestCluster.run;
+import static io.massifdb.testkit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -87,9 +88,9 @@ class SequencesAcrossNodesTest {
     run(two, "BEGIN", "UPDATE gate SET n = 99");
     try (ExecutorService threads = Executors.newSingleThreadExecutor()) {
       Future<?> setter = threads.submit(() -> assertFails(one, text, "40001"));
-      while (!setter.isDone() && rows(two, "SELECT is_called FROM gate_seq").contains("f")) {
-        Thread.sleep(5);
-      }
+      await("setval has run")
+          .until(
+              () -> setter.isDone() || !rows(two, "SELECT is_called FROM gate_seq").contains("f"));
       List<String> taken = rows(two, "SELECT nextval('gate_seq')");
       run(two, "COMMIT");
       setter.get();

@@ -157,7 +157,7 @@ class TransactionEdgesTest {
       var waiting =
           CompletableFuture.runAsync(
               () -> fails("23505", () -> run(second, "INSERT INTO t VALUES (20, 'second')")));
-      Thread.sleep(100);
+      TestCluster.awaitLockWait(first, waiting);
       assertThat(waiting.isDone()).isFalse();
       first.commit();
       waiting.get();

@@ -2,6 +2,7 @@ package io.massifdb.sqltests.transactions;
 
 import static io.massifdb.sqltests.TestCluster.rows;
 import static io.massifdb.sqltests.TestCluster.run;
+import static io.massifdb.testkit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -280,9 +281,8 @@ class UndoTest {
               ask(
                   "INSERT INTO counted SELECT count(*) FROM t AS OF SYSTEM TIME '-1us' RETURNING"
                       + " *"));
-      while (rows(other, waiting).isEmpty() && !insert.isDone()) {
-        Thread.sleep(5);
-      }
+      await("the insert waits for the table")
+          .until(() -> insert.isDone() || !rows(other, waiting).isEmpty());
       run(other, "COMMIT");
       assertThat(insert.get()).containsExactly("3|null");
     }

@@ -2,6 +2,7 @@ package io.massifdb.sqltests.writes;
 
 import static io.massifdb.sqltests.TestCluster.rows;
 import static io.massifdb.sqltests.TestCluster.run;
+import static io.massifdb.testkit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -87,14 +88,11 @@ class EmptyTableLoadTest {
             .mapToObj(i -> i * 7919 % 10007 + "\t" + i + "x".repeat(150) + "\n")
             .collect(Collectors.joining()));
     try (Connection c = CLUSTER.connect(0)) {
-      while (rows(
-              c,
-              "SELECT 1 FROM pg_stat_progress_copy WHERE tuples_processed > 4000 AND datname = '"
-                  + database
-                  + "'")
-          .isEmpty()) {
-        Thread.sleep(20);
-      }
+      String progress =
+          "SELECT 1 FROM pg_stat_progress_copy WHERE tuples_processed > 4000 AND datname = '"
+              + database
+              + "'";
+      await("COPY has taken 4,000 rows").until(() -> !rows(c, progress).isEmpty());
     }
     return copy;
   }

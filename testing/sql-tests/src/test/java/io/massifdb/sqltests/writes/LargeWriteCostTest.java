@@ -2,6 +2,7 @@ package io.massifdb.sqltests.writes;
 
 import static io.massifdb.sqltests.TestCluster.rows;
 import static io.massifdb.sqltests.TestCluster.run;
+import static io.massifdb.testkit.Await.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,6 +13,7 @@ import java.io.InputStream;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -77,10 +79,10 @@ class LargeWriteCostTest {
     return (metric("massif_raft_log_written_bytes_total") - before) / ROWS;
   }
 
-  private static void awaitCleanUp() throws IOException, InterruptedException {
-    while (metric("massif_replica_intents") > 0) {
-      Thread.sleep(50);
-    }
+  private static void awaitCleanUp() {
+    await("all intents are resolved", Duration.ofMinutes(3))
+        .pollInterval(Duration.ofMillis(50))
+        .until(() -> metric("massif_replica_intents") <= 0);
   }
 
   private static long metric(String name) throws IOException {

@@ -278,10 +278,7 @@ final class StreamedWritesTest {
           new FutureTask<>(() -> rows(large, "UPDATE w SET n = n + 1 RETURNING id"));
       Thread.ofVirtual().start(update);
       try (Connection watcher = connect(schema)) {
-        while (!update.isDone()
-            && rows(watcher, "SELECT 1 FROM pg_locks WHERE NOT granted").isEmpty()) {
-          Thread.sleep(10);
-        }
+        TestCluster.awaitLockWait(watcher, update);
       }
       run(small, "COMMIT");
       assertThat(update.get()).hasSize(1199).doesNotHaveDuplicates();
