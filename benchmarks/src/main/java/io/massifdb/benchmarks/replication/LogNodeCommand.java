@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 /// `massif workload log-node`: one of three members of a replicated log.
 @Command(
     name = "log-node",
-    description = "A member of a replicated log without SQL; for replicated-log.sh.",
+    description = "A member of a replicated log without SQL; the target of log-load.",
     mixinStandardHelpOptions = true)
 public final class LogNodeCommand implements Callable<Integer> {
   @Option(names = "--node", required = true, description = "1, 2 or 3")
