@@ -3,10 +3,14 @@
 #
 #   regions.sh [SECONDS]     of the warm-up, and again of the measurement (40); the rest takes about two minutes
 #
-# It runs the step "regions" of distribution/src/test/sh/placement.sh, whose head lists what that needs.
+# It runs RegionsIT, which needs root, psql, pgbench, and netem or the packages vde-switch and vde-wirefilter.
+# MASSIF names another massif script.
 set -euo pipefail
-figures=$(mktemp)
-trap 'rm -f "$figures"' EXIT
-REGION_SECONDS=${1:-40} FIGURES=$figures "$(dirname "${BASH_SOURCE[0]}")/../../../../distribution/src/test/sh/placement.sh" regions >&2
-[ -s "$figures" ] || { echo "nothing was measured" >&2; exit 1; }
-cat "$figures"
+root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../../.." && pwd)
+report=$root/distribution/target/regions.md
+launcher=$(realpath "${MASSIF:-$root/massif}")
+rm -f "$report"
+"$launcher" build
+"$root/massif" test RegionsIT -Dmassif.long=true -Dmassif.regions.seconds="${1:-40}" -Dmassif.launcher="$launcher" >&2
+[ -s "$report" ] || { echo "nothing was measured" >&2; exit 1; }
+tail -n +2 "$report"
