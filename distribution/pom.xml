@@ -89,6 +89,16 @@
               <outputDirectory>${massif.home}/tools</outputDirectory>
             </configuration>
           </execution>
+          <execution>
+            <!-- The benchmark scripts run the harness of the tests on this class path. -->
+            <id>test-class-path</id>
+            <phase>package</phase>
+            <goals><goal>build-classpath</goal></goals>
+            <configuration>
+              <skip>${massif.assemble.skip}</skip>
+              <outputFile>${project.basedir}/target/test-class-path</outputFile>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>

@@ -49,7 +49,7 @@ measure_massif() { # NAME
   massif_start 3
   build="$(massif_version) $(cache_use "${pids[0]}")"
   measure "$1" "jdbc:postgresql://${hosts##*,}/massif" "$(IFS=,; echo "${pids[*]}")" "$last"
-  [ "$status" = 0 ] || tail -n 20 "$work"/massif*.log >&2
+  [ "$status" = 0 ] || tail -n 20 "$cluster_folder"/node*.err >&2
   massif_kill
 }
 

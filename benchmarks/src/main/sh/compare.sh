@@ -47,12 +47,12 @@ servers=()
 
 # Sets 'build' to what runs, and 'cache' to whether it uses the start-up cache.
 start_nodes() { # URL-OPTION METRICS-OPTION
-  local first=${#pids[@]} host page pid
+  local host page pid
   massif_start 3
   for host in ${hosts//,/ }; do servers+=("$1" "jdbc:postgresql://$host/massif?$properties"); done
-  for pid in "${pids[@]:first}"; do servers+=("$1-pids" "$pid"); done
+  for pid in "${pids[@]}"; do servers+=("$1-pids" "$pid"); done
   for page in "${pages[@]}"; do servers+=("$2" "http://$page/metrics"); done
-  cache=$(cache_use "${pids[first]}")
+  cache=$(cache_use "${pids[0]}")
   build="$(massif_version) $cache"
 }
 
@@ -69,8 +69,7 @@ if [ "$peer" = postgres ]; then
   note="PostgreSQL's settings: $(setting synchronous_standby_names), $(setting synchronous_commit), $(setting fsync), $(setting shared_buffers)."
   start_nodes --massif --metrics
 else
-  mkdir "$work/other"
-  massif=$peer work=$work/other start_nodes --other --other-metrics
+  massif=$peer start_nodes --other --other-metrics
   version="beside $build"
   note="Each build has three nodes, and the ratio is this build's rate divided by the other's."
   their_cache=$cache

@@ -75,8 +75,7 @@ report() { # LOAD
 for kind in plain encrypted; do
   start_options="--cache 64MiB"
   [ "$kind" = plain ] || start_options+=" --store-key-file $work/store.key"
-  mkdir "$work/$kind"
-  work=$work/$kind massif_start 3
+  massif_start 3
   for host in ${hosts//,/ }; do ports_of[$kind]+=" ${host##*:}"; done
   port=${hosts##*:}
   ask -c 'CREATE TABLE wide (id int PRIMARY KEY, t text)' -c "\\copy wide FROM '$work/rows'" \

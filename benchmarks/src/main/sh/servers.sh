@@ -1,13 +1,12 @@
 # shellcheck shell=bash
-# Starts and ends PostgreSQL 15 and MassifDB on loopback for a comparison; sourced by the scripts beside it, which set
-# -euo pipefail. POSTGRES_BIN and MASSIF name other programs, FIRST_PORT where to look for free ports.
+# Starts and ends PostgreSQL 15 on loopback, and asks the tests' harness for MassifDB's nodes. The scripts beside it set
+# -euo pipefail and source it. POSTGRES_BIN and MASSIF name other programs, FIRST_PORT where to look for PostgreSQL's ports.
 # PostgreSQL does not run as root: then it runs as 'postgres'.
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../../.." && pwd)
 massif=${MASSIF:-$root/massif}
 postgres_bin=${POSTGRES_BIN:-/usr/lib/postgresql/15/bin}
 work=$(mktemp -d "${TMPDIR:-/tmp}/massif-compare.XXXXXX")
 chmod 755 "$work"
-pids=()
 
 as_postgres() { # COMMAND...
   if [ "$(id -u)" = 0 ]; then
@@ -18,13 +17,15 @@ as_postgres() { # COMMAND...
 }
 
 cleanup() {
-  local status=$? directory
+  local status=$? directory job
   trap - EXIT
   for directory in "$work"/pg*; do
     [ ! -f "$directory/postmaster.pid" ] || as_postgres "$postgres_bin/pg_ctl" -D "$directory" -m immediate stop >/dev/null 2>&1 || true
   done
-  massif_kill
-  [ "$status" = 0 ] || tail -n 5 "$work"/*.log 2>/dev/null || true
+  # The harness is one of the jobs, and kills its nodes as it ends.
+  for job in $(jobs -p); do kill "$job" 2>/dev/null || true; done
+  wait
+  [ "$status" = 0 ] || tail -n 5 "$work"/*.log "$work"/cluster.*/node*.err 2>/dev/null || true
   rm -rf "$work"
   exit "$status"
 }
@@ -86,82 +87,38 @@ postgres_stop() { # DIRECTORY
   as_postgres "$postgres_bin/pg_ctl" -D "$1" -m fast -w stop >/dev/null
 }
 
-# Starts nodes and sets 'hosts' to their SQL addresses, with commas between, and 'pages' to their HTTP addresses.
+# Sends a command to the tests' harness, and sets 'hosts' to the SQL addresses of the latest cluster, with commas between,
+# 'pages' to its HTTP addresses and 'pids' to its processes. The nodes get the environment of the first call.
+# shellcheck disable=SC2034  # not every script that sources this file needs all three
+tell_harness() { # WORD...
+  local java http processes
+  if [ -z "${harness_PID:-}" ]; then
+    "$root/massif" build
+    java=$(bash -c '. "$1" && find_java javac' - "$root/distribution/src/main/launcher/massif")
+    coproc harness {
+      exec "$java" -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "$(cat "$root/distribution/target/test-class-path")" \
+        "$root/distribution/src/test/java/io/massifdb/distribution/harness/HeldClusters.java"
+    }
+  fi
+  printf '%s\n' "$(IFS=$'\t' && echo "$*")" >&"${harness[1]}"
+  read -r hosts http processes <&"${harness[0]}"
+  IFS=, read -ra pages <<<"$http"
+  IFS=, read -ra pids <<<"$processes"
+}
+
+# Starts nodes with the options in 'start_options', beside those that run already. Their data and logs are in $cluster_folder.
 massif_start() { # COUNT
-  local i addresses=() join=() ports=() started
-  pages=()
-  for ((i = 0; i < $1; i++)); do
-    local sql rpc http
-    free_port sql
-    free_port rpc
-    free_port http
-    addresses+=("127.0.0.1:$sql")
-    pages+=("127.0.0.1:$http")
-    join+=("127.0.0.1:$rpc")
-    ports[i]="--sql 127.0.0.1:$sql --rpc 127.0.0.1:$rpc --http 127.0.0.1:$http"
-  done
-  local IFS=,
-  local joined="${join[*]}"
-  # shellcheck disable=SC2034  # not every script that sources this file connects by itself
-  hosts="${addresses[*]}"
-  unset IFS
-  rm -rf "$work"/massif[0-9]*
-  node_options=("${ports[@]/%/ --join $joined}")
-  massif_launch
-  started=$SECONDS
-  until "$massif" init --rpc "${join[0]}" >"$work/init.log" 2>&1; do
-    [ $((SECONDS - started)) -lt 60 ] || { cat "$work/init.log"; exit 1; }
-    sleep 1
-  done
-  massif_await
-}
-
-massif_restart() {
-  massif_stop
-  massif_launch
-  massif_await
-}
-
-massif_launch() {
-  local i
-  for i in "${!node_options[@]}"; do
-    massif_launch_node "$i"
-    pids+=($!)
-  done
-}
-
-massif_launch_node() { # INDEX
-  local i=$1
-  : >"$work/massif$i.log"
+  cluster_folder=$(mktemp -d "$work/cluster.XXXXXX")
   # shellcheck disable=SC2086  # a list of options
-  "$massif" start --data "$work/massif$i" ${node_options[i]} ${start_options:-} --insecure >>"$work/massif$i.log" 2>&1 &
+  tell_harness start "$cluster_folder" "$1" "$massif" --insecure ${start_options:-}
 }
 
-massif_await() {
-  local i started=$SECONDS
-  for i in "${!node_options[@]}"; do
-    until grep -q '^ready' "$work/massif$i.log"; do
-      [ $((SECONDS - started)) -lt 90 ] || { echo "node $i is not ready"; exit 1; }
-      sleep 0.3
-    done
-  done
-}
+massif_restart() { tell_harness restart; }
 
-massif_node_id() { # INDEX
-  sed -n 's/^ready node=\([0-9]*\).*/\1/p' "$work/massif$1.log"
-}
-
-massif_stop() {
-  for pid in "${pids[@]}"; do kill -TERM "$pid" 2>/dev/null || true; done
-  wait "${pids[@]}" 2>/dev/null || true
-  pids=()
-}
-
-# For nodes whose data nobody needs again, so they do not hand over their leases.
+# Kills all nodes and removes their data.
 massif_kill() {
-  local pid
-  for pid in "${pids[@]}"; do { kill -9 "$pid" && wait "$pid"; } 2>/dev/null || true; done
-  pids=()
+  tell_harness kill
+  rm -rf "$work"/cluster.*
 }
 
 # So far, without the JVMs' compiler threads. With -XX:-UseDynamicNumberOfCompilerThreads none of those ends unseen.

@@ -7,20 +7,27 @@ runs=${1:-5}
 [[ $runs =~ ^[1-9][0-9]*$ ]] || { echo "usage: start-up.sh [RUNS]" >&2; exit 2; }
 # shellcheck source=servers.sh
 . "$(dirname "${BASH_SOURCE[0]}")/servers.sh"
+declare sql rpc http
 free_port sql
 free_port rpc
 free_port http
 
+# The script starts the node itself, because that command is what it measures.
 start_node() {
   : >"$work/node.log"
   "$massif" start --data "$work/node" --sql "127.0.0.1:$sql" --rpc "127.0.0.1:$rpc" --http "127.0.0.1:$http" \
     >>"$work/node.log" 2>&1 &
-  pids+=($!)
+  node=$!
   local deadline=$((SECONDS + 90))
   until grep -q '^ready' "$work/node.log"; do
     [ "$SECONDS" -lt "$deadline" ] || { echo "the node is not ready" >&2; exit 1; }
     sleep 0.02
   done
+}
+
+stop_node() {
+  kill "$node"
+  wait "$node" || true
 }
 
 timed() { # SERIES COMMAND...
@@ -35,9 +42,9 @@ measure() { # NAME
     rm -rf "$work/node"
     timed "new.$1" start_node
     timed "shell.$1" "$massif" sql -h 127.0.0.1 -p "$sql" -c 'SELECT 1'
-    massif_stop
+    stop_node
     timed "again.$1" start_node
-    massif_stop
+    stop_node
   done
 }
 

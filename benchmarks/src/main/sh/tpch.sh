@@ -103,7 +103,7 @@ cache_fit() { # NODES
   tables=$(psql -X -At "postgresql://massif@${hosts%%,*}/massif" \
     -c "SELECT round(sum(pg_table_size(oid)) / 1048576) FROM pg_class WHERE relkind = 'r' AND relnamespace = 'public'::regnamespace") ||
     tables=
-  cache=$(sed -n 's/.*memory budget.* row cache \([0-9]*\) MiB.*/\1/p' "$work/massif0.log")
+  cache=$(sed -n 's/.*memory budget.* row cache \([0-9]*\) MiB.*/\1/p' "$cluster_folder"/node1.* | tail -1)
   if [ -z "$tables" ] || [ -z "$cache" ]; then
     echo "The size of the tables or of the row cache is not known."
     return
