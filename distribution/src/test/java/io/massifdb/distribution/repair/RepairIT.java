@@ -75,7 +75,7 @@ class RepairIT {
           loads.workload(
               "bank", "--url", cluster.url(), "--init", "--accounts=100", "--connections=1");
 
-      corruptRunningLeaseholder(3);
+      corruptRunningLeaseholder(3, 1);
       assertThat(ask(1, SUM)).isEqualTo(total);
       awaitRepair(3, 1, "a read");
 
@@ -92,7 +92,9 @@ class RepairIT {
       cluster.launch(3);
       awaitRepair(3, 3, "every file, while stopped");
 
-      corruptRunningLeaseholder(2);
+      // The allocator may move one of the table's two ranges to the new node before this node has
+      // read it. With one damaged file, nothing would then be left to find.
+      corruptRunningLeaseholder(2, 2);
       cluster.start(List.of(4));
       for (String range : ask(1, BIG_RANGES).lines().toList()) {
         cluster.massif("range", "move", range, "--from=1", "--to=4", "--rpc", cluster.rpc(1));
@@ -115,11 +117,14 @@ class RepairIT {
 
   /// After the restart, the node's rows are in files and none is in its caches. A transfer of a
   /// lease may fail, because the node can meet the damage at any time.
-  private void corruptRunningLeaseholder(int node) throws Exception {
+  ///
+  /// @param files how many of its largest files are damaged
+  private void corruptRunningLeaseholder(int node, int files) throws Exception {
     cluster.stop(List.of(node));
     cluster.start(List.of(node));
-    File largest = tableFiles(node).getLast();
-    overwrite(largest, largest.length() / 2);
+    for (File file : tableFiles(node).reversed().stream().limit(files).toList()) {
+      overwrite(file, file.length() / 2);
+    }
     for (String range : ask(1, BIG_RANGES).lines().toList()) {
       cluster.massif("range", "transfer-lease", range, "--to=" + node, "--rpc", cluster.rpc(1));
     }
