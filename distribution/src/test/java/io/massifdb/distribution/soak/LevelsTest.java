@@ -24,7 +24,8 @@ class LevelsTest {
 
   @Test
   void fillingCachesSwingsAndSinglePeaksPass() {
-    assertThat(failures(minute -> new Sample(1, 5L * Math.min(minute, 16), 300, 60, 100))).isEmpty();
+    assertThat(failures(minute -> new Sample(1, 5L * Math.min(minute, 16), 300, 60, 100)))
+        .isEmpty();
     assertThat(failures(minute -> new Sample(1, minute < 34 ? 20 : 25, 300, 60, 100))).isEmpty();
     assertThat(failures(minute -> new Sample(1, 80, minute < 34 ? 300 : 330, 60, 100))).isEmpty();
     assertThat(failures(minute -> new Sample(1, 80, 300, 60, minute == 50 ? 900 : 100))).isEmpty();

@@ -18,19 +18,20 @@ record Tables(SecureNodes nodes) {
   /// Returns a line for each table of a copy. It sums only the columns that the cluster has,
   /// because the subscriber has one more than the migrations leave.
   String checksums(Client copy) throws Exception {
-    String columnsOf =
-        """
-        SELECT string_agg(attname, ', ' ORDER BY attnum) FROM pg_attribute
-        WHERE attrelid = '%s'::regclass AND attnum > 0 AND NOT attisdropped
-        """;
-    String sumOf =
-        """
-        SELECT '%1$s', count(*), sum(('x' || left(md5(ROW(%2$s)::text), 15))::bit(60)::bigint)
-        FROM %1$s
-        """;
     List<String> sums = new ArrayList<>();
     for (String table : names()) {
-      sums.add(String.format(sumOf, table, nodes.client().ask(String.format(columnsOf, table))));
+      String columns =
+          """
+          SELECT string_agg(attname, ', ' ORDER BY attnum) FROM pg_attribute
+          WHERE attrelid = '%s'::regclass AND attnum > 0 AND NOT attisdropped
+          """
+              .formatted(table);
+      sums.add(
+          """
+          SELECT '%1$s', count(*), sum(('x' || left(md5(ROW(%2$s)::text), 15))::bit(60)::bigint)
+          FROM %1$s
+          """
+              .formatted(table, nodes.client().ask(columns)));
     }
     return copy.ask(sums.toArray(String[]::new));
   }
