@@ -28,10 +28,8 @@ public enum TypeKind {
   DATE(1082, 1182, "date", 'D', 4, Datum.LONG),
   TIME(1083, 1183, "time", "time without time zone", 'D', false, 8, Datum.LONG),
   TIMETZ(1266, 1270, "timetz", "time with time zone", 'D', false, 12, Datum.LONG),
-  TIMESTAMP(
-      1114, 1115, "timestamp", "timestamp without time zone", 'D', false, 8, Datum.LONG),
-  TIMESTAMPTZ(
-      1184, 1185, "timestamptz", "timestamp with time zone", 'D', true, 8, Datum.LONG),
+  TIMESTAMP(1114, 1115, "timestamp", "timestamp without time zone", 'D', false, 8, Datum.LONG),
+  TIMESTAMPTZ(1184, 1185, "timestamptz", "timestamp with time zone", 'D', true, 8, Datum.LONG),
   INTERVAL(1186, 1187, "interval", "interval", 'T', true, 16, Datum.INTERVAL),
   INET(869, 1041, "inet", "inet", 'I', true, -1, Datum.BYTES),
   CIDR(650, 651, "cidr", 'I', -1, Datum.BYTES),
