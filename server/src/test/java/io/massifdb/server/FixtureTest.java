@@ -39,7 +39,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Data directories that releases wrote, killed in the middle of a transaction, open with this
-/// build. src/test/fixtures/make-fixture.sh makes them.
+/// build. `FixtureMaker` in `distribution` makes them.
 class FixtureTest {
   private static final Path FIXTURES = Path.of("src/test/resources/fixtures");
   private static final String QUERY = "> ";
