@@ -12,8 +12,9 @@ if ! { docker info && "${program[@]}" version; } >/dev/null 2>&1; then
   [ -z "${MASSIF_PRIVATE_ENGINE:-}" ] || { echo "FAILED: the private engine does not answer" >&2; exit 1; }
   exec bash "$here/docker/private-engine.sh" bash "$0"
 fi
-. "$here/cluster.sh"
+. "$here/steps.sh"
 
+nodes=(1 2 3)
 stall_seconds_max=5
 # Longer than the JVM remembers an address, so that the other nodes look up the name of the dead container.
 down_seconds=35
@@ -53,6 +54,14 @@ transfers() { bank_log | awk '$2 == "s" && $3 ~ /\/s$/ { sum += 5 * $3 } END { p
 has_transferred_more_than() { [ "$(transfers)" -gt "$1" ]; }
 
 await_transfers() { await "the bank transfers" "$1" has_transferred_more_than "$(transfers)"; }
+
+http_get() { # ADDRESS PATH: status line, headers and body
+  local host=${1%:*} port=${1##*:}
+  exec 4<>"/dev/tcp/$host/$port" || return 1
+  printf 'GET %s HTTP/1.0\r\nHost: %s\r\nConnection: close\r\n\r\n' "$2" "$1" >&4
+  timeout 10 cat <&4
+  exec 4>&-
+}
 
 # This asks through the published port.
 is_healthy() { [[ $(http_get "${http[$1]}" /health) == HTTP/1.?' 200'* ]]; }

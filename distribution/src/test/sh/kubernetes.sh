@@ -8,7 +8,7 @@ for program in kube-apiserver kubectl etcd jq curl openssl psql; do
 done
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 umask 022
-source "$here/cluster.sh"
+source "$here/steps.sh"
 source "$here/kubernetes/api-server.sh"
 source "$here/kubernetes/pods.sh"
 
@@ -63,6 +63,10 @@ has_as_many_replicas() { # ORDINAL AS-ORDINAL
 
 status_shows() { # PATTERN
   in_pod massif-1 massif node status >"$work/node-status.log" && grep -Eq "$1" "$work/node-status.log"
+}
+
+is_free() { # PORT
+  ! (exec 3<>"/dev/tcp/127.0.0.1/$1") 2>/dev/null
 }
 
 free=()
@@ -207,8 +211,8 @@ expect 3 "$(rows 0)"
 passed "node $number is decommissioned"
 
 step 'no quorum'
-kill_node 1
-kill_node 2
+kill_pod 1
+kill_pod 2
 await 'massif-0 is not ready' probe_answers 0 readiness 503
 probe_answers 0 liveness 200 || fail 'massif-0 is not live'
 passed 'the last pod is live and not ready'

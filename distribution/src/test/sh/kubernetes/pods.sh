@@ -3,6 +3,7 @@
 # A pod is a folder with its volumes. Its JVM resolves names by a hosts file of this test.
 
 declare -A address as_user
+declare -a runs
 addresses_used=0
 
 # Each port of the containers gets one of this machine, and all pods share it on addresses of their own.
@@ -107,9 +108,20 @@ start_pod() { # ORDINAL
 }
 
 delete_pod() { # ORDINAL
-  stop_node "$1"
+  local status=0 started=$SECONDS
+  kill -TERM "${pid[$1]}"
+  wait "${pid[$1]}" || status=$?
+  pid[$1]=
+  [ "$status" = 0 ] || [ "$status" = 143 ] || fail "massif-$1 ended with $status after SIGTERM"
+  [ $((SECONDS - started)) -le 20 ] || fail "massif-$1 took $((SECONDS - started)) s to stop"
   unset "address[massif-$1]"
   publish_names
+}
+
+kill_pod() { # ORDINAL: as a crash
+  kill -9 "${pid[$1]}"
+  wait "${pid[$1]}" 2>/dev/null || true
+  pid[$1]=
 }
 
 delete_claim() { # ORDINAL

@@ -24,7 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Three nodes each have a pgbench of their own. Each link in turn loses all its packets, and then
 /// one link does so in one direction. Both ends must show a detour, no transaction may fail, and
-/// none may take more than 3 s with its retries.
+/// none may take more than 3 s with its retries. `-Dmassif.links.cuts=N` ends after the first N
+/// cuts.
 @Tag("long")
 @Tag("chaos")
 class LinksIT {
@@ -33,7 +34,8 @@ class LinksIT {
   private static final Duration RECOVERY = Duration.ofSeconds(16);
   private static final Duration TRANSACTION_MAX = Duration.ofSeconds(3);
   private static final List<Cut> CUTS =
-      List.of(new Cut(1, 2, true), new Cut(2, 3, true), new Cut(3, 1, true), new Cut(1, 2, false));
+      List.of(new Cut(1, 2, true), new Cut(2, 3, true), new Cut(3, 1, true), new Cut(1, 2, false))
+          .subList(0, Integer.getInteger("massif.links.cuts", 4));
 
   private record Cut(int from, int to, boolean bothWays) {
     String name() {

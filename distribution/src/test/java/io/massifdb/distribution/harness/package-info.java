@@ -8,6 +8,7 @@
 /// | faults | `Fault`, `Faults`, `SmallDisk` |
 /// | work beside the faults | `Loads` |
 /// | results | `Report` |
+/// | nodes for the benchmarks' scripts | `HeldClusters` |
 ///
 /// A missing program or right skips the test through a JUnit assumption. Closing an object ends its
 /// processes, and the end of the JVM ends them all. Networks and mounts lie in namespaces that end
