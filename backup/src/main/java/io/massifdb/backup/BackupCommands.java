@@ -17,7 +17,7 @@ import io.massifdb.sqlengine.statement.job.BackupStatements;
 import io.massifdb.sqlengine.statement.job.JobArguments;
 import io.massifdb.sqlengine.statement.job.JobRows;
 import io.massifdb.sqlengine.statement.job.JobTransaction;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.KvTransaction;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.JobStatement;
@@ -89,10 +89,7 @@ public final class BackupCommands implements BackupStatements {
 
   @Override
   public SchemaChange followRoles(
-      Statement statement,
-      DdlContext context,
-      SchemaChange change,
-      SessionTransaction transaction) {
-    return ScheduleOwners.follow(statement, context, change, transaction);
+      Statement statement, DdlContext context, SchemaChange change, KvTransaction kv) {
+    return ScheduleOwners.follow(statement, context, change, kv);
   }
 }

@@ -4,7 +4,9 @@ import io.massifdb.changefeed.decode.StreamServices;
 import io.massifdb.changefeed.protocol.SessionReplication;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.session.services.ChangeStreams;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.state.audit.SessionAudit;
+import io.massifdb.sqlengine.transaction.BlockStatus;
+import io.massifdb.sqlengine.transaction.SnapshotSharing;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 
 /// Connects the sessions of a node to its change streams.
@@ -13,9 +15,12 @@ public record NodeStreams(StreamServices services) implements ChangeStreams {
   public ChangeStreams.Replication open(
       SessionContext session,
       MessageWriter writer,
-      SessionTransaction transaction,
+      BlockStatus status,
+      SessionAudit audit,
+      SnapshotSharing snapshots,
       int processId,
       Runnable noRetry) {
-    return new SessionReplication(session, services, writer, transaction, processId, noRetry);
+    return new SessionReplication(
+        session, services, writer, status, audit, snapshots, processId, noRetry);
   }
 }

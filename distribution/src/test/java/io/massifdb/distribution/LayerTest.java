@@ -172,18 +172,22 @@ class LayerTest {
     assertThat(users).as("pass the services that a class needs").isSubsetOf(WIRING);
   }
 
-  /// The rules for a piece of a transaction's state stay in the class that owns it (ADR 0145).
+  /// The rules for a piece of a transaction's state stay in the class that owns it (ADRs 0145 and
+  /// 0146).
   @Test
-  void onlyItsOwnerWritesAFieldOfTheCoordinator() {
+  void onlyItsOwnerWritesAFieldOfATransaction() {
     Set<String> packages =
-        Set.of("io.massifdb.txnlayer.coordinator", "io.massifdb.txnlayer.footprint");
+        Set.of(
+            "io.massifdb.txnlayer.coordinator",
+            "io.massifdb.txnlayer.footprint",
+            "io.massifdb.sqlengine.transaction");
     List<JavaFieldAccess> writes =
         ProductionClasses.all().stream()
             .flatMap(type -> type.getFieldAccessesFromSelf().stream())
             .filter(access -> access.getAccessType() == JavaFieldAccess.AccessType.SET)
             .filter(access -> packages.contains(access.getTargetOwner().getPackageName()))
             .toList();
-    assertThat(writes).as("the coordinator was read").hasSizeGreaterThan(100);
+    assertThat(writes).as("the packages were read").hasSizeGreaterThan(100);
     assertThat(
             writes.stream()
                 .filter(it -> !topLevel(it.getOriginOwner()).equals(topLevel(it.getTargetOwner())))

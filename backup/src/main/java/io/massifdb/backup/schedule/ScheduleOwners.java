@@ -7,7 +7,7 @@ import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.KvTransaction;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.txnlayer.Transaction;
@@ -23,18 +23,14 @@ public final class ScheduleOwners {
   /// @param context the state before the statement
   /// @return the change, with a warning for each schedule that it stops
   public static SchemaChange follow(
-      Statement statement,
-      DdlContext context,
-      SchemaChange change,
-      SessionTransaction transaction) {
+      Statement statement, DdlContext context, SchemaChange change, KvTransaction kv) {
     if (statement instanceof Ddl.Owned owned && owned.newOwner() != null) {
       String newOwner = context.roleName(owned.newOwner());
       // Handing a database's tables to an application's role must not stop the backups.
       if (context.rights().isUnrestricted() && context.rights().ofRole(newOwner).isUnrestricted()) {
         owned
             .roles()
-            .forEach(
-                it -> ScheduleStore.reassign(context.roleName(it), newOwner, transaction.open()));
+            .forEach(it -> ScheduleStore.reassign(context.roleName(it), newOwner, kv.open()));
       }
     }
     SchemaChange result = change;
@@ -43,11 +39,11 @@ public final class ScheduleOwners {
         continue;
       }
       if (!(each.after() instanceof RoleDescriptor now)) {
-        requireNone(old.name(), transaction.open());
+        requireNone(old.name(), kv.open());
       } else if (!now.name().equals(old.name())) {
-        ScheduleStore.reassign(old.name(), now.name(), transaction.open());
+        ScheduleStore.reassign(old.name(), now.name(), kv.open());
       } else if (old.superuser() && !now.superuser()) {
-        for (Schedule schedule : ScheduleStore.ownedBy(old.name(), transaction.open())) {
+        for (Schedule schedule : ScheduleStore.ownedBy(old.name(), kv.open())) {
           result = result.with(new SchemaChange.Notice("01000", stopped(schedule)));
         }
       }

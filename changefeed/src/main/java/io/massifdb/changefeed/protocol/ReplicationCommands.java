@@ -12,7 +12,7 @@ import io.massifdb.pgwire.StreamingClient;
 import io.massifdb.sqlengine.execution.portal.TextRows;
 import io.massifdb.sqlengine.session.services.ChangeStreams;
 import io.massifdb.sqlengine.statement.lifecycle.StatementLifecycle;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.BlockStatus;
 import io.massifdb.sqlengine.transaction.SnapshotIdentifier;
 import io.massifdb.sqlengine.transaction.SnapshotSharing;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
@@ -28,7 +28,8 @@ public final class ReplicationCommands implements ChangeStreams.Commands {
   private final SessionContext session;
   private final StreamServices services;
   private final MessageWriter writer;
-  private final SessionTransaction transaction;
+  private final BlockStatus status;
+  private final SnapshotSharing snapshots;
   private final StatementLifecycle lifecycle;
   private final SessionReplication slots;
   private final StreamingClient client;
@@ -40,14 +41,16 @@ public final class ReplicationCommands implements ChangeStreams.Commands {
       SessionContext session,
       StreamServices services,
       MessageWriter writer,
-      SessionTransaction transaction,
+      BlockStatus status,
+      SnapshotSharing snapshots,
       StatementLifecycle lifecycle,
       SessionReplication slots,
       StreamingClient client) {
     this.session = session;
     this.services = services;
     this.writer = writer;
-    this.transaction = transaction;
+    this.status = status;
+    this.snapshots = snapshots;
     this.lifecycle = lifecycle;
     this.slots = slots;
     this.client = client;
@@ -61,7 +64,7 @@ public final class ReplicationCommands implements ChangeStreams.Commands {
     if (command == null) {
       return false;
     }
-    if (transaction.status() == SessionTransaction.Status.FAILED) {
+    if (status.isFailed()) {
       throw new SqlException(
           SqlState.IN_FAILED_SQL_TRANSACTION,
           "current transaction is aborted, commands ignored until end of transaction block");
@@ -114,10 +117,10 @@ public final class ReplicationCommands implements ChangeStreams.Commands {
 
   private void create(Command.CreateSlot create) {
     Command.Snapshot wanted = create.snapshot();
-    if (wanted == Command.Snapshot.EXPORT && transaction.inBlock()) {
+    if (wanted == Command.Snapshot.EXPORT && status.inBlock()) {
       throw misplaced("(SNAPSHOT 'export') must not be called inside a transaction");
     }
-    if (wanted == Command.Snapshot.USE && !transaction.inBlock()) {
+    if (wanted == Command.Snapshot.USE && !status.inBlock()) {
       throw misplaced("(SNAPSHOT 'use') must be called inside a transaction");
     }
     @Nullable String[] identifier = new @Nullable String[1];
@@ -132,12 +135,7 @@ public final class ReplicationCommands implements ChangeStreams.Commands {
               ExportedSnapshot snapshot = exporter.exportSnapshot();
               String text = new SnapshotIdentifier(session.databaseId(), snapshot).text();
               if (wanted == Command.Snapshot.USE) {
-                new SnapshotSharing(
-                        session.databaseId(),
-                        services.catalog(),
-                        services.transactions(),
-                        transaction)
-                    .importSnapshot(text);
+                snapshots.importSnapshot(text);
               }
               if (wanted == Command.Snapshot.EXPORT) {
                 identifier[0] = text;
@@ -159,7 +157,7 @@ public final class ReplicationCommands implements ChangeStreams.Commands {
   }
 
   private void start(Command.Start start) {
-    if (transaction.inBlock()) {
+    if (status.inBlock()) {
       throw new SqlException(
           SqlState.ACTIVE_SQL_TRANSACTION,
           "START_REPLICATION cannot run inside a transaction block");

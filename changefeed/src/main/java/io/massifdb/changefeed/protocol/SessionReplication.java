@@ -16,9 +16,11 @@ import io.massifdb.kvapi.admission.Work;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.pgwire.StreamingClient;
 import io.massifdb.sqlengine.session.services.ChangeStreams;
+import io.massifdb.sqlengine.state.audit.SessionAudit;
 import io.massifdb.sqlengine.state.authorization.Authorizer;
 import io.massifdb.sqlengine.statement.lifecycle.StatementLifecycle;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.BlockStatus;
+import io.massifdb.sqlengine.transaction.SnapshotSharing;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -37,7 +39,9 @@ public final class SessionReplication implements ChangeStreams.Replication {
   private final SessionContext session;
   private final StreamServices services;
   private final MessageWriter writer;
-  private final SessionTransaction transaction;
+  private final BlockStatus status;
+  private final SessionAudit audit;
+  private final SnapshotSharing snapshots;
   private final int processId;
   private final Runnable noRetry;
   private final Map<String, SlotLease> temporary = new TreeMap<>();
@@ -48,16 +52,20 @@ public final class SessionReplication implements ChangeStreams.Replication {
       SessionContext session,
       StreamServices services,
       MessageWriter writer,
-      SessionTransaction transaction,
+      BlockStatus status,
+      SessionAudit audit,
+      SnapshotSharing snapshots,
       int processId,
       Runnable noRetry) {
     this.session = session;
     this.services = services;
     this.writer = writer;
-    this.transaction = transaction;
+    this.status = status;
+    this.audit = audit;
+    this.snapshots = snapshots;
     this.processId = processId;
     this.noRetry = noRetry;
-    transaction.onEnd(_ -> closeResults());
+    status.onEnd(_ -> closeResults());
   }
 
   @Override
@@ -99,7 +107,7 @@ public final class SessionReplication implements ChangeStreams.Replication {
       } else {
         lease.makePermanent();
       }
-      transaction.audit().administered();
+      audit.administered();
       return lease.position().confirmedLsn();
     } finally {
       if (!kept) {
@@ -119,7 +127,7 @@ public final class SessionReplication implements ChangeStreams.Replication {
     noRetry.run();
     SlotLease own = temporary.remove(slot);
     (own == null ? acquire(slot, wait) : own).drop();
-    transaction.audit().administered();
+    audit.administered();
   }
 
   @Override
@@ -141,7 +149,7 @@ public final class SessionReplication implements ChangeStreams.Replication {
           lease.confirm(target);
           lease.store();
         });
-    transaction.audit().administered();
+    audit.administered();
     return target;
   }
 
@@ -246,6 +254,7 @@ public final class SessionReplication implements ChangeStreams.Replication {
 
   @Override
   public ChangeStreams.Commands commands(StatementLifecycle lifecycle, StreamingClient client) {
-    return new ReplicationCommands(session, services, writer, transaction, lifecycle, this, client);
+    return new ReplicationCommands(
+        session, services, writer, status, snapshots, lifecycle, this, client);
   }
 }

@@ -3,7 +3,10 @@ package io.massifdb.changefeed.subscription;
 import io.massifdb.changefeed.subscription.worker.SubscriptionServices;
 import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.statement.subscription.SubscriptionStatements;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.BlockStatus;
+import io.massifdb.sqlengine.transaction.Characteristics;
+import io.massifdb.sqlengine.transaction.KvTransaction;
+import io.massifdb.sqlengine.transaction.TransactionSchema;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 
 /// Connects the sessions of a node to the cluster's subscriptions.
@@ -12,13 +15,19 @@ public record NodeSubscriptions(SubscriptionServices services) implements Subscr
   public SubscriptionStatements.OfSession open(
       SessionContext session,
       ResultSink results,
-      SessionTransaction transaction,
+      BlockStatus status,
+      Characteristics characteristics,
+      KvTransaction kv,
+      TransactionSchema schema,
       Runnable noRetry) {
     return new SessionSubscriptions(
         services,
         session,
         results,
-        transaction,
+        status,
+        characteristics,
+        kv,
+        schema,
         new PublisherWork(services, session, results, noRetry));
   }
 }

@@ -21,7 +21,10 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.value.Lsns;
 import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.statement.subscription.SubscriptionStatements;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.BlockStatus;
+import io.massifdb.sqlengine.transaction.Characteristics;
+import io.massifdb.sqlengine.transaction.KvTransaction;
+import io.massifdb.sqlengine.transaction.TransactionSchema;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlfrontend.tree.SubscriptionChange;
 import io.massifdb.systemcatalog.state.SubscriptionStatus;
@@ -41,7 +44,10 @@ final class SessionSubscriptions implements SubscriptionStatements.OfSession {
   private final SubscriptionServices services;
   private final SessionContext session;
   private final ResultSink results;
-  private final SessionTransaction transaction;
+  private final BlockStatus status;
+  private final Characteristics characteristics;
+  private final KvTransaction kv;
+  private final TransactionSchema schema;
   private final PublisherWork remote;
 
   /// The jobs that the open transaction has created.
@@ -56,14 +62,20 @@ final class SessionSubscriptions implements SubscriptionStatements.OfSession {
       SubscriptionServices services,
       SessionContext session,
       ResultSink results,
-      SessionTransaction transaction,
+      BlockStatus status,
+      Characteristics characteristics,
+      KvTransaction kv,
+      TransactionSchema schema,
       PublisherWork remote) {
     this.services = services;
     this.session = session;
     this.results = results;
-    this.transaction = transaction;
+    this.status = status;
+    this.characteristics = characteristics;
+    this.kv = kv;
+    this.schema = schema;
     this.remote = remote;
-    transaction.onEnd(this::transactionEnded);
+    status.onEnd(this::transactionEnded);
   }
 
   private void transactionEnded(boolean committed) {
@@ -91,7 +103,7 @@ final class SessionSubscriptions implements SubscriptionStatements.OfSession {
   }
 
   private SubscriptionStore store() {
-    return new SubscriptionStore(transaction.open());
+    return new SubscriptionStore(kv.open());
   }
 
   @Override
@@ -105,13 +117,13 @@ final class SessionSubscriptions implements SubscriptionStatements.OfSession {
 
   @Override
   public void run(SubscriptionChange change, @Nullable String newOwner, DdlContext context) {
-    if (transaction.isReadOnly()) {
+    if (characteristics.isReadOnly()) {
       throw new SqlException(
           SqlState.READ_ONLY_SQL_TRANSACTION,
           "cannot execute " + change.tag() + " in a read-only transaction");
     }
-    boolean alone = !transaction.inBlock() && transaction.isUntouched();
-    transaction.open().beginStatement();
+    boolean alone = !status.inBlock() && schema.isUntouched();
+    kv.open().beginStatement();
     hasChanges = true;
     Subscription found = store().lock(session.databaseId(), change.name());
     if (change instanceof SubscriptionChange.Create create) {
@@ -245,7 +257,7 @@ final class SessionSubscriptions implements SubscriptionStatements.OfSession {
 
   private Subscription withNewJob(Subscription old, DdlContext context) {
     Subscription next = old.revised(draft -> draft.jobId = services.catalog().newId());
-    services.jobs().create(transaction.open(), SubscriptionJob.definition(next, context.catalog()));
+    services.jobs().create(kv.open(), SubscriptionJob.definition(next, context.catalog()));
     newJobs.add(next.jobId());
     return next;
   }
@@ -399,7 +411,7 @@ final class SessionSubscriptions implements SubscriptionStatements.OfSession {
       throw new SqlException(
           SqlState.ACTIVE_SQL_TRANSACTION,
           what
-              + (transaction.nesting().isNested()
+              + (status.isNested()
                   ? " cannot be executed from a function"
                   : " cannot run inside a transaction block"));
     }

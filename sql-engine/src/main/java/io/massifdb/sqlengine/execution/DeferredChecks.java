@@ -44,7 +44,7 @@ public final class DeferredChecks {
 
   /// Triggers fire first, since they may add keys to check and repair pending violations.
   private void run(LongPredicate isDue) {
-    DeferredReferences deferred = transaction.deferredReferences();
+    DeferredReferences deferred = transaction.deferred().references();
     if (!deferred.triggers().isEmpty()) {
       deferred.triggers().fire(it -> isDue.test(it.oid()), statements.triggers()::callDeferred);
       if (transaction.savepoints().isEmpty()) {
@@ -61,23 +61,34 @@ public final class DeferredChecks {
   private void check(KeyEvents keys) {
     DeferredParents parents;
     do {
-      parents = new DeferredParents(transaction, transaction.catalog(), statements.evaluation());
+      parents =
+          new DeferredParents(
+              transaction.kv(),
+              transaction.locks(),
+              transaction.deferred().references(),
+              transaction.schema().catalog(),
+              statements.evaluation());
     } while (keys.kind() == KeyEvents.Kind.MISSING && !parents.lock(keys));
     ReferentialActions actions =
         new ReferentialActions(
-            statements, transaction, new StatementTriggers(statements.triggers()));
+            statements,
+            transaction.kv(),
+            transaction.schema(),
+            transaction.locks(),
+            transaction.deferred().references(),
+            new StatementTriggers(statements.triggers()));
     parents.narrow(keys, actions::check);
     // Keep the keys while there are savepoints: a rollback may undo the rows that made the check
     // pass.
     if (transaction.savepoints().isEmpty()) {
-      transaction.deferredReferences().keys().remove(keys);
+      transaction.deferred().references().keys().remove(keys);
       keys.close();
     }
   }
 
   /// SET CONSTRAINTS; no names mean all.
   public void set(List<List<String>> names, boolean toDeferred) {
-    DeferredReferences deferred = transaction.deferredReferences();
+    DeferredReferences deferred = transaction.deferred().references();
     if (names.isEmpty()) {
       deferred.setAll(toDeferred);
       if (!toDeferred) {
@@ -97,7 +108,7 @@ public final class DeferredChecks {
   private void addWithParts(
       TableDescriptor table, IndexDescriptor key, Map<Long, ForeignKey.Timing> found) {
     found.put(key.oid(), key.timing());
-    for (TableDescriptor child : PartitionTree.children(transaction.catalog(), table)) {
+    for (TableDescriptor child : PartitionTree.children(transaction.schema().catalog(), table)) {
       PartitionTree.part(child, key.oid()).ifPresent(part -> addWithParts(child, part, found));
     }
   }
@@ -105,7 +116,7 @@ public final class DeferredChecks {
   /// A row trigger of a partitioned table fires as its clones.
   private void addWithClones(
       TableDescriptor table, String trigger, Map<Long, ForeignKey.Timing> found) {
-    for (TableDescriptor each : PartitionTree.subtree(transaction.catalog(), table)) {
+    for (TableDescriptor each : PartitionTree.subtree(transaction.schema().catalog(), table)) {
       each.triggers().named(trigger).ifPresent(it -> found.put(it.oid(), it.timing()));
     }
   }
@@ -114,7 +125,7 @@ public final class DeferredChecks {
     if (Each.any(table.checks(), it -> it.name().equals(name))) {
       found.put(0L, ForeignKey.Timing.NOT_DEFERRABLE);
     }
-    PartitionTree.foreignKeys(transaction.catalog(), table).stream()
+    PartitionTree.foreignKeys(transaction.schema().catalog(), table).stream()
         .filter(it -> it.name().equals(name))
         .forEach(it -> found.put(it.oid(), it.timing()));
     table
@@ -129,7 +140,7 @@ public final class DeferredChecks {
   /// Returns the oids of the constraints with this name in the first schema that has any. Each
   /// table of the schema may have one.
   private Set<Long> constraints(List<String> parts, boolean toDeferred) {
-    CatalogSnapshot catalog = transaction.catalog();
+    CatalogSnapshot catalog = transaction.schema().catalog();
     SearchOrder order = session.searchPath().order();
     order.requireUsage(parts, session.user().rights());
     String name = parts.getLast();

@@ -11,7 +11,9 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.planner.dml.References;
 import io.massifdb.planner.plan.ReferenceCheck;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.DeferredReferences;
+import io.massifdb.sqlengine.transaction.KvTransaction;
+import io.massifdb.sqlengine.transaction.TransactionLocks;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
 import java.util.LinkedHashSet;
@@ -23,11 +25,15 @@ import org.jspecify.annotations.Nullable;
 /// Finds and locks the parent rows of a deferred foreign key when it is checked at READ COMMITTED.
 /// Parents are read by key, so the child table is searched only for references without a parent.
 public record DeferredParents(
-    SessionTransaction transaction, CatalogSnapshot catalog, EvaluationContext evaluation) {
+    KvTransaction kv,
+    TransactionLocks locks,
+    DeferredReferences deferredReferences,
+    CatalogSnapshot catalog,
+    EvaluationContext evaluation) {
   /// Whether keys of this foreign key still need their check.
   public boolean isPending(ForeignKey key) {
     boolean[] pending = {false};
-    for (KeyEvents keys : transaction.deferredReferences().keys().groups()) {
+    for (KeyEvents keys : deferredReferences.keys().groups()) {
       if (keys.keyOid() == key.oid()) {
         var _ = lock(keys);
         narrow(keys, _ -> pending[0] = true);
@@ -54,12 +60,12 @@ public record DeferredParents(
       keys.forEach(rows ->
           partitions.addAll(ParentKeys.partitions(check, rows, _ -> false, evaluation).keySet()));
     }
-    return transaction.locks().lockReferenced(key.referencedTableId(), partitions, true);
+    return locks.lockReferenced(key.referencedTableId(), partitions, true);
   }
 
   private @Nullable ReferenceCheck checkByKey(KeyEvents keys) {
     return keys.kind() == KeyEvents.Kind.MISSING
-            && transaction.open().isolation() == IsolationLevel.READ_COMMITTED
+            && kv.open().isolation() == IsolationLevel.READ_COMMITTED
         ? checkOf(keys)
         : null;
   }
@@ -74,7 +80,7 @@ public record DeferredParents(
     TableDescriptor child = catalog.tableOfForeignKey(keys.keyOid()).orElseThrow();
     String schema = catalog.schema(child.schemaId()).orElseThrow().name();
     Supplier<SqlException> gone = ForeignKeyChecker.parentGone(schema, child.name(), check);
-    Transaction open = transaction.open();
+    Transaction open = kv.open();
     try (KeyEvents orphans =
         keys.withoutParent(
             check,

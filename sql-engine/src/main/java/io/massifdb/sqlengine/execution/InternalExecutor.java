@@ -25,7 +25,9 @@ import io.massifdb.sqlengine.execution.plan.SessionPlans;
 import io.massifdb.sqlengine.execution.portal.Arguments;
 import io.massifdb.sqlengine.state.authorization.RunAs;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.BlockStatus;
+import io.massifdb.sqlengine.transaction.CatalogView;
+import io.massifdb.sqlengine.transaction.KvTransaction;
 import io.massifdb.sqlfrontend.algebra.StoredRows;
 import io.massifdb.sqlfrontend.bind.result.Access;
 import java.util.List;
@@ -39,15 +41,24 @@ import org.jspecify.annotations.Nullable;
 public final class InternalExecutor {
   private final PlanExecutor executor;
   private final SessionPlans plans;
-  private final SessionTransaction transaction;
+  private final BlockStatus status;
+  private final KvTransaction kv;
+  private final CatalogView catalogView;
   private final OwnerWork roles;
 
   InternalExecutor(
-      PlanExecutor executor, SessionPlans plans, SessionTransaction transaction, OwnerWork roles) {
+      PlanExecutor executor,
+      SessionPlans plans,
+      BlockStatus status,
+      KvTransaction kv,
+      CatalogView catalogView,
+      OwnerWork roles) {
     this.roles = roles;
     this.executor = executor;
     this.plans = plans;
-    this.transaction = transaction;
+    this.status = status;
+    this.kv = kv;
+    this.catalogView = catalogView;
   }
 
   /// Returns a context for parsing, printing and comparing values. It refuses to call routines; see
@@ -73,19 +84,19 @@ public final class InternalExecutor {
 
   /// Runs a statement for DDL, whose reads are validated at commit. Returns the row count.
   public long define(RunAs role, String sql) {
-    transaction.ensure();
-    return define(role, sql, transaction.catalog());
+    status.ensure();
+    return define(role, sql, catalogView.catalog());
   }
 
   /// The transaction's rows, for a check that is validated at the commit.
   public DataAccess guardedData() {
-    transaction.ensure();
-    return new TransactionAccess(transaction.open(), false, true, null);
+    status.ensure();
+    return new TransactionAccess(kv.open(), false, true, null);
   }
 
   /// Runs a statement for DDL under the intermediate catalog of a schema change in progress.
   public long define(RunAs role, String sql, CatalogSnapshot catalog) {
-    transaction.ensure();
+    status.ensure();
     PlannedStatement plan = plans.under(catalog, sql);
     return roles.get(
         role,
@@ -103,7 +114,7 @@ public final class InternalExecutor {
   /// Runs a statement without foreign key actions, which are the caller's responsibility, under a
   /// catalog that shows more than the transaction's. Returns the number of rows written.
   public long runWithoutKeyActions(RunAs role, String sql, CatalogSnapshot catalog) {
-    transaction.ensure();
+    status.ensure();
     PlannedStatement plan = plans.under(catalog, sql);
     return roles.get(role, () -> runWithoutKeyActions(plan, Arguments.NONE));
   }
@@ -111,7 +122,7 @@ public final class InternalExecutor {
   /// Runs a statement that contains a user's query, under that user's policies.
   public long runWithoutKeyActions(
       RunAs role, String sql, Arguments arguments, CatalogSnapshot catalog, Rights user) {
-    transaction.ensure();
+    status.ensure();
     PlannedStatement plan = plans.under(catalog, sql, arguments.types(), user);
     return roles.get(role, () -> runWithoutKeyActions(plan, arguments));
   }
@@ -129,7 +140,7 @@ public final class InternalExecutor {
 
   /// The table's layout with the expressions of its indexes; see [#run].
   public TableLayout indexedLayout(TableDescriptor table) {
-    return plans.indexedLayout(table, transaction.catalog());
+    return plans.indexedLayout(table, catalogView.catalog());
   }
 
   public List<SqlType> types(String sql, CatalogSnapshot catalog) {
@@ -139,7 +150,7 @@ public final class InternalExecutor {
   /// Returns the single value of a query that contains a user's expression, so privileges are
   /// checked.
   public @Nullable Object value(RunAs role, String sql, CatalogSnapshot catalog) {
-    transaction.ensure();
+    status.ensure();
     PlannedStatement plan = plans.under(catalog, sql);
     executor.requireRights(plan);
     return roles.<@Nullable Object>get(role, () -> firstValue(plan));
@@ -147,8 +158,8 @@ public final class InternalExecutor {
 
   /// Returns the single value of an internal query, or null if it finds no row.
   public @Nullable Object ownValue(RunAs role, String sql) {
-    transaction.ensure();
-    PlannedStatement plan = plans.under(transaction.catalog(), sql);
+    status.ensure();
+    PlannedStatement plan = plans.under(catalogView.catalog(), sql);
     return roles.<@Nullable Object>get(role, () -> firstValue(plan));
   }
 

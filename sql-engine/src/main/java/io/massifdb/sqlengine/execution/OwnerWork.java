@@ -9,7 +9,7 @@ import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlengine.state.authorization.RunAs;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.DeferredReferences;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// Runs work as the role that a [RunAs] names. Restricted work (PostgreSQL's security-restricted
 /// operation) may leave nothing in the session that would run or be read later. This holds even if
 /// the owner is the current role, because the session may later switch to a more privileged one.
-public record OwnerWork(SessionContext session, SessionTransaction transaction) {
+public record OwnerWork(SessionContext session, DeferredReferences deferredReferences) {
   public <T extends @Nullable Object> T get(RunAs role, Supplier<T> work) {
     return switch (role) {
       case RunAs.Caller _ -> work.get();
@@ -38,7 +38,7 @@ public record OwnerWork(SessionContext session, SessionTransaction transaction) 
   }
 
   private <T extends @Nullable Object> T restrictedAs(Owner owner, Supplier<T> work) {
-    long deferred = transaction.deferredReferences().triggers().added();
+    long deferred = deferredReferences.triggers().added();
     Runnable restoreSettings = session.settings().restorer();
     T result;
     try {
@@ -46,7 +46,7 @@ public record OwnerWork(SessionContext session, SessionTransaction transaction) 
     } finally {
       restoreSettings.run();
     }
-    if (transaction.deferredReferences().triggers().added() != deferred) {
+    if (deferredReferences.triggers().added() != deferred) {
       throw refused("fire deferred trigger");
     }
     return result;

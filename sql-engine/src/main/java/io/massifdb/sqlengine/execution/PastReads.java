@@ -40,8 +40,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the reads of the past that a statement of the present contains. Each is a query of its own
-/// in a read-only transaction of its own, which [SessionTransaction#inPast] puts in the place of
-/// the session's while that query works. Confined to the session's thread.
+/// in a read-only transaction of its own, which
+/// [io.massifdb.sqlengine.transaction.KvTransaction#inPast] puts in the place of the session's
+/// while that query works. Confined to the session's thread.
 public final class PastReads implements PastMoments {
   /// A routine may read at ever new moments, and each snapshot holds a catalog.
   private static final int IDLE_MAX = 4;
@@ -92,11 +93,11 @@ public final class PastReads implements PastMoments {
     this.history = history;
     this.executor = executor;
     transaction.shown().activity().afterEachStatement(() -> closeIdle(0));
-    transaction.onEnd(this::transactionEnded);
+    transaction.status().onEnd(this::transactionEnded);
   }
 
   private void transactionEnded(boolean committed) {
-    if (committed && transaction.nesting().isNested()) {
+    if (committed && transaction.status().isNested()) {
       transaction.anchors().statementEnded(); // a procedure may run for hours
     }
     if (!views.isEmpty()) {
@@ -149,7 +150,7 @@ public final class PastReads implements PastMoments {
   }
 
   private void requirePresent() {
-    if (transaction.readsPast()) {
+    if (transaction.kv().readsPast()) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED, "a read of the past cannot read at another time");
     }
@@ -180,7 +181,7 @@ public final class PastReads implements PastMoments {
   private View view(Transaction reader, String role) {
     return new View(
         new PastSnapshot(reader, catalogs.read(reader), role),
-        new PolicyInputs(transaction, history));
+        new PolicyInputs(transaction.status(), transaction.kv(), transaction.schema(), history));
   }
 
   /// Runs work under the rows and the catalog of that time.
@@ -192,7 +193,7 @@ public final class PastReads implements PastMoments {
     requirePresent();
     String role = view.snapshot.role();
     Supplier<T> inPast =
-        () -> transaction.inPast(view.snapshot, () -> executor.plans().aside(work));
+        () -> transaction.kv().inPast(view.snapshot, () -> executor.plans().aside(work));
     current = view;
     try {
       // Another role may fetch from a cursor, and must not lend its rights to the cursor's query.

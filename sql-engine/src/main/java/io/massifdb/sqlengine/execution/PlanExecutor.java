@@ -100,14 +100,29 @@ public final class PlanExecutor {
     this.transaction = transaction;
     this.view = view;
     this.plans = plans;
-    this.own = new InternalExecutor(this, plans, transaction, new OwnerWork(session, transaction));
-    this.journal = new SessionJournal(transaction);
-    this.policyInputs = new PolicyInputs(transaction, history);
-    transaction.onEnd(_ -> policyInputs.clear());
+    this.own =
+        new InternalExecutor(
+            this,
+            plans,
+            transaction.status(),
+            transaction.kv(),
+            transaction.schema(),
+            new OwnerWork(session, transaction.deferred().references()));
+    this.journal = new SessionJournal(transaction.status(), transaction.kv(), transaction.schema());
+    this.policyInputs =
+        new PolicyInputs(transaction.status(), transaction.kv(), transaction.schema(), history);
+    transaction.status().onEnd(_ -> policyInputs.clear());
     this.past = new PastReads(session, transaction, transactions, catalogStore, history, this);
     plans.resolvePastBy(past);
     this.bulk = bulk;
-    this.triggers = new SessionTriggers(session, transaction, this);
+    this.triggers =
+        new SessionTriggers(
+            session,
+            transaction.kv(),
+            transaction.schema(),
+            transaction.locks(),
+            transaction.deferred().references(),
+            this);
   }
 
   public SessionPlans plans() {
@@ -176,8 +191,8 @@ public final class PlanExecutor {
   }
 
   public void requireRights(List<Access> accesses) {
-    CatalogSnapshot catalog = transaction.catalog();
-    CatalogSnapshot now = transaction.readsPast() ? catalogStore.latest() : catalog;
+    CatalogSnapshot catalog = transaction.schema().catalog();
+    CatalogSnapshot now = transaction.kv().readsPast() ? catalogStore.latest() : catalog;
     Rights rights = session.user().rights();
     AccessCheck.requireOwnTemporary(
         accesses, catalog, session.searchPath().temporarySchema(), rights);
@@ -186,7 +201,7 @@ public final class PlanExecutor {
       AccessCheck.requireAllRows(accesses);
     }
     AccessCheck.require(accesses, catalog, now, rights);
-    if (transaction.readsChosenPast()) {
+    if (transaction.kv().readsChosenPast()) {
       Objects.requireNonNullElse(past.policyInputs(), policyInputs)
           .requireUnchanged(accesses, rights);
     }
@@ -206,7 +221,7 @@ public final class PlanExecutor {
   public void requireWritable(PlannedStatement plan) {
     // A routine's writes are refused when it attempts them.
     if (!plan.readOnly()
-        && transaction.isReadOnly()
+        && transaction.characteristics().isReadOnly()
         && (!plan.plan().isReadOnly() || plan.accesses().contains(new Access.LargeObjectWrite()))) {
       throw new SqlException(
           SqlState.READ_ONLY_SQL_TRANSACTION,
@@ -250,7 +265,7 @@ public final class PlanExecutor {
       Map<String, RowSpool> rows,
       boolean ownView) {
     // A stable routine sees the earlier batches of a COPY, and must find their index entries.
-    transaction.open().releaseHeldWrites();
+    transaction.kv().open().releaseHeldWrites();
     if (ownView || transaction.schema().areNewerThanStatement(plan.tables())) {
       beginStatement(plan);
     } else {
@@ -338,13 +353,13 @@ public final class PlanExecutor {
     transaction.schema().noteUse(plan.tables());
     triggers.statementBegins(plan.locks().tables());
     transaction.locks().require(plan);
-    Transaction open = transaction.open();
+    Transaction open = transaction.kv().open();
     open.beginStatement();
     if (!(plan.plan() instanceof PhysicalPlan.Mutation
         || plan.plan() instanceof PhysicalPlan.WithSteps)) {
       open.locksExplicitly();
     }
-    transaction.applyLockTimeout();
+    transaction.kv().applyLockTimeout();
     return open;
   }
 
@@ -354,12 +369,16 @@ public final class PlanExecutor {
       @Nullable PlanProfile profile,
       boolean guards) {
     boolean alone =
-        transaction.status() == SessionTransaction.Status.IMPLICIT
-            && !followed
-            && !transaction.nesting().isNested();
+        transaction.status().isImplicit() && !followed && !transaction.status().isNested();
     return new ExecutionContext(
         new TransactionAccess(
-            transaction.open(), alone, guards, flows, usage(), journal, transaction.rowMoves()),
+            transaction.kv().open(),
+            alone,
+            guards,
+            flows,
+            usage(),
+            journal,
+            transaction.deferred().rowMoves()),
         evaluation,
         memoryBudget(),
         session.usage().spill(),
@@ -378,8 +397,15 @@ public final class PlanExecutor {
   public void runKeyActionsAndTriggers(ReferenceEvents events) {
     if (!events.isEmpty()) {
       try (StatementTriggers queued = events.takeTriggers()) {
-        new ReferentialActions(own, transaction, queued).run(events);
-        DeferredReferences deferred = transaction.deferredReferences();
+        new ReferentialActions(
+                own,
+                transaction.kv(),
+                transaction.schema(),
+                transaction.locks(),
+                transaction.deferred().references(),
+                queued)
+            .run(events);
+        DeferredReferences deferred = transaction.deferred().references();
         queued.fire(it -> deferred.isDeferred(it.oid(), it.timing()), deferred.triggers());
       }
     }
@@ -406,7 +432,7 @@ public final class PlanExecutor {
   /// The one value of a call that a client makes outside of a query.
   public @Nullable Object call(
       String sql, List<@Nullable SqlType> types, List<@Nullable Object> parameters) {
-    transaction.ensure();
+    transaction.status().ensure();
     PlannedStatement plan = plans.of(sql, types);
     requireRights(plan);
     try (ResultCursor cursor = open(plan, evaluation(parameters))) {

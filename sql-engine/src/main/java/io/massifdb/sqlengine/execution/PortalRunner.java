@@ -16,7 +16,9 @@ import io.massifdb.sqlengine.execution.portal.Portal;
 import io.massifdb.sqlengine.execution.portal.ResultEncoder;
 import io.massifdb.sqlengine.execution.retry.Attempts;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.BlockStatus;
+import io.massifdb.sqlengine.transaction.KvTransaction;
+import io.massifdb.sqlengine.transaction.TransactionSchema;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.txnlayer.PointWriteResult;
 import io.massifdb.txnlayer.Transaction;
@@ -31,7 +33,9 @@ import org.jspecify.annotations.Nullable;
 public final class PortalRunner {
 
   private final ResultSink results;
-  private final SessionTransaction transaction;
+  private final BlockStatus status;
+  private final KvTransaction kv;
+  private final TransactionSchema schema;
   private final Attempts attempts;
   private final TransactionOpener opener;
   private final PlanExecutor executor;
@@ -39,14 +43,18 @@ public final class PortalRunner {
 
   public PortalRunner(
       ResultSink results,
-      SessionTransaction transaction,
+      BlockStatus status,
+      KvTransaction kv,
+      TransactionSchema schema,
       Attempts attempts,
       TransactionOpener opener,
       PlanExecutor executor,
       Speculations speculations) {
     this.speculations = speculations;
     this.results = results;
-    this.transaction = transaction;
+    this.status = status;
+    this.kv = kv;
+    this.schema = schema;
     this.attempts = attempts;
     this.opener = opener;
     this.executor = executor;
@@ -83,7 +91,7 @@ public final class PortalRunner {
     executor.requireWritable(plan);
     executor.statement().runs(plan.plan());
     if (plan.readOnly() && attempts.isAlone()) {
-      transaction.readOnlyHint();
+      status.readOnlyHint();
       // It cannot conflict and be retried, so its rows can be sent before it ends.
       results.release();
     }
@@ -99,15 +107,15 @@ public final class PortalRunner {
     boolean more = fetchWithRetries(portal, plan, evaluation, encoder, maxRows);
     ResultCursor ended = portal.cursor();
     if (more) {
-      transaction.markSeenByClient();
+      status.markSeenByClient();
       results.portalSuspended();
     } else {
       String tag = ended == null ? "SELECT 0" : ended.commandTag();
       portal.finish();
       results.commandComplete(tag);
     }
-    if (transaction.inBlock()) {
-      transaction.markSeenByClient();
+    if (status.inBlock()) {
+      status.markSeenByClient();
     }
   }
 
@@ -124,7 +132,7 @@ public final class PortalRunner {
         || maxRows != 0
         || portal.cursor() != null
         || !attempts.isAlone()
-        || !transaction.isUntouched()) {
+        || !schema.isUntouched()) {
       return false;
     }
     PointWrite.Bound bound = write.bind(evaluation);
@@ -159,7 +167,7 @@ public final class PortalRunner {
     if (speculation == null) {
       return portal.fetch(cursor, maxRows, encoder);
     }
-    Transaction open = transaction.open();
+    Transaction open = kv.open();
     open.speculate(speculation);
     try {
       return portal.fetch(cursor, maxRows, encoder);
@@ -198,10 +206,10 @@ public final class PortalRunner {
                   portal.close();
                 });
     if (more) {
-      portal.suspend(transaction.open(), plan);
+      portal.suspend(kv.open(), plan);
     }
     executor.runKeyActionsAndTriggers(Objects.requireNonNull(portal.cursor()).references());
-    transaction.open().statementEnded();
+    kv.open().statementEnded();
     return more;
   }
 }

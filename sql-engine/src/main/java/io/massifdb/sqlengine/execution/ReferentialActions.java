@@ -22,9 +22,11 @@ import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.admission.Work;
+import io.massifdb.sqlengine.transaction.CatalogView;
 import io.massifdb.sqlengine.transaction.CheckedKeys;
 import io.massifdb.sqlengine.transaction.DeferredReferences;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.KvTransaction;
+import io.massifdb.sqlengine.transaction.TransactionLocks;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
 import java.util.ArrayDeque;
@@ -42,7 +44,10 @@ import org.jspecify.annotations.Nullable;
 /// can appear unnoticed.
 public final class ReferentialActions {
   private final InternalExecutor statements;
-  private final SessionTransaction transaction;
+  private final KvTransaction kv;
+  private final CatalogView catalogView;
+  private final TransactionLocks transactionLocks;
+  private final DeferredReferences deferredReferences;
   private final StatementTriggers triggers;
 
   /// The events of each statement whose actions are still to run, oldest first.
@@ -60,11 +65,19 @@ public final class ReferentialActions {
 
   /// @param triggers collects the triggers that the actions fire
   public ReferentialActions(
-      InternalExecutor statements, SessionTransaction transaction, StatementTriggers triggers) {
+      InternalExecutor statements,
+      KvTransaction kv,
+      CatalogView catalogView,
+      TransactionLocks transactionLocks,
+      DeferredReferences deferredReferences,
+      StatementTriggers triggers) {
     this.triggers = triggers;
-    this.actedUnder = transaction.catalog();
+    this.actedUnder = catalogView.catalog();
     this.statements = statements;
-    this.transaction = transaction;
+    this.kv = kv;
+    this.catalogView = catalogView;
+    this.transactionLocks = transactionLocks;
+    this.deferredReferences = deferredReferences;
   }
 
   private record Reference(ForeignKey key, TableDescriptor child, TableDescriptor parent) {
@@ -91,7 +104,7 @@ public final class ReferentialActions {
     if (Work.waits().hasWaitedForRow()
         && (events.has(KeyEvents.Kind.DELETED) || events.has(KeyEvents.Kind.UPDATED))) {
       // The lock holder may have added a child row: better 23503 now than 40001 at commit.
-      transaction.open().catchUp();
+      kv.open().catchUp();
     }
     queue.addAll(events.takeParts());
     hasParts = !queue.isEmpty();
@@ -100,8 +113,7 @@ public final class ReferentialActions {
       while (!queue.isEmpty()) {
         try (ReferenceEvents next = queue.removeFirst()) {
           if (next.has(KeyEvents.Kind.DELETED) || next.has(KeyEvents.Kind.UPDATED)) {
-            triggers.fireBeforeActions(
-                it -> transaction.deferredReferences().isDeferred(it.oid(), it.timing()));
+            triggers.fireBeforeActions(it -> deferredReferences.isDeferred(it.oid(), it.timing()));
           }
           next.groups().forEach(keys -> act(keys, next));
         }
@@ -115,8 +127,8 @@ public final class ReferentialActions {
   private void act(KeyEvents keys, ReferenceEvents holder) {
     if (keys.kind() == KeyEvents.Kind.CLAIMED) {
       IndexDescriptor key =
-          new DeferrableKeys(statements, transaction.catalog()).find(keys.keyOid());
-      DeferredReferences deferred = transaction.deferredReferences();
+          new DeferrableKeys(statements, catalogView.catalog()).find(keys.keyOid());
+      DeferredReferences deferred = deferredReferences;
       holder.remove(keys);
       (key != null && deferred.isDeferred(key.oid(), key.timing()) ? deferred.keys() : unchecked)
           .add(keys);
@@ -132,7 +144,7 @@ public final class ReferentialActions {
     }
     switch (reference.actionOn(keys)) {
       case NO_ACTION -> {
-        DeferredReferences deferred = transaction.deferredReferences();
+        DeferredReferences deferred = deferredReferences;
         boolean isDeferred = deferred.isDeferred(keys.keyOid(), reference.key().timing());
         if (keys.kind() != KeyEvents.Kind.WRITTEN) {
           holder.remove(keys);
@@ -180,16 +192,16 @@ public final class ReferentialActions {
   /// Locks the child by its id. The internal statements name it, and while they waited for the lock
   /// another table could take that name.
   private void lockChild(KeyEvents keys, LockMode mode) {
-    transaction
+    catalogView
         .catalog()
         .tableOfForeignKey(keys.keyOid())
         .map(child -> List.of(LockName.object(child.id()).in(mode)))
-        .ifPresent(transaction.locks()::takeInStatement);
+        .ifPresent(transactionLocks::takeInStatement);
   }
 
   private void withDetachingCopies(Reference reference, Consumer<Reference> work) {
     work.accept(reference);
-    detachingCopies(reference, transaction.catalog()).forEach(work);
+    detachingCopies(reference, catalogView.catalog()).forEach(work);
   }
 
   /// Returns the copies of the foreign key in partitions whose detach is pending. The events may
@@ -271,21 +283,20 @@ public final class ReferentialActions {
   /// Runs the statements that enforce the keys' constraint. At READ COMMITTED it also registers the
   /// keys for a repeated check at commit.
   private void guarded(KeyEvents keys, Runnable work) {
-    Transaction open = transaction.open();
+    Transaction open = kv.open();
     if (open.isolation() != IsolationLevel.READ_COMMITTED) {
       work.run();
       return;
     }
     CheckedKeys checked =
-        transaction
-            .deferredReferences()
-            .checked(() -> new CheckedKeys(new ReferenceEvents(), it -> verify(it, false)));
+        deferredReferences.checked(
+            () -> new CheckedKeys(new ReferenceEvents(), it -> verify(it, false)));
     open.checkRepeatably(work, checked);
     checked.keys().addCopy(keys);
   }
 
   private void drain(Reference reference, ResultCursor cursor) {
-    actedUnder = transaction.catalog();
+    actedUnder = catalogView.catalog();
     if (hasParts && reference.key().onUpdate() == ForeignKey.Action.CASCADE) {
       // As in PostgreSQL, the new references are checked after the actions that are queued now.
       cursor.references().noteWritten();
@@ -308,7 +319,7 @@ public final class ReferentialActions {
   /// same deferrable unique key.
   void check(KeyEvents keys) {
     if (keys.kind() == KeyEvents.Kind.CLAIMED) {
-      new DeferrableKeys(statements, transaction.catalog()).lock(keys);
+      new DeferrableKeys(statements, catalogView.catalog()).lock(keys);
     } else if (keys.kind().removes()) {
       lockChild(keys, LockMode.ROW_SHARE);
     }
@@ -318,13 +329,13 @@ public final class ReferentialActions {
   /// Whether a check waits for a child row that another transaction is deleting. The row counts
   /// only if that transaction rolls back.
   private boolean awaitsChildren() {
-    return transaction.open().isolation() == IsolationLevel.READ_COMMITTED;
+    return kv.open().isolation() == IsolationLevel.READ_COMMITTED;
   }
 
   /// @param locks false when the commit repeats the check, at a timestamp that cannot move
   private void verify(KeyEvents keys, boolean locks) {
     if (keys.kind() == KeyEvents.Kind.CLAIMED) {
-      new DeferrableKeys(statements, transaction.catalog()).check(keys);
+      new DeferrableKeys(statements, catalogView.catalog()).check(keys);
       return;
     }
     Reference reference = find(keys.keyOid());
@@ -355,7 +366,7 @@ public final class ReferentialActions {
 
   private List<KeyMatch.Part> parts(Reference reference) {
     CatalogExtensions extensions =
-        new CatalogExtensions(transaction.catalog(), reference.child().databaseId());
+        new CatalogExtensions(catalogView.catalog(), reference.child().databaseId());
     List<String> columns = reference.childColumns();
     List<KeyMatch.Part> parts = new ArrayList<>();
     for (KeyComparison each :
@@ -437,7 +448,7 @@ public final class ReferentialActions {
         missing
             ? " AND "
                 + KeyComparison.violation(
-                    reference.key(), reference.child(), "child_row", transaction.catalog())
+                    reference.key(), reference.child(), "child_row", catalogView.catalog())
             : "";
     String sql =
         "SELECT %s FROM %s AS child_row%s%s LIMIT 1%s"
@@ -477,11 +488,11 @@ public final class ReferentialActions {
   }
 
   private String qualified(TableDescriptor table) {
-    return Names.qualified(table, transaction.catalog());
+    return Names.qualified(table, catalogView.catalog());
   }
 
   private @Nullable Reference find(long keyOid) {
-    CatalogSnapshot catalog = transaction.catalog();
+    CatalogSnapshot catalog = catalogView.catalog();
     TableDescriptor child = catalog.tableOfForeignKey(keyOid).orElse(null);
     if (child != null) {
       for (ForeignKey key : child.foreignKeys()) {
@@ -509,7 +520,7 @@ public final class ReferentialActions {
   }
 
   private SqlException refused(Reference reference, Object holderId, String detail) {
-    TableDescriptor holder = transaction.catalog().table((Long) holderId).orElse(reference.child());
+    TableDescriptor holder = catalogView.catalog().table((Long) holderId).orElse(reference.child());
     return violation(
         "insert or update on table \"%s\" violates foreign key constraint \"%s\""
             .formatted(holder.name(), reference.key().name()),
@@ -539,7 +550,7 @@ public final class ReferentialActions {
 
   private SqlException violation(
       String message, String detail, TableDescriptor table, Reference reference) {
-    String schema = transaction.catalog().schema(table.schemaId()).orElseThrow().name();
+    String schema = catalogView.catalog().schema(table.schemaId()).orElseThrow().name();
     return new SqlException(SqlState.FOREIGN_KEY_VIOLATION, message)
         .withDetail(detail)
         .withSubject(new SqlException.Subject(schema, table.name(), null, reference.key().name()));

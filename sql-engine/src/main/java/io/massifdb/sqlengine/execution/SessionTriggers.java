@@ -18,7 +18,10 @@ import io.massifdb.expression.value.RecordValue;
 import io.massifdb.kvapi.Key;
 import io.massifdb.sqlengine.execution.routine.TriggerFunction;
 import io.massifdb.sqlengine.state.authorization.RunAs;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.CatalogView;
+import io.massifdb.sqlengine.transaction.DeferredReferences;
+import io.massifdb.sqlengine.transaction.KvTransaction;
+import io.massifdb.sqlengine.transaction.TransactionLocks;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.txnlayer.IsolationLevel;
 import java.util.List;
@@ -31,7 +34,10 @@ public final class SessionTriggers implements TriggerSession {
   private static final int COUNTERS = 64;
 
   private final SessionContext session;
-  private final SessionTransaction transaction;
+  private final KvTransaction kv;
+  private final CatalogView catalogView;
+  private final TransactionLocks transactionLocks;
+  private final DeferredReferences deferredReferences;
   private final PlanExecutor executor;
   private final BusyTables busy = new BusyTables();
   private @Nullable TriggerTimes times;
@@ -42,9 +48,17 @@ public final class SessionTriggers implements TriggerSession {
   private long writes;
 
   public SessionTriggers(
-      SessionContext session, SessionTransaction transaction, PlanExecutor executor) {
+      SessionContext session,
+      KvTransaction kv,
+      CatalogView catalogView,
+      TransactionLocks transactionLocks,
+      DeferredReferences deferredReferences,
+      PlanExecutor executor) {
     this.session = session;
-    this.transaction = transaction;
+    this.kv = kv;
+    this.catalogView = catalogView;
+    this.transactionLocks = transactionLocks;
+    this.deferredReferences = deferredReferences;
     this.executor = executor;
   }
 
@@ -65,13 +79,13 @@ public final class SessionTriggers implements TriggerSession {
   /// later removal.
   @Override
   public boolean defersParents(long keyOid, ForeignKey.Timing timing) {
-    return transaction.deferredReferences().isDeferred(keyOid, timing)
-        && transaction.open().isolation() == IsolationLevel.READ_COMMITTED;
+    return deferredReferences.isDeferred(keyOid, timing)
+        && kv.open().isolation() == IsolationLevel.READ_COMMITTED;
   }
 
   @Override
   public void failIfGone(List<Key> parents, Supplier<SqlException> violation) {
-    transaction.open().failIfGone(parents, violation);
+    kv.open().failIfGone(parents, violation);
   }
 
   @Override
@@ -140,20 +154,24 @@ public final class SessionTriggers implements TriggerSession {
 
   /// Throws 55006 if the catalog change affects a busy table.
   public void requireIdle(String command, CatalogSnapshot before, CatalogSnapshot after) {
-    busy.requireUnchanged(
-        command, before, after, transaction.deferredReferences().triggers().tables());
+    busy.requireUnchanged(command, before, after, deferredReferences.triggers().tables());
     BusyTables.requireNoPendingKeys(
         command,
         before,
         after,
         key ->
-            new DeferredParents(transaction, before, executor.evaluation(List.of()))
+            new DeferredParents(
+                    kv,
+                    transactionLocks,
+                    deferredReferences,
+                    before,
+                    executor.evaluation(List.of()))
                 .isPending(key));
   }
 
   /// Runs a deferred trigger call, unless its trigger was dropped in the meantime.
   public void callDeferred(TriggerCall call) {
-    TableDescriptor table = transaction.catalog().table(call.site().table().tableId()).orElse(null);
+    TableDescriptor table = catalogView.catalog().table(call.site().table().tableId()).orElse(null);
     if (table != null && table.triggers().has(call.trigger().oid())) {
       var _ =
           call(
@@ -165,7 +183,7 @@ public final class SessionTriggers implements TriggerSession {
   /// The table, its schema, its columns or the trigger may have been renamed since the call was
   /// deferred.
   private TriggerSite present(TriggerSite site, TableDescriptor table) {
-    String schema = transaction.catalog().schema(table.schemaId()).orElseThrow().name();
+    String schema = catalogView.catalog().schema(table.schemaId()).orElseThrow().name();
     if (table.version() == site.table().version() && schema.equals(site.table().schemaName())) {
       return site;
     }
@@ -187,7 +205,7 @@ public final class SessionTriggers implements TriggerSession {
             && holds(trigger)) {
           TableLayout layout =
               TableLayout.of(
-                  table, transaction.catalog().schema(table.schemaId()).orElseThrow().name());
+                  table, catalogView.catalog().schema(table.schemaId()).orElseThrow().name());
           TriggerSite site =
               new TriggerSite(
                   trigger,

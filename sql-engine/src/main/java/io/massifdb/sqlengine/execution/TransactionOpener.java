@@ -22,8 +22,8 @@ public final class TransactionOpener {
 
   /// Opens a transaction for the statement unless one is open, in the past if it says so.
   public void begin(ParsedStatement parsed) {
-    boolean inBlock = transaction.inBlock();
-    transaction.ensure();
+    boolean inBlock = transaction.status().inBlock();
+    transaction.status().ensure();
     AsOf asOf = parsed.asOf();
     if (asOf != null) {
       if (inBlock) {
@@ -41,11 +41,11 @@ public final class TransactionOpener {
   /// Runs a catalog lookup and ends the transaction that it opened. Left open, it would make the
   /// next statement the second of its transaction, which is not retried after a conflict.
   public <T> T withoutBeginning(Supplier<T> lookup) {
-    boolean opened = transaction.status() == SessionTransaction.Status.IDLE;
+    boolean opened = transaction.status().isIdle();
     try {
       return lookup.get();
     } finally {
-      if (opened && transaction.status() == SessionTransaction.Status.IMPLICIT) {
+      if (opened && transaction.status().isImplicit()) {
         transaction.endPreparation();
       }
     }

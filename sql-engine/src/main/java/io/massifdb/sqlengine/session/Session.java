@@ -134,7 +134,7 @@ public final class Session implements SessionPort {
 
   @Override
   public char transactionStatus() {
-    return transaction.protocolStatus();
+    return transaction.status().protocolStatus();
   }
 
   /// Starts auditing to this log. The connection reports errors to the returned object.
@@ -202,7 +202,7 @@ public final class Session implements SessionPort {
   /// limit.
   public Map.@Nullable Entry<Duration, SqlException> idleLimit() {
     Timeouts.Limit limit =
-        timeouts.idle(transaction.protocolStatus(), services.clock().monotonicNanos());
+        timeouts.idle(transaction.status().protocolStatus(), services.clock().monotonicNanos());
     return limit == null ? null : Map.entry(limit.after(), limit.error());
   }
 
@@ -269,10 +269,10 @@ public final class Session implements SessionPort {
   @Override
   public void sync() {
     extended.sync(commitImplicit);
-    if (!transaction.inBlock()) {
+    if (!transaction.status().inBlock()) {
       portals.closeUnheld();
     }
-    activity.becomeIdle(transaction.protocolStatus());
+    activity.becomeIdle(transaction.status().protocolStatus());
   }
 
   @Override
@@ -280,12 +280,12 @@ public final class Session implements SessionPort {
     extended.failed();
     copy.endCopy();
     resources.sequences().statementEnded();
-    boolean block = transaction.inBlock();
+    boolean block = transaction.status().inBlock();
     transaction.fail();
     if (!block || transaction.savepoints().isEmpty()) {
       portals.closeUnheld();
     }
-    activity.becomeIdle(transaction.protocolStatus());
+    activity.becomeIdle(transaction.status().protocolStatus());
   }
 
   // ---- rounds
@@ -300,7 +300,7 @@ public final class Session implements SessionPort {
     admission.beginRound();
     var _ = attempts.takeConflict();
     transaction.anchors().roundBegins();
-    round.begin(transaction.status() == SessionTransaction.Status.IDLE);
+    round.begin(transaction.status().isIdle());
   }
 
   @Override

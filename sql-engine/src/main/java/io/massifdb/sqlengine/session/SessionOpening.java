@@ -95,7 +95,8 @@ final class SessionOpening {
             databaseId,
             settings,
             this::catalogOfRights,
-            new CatalogPast(transaction, services.history()));
+            new CatalogPast(
+                transaction.status(), transaction.kv(), transaction.schema(), services.history()));
     Authorizer.checkConnect(
         user.rights(), database, services.catalog().latest().database(databaseId).orElse(null));
     if (ChangeStreams.areAskedFor(parameters)) {
@@ -103,8 +104,8 @@ final class SessionOpening {
     }
     start.role(user);
     this.notices = start.notices();
-    SearchPath searchPath = new SearchPath(transaction, databaseId, settings, user);
-    Interruption interruption = new Interruption(services.clock(), transaction::cancel);
+    SearchPath searchPath = new SearchPath(transaction.schema(), databaseId, settings, user);
+    Interruption interruption = new Interruption(services.clock(), transaction.kv()::cancel);
     SessionUsage usage =
         new SessionUsage(
             services.catalog(),
@@ -114,8 +115,9 @@ final class SessionOpening {
             services.clock(),
             databaseId,
             user,
-            transaction);
-    transaction.onEnd(usage::transactionEnded);
+            transaction.status(),
+            transaction.schema());
+    transaction.status().onEnd(usage::transactionEnded);
     this.context =
         new SessionContext(
             databaseId,
@@ -124,15 +126,15 @@ final class SessionOpening {
             searchPath,
             interruption,
             activity.progress(),
-            new RunningStatement(transaction.waits(), activity),
+            new RunningStatement(transaction.shown().waits(), activity),
             usage);
   }
 
   /// Privileges come from the current catalog, even if the transaction reads the past.
   private CatalogSnapshot catalogOfRights() {
-    return transaction.readsPast() || transaction.status() == SessionTransaction.Status.IDLE
+    return transaction.kv().readsPast() || transaction.status().isIdle()
         ? services.catalog().latest()
-        : transaction.catalog();
+        : transaction.schema().catalog();
   }
 
   private void settingChanged(String name, String value) {

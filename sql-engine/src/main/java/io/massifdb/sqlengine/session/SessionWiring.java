@@ -64,7 +64,11 @@ import io.massifdb.sqlengine.statement.lifecycle.StatementWatch;
 import io.massifdb.sqlengine.statement.plpgsql.PlPgSql;
 import io.massifdb.sqlengine.statement.prepared.StatementPreparer;
 import io.massifdb.sqlengine.statement.subscription.ReplicaWrites;
+import io.massifdb.sqlengine.transaction.BlockStatus;
+import io.massifdb.sqlengine.transaction.KvTransaction;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.TransactionLocks;
+import io.massifdb.sqlengine.transaction.TransactionSchema;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -88,6 +92,10 @@ final class SessionWiring {
   private final MessageWriter writer;
   private final SessionContext session;
   private final SessionTransaction transaction;
+  private final BlockStatus status;
+  private final KvTransaction kv;
+  private final TransactionSchema schema;
+  private final TransactionLocks locks;
   private final PlanExecutor executor;
 
   SessionWiring(SqlServices services, MessageWriter writer, int processId, SessionOpening opening) {
@@ -95,6 +103,10 @@ final class SessionWiring {
     this.writer = writer;
     session = opening.context();
     transaction = opening.transaction();
+    status = transaction.status();
+    kv = transaction.kv();
+    schema = transaction.schema();
+    locks = transaction.locks();
     SessionSettings settings = session.settings();
     Interruption interruption = session.interruption();
     long databaseId = session.databaseId();
@@ -102,7 +114,8 @@ final class SessionWiring {
 
     // The statement lifecycle.
     round = new RetryUndo(statements);
-    admission = new SessionAdmission(services.admission(), interruption, transaction.waits());
+    admission =
+        new SessionAdmission(services.admission(), interruption, transaction.shown().waits());
     attempts =
         new Attempts(
             services.catalog(),
@@ -132,11 +145,13 @@ final class SessionWiring {
     var portalRunner =
         new PortalRunner(
             writer,
-            transaction,
+            status,
+            kv,
+            schema,
             attempts,
             opener,
             executor,
-            new Speculations(session, services.plans(), services.clock(), transaction));
+            new Speculations(session, services.plans(), services.clock(), status));
     var preparer =
         new StatementPreparer(services.catalog(), databaseId, lifecycle, opener, executor.plans());
 
@@ -146,7 +161,10 @@ final class SessionWiring {
             services.spill(),
             services.clock(),
             writer,
-            transaction,
+            status,
+            kv,
+            schema,
+            transaction.deferred(),
             portals,
             preparer,
             executor);
@@ -158,7 +176,8 @@ final class SessionWiring {
             services.catalog(),
             services.planner(),
             services.version(),
-            transaction,
+            status,
+            schema,
             executor.internal());
     var ddl = ddlRunner(contexts);
     var deferred = new DeferredChecks(executor.internal(), transaction, session);
@@ -169,7 +188,9 @@ final class SessionWiring {
             services.catalog(),
             services.planner(),
             services.spill(),
-            transaction,
+            kv,
+            schema,
+            locks,
             executor.internal(),
             contexts);
     commit =
@@ -198,14 +219,17 @@ final class SessionWiring {
 
     // Commands.
     var rows = new TextRows(writer);
-    var copyRunner = new CopyRunner(session, writer, transaction, executor);
+    var copyRunner =
+        new CopyRunner(session, writer, status, transaction.characteristics(), schema, executor);
     replicaWrites =
         new ReplicaWrites(
             session, services.catalog(), transaction, executor, lifecycle, copyRunner);
     var commands =
         new CommandRunner(
             writer,
-            transaction,
+            status,
+            kv,
+            transaction.audit(),
             resources,
             contexts,
             ddl,
@@ -219,16 +243,25 @@ final class SessionWiring {
                 portals,
                 cursors,
                 deferred,
-                new TableLocks(session, transaction, executor),
+                new TableLocks(session, kv, schema, locks, executor),
                 resources.snapshots()),
             new SettingCommands(
-                writer, rows, transaction, settings, session.user(), resources.tokens()),
+                writer,
+                rows,
+                status,
+                transaction.characteristics(),
+                settings,
+                session.user(),
+                resources.tokens()),
             new PreparedCommands(
                 session,
                 services.catalog(),
                 writer,
                 rows,
-                transaction,
+                status,
+                transaction.characteristics(),
+                kv,
+                schema,
                 statements,
                 resources.state(),
                 preparer,
@@ -237,36 +270,32 @@ final class SessionWiring {
             cursors,
             maintenance(rows, contexts, ddl),
             new ExplainCommand(
-                services.planner(),
-                services.clock(),
-                rows,
-                transaction,
-                attempts,
-                executor,
-                commit),
-            new DiscardCommand(
-                session, transaction, resources, statements, portals, commit, temporary),
+                services.planner(), services.clock(), rows, status, attempts, executor, commit),
+            new DiscardCommand(session, status, resources, statements, portals, commit, temporary),
             new ClusterSettingCommands(
                 services.version(),
                 services.settings(),
                 services.storedSettings(),
                 writer,
                 rows,
-                transaction),
+                status),
             new ShowJobsCommand(services.jobs(), rows, session.user()),
             new JobCommands(
                 session,
                 services.jobs(),
                 services.backups(),
                 writer,
-                transaction,
+                status,
+                transaction.characteristics(),
+                schema,
                 executor,
                 new SessionJobTransaction(transaction, executor, contexts, ddl, commit::commit)),
-            new CallCommand(writer, transaction, executor, resources::nested),
+            new CallCommand(writer, status, executor, resources::nested),
             copyRunner);
 
     // The protocol.
-    var runner = new StatementRunner(writer, transaction, opener, executor, portalRunner, commands);
+    var runner =
+        new StatementRunner(writer, status, schema, opener, executor, portalRunner, commands);
     var nested =
         new NestedStatements(
             writer,
@@ -276,25 +305,41 @@ final class SessionWiring {
             new NestedCommands(
                 commands, transaction, commit, cursors, portals, round, writer, session.user()));
     var routineCursors =
-        new RoutineCursors(transaction, portals, cursors, nested, services::nowMicros);
+        new RoutineCursors(
+            kv,
+            schema,
+            transaction.nesting(),
+            transaction.deferred(),
+            portals,
+            cursors,
+            nested,
+            services::nowMicros);
     resources.routines().register(RoutineBody.SQL, new SqlLanguage(nested, executor));
     resources.connect(
         nested,
         new PlPgSql(
-            session, writer, transaction, executor, nested, routineCursors, services.clock()));
+            session,
+            writer,
+            status,
+            kv,
+            schema,
+            transaction.savepoints(),
+            executor,
+            nested,
+            routineCursors,
+            services.clock()));
     copy =
         new CopySubprotocol(
             commit,
             writer,
-            transaction,
+            status,
             copyRunner,
             lifecycle,
             interruption,
             attempts,
             opening.activity());
     simple =
-        new SimpleQueries(
-            writer, transaction, runner, lifecycle, executor, copy, portals, settings);
+        new SimpleQueries(writer, status, runner, lifecycle, executor, copy, portals, settings);
     extended =
         new ExtendedQueries(
             services.clock(),
@@ -320,7 +365,8 @@ final class SessionWiring {
                 services.metrics(),
                 services.telemetry(),
                 session,
-                transaction,
+                status,
+                transaction.shown(),
                 resources.statistics(),
                 processId),
             writer,
@@ -341,8 +387,7 @@ final class SessionWiring {
             round,
             watch);
 
-    transaction
-        .locks()
+    locks
         .client()
         .connect(
             session.databaseId(),
@@ -374,7 +419,9 @@ final class SessionWiring {
             services.flows(),
             services.settings(),
             services.clock(),
-            transaction,
+            kv,
+            schema,
+            locks,
             resources::evaluation),
         new BulkLoads(
             session,
@@ -382,12 +429,14 @@ final class SessionWiring {
             services.catalog(),
             services.ranges(),
             services.spill(),
-            transaction),
-        new StatementRetries(transaction, attempts));
+            kv,
+            schema,
+            locks),
+        new StatementRetries(kv, transaction.nesting(), transaction.deferred(), attempts));
   }
 
   private DdlRunner ddlRunner(DdlContexts contexts) {
-    var journal = new DdlJournal(transaction, executor.journal(), writer);
+    var journal = new DdlJournal(schema, executor.journal(), writer);
     return new DdlRunner(
         session,
         services.backups(),
@@ -399,12 +448,12 @@ final class SessionWiring {
         attempts,
         executor,
         contexts,
-        new DdlDispatcher(transaction, executor, services.ranges(), services.random()),
+        new DdlDispatcher(status, executor, services.ranges(), services.random()),
         journal,
         new DdlRows(
-            services.catalog(), services.planner(), transaction, executor, contexts, journal),
+            services.catalog(), services.planner(), kv, schema, executor, contexts, journal),
         new DatabaseUse(services.backends(), services.clock(), session.interruption()::check),
-        new LargeObjectOwners(services.history(), transaction));
+        new LargeObjectOwners(services.history(), kv));
   }
 
   private MaintenanceCommands maintenance(TextRows rows, DdlContexts contexts, DdlRunner ddl) {
@@ -416,7 +465,9 @@ final class SessionWiring {
                 services.statistics(),
                 services.sampler(),
                 services.usage(),
-                transaction),
+                status,
+                schema,
+                locks),
         check ->
             new CheckTableCommand(
                 session,
@@ -425,13 +476,16 @@ final class SessionWiring {
                 services.plans(),
                 services.rowIds(),
                 services.spill(),
-                transaction,
+                status,
+                kv,
+                schema,
+                locks,
                 attempts,
                 executor,
                 check),
         writer,
         rows,
-        transaction,
+        status,
         contexts,
         ddl);
   }

@@ -10,43 +10,58 @@ import java.util.Locale;
 /// The isolation level and access mode of a session's transaction. It keeps the settings
 /// `transaction_isolation` and `transaction_read_only` in step with them.
 public final class Characteristics {
-  private final SessionTransaction transaction;
+  private final KvTransaction kv;
   private final SessionSettings settings;
   private IsolationLevel isolation = IsolationLevel.SERIALIZABLE;
   private boolean readOnly;
 
-  Characteristics(SessionTransaction transaction, SessionSettings settings) {
-    this.transaction = transaction;
+  Characteristics(KvTransaction kv, SessionSettings settings) {
+    this.kv = kv;
     this.settings = settings;
   }
 
-  IsolationLevel isolation() {
+  public IsolationLevel isolation() {
     return isolation;
   }
 
-  boolean isReadOnly() {
-    return readOnly;
+  public boolean isReadOnly() {
+    return readOnly || kv.aside() != null;
   }
 
-  /// Changes the mode without showing it in the settings.
-  void setReadOnly(boolean only) {
-    readOnly = only;
+  /// Makes a transaction that has not begun read-only, without showing that in the settings.
+  void hintReadOnly() {
+    if (!kv.hasBegun()) {
+      readOnly = true;
+    }
+  }
+
+  void makeReadOnly() {
+    readOnly = true;
+    settings.set("transaction_read_only", "on", true);
   }
 
   void useDefaults() {
     adopt(settings.get("default_transaction_isolation"), isOn("default_transaction_read_only"));
   }
 
-  /// Follows the settings after a rollback to a savepoint has restored them.
-  void rolledBack() {
-    readOnly = isOn("transaction_read_only");
+  /// A rollback to a savepoint restores all settings, and the access mode follows them.
+  Savepoints.Mark mark() {
+    Runnable restore = settings.restorer();
+    return () -> {
+      restore.run();
+      readOnly = isOn("transaction_read_only");
+    };
+  }
+
+  void end() {
+    readOnly = false;
   }
 
   public void setModes(TransactionModes modes) {
     String level = modes.isolation();
     Boolean only = modes.readOnly();
     if (level != null) {
-      if (transaction.hasBegun() && isolation != parse(level)) {
+      if (kv.hasBegun() && isolation != parse(level)) {
         throw new SqlException(
             SqlState.ACTIVE_SQL_TRANSACTION,
             "SET TRANSACTION ISOLATION LEVEL must be called before any query");
@@ -54,7 +69,7 @@ public final class Characteristics {
       adopt(level, readOnly);
     }
     if (only != null) {
-      if ((transaction.hasBegun() || transaction.readsPast()) && readOnly && !only) {
+      if ((kv.hasBegun() || kv.readsPast()) && readOnly && !only) {
         throw new SqlException(
             SqlState.ACTIVE_SQL_TRANSACTION,
             "transaction read-write mode must be set before any query");

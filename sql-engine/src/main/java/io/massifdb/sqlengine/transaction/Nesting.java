@@ -17,7 +17,7 @@ public final class Nesting {
     nested = inRoutine;
   }
 
-  public boolean isNested() {
+  boolean isNested() {
     return nested;
   }
 

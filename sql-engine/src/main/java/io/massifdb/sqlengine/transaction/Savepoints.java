@@ -1,34 +1,40 @@
 package io.massifdb.sqlengine.transaction;
 
-import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.sqlengine.state.settings.SessionSettings;
-import io.massifdb.txnlayer.Savepoint;
+import io.massifdb.expression.collect.Each;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
-/// The savepoints of a session's transaction. Each records how far every part of the transaction
-/// had come, so that a rollback can return all of them to that point.
+/// The savepoints of a session's transaction. Each holds a [Mark] of every part of the transaction,
+/// so that a rollback can return all of them to that point.
 public final class Savepoints {
-  private final SessionTransaction transaction;
-  private final SessionSettings settings;
+  /// No identifier is empty, so the client cannot name such a savepoint.
+  private static final String SUBTRANSACTION = "";
+
+  private final BlockStatus status;
+  private final List<Supplier<Mark>> parts;
   private final List<NamedSavepoint> savepoints = new ArrayList<>();
 
-  private record NamedSavepoint(
-      String name,
-      Savepoint at,
-      TransactionSchema.Mark schema,
-      int locks,
-      int notifications,
-      int audited,
-      Runnable deferred,
-      Runnable rowMoves,
-      Runnable settings) {}
+  /// How far one part of the transaction had come. Only that part knows what this means.
+  interface Mark {
+    /// Returns the part to this point. The mark stays valid, and all later ones are gone.
+    void rollBack();
 
-  Savepoints(SessionTransaction transaction, SessionSettings settings) {
-    this.transaction = transaction;
-    this.settings = settings;
+    /// Keeps what was done since. This mark and all later ones are gone.
+    default void release() {}
+
+    /// Releases the locks that [#rollBack] would release.
+    default void unlock() {}
+  }
+
+  private record NamedSavepoint(String name, List<Mark> marks) {}
+
+  /// @param parts in the order in which they are marked and rolled back
+  Savepoints(BlockStatus status, List<Supplier<Mark>> parts) {
+    this.status = status;
+    this.parts = parts;
   }
 
   public boolean isEmpty() {
@@ -37,47 +43,27 @@ public final class Savepoints {
 
   public void create(String name) {
     push(name);
-    transaction.markSeenByClient();
+    status.markSeenByClient();
   }
 
   private void push(String name) {
-    savepoints.add(
-        new NamedSavepoint(
-            name,
-            transaction.open().savepoint(),
-            transaction.schema().mark(),
-            transaction.locks().owner().mark(),
-            transaction.notifications().mark(),
-            transaction.audit().mark(),
-            transaction.deferredReferences().restorer(),
-            transaction.rowMoves().restorer(),
-            settings.restorer()));
+    savepoints.add(new NamedSavepoint(name, Each.map(parts, Supplier::get)));
   }
 
   public void release(String name) {
     int at = find(name);
-    transaction.open().release(savepoints.get(at).at());
+    savepoints.get(at).marks().forEach(Mark::release);
     savepoints.subList(at, savepoints.size()).clear();
   }
 
   public void rollbackTo(String name) {
     restore(name);
-    transaction.resumeBlock();
+    status.resumeBlock();
   }
 
   private void restore(String name) {
     int at = find(name);
-    NamedSavepoint savepoint = savepoints.get(at);
-    transaction.open().clearCancel();
-    transaction.open().rollbackTo(savepoint.at());
-    transaction.schema().rollBackTo(savepoint.schema());
-    transaction.locks().releaseTo(savepoint.locks());
-    transaction.notifications().rollbackTo(savepoint.notifications());
-    transaction.audit().rolledBackTo(savepoint.audited());
-    savepoint.deferred().run();
-    savepoint.rowMoves().run();
-    savepoint.settings().run();
-    transaction.characteristics().rolledBack();
+    savepoints.get(at).marks().forEach(Mark::rollBack);
     savepoints.subList(at + 1, savepoints.size()).clear();
   }
 
@@ -91,49 +77,27 @@ public final class Savepoints {
         SqlState.INVALID_SAVEPOINT_SPECIFICATION, "savepoint \"" + name + "\" does not exist");
   }
 
-  /// Returns an action that undoes what a statement's routines queued for the commit, for a restart
-  /// of the statement.
-  public Runnable statementRestorer() {
-    Runnable deferred = transaction.deferredReferences().restorer();
-    Runnable moves = transaction.rowMoves().restorer();
-    int requests = transaction.notifications().mark();
-    return () -> {
-      deferred.run();
-      moves.run();
-      transaction.notifications().rollbackTo(requests);
-    };
-  }
-
-  /// Whether this transaction created or truncated the table, no statement has used it since, and
-  /// any rollback of the next statement would also undo the creation or truncation.
-  public boolean isPrivateAndUnused(TableLayout table) {
-    return transaction
-        .schema()
-        .isPrivateAndUnused(table, savepoints.isEmpty() ? null : savepoints.getLast().schema());
-  }
-
   /// Creates a savepoint that the client does not know of, so it prevents no retry.
   public void beginSubtransaction() {
-    push("");
+    push(SUBTRANSACTION);
   }
 
   public void endSubtransaction(boolean keep) {
     try {
       if (!keep) {
-        restore("");
+        restore(SUBTRANSACTION);
       }
     } finally {
-      release("");
+      release(SUBTRANSACTION);
     }
   }
 
   /// Releases the locks that a rollback to the newest savepoint would release.
   void unlockSinceNewest() {
-    transaction.open().unlockSince(savepoints.getLast().at().step());
-    transaction.locks().releaseTo(savepoints.getLast().locks());
+    savepoints.getLast().marks().forEach(Mark::unlock);
   }
 
-  void clear() {
+  void forgetAttempt() {
     savepoints.clear();
   }
 }

@@ -24,12 +24,31 @@ public sealed interface SchemaWork {
 
   /// Store the position of a restarted sequence, which only its transaction has used so far.
   final class Restart implements SchemaWork {
-    public final SequenceDescriptor sequence;
-    public SequencePosition position;
+    private final SequenceDescriptor sequence;
+    private SequencePosition position;
 
     public Restart(SchemaChange.Restart restart) {
       this.sequence = restart.sequence();
       this.position = new SequencePosition(restart.value(), false);
+    }
+
+    public SequenceDescriptor sequence() {
+      return sequence;
+    }
+
+    public SequencePosition position() {
+      return position;
+    }
+
+    /// Draws a value under the sequence's newest definition.
+    public long next(SequenceDescriptor definition) {
+      long value = position.next(definition);
+      position = new SequencePosition(value, true);
+      return value;
+    }
+
+    public void moveTo(SequencePosition chosen) {
+      position = chosen;
     }
   }
 }

@@ -15,10 +15,14 @@ import java.util.Set;
 /// Takes the locks of a session's commit on the copies of tables (R14). Writers share a strong
 /// mode, and a pin is the weak mode that conflicts with it.
 final class SessionCopyLocks implements CopyLocks {
-  private final SessionTransaction transaction;
+  private final KvTransaction kv;
+  private final TransactionSchema schema;
+  private final TransactionLocks locks;
 
-  SessionCopyLocks(SessionTransaction transaction) {
-    this.transaction = transaction;
+  SessionCopyLocks(KvTransaction kv, TransactionSchema schema, TransactionLocks locks) {
+    this.kv = kv;
+    this.schema = schema;
+    this.locks = locks;
   }
 
   @Override
@@ -33,21 +37,18 @@ final class SessionCopyLocks implements CopyLocks {
   }
 
   private boolean lock(List<LockRequest> requests, boolean waits) {
-    TransactionLocks locks = transaction.locks();
-    return locks.owner().lock(requests, locks.usableLease(), waits) == null;
+    return locks.lockUnchecked(requests, waits);
   }
 
   /// Has the commit revoke the copies of the tables from which its DDL takes `local_reads`.
   void beforeDdlCommit() {
-    CatalogSnapshot before = Objects.requireNonNull(transaction.schema().catalogBefore());
-    for (DescriptorChange change : transaction.catalog().changesSince(before)) {
+    CatalogSnapshot before = Objects.requireNonNull(schema.catalogBefore());
+    for (DescriptorChange change : schema.catalog().changesSince(before)) {
       if (change.before() instanceof TableDescriptor old
           && old.readsLocally()
           && change.after() instanceof TableDescriptor table
           && !table.readsLocally()) {
-        transaction
-            .open()
-            .retireCopies(new CopiedIndex(old.id(), old.storageId().span(old.primary().id())));
+        kv.open().retireCopies(new CopiedIndex(old.id(), old.storageId().span(old.primary().id())));
       }
     }
   }

@@ -1,26 +1,38 @@
 package io.massifdb.sqlengine.transaction;
 
 import io.massifdb.ddl.lock.LockClient;
+import io.massifdb.ddl.lock.LockOwner;
 import io.massifdb.ddl.lock.LockRequest;
+import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.sqlengine.state.activity.ShownTransaction;
 import io.massifdb.sqlengine.state.settings.Interruption;
 import java.time.Duration;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Adapts a session to the [LockClient] interface.
+/// Adapts a session to the [LockClient] interface, and holds the owner of its locks.
 public final class SessionLockClient implements LockClient {
-  private final SessionTransaction transaction;
+  private final KvTransaction kv;
+  private final ShownTransaction shown;
+  private final LockOwner owner;
   private Runnable cancelled = () -> {};
   private volatile Runnable terminate = () -> {};
   private Function<LockRequest, Work.Scope> waits = _ -> () -> {};
   private long databaseId;
 
-  SessionLockClient(SessionTransaction transaction) {
-    this.transaction = transaction;
+  SessionLockClient(CatalogStore store, KvTransaction kv, ShownTransaction shown) {
+    this.kv = kv;
+    this.shown = shown;
+    this.owner = store.locks().ownerFor(shown.pid(), this);
+    shown.showLocksOf(owner);
+  }
+
+  LockOwner owner() {
+    return owner;
   }
 
   /// The session's other parts are built after its transaction.
@@ -36,9 +48,9 @@ public final class SessionLockClient implements LockClient {
     waits =
         request -> {
           Work.Scope active = showWait.get();
-          Work.Scope shown = transaction.shown().waitsFor(request, clock);
+          Work.Scope reported = shown.waitsFor(request, clock);
           return () -> {
-            shown.close();
+            reported.close();
             active.close();
           };
         };
@@ -55,12 +67,12 @@ public final class SessionLockClient implements LockClient {
 
   @Override
   public Duration lockTimeout() {
-    return transaction.lockTimeout();
+    return kv.lockTimeout();
   }
 
   @Override
   public @Nullable TransactionId transaction() {
-    return transaction.shown().transactionId();
+    return shown.transactionId();
   }
 
   @Override

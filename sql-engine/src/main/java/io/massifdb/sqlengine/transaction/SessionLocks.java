@@ -6,6 +6,7 @@ import io.massifdb.ddl.lock.LockOwner;
 import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.expression.call.AdvisoryLocks;
 import io.massifdb.pgwire.ResultSink;
+import io.massifdb.sqlengine.state.activity.ShownTransaction;
 import io.massifdb.sqlfrontend.tree.RoutineChange.Name;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,7 +14,9 @@ import java.util.Map;
 
 /// A session's advisory locks. Each scope and each mode is counted separately, as in PostgreSQL.
 public final class SessionLocks implements AdvisoryLocks {
-  private final SessionTransaction transaction;
+  private final TransactionSchema schema;
+  private final Nesting nesting;
+  private final ShownTransaction shown;
   private final LockOwner owner;
   private final long databaseId;
   private final ResultSink results;
@@ -21,10 +24,18 @@ public final class SessionLocks implements AdvisoryLocks {
   /// How often the session has taken each of its own locks.
   private final Map<LockRequest, Integer> counts = new LinkedHashMap<>();
 
-  public SessionLocks(SessionTransaction transaction, long databaseId, ResultSink results) {
+  public SessionLocks(
+      LockOwner owner,
+      TransactionSchema schema,
+      Nesting nesting,
+      ShownTransaction shown,
+      long databaseId,
+      ResultSink results) {
     this.results = results;
-    this.transaction = transaction;
-    this.owner = transaction.locks().owner();
+    this.schema = schema;
+    this.nesting = nesting;
+    this.shown = shown;
+    this.owner = owner;
     this.databaseId = databaseId;
   }
 
@@ -38,21 +49,21 @@ public final class SessionLocks implements AdvisoryLocks {
     LockRequest request = request(name, shared);
     if (!(session
         ? lockForSession(request, wait)
-        : owner.lock(List.of(request), transaction.locks().usableLease(), wait) == null)) {
+        : owner.lock(List.of(request), schema.usableLease(), wait) == null)) {
       return false;
     }
-    transaction.shown().locksAdvisory();
-    if (transaction.nesting().isNested()) {
+    shown.locksAdvisory();
+    if (nesting.isNested()) {
       // Start a new statement, since the routine's next expression may need what the previous
       // holder created.
-      transaction.statementBegins();
+      schema.statementBegins();
     }
     return true;
   }
 
   private boolean lockForSession(LockRequest request, boolean wait) {
     if (!counts.containsKey(request)
-        && !owner.lockForSession(request, transaction.locks().usableLease(), wait)) {
+        && !owner.lockForSession(request, schema.usableLease(), wait)) {
       return false;
     }
     noteLasting();
@@ -62,7 +73,7 @@ public final class SessionLocks implements AdvisoryLocks {
 
   /// Prevents a retry of the statement, which would take or release the session's lock twice.
   private void noteLasting() {
-    transaction.nesting().neverRepeat();
+    nesting.neverRepeat();
   }
 
   @Override

@@ -23,9 +23,10 @@ public record SnapshotSharing(
       throw new SqlException(
           SqlState.ACTIVE_SQL_TRANSACTION, "cannot export a snapshot from a subtransaction");
     }
-    ExportedSnapshot snapshot = transaction.exportSnapshot();
+    ExportedSnapshot snapshot = transaction.kv().exportSnapshot();
     // At READ COMMITTED the exporter keeps neither its snapshot nor its catalog.
-    if (!transaction.readsPast() && transaction.isolation() != IsolationLevel.READ_COMMITTED) {
+    if (!transaction.kv().readsPast()
+        && transaction.characteristics().isolation() != IsolationLevel.READ_COMMITTED) {
       requireSameCatalog(snapshot);
     }
     return new SnapshotIdentifier(databaseId, snapshot).text();
@@ -40,20 +41,20 @@ public record SnapshotSharing(
             new TransactionHeader(
                 snapshot.exporter(), null, snapshot.gateway(), snapshot.timestamp()));
     if (catalogStore.read(reader).version() != transaction.schema().leasedCatalogVersion()) {
-      catalogStore.catchUp(transaction.open()); // for the next attempt
+      catalogStore.catchUp(transaction.kv().open()); // for the next attempt
       throw new StaleCatalogException("could not export a snapshot due to concurrent DDL");
     }
   }
 
   /// The checks come in PostgreSQL's order.
   public void importSnapshot(String text) {
-    transaction.ensure();
-    if (!transaction.isUntouched()) {
+    transaction.status().ensure();
+    if (!transaction.schema().isUntouched()) {
       throw new SqlException(
           SqlState.ACTIVE_SQL_TRANSACTION,
           "SET TRANSACTION SNAPSHOT must be called before any query");
     }
-    if (transaction.isolation() == IsolationLevel.READ_COMMITTED) {
+    if (transaction.characteristics().isolation() == IsolationLevel.READ_COMMITTED) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED,
           "a snapshot-importing transaction must have isolation level SERIALIZABLE or REPEATABLE"

@@ -15,6 +15,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.sqlengine.state.activity.ShownTransaction;
 import io.massifdb.sqlengine.state.plancache.PlanLocks;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
 import io.massifdb.txnlayer.IsolationLevel;
@@ -30,18 +31,33 @@ import java.util.function.Predicate;
 /// catalog that fits what it has locked. Confined to the session's thread.
 public final class TransactionLocks {
   private final CatalogStore store;
-  private final SessionTransaction transaction;
+  private final KvTransaction kv;
+  private final Characteristics characteristics;
+  private final BlockStatus status;
+  private final TransactionSchema schema;
   private final SessionLockClient client;
+  private final ShownTransaction shown;
   private final LockOwner owner;
 
   /// The number of locks that currently outlive their transaction.
   private int retained;
 
-  TransactionLocks(CatalogStore store, SessionTransaction transaction, int processId) {
+  TransactionLocks(
+      CatalogStore store,
+      KvTransaction kv,
+      Characteristics characteristics,
+      BlockStatus status,
+      TransactionSchema schema,
+      SessionLockClient client,
+      ShownTransaction shown) {
     this.store = store;
-    this.transaction = transaction;
-    this.client = new SessionLockClient(transaction);
-    this.owner = store.locks().ownerFor(processId, client);
+    this.kv = kv;
+    this.characteristics = characteristics;
+    this.status = status;
+    this.schema = schema;
+    this.client = client;
+    this.shown = shown;
+    this.owner = client.owner();
   }
 
   public SessionLockClient client() {
@@ -58,17 +74,44 @@ public final class TransactionLocks {
   }
 
   public boolean admit(List<LockRequest> locks, boolean waits) {
-    return take(locks, waits, !transaction.schema().isInDdl());
+    return take(locks, waits, !schema.isInDdl());
+  }
+
+  /// Like [#admit], for locks that the client asks for by name.
+  public boolean admitExplicit(List<LockRequest> locks, boolean waits) {
+    if (!admit(locks, waits)) {
+      return false;
+    }
+    shown.uses(locks);
+    status.markSeenByClient(); // a silent retry would continue without the locks
+    return true;
   }
 
   /// Takes the locks of a plan that cannot be replanned. Fails with 40001 if it is outdated.
   public void require(PlannedStatement plan) {
     require(locksOf(plan));
-    transaction.shown().uses(plan.locks().tables());
+    shown.uses(plan.locks().tables());
   }
 
   public void require(List<LockRequest> locks) {
     var _ = take(locks, true, false);
+  }
+
+  /// Takes locks for the running DDL statement, which runs again if the catalog has changed
+  /// meanwhile.
+  public void lockForDdl(List<LockRequest> locks) {
+    int mark = owner.mark();
+    require(locks);
+    schema.lockedForDdl(owner.since(mark));
+  }
+
+  /// Takes locks without waiting or checking the catalog. Returns false if one is not free.
+  public boolean tryToLock(List<LockRequest> locks) {
+    return lockUnchecked(locks, false);
+  }
+
+  boolean lockUnchecked(List<LockRequest> locks, boolean waits) {
+    return owner.lock(locks, schema.usableLease(), waits) == null;
   }
 
   /// Takes locks for a statement that is already running. This may move the transaction to a newer
@@ -78,19 +121,19 @@ public final class TransactionLocks {
   }
 
   private void takeInStatement(List<LockRequest> locks, boolean waits) {
-    CatalogSnapshot before = transaction.schema().committed();
+    CatalogSnapshot before = schema.committed();
     if (!admit(locks, waits)) {
-      transaction.schema().movedInStatement(before);
+      schema.movedInStatement(before);
       takeInStatement(locks, waits);
     }
-    transaction.shown().uses(locks);
+    shown.uses(locks);
   }
 
   /// Locks the parent of a foreign key for a check that is due, and the partitions down to these.
   /// Returns false if the transaction has moved to a newer catalog, which may route keys otherwise.
   public boolean lockReferenced(long tableId, Collection<Long> partitions, boolean waits) {
-    long version = transaction.schema().committed().version();
-    CatalogSnapshot catalog = transaction.catalog();
+    long version = schema.committed().version();
+    CatalogSnapshot catalog = schema.catalog();
     Set<Long> tables = new LinkedHashSet<>(List.of(tableId));
     for (long partition : partitions) {
       catalog.table(partition).stream()
@@ -102,18 +145,19 @@ public final class TransactionLocks {
     takeInStatement(
         withPartitionLists(Each.map(tables, id -> LockName.object(id).in(LockMode.ROW_SHARE))),
         waits);
-    return version == transaction.schema().committed().version();
+    return version == schema.committed().version();
   }
 
   /// Adds the locks that [#locksOf] would, for tables that a statement reaches only as it runs.
   public List<LockRequest> withPartitionLists(List<LockRequest> tables) {
-    if (transaction.isolation() == IsolationLevel.READ_COMMITTED || transaction.isReadOnly()) {
+    if (characteristics.isolation() == IsolationLevel.READ_COMMITTED
+        || characteristics.isReadOnly()) {
       return tables;
     }
     List<LockRequest> locks = new ArrayList<>(tables);
     for (LockRequest lock : tables) {
       long id = lock.name().id();
-      if (transaction.catalog().table(id).filter(TableDescriptor::isPartitioned).isPresent()) {
+      if (schema.catalog().table(id).filter(TableDescriptor::isPartitioned).isPresent()) {
         locks.add(PlanLocks.listOf(id));
       }
     }
@@ -131,11 +175,7 @@ public final class TransactionLocks {
   /// transaction's catalog.
   public boolean isUnchangedSince(CatalogSnapshot planned, LockRequest lock) {
     return new CatalogGap(
-            planned,
-            transaction.catalog(),
-            _ -> Long.MAX_VALUE,
-            id -> id != lock.name().id(),
-            false)
+            planned, schema.catalog(), _ -> Long.MAX_VALUE, id -> id != lock.name().id(), false)
         .permits(lock);
   }
 
@@ -151,8 +191,8 @@ public final class TransactionLocks {
                     Each.any(PartitionTree.lineage(catalog, leaf), it -> it.id() == tableId))
                 .isPresent();
     // The transaction may have attached the leaf itself.
-    return hasIt.test(transaction.catalog())
-        && (hasIt.test(store.latest()) || !hasIt.test(transaction.schema().committed()));
+    return hasIt.test(schema.catalog())
+        && (hasIt.test(store.latest()) || !hasIt.test(schema.committed()));
   }
 
   /// Locks a sequence for `nextval` or `setval`, and returns its newest definition, since its
@@ -162,7 +202,7 @@ public final class TransactionLocks {
     if (!owner.holds(lock)) {
       var _ = acquire(List.of(lock), true);
     }
-    CatalogSnapshot committed = transaction.schema().committed();
+    CatalogSnapshot committed = schema.committed();
     CatalogSnapshot newest = store.latest();
     if (newest.version() == committed.version()
         || !seen.equals(committed.relation(seen.id()).orElse(null))) {
@@ -180,16 +220,16 @@ public final class TransactionLocks {
   /// conflicts in a partition that is attached meanwhile.
   private List<LockRequest> locksOf(PlannedStatement plan) {
     boolean validates =
-        transaction.isolation() != IsolationLevel.READ_COMMITTED
-            && !transaction.isReadOnly()
-            && (!plan.readOnly() || transaction.inBlock());
+        characteristics.isolation() != IsolationLevel.READ_COMMITTED
+            && !characteristics.isReadOnly()
+            && (!plan.readOnly() || status.inBlock());
     return validates ? plan.locks().withPartitionLists() : plan.locks().tables();
   }
 
   private boolean take(List<LockRequest> asked, boolean waits, boolean mayMove) {
     requireNotEvicted();
     List<LockRequest> locks =
-        transaction.readsPast() ? Each.filter(asked, it -> it.mode().isStrong()) : asked;
+        kv.readsPast() ? Each.filter(asked, it -> it.mode().isStrong()) : asked;
     if (locks.isEmpty() || holdsAll(locks)) {
       return true;
     }
@@ -211,13 +251,11 @@ public final class TransactionLocks {
     try {
       CatalogSnapshot newest = store.latest();
       if (newest.version() == lease.snapshot().version()
-          || transaction.readsPast()
+          || kv.readsPast()
           || owner.mark() == mark) {
         return true;
       }
-      if (mayMove
-          && transaction.schema().canMoveWithoutRefresh()
-          && transaction.schema().tryToMove()) {
+      if (mayMove && schema.canMoveWithoutRefresh() && schema.tryToMove()) {
         return false;
       }
       CatalogGap gap =
@@ -226,9 +264,9 @@ public final class TransactionLocks {
               newest,
               store.locks()::settledVersion,
               id -> owner.namesBefore(mark).contains(LockName.object(id)),
-              transaction.isolation() == IsolationLevel.REPEATABLE_READ
-                  || (transaction.isolation() == IsolationLevel.SERIALIZABLE
-                      && transaction.isReadOnly()));
+              characteristics.isolation() == IsolationLevel.REPEATABLE_READ
+                  || (characteristics.isolation() == IsolationLevel.SERIALIZABLE
+                      && characteristics.isReadOnly()));
       for (LockRequest lock : owner.since(mark)) {
         if (!gap.permits(lock)) {
           throw new StaleCatalogException(
@@ -237,7 +275,7 @@ public final class TransactionLocks {
       }
       return true;
     } catch (StaleCatalogException e) {
-      if (mayMove && transaction.schema().tryToMove()) {
+      if (mayMove && schema.tryToMove()) {
         return false;
       }
       throw e;
@@ -254,37 +292,31 @@ public final class TransactionLocks {
   }
 
   private CatalogLease acquire(List<LockRequest> locks, boolean waits) {
-    CatalogLease lease = usableLease();
+    CatalogLease lease = schema.usableLease();
     long queued = owner.queuedInAll();
     LockRequest refused = owner.lock(locks, lease, waits);
     if (refused != null) {
       throw new SqlException(
           SqlState.LOCK_NOT_AVAILABLE,
           "could not obtain lock on relation"
-              + transaction
+              + schema
                   .catalog()
                   .relation(refused.name().id())
                   .map(it -> " \"" + it.name() + "\"")
                   .orElse(""));
     }
     if (owner.queuedInAll() > queued) {
-      transaction.shown().uses(locks);
-      transaction.endReadAhead();
+      shown.uses(locks);
+      kv.endReadAhead();
     }
-    return lease;
-  }
-
-  CatalogLease usableLease() {
-    CatalogLease lease = transaction.schema().heldLease();
-    store.requireUsable(lease);
     return lease;
   }
 
   /// A statement or commit at an old snapshot needs no timestamp, so it would not notice that its
   /// locks have passed to others. A read of the past relies on no lock.
   private void requireNotEvicted() {
-    if (transaction.schema().hasLease() && !transaction.readsPast()) {
-      store.requireNotEvicted(transaction.schema().heldLease());
+    if (schema.hasLease() && !kv.readsPast()) {
+      store.requireNotEvicted(schema.heldLease());
     }
   }
 
@@ -293,19 +325,19 @@ public final class TransactionLocks {
   }
 
   void beforeCommit() {
-    if (owner.hasQueuedLocks() || transaction.hasWritten()) {
+    if (owner.hasQueuedLocks() || kv.hasWritten()) {
       requireNotEvicted();
     }
     if (owner.hasQueuedLocks()) {
       // Even a transaction that has written nothing must fail if it has lost its locks.
-      var _ = usableLease();
+      var _ = schema.usableLease();
     }
     if ((owner.hasQueuedLocks() || owner.limit().isBefore(Timestamp.MAX))
-        && transaction.hasWritten()
-        && !transaction.schema().isChanged()) {
+        && kv.hasWritten()
+        && !schema.isChanged()) {
       // This puts the commit timestamp above the snapshots of the statements that wait for its
       // locks.
-      transaction.open().catchUp();
+      kv.open().catchUp();
     }
   }
 
@@ -320,11 +352,41 @@ public final class TransactionLocks {
     retain();
   }
 
-  void handOverRetained() {
-    retained = 0;
+  /// Runs the end of a transaction. If it had to wait for a lock, its locks pass to the next one.
+  void keepQueuedDuring(Runnable end) {
+    if (owner.hasQueuedLocks()) {
+      retain();
+    }
+    try {
+      end.run();
+    } finally {
+      retained = 0;
+    }
   }
 
-  void releaseTo(int mark) {
+  /// Releases the locks of a statement that the client prepared but did not run.
+  public void releaseUnused() {
+    if (status.isIdle()) {
+      releaseTo(0);
+    }
+  }
+
+  Savepoints.Mark mark() {
+    int held = owner.mark();
+    return new Savepoints.Mark() {
+      @Override
+      public void rollBack() {
+        releaseTo(held);
+      }
+
+      @Override
+      public void unlock() {
+        releaseTo(held);
+      }
+    };
+  }
+
+  private void releaseTo(int mark) {
     owner.releaseTo(Math.max(mark, retained));
   }
 
@@ -335,7 +397,8 @@ public final class TransactionLocks {
 
   /// After an ambiguous commit, leaves the lease and the locks in place until the transaction can
   /// no longer commit.
-  void abandon(CatalogLease lease) {
+  void abandon() {
+    CatalogLease lease = schema.heldLease();
     lease.abandon();
     owner.abandon(lease.expiry());
   }

@@ -10,6 +10,7 @@ import io.massifdb.ddl.store.CatalogDraft;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.NewerLabels;
+import io.massifdb.sqlengine.state.activity.ShownTransaction;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Savepoint;
 import io.massifdb.txnlayer.Transaction;
@@ -20,12 +21,23 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The catalog state of a [SessionTransaction]: its lease and its own DDL.
-public final class TransactionSchema {
+/// The catalog state of a session's transaction: its lease and its own DDL. The lease begins with
+/// the first statement that needs the catalog.
+public final class TransactionSchema implements CatalogView {
   private final CatalogStore catalogStore;
-  private final SessionTransaction transaction;
+  private final KvTransaction kv;
+  private final Characteristics characteristics;
+  private final BlockStatus status;
+  private final Nesting nesting;
+  private final DeferredWork deferred;
+  private final SessionLockClient client;
+  private final ShownTransaction shown;
   private final DatabasePresence presence;
+  private final List<Runnable> beforeCommit = new ArrayList<>();
   private @Nullable CatalogLease lease;
+
+  /// The catalog of a transaction that reads the past, once it is read.
+  private @Nullable CatalogSnapshot pastCatalog;
 
   /// Null before the first DDL. Its base is the lease's snapshot.
   private @Nullable CatalogDraft draft;
@@ -44,14 +56,31 @@ public final class TransactionSchema {
 
   private List<SchemaWork> schemaWork = new ArrayList<>();
 
-  /// The state of the transaction's DDL at a savepoint.
-  record Mark(CatalogDraft.@Nullable Mark draft, int work) {}
+  /// The draft at the newest savepoint; null if there is no savepoint or there was no draft.
+  private CatalogDraft.@Nullable Mark saved;
 
-  TransactionSchema(CatalogStore catalogStore, SessionTransaction transaction) {
+  /// How far the transaction's DDL had come.
+  private record Position(CatalogDraft.@Nullable Mark draft, int work) {}
+
+  TransactionSchema(
+      CatalogStore catalogStore,
+      KvTransaction kv,
+      Characteristics characteristics,
+      BlockStatus status,
+      Nesting nesting,
+      DeferredWork deferred,
+      SessionLockClient client,
+      ShownTransaction shown) {
     this.catalogStore = catalogStore;
-    this.transaction = transaction;
-    this.presence =
-        new DatabasePresence(catalogStore, () -> transaction.locks().client().checkCancelled());
+    this.kv = kv;
+    this.characteristics = characteristics;
+    this.status = status;
+    this.nesting = nesting;
+    this.deferred = deferred;
+    this.client = client;
+    this.shown = shown;
+    // A wait for this lock can be cancelled, but is not shown and has no lock timeout.
+    this.presence = new DatabasePresence(catalogStore, () -> client.checkCancelled());
   }
 
   public DatabasePresence presence() {
@@ -59,10 +88,25 @@ public final class TransactionSchema {
   }
 
   public boolean excludeOtherSessions() {
-    return presence.excludeOthers(transaction.locks().usableLease());
+    return presence.excludeOthers(usableLease());
   }
 
-  CatalogSnapshot catalog() {
+  @Override
+  public CatalogSnapshot catalog() {
+    PastSnapshot aside = kv.aside();
+    if (aside != null) {
+      return aside.catalog();
+    }
+    if (!kv.readsPast()) {
+      return present();
+    }
+    if (pastCatalog == null) {
+      pastCatalog = catalogStore.read(kv.open());
+    }
+    return pastCatalog;
+  }
+
+  private CatalogSnapshot present() {
     if (draft == null) {
       return heldLease().snapshot();
     }
@@ -73,11 +117,11 @@ public final class TransactionSchema {
     return new NewestLabels(catalogStore);
   }
 
-  /// The catalog that the next statement will begin with. It takes no lease.
+  @Override
   public CatalogSnapshot upcoming() {
     return lease != null
-            && (isChanged() || transaction.isolation() != IsolationLevel.READ_COMMITTED)
-        ? catalog()
+            && (isChanged() || characteristics.isolation() != IsolationLevel.READ_COMMITTED)
+        ? present()
         : catalogStore.latest();
   }
 
@@ -85,21 +129,36 @@ public final class TransactionSchema {
     return lease != null;
   }
 
-  void releaseLease() {
+  /// Whether the transaction has neither begun its KV transaction nor run DDL.
+  public boolean isUntouched() {
+    return !kv.hasBegun() && !isChanged();
+  }
+
+  /// Releases the catalog lease before a long wait, if the transaction [#isUntouched].
+  public void releaseCatalog() {
+    if (isUntouched()) {
+      releaseLease();
+    }
+  }
+
+  private void releaseLease() {
     CatalogLease held = lease;
     lease = null;
     if (held != null) {
       held.close();
-      transaction.locks().owner().unpin();
+      client.owner().unpin();
     }
   }
 
   /// At READ COMMITTED, each statement sees the DDL that was acknowledged before it.
-  void statementBegins() {
-    if (!transaction.nesting().isNested()) {
+  public void statementBegins() {
+    if (kv.aside() != null) {
+      return;
+    }
+    if (!nesting.isNested()) {
       atStatementStart = null;
     }
-    if (lease != null && !inDdl && transaction.isolation() == IsolationLevel.READ_COMMITTED) {
+    if (lease != null && !inDdl && characteristics.isolation() == IsolationLevel.READ_COMMITTED) {
       if (!isChanged()) {
         draft = null; // the catalog reads of earlier statements need not stay valid
       }
@@ -109,7 +168,19 @@ public final class TransactionSchema {
 
   /// Whether the transaction can move to a newer catalog without having to advance a snapshot.
   boolean canMoveWithoutRefresh() {
-    return transaction.isolation() == IsolationLevel.READ_COMMITTED || transaction.isUntouched();
+    return characteristics.isolation() == IsolationLevel.READ_COMMITTED || isUntouched();
+  }
+
+  /// Whether the snapshot may advance. At REPEATABLE READ it may only in the first statement.
+  private boolean mayMoveSnapshot() {
+    return kv.mayMoveSnapshot()
+        && (characteristics.isolation() == IsolationLevel.SERIALIZABLE || ddlIsFirst);
+  }
+
+  /// Advances the snapshot before a move to a newer catalog, since rows must not be older than
+  /// their descriptors.
+  private boolean tryToMoveSnapshot() {
+    return mayMoveSnapshot() && kv.moveSnapshot();
   }
 
   /// Moves on to the newest catalog. False if there is no newer one, or the isolation level or the
@@ -120,31 +191,30 @@ public final class TransactionSchema {
     CatalogSnapshot newest = catalogStore.latest();
     if (newest.version() == before.version()
         || (draft != null && draft.conflictWith(newest).isPresent())
-        || !(canMoveWithoutRefresh() || transaction.tryToMoveSnapshot(ddlIsFirst))) {
+        || !(canMoveWithoutRefresh() || tryToMoveSnapshot())) {
       return false;
     }
     held.advance(newest);
     if (draft != null) {
       draft.rebase(newest);
     }
-    if (transaction.nesting().isNested()) {
+    if (nesting.isNested()) {
       movedInStatement(before);
     }
-    transaction.endReadAhead();
+    kv.endReadAhead();
     pinIfRepeatable();
     return true;
   }
 
   void movedInStatement(CatalogSnapshot from) {
-    if (atStatementStart == null && transaction.isolation() == IsolationLevel.READ_COMMITTED) {
+    if (atStatementStart == null && characteristics.isolation() == IsolationLevel.READ_COMMITTED) {
       atStatementStart = from;
     }
   }
 
   private void pinIfRepeatable() {
-    if (transaction.isolation() == IsolationLevel.REPEATABLE_READ
-        && transaction.status() != SessionTransaction.Status.IDLE) {
-      transaction.locks().owner().pin(transaction.locks().client().databaseId(), heldLease());
+    if (characteristics.isolation() == IsolationLevel.REPEATABLE_READ && !status.isIdle()) {
+      client.owner().pin(client.databaseId(), heldLease());
     }
   }
 
@@ -157,6 +227,7 @@ public final class TransactionSchema {
             .anyMatch(id -> !first.table(id).equals(heldLease().snapshot().table(id)));
   }
 
+  @Override
   public boolean isInDdl() {
     return inDdl;
   }
@@ -166,18 +237,18 @@ public final class TransactionSchema {
   /// keeping the locks.
   public void runDdl(Runnable statement) {
     if (inDdl) {
-      transaction.open().beginStatement();
+      kv.open().beginStatement();
       statement.run();
       return;
     }
-    ddlIsFirst = transaction.isUntouched();
+    ddlIsFirst = isUntouched();
     try {
       if (draft == null) {
-        catalogStore.catchUp(transaction.open());
+        catalogStore.catchUp(kv.open());
       }
       var _ = tryToMove();
       while (!tryDdl(statement)) {
-        transaction.locks().client().checkCancelled();
+        client.checkCancelled();
       }
     } finally {
       ddlIsFirst = false;
@@ -185,12 +256,12 @@ public final class TransactionSchema {
   }
 
   private boolean tryDdl(Runnable statement) {
-    Transaction open = transaction.open();
+    Transaction open = kv.open();
     boolean isFirstChange = draft == null;
-    Mark mark = mark();
+    Position position = position();
     Savepoint start = open.savepoint();
-    Runnable undo = transaction.savepoints().statementRestorer();
-    long effects = transaction.nesting().nestedEffects();
+    Runnable undo = deferred.restorer();
+    long effects = nesting.nestedEffects();
     draft().reads().beginAttempt();
     open.beginStatement();
     inDdl = true;
@@ -198,11 +269,11 @@ public final class TransactionSchema {
       statement.run();
       return true;
     } catch (StaleCatalogException e) {
-      if (effects != transaction.nesting().nestedEffects()) {
+      if (effects != nesting.nestedEffects()) {
         throw e;
       }
       open.rollbackTo(start);
-      rollBackTo(mark);
+      rollBackTo(position);
       undo.run();
       draft().reads().undoAttempt();
       if (isFirstChange) {
@@ -218,14 +289,11 @@ public final class TransactionSchema {
     }
   }
 
-  /// Takes locks for the running DDL statement, which runs again if the catalog has changed
+  /// The running DDL statement has taken these locks. It runs again if the catalog has changed
   /// meanwhile.
-  public void lockForDdl(List<LockRequest> locks) {
-    int mark = transaction.locks().owner().mark();
-    transaction.locks().require(locks);
-    List<LockRequest> taken = transaction.locks().owner().since(mark);
+  void lockedForDdl(List<LockRequest> taken) {
     if (!taken.isEmpty() && catalogStore.latest().version() > draft().base().version()) {
-      if (canMoveWithoutRefresh() || transaction.mayMoveSnapshot(ddlIsFirst)) {
+      if (canMoveWithoutRefresh() || mayMoveSnapshot()) {
         throw new StaleCatalogException("the catalog was changed by another transaction");
       }
       draft().setGuardedByLocks(false);
@@ -237,15 +305,9 @@ public final class TransactionSchema {
             it.name().hasFastPath()
                 && it.mode().isStrong()
                 && draft().base().table(it.name().id()).isPresent())) {
-      transaction.open().moveSnapshot(); // to see what the table's last writers committed
-      transaction.open().beginStatement();
+      kv.open().moveSnapshot(); // to see what the table's last writers committed
+      kv.open().beginStatement();
     }
-  }
-
-  /// Takes locks without waiting or checking the catalog. Returns false if one is not free.
-  public boolean tryToLock(List<LockRequest> locks) {
-    return transaction.locks().owner().lock(locks, transaction.locks().usableLease(), false)
-        == null;
   }
 
   /// The objects that the running DDL statement has looked up since the last call.
@@ -253,30 +315,36 @@ public final class TransactionSchema {
     return draft().reads().takeRecent();
   }
 
-  /// Returns the committed catalog on which this transaction's DDL is based.
+  @Override
   public CatalogSnapshot committed() {
     return heldLease().snapshot();
   }
 
-  void change(Transaction open, CatalogSnapshot after, List<SchemaWork> work) {
-    after
-        .changesSince(draft().catalog())
-        .forEach(it -> transaction.shown().changes(it.descriptor().id()));
+  /// Applies DDL in this transaction. `after` must be derived from [#catalog].
+  public void change(CatalogSnapshot after, List<SchemaWork> work) {
+    Transaction open = kv.open();
+    after.changesSince(draft().catalog()).forEach(it -> shown.changes(it.descriptor().id()));
     catalogStore.change(open, draft(), after);
     schemaWork.addAll(work);
+  }
+
+  CatalogLease usableLease() {
+    CatalogLease held = heldLease();
+    catalogStore.requireUsable(held);
+    return held;
   }
 
   CatalogLease heldLease() {
     CatalogLease held = lease;
     if (held == null) {
-      held = presence.acquire(transaction.locks().client().databaseId());
+      held = presence.acquire(client.databaseId());
       lease = held;
       pinIfRepeatable();
     }
     return held;
   }
 
-  /// Whether [#catalog] is the transaction's own, so that plans cannot be shared.
+  @Override
   public boolean hasOwnSchemaChanges() {
     return inDdl || isChanged();
   }
@@ -289,7 +357,7 @@ public final class TransactionSchema {
     if (draft == null) {
       draft = catalogStore.draft(heldLease().snapshot());
       draft.setGuardedByLocks(true);
-      draft.setSerializable(transaction.isolation() == IsolationLevel.SERIALIZABLE);
+      draft.setSerializable(characteristics.isolation() == IsolationLevel.SERIALIZABLE);
     }
     return draft;
   }
@@ -302,7 +370,7 @@ public final class TransactionSchema {
     }
   }
 
-  /// The catalog without this transaction's DDL; null when it has changed nothing.
+  @Override
   public @Nullable CatalogSnapshot catalogBefore() {
     return isChanged() ? draft().base() : null;
   }
@@ -311,7 +379,7 @@ public final class TransactionSchema {
   public SchemaWork.@Nullable Restart restartOf(long sequenceId) {
     for (int i = schemaWork.size() - 1; i >= 0; i--) {
       if (schemaWork.get(i) instanceof SchemaWork.Restart restart
-          && restart.sequence.id() == sequenceId) {
+          && restart.sequence().id() == sequenceId) {
         return restart;
       }
     }
@@ -322,7 +390,7 @@ public final class TransactionSchema {
   public void noteUse(Set<Long> tables) {
     if (isChanged()) {
       for (long id : tables) {
-        catalog()
+        present()
             .table(id)
             .ifPresent(table -> usedTables.add(List.of(id, (long) table.primary().id())));
       }
@@ -333,9 +401,10 @@ public final class TransactionSchema {
     return heldLease().snapshot().version();
   }
 
-  boolean isPrivateAndUnused(TableLayout table, @Nullable Mark savepoint) {
+  /// Whether this transaction created or truncated the table, no statement has used it since, and
+  /// any rollback of the next statement would also undo the creation or truncation.
+  public boolean isPrivateAndUnused(TableLayout table) {
     CatalogSnapshot committed = catalogBefore();
-    CatalogDraft.Mark saved = savepoint == null ? null : savepoint.draft();
     int primary = table.primary().indexId();
     Predicate<CatalogSnapshot> lacksIt =
         catalog -> catalog.table(table.tableId()).flatMap(it -> it.findIndex(primary)).isEmpty();
@@ -346,26 +415,61 @@ public final class TransactionSchema {
         && !usedTables.contains(List.of(table.tableId(), (long) primary));
   }
 
-  Mark mark() {
-    return new Mark(draft == null ? null : draft.mark(), schemaWork.size());
+  Savepoints.Mark mark() {
+    CatalogDraft.Mark older = saved;
+    Position position = position();
+    saved = position.draft();
+    return new Savepoints.Mark() {
+      @Override
+      public void rollBack() {
+        rollBackTo(position);
+        saved = position.draft();
+      }
+
+      @Override
+      public void release() {
+        saved = older;
+      }
+    };
   }
 
-  void rollBackTo(Mark mark) {
+  private Position position() {
+    return new Position(draft == null ? null : draft.mark(), schemaWork.size());
+  }
+
+  private void rollBackTo(Position position) {
     if (draft != null) {
-      draft.rollBackTo(mark.draft());
+      draft.rollBackTo(position.draft());
     }
-    schemaWork = new ArrayList<>(schemaWork.subList(0, mark.work()));
+    schemaWork = new ArrayList<>(schemaWork.subList(0, position.work()));
   }
 
   List<SchemaWork> work() {
     return List.copyOf(schemaWork);
   }
 
-  CatalogCommit write(Transaction open) {
-    return catalogStore.write(open, draft());
+  /// Adds work that may still write, or fail the commit, when a transaction with DDL commits.
+  public void beforeDdlCommit(Runnable work) {
+    beforeCommit.add(work);
   }
 
-  void forget() {
+  void beforeCommit() {
+    beforeCommit.forEach(Runnable::run);
+  }
+
+  /// Writes the transaction's DDL for its commit. Returns null if there is none.
+  @Nullable CatalogCommit write() {
+    if (!isChanged()) {
+      return null;
+    }
+    CatalogCommit written = catalogStore.write(kv.open(), draft());
+    shown.commitsChanges();
+    return written;
+  }
+
+  void forgetAttempt() {
+    pastCatalog = null;
+    saved = null;
     atStatementStart = null;
     releaseLease();
     draft = null;

@@ -16,7 +16,8 @@ import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 public final class TransactionTokens {
 
   private final SessionSettings settings;
-  private final SessionTransaction transaction;
+  private final BlockStatus status;
+  private final KvTransaction kv;
   private final Reporter reporter;
   private String reported = "";
 
@@ -26,23 +27,24 @@ public final class TransactionTokens {
   }
 
   public TransactionTokens(
-      SessionSettings settings, SessionTransaction transaction, Reporter reporter) {
+      SessionSettings settings, BlockStatus status, KvTransaction kv, Reporter reporter) {
     this.settings = settings;
-    this.transaction = transaction;
+    this.status = status;
+    this.kv = kv;
     this.reporter = reporter;
   }
 
   /// Brings `massif.transaction_token` up to date if the caller is about to read that setting.
   public void beforeRead(String setting) {
     if (setting.equalsIgnoreCase(SettingDefinition.TRANSACTION_TOKEN)) {
-      settings.fix(SettingDefinition.TRANSACTION_TOKEN, transaction.token());
+      settings.fix(SettingDefinition.TRANSACTION_TOKEN, kv.token());
     }
   }
 
   /// Reports the token if it has changed. Called after each statement.
   public void report() {
     if (settings.get(SettingDefinition.REPORT_TRANSACTION_TOKEN).equals("on")) {
-      String present = transaction.inBlock() ? transaction.token() : "";
+      String present = status.inBlock() ? kv.token() : "";
       if (!present.equals(reported)) {
         reported = present;
         reporter.report(SettingDefinition.TRANSACTION_TOKEN, present);

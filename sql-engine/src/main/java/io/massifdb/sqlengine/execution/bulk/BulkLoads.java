@@ -26,7 +26,9 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.state.RangeAdministration;
 import io.massifdb.sqlengine.state.activity.IndexProgress;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.KvTransaction;
+import io.massifdb.sqlengine.transaction.TransactionLocks;
+import io.massifdb.sqlengine.transaction.TransactionSchema;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.util.List;
@@ -40,7 +42,9 @@ public final class BulkLoads implements PrivateSpans {
   private final CatalogStore catalogStore;
   private final RangeAdministration ranges;
   private final SpillSpace spill;
-  private final SessionTransaction transaction;
+  private final KvTransaction kv;
+  private final TransactionSchema transactionSchema;
+  private final TransactionLocks locks;
   private final PendingLoads pending;
 
   public BulkLoads(
@@ -49,26 +53,30 @@ public final class BulkLoads implements PrivateSpans {
       CatalogStore catalogStore,
       RangeAdministration ranges,
       SpillSpace spill,
-      SessionTransaction transaction) {
+      KvTransaction kv,
+      TransactionSchema transactionSchema,
+      TransactionLocks locks) {
     this.session = session;
     this.transactions = transactions;
     this.catalogStore = catalogStore;
     this.ranges = ranges;
     this.spill = spill;
-    this.transaction = transaction;
+    this.kv = kv;
+    this.transactionSchema = transactionSchema;
+    this.locks = locks;
     this.pending = new PendingLoads(catalogStore.entries(), transactions);
   }
 
   /// Whether the INSERT fills an empty table that is private to the transaction, and never reads
   /// what it wrote.
   public boolean mayIngest(PhysicalPlan.Insert insert) {
-    return transaction.savepoints().isPrivateAndUnused(insert.table()) && onlyWrites(insert);
+    return transactionSchema.isPrivateAndUnused(insert.table()) && onlyWrites(insert);
   }
 
   /// Returns a load for a COPY that commits when it ends, or null if its rows must be ordinary
   /// writes.
   public @Nullable EmptyTableLoad intoExisting(PhysicalPlan.Insert insert) {
-    CatalogSnapshot catalog = transaction.catalog();
+    CatalogSnapshot catalog = transactionSchema.catalog();
     TableDescriptor table = catalog.table(insert.table().tableId()).orElseThrow();
     boolean possible =
         onlyWrites(insert)
@@ -76,10 +84,18 @@ public final class BulkLoads implements PrivateSpans {
             && !Each.any(table.indexes(), IndexDescriptor::isDeferrableKey)
             && Truncation.mayMove(table)
             && PublishedTable.of(table, catalog).isEmpty()
-            && !transaction.open().hasWrites();
+            && !kv.open().hasWrites();
     return possible
         ? new EmptyTableLoad(
-            transactions, catalogStore, ranges, transaction, this, table, insert.table())
+            transactions,
+            catalogStore,
+            ranges,
+            kv,
+            transactionSchema,
+            locks,
+            this,
+            table,
+            insert.table())
         : null;
   }
 
@@ -102,8 +118,8 @@ public final class BulkLoads implements PrivateSpans {
 
   /// Whether the table is large enough for ingestion to pay off. Stops reading at that threshold.
   public boolean isLarge(TableDescriptor table) {
-    transaction.open().beginStatement();
-    DataAccess data = new TransactionAccess(transaction.open(), false, true, null);
+    kv.open().beginStatement();
+    DataAccess data = new TransactionAccess(kv.open(), false, true, null);
     return TableProbe.countIfSmall(TableLayout.of(table, ""), data, transactions.ingestBytesMin())
         .isEmpty();
   }
@@ -118,7 +134,7 @@ public final class BulkLoads implements PrivateSpans {
     IndexProgress progress = new IndexProgress(session.progress(), table, index);
     try (IndexBuild build =
         new IndexBuild(layout, index.id(), services(memory, evaluation), progress)) {
-      boolean large = build.scan(new TransactionAccess(transaction.open(), false, true, null));
+      boolean large = build.scan(new TransactionAccess(kv.open(), false, true, null));
       if (large) {
         build.load(this);
       }
@@ -133,20 +149,20 @@ public final class BulkLoads implements PrivateSpans {
       TableDescriptor table,
       MemoryBudget memory,
       EvaluationContext evaluation) {
-    String schema = transaction.catalog().schema(table.schemaId()).orElseThrow().name();
-    transaction.open().beginStatement();
+    String schema = transactionSchema.catalog().schema(table.schemaId()).orElseThrow().name();
+    kv.open().beginStatement();
     long rows =
         new RowMove(
                 TableLayout.of(old, schema),
                 TableLayout.of(table.withIndexes(List.of()), schema),
                 new IndexProgress(session.progress(), table, table.primary()))
             .run(
-                new TransactionAccess(transaction.open(), false, true, null),
+                new TransactionAccess(kv.open(), false, true, null),
                 this,
                 services(memory, evaluation));
     if (rows > 0) {
       // A later load in this transaction must not treat the table as empty.
-      transaction.schema().noteUse(Set.of(table.id()));
+      transactionSchema.noteUse(Set.of(table.id()));
     }
     return rows;
   }
@@ -157,8 +173,8 @@ public final class BulkLoads implements PrivateSpans {
 
   @Override
   public Timestamp beginIngestion(List<IndexLayout> indexes) {
-    indexes.forEach(index -> pending.begin(transaction.open(), index.storageId(), index.indexId()));
-    return transaction.open().id().begin();
+    indexes.forEach(index -> pending.begin(kv.open(), index.storageId(), index.indexId()));
+    return kv.open().id().begin();
   }
 
   @Override

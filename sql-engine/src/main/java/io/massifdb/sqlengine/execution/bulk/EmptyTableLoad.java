@@ -18,7 +18,9 @@ import io.massifdb.execution.write.row.DuplicateKeys;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.Key;
 import io.massifdb.sqlengine.state.RangeAdministration;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.KvTransaction;
+import io.massifdb.sqlengine.transaction.TransactionLocks;
+import io.massifdb.sqlengine.transaction.TransactionSchema;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
@@ -34,7 +36,9 @@ public final class EmptyTableLoad implements AutoCloseable {
   private final TransactionCoordinator transactions;
   private final CatalogStore catalogStore;
   private final RangeAdministration ranges;
-  private final SessionTransaction transaction;
+  private final KvTransaction kv;
+  private final TransactionSchema schema;
+  private final TransactionLocks locks;
   private final BulkLoads bulk;
   private final TableDescriptor table;
   private final TableLayout layout;
@@ -49,14 +53,18 @@ public final class EmptyTableLoad implements AutoCloseable {
       TransactionCoordinator transactions,
       CatalogStore catalogStore,
       RangeAdministration ranges,
-      SessionTransaction transaction,
+      KvTransaction kv,
+      TransactionSchema schema,
+      TransactionLocks locks,
       BulkLoads bulk,
       TableDescriptor table,
       TableLayout layout) {
     this.transactions = transactions;
     this.catalogStore = catalogStore;
     this.ranges = ranges;
-    this.transaction = transaction;
+    this.kv = kv;
+    this.schema = schema;
+    this.locks = locks;
     this.bulk = bulk;
     this.table = table;
     this.layout = layout;
@@ -87,15 +95,15 @@ public final class EmptyTableLoad implements AutoCloseable {
 
   private boolean isAlone() {
     try {
-      return transaction.schema().excludeOtherSessions();
+      return schema.excludeOtherSessions();
     } finally {
-      transaction.schema().presence().admitOthers();
+      schema.presence().admitOthers();
     }
   }
 
   private void divert(DivertedLoad rows, ExecutionContext context) {
 
-    CatalogSnapshot catalog = transaction.catalog();
+    CatalogSnapshot catalog = schema.catalog();
     SchemaChange emptied = SchemaChange.of(catalog.with(Truncation.emptied(table)));
     spare =
         IndexIds.madeUnique(catalog, emptied, catalogStore::newId)
@@ -138,10 +146,10 @@ public final class EmptyTableLoad implements AutoCloseable {
     }
     rows.finish();
     if (!tryToReplace(filled)) {
-      transaction.schema().presence().admitOthers();
+      schema.presence().admitOthers();
       // The ingestion fixed a snapshot, which is older than those that other transactions have
       // taken since.
-      transaction.open().catchUp();
+      kv.open().catchUp();
       ExecutionContext context = statement.get();
       Key taken = rows.writeBack(context.data());
       if (taken != null) {
@@ -151,22 +159,20 @@ public final class EmptyTableLoad implements AutoCloseable {
   }
 
   private boolean tryToReplace(TableDescriptor filled) {
-    if (!transaction.schema().excludeOtherSessions()) {
+    if (!schema.excludeOtherSessions()) {
       return false;
     }
-    int mark = transaction.locks().owner().mark();
+    int mark = locks.owner().mark();
     // Jobs, and commits of unknown outcome, hold locks on the table without a session.
-    if (transaction
-            .schema()
-            .tryToLock(
-                List.of(
-                    LockName.object(table.id()).in(LockMode.ACCESS_EXCLUSIVE),
-                    LockName.definition(table.id()).in(LockMode.EXCLUSIVE)))
+    if (locks.tryToLock(
+            List.of(
+                LockName.object(table.id()).in(LockMode.ACCESS_EXCLUSIVE),
+                LockName.definition(table.id()).in(LockMode.EXCLUSIVE)))
         && isReplaceable()) {
-      transaction.change(transaction.catalog().with(filled), List.of());
+      schema.change(schema.catalog().with(filled), List.of());
       return true;
     }
-    transaction.locks().owner().releaseTo(mark);
+    locks.owner().releaseTo(mark);
     return false;
   }
 
@@ -175,6 +181,6 @@ public final class EmptyTableLoad implements AutoCloseable {
     if (load != null) {
       load.close();
     }
-    transaction.schema().presence().admitOthers();
+    schema.presence().admitOthers();
   }
 }

@@ -1,6 +1,6 @@
 package io.massifdb.sqlengine.execution.nested;
 
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.KvTransaction;
 import io.massifdb.txnlayer.EnclosingStatement;
 import org.jspecify.annotations.Nullable;
 
@@ -16,20 +16,16 @@ final class Invocation implements AutoCloseable {
   /// Whether one of its statements is computing rows.
   boolean inStatement;
 
-  private final SessionTransaction transaction;
+  private final KvTransaction kv;
   private @Nullable EnclosingStatement enclosing;
   private boolean hasView;
 
-  Invocation(
-      @Nullable Invocation caller,
-      boolean readOnly,
-      boolean mayCommit,
-      SessionTransaction transaction) {
+  Invocation(@Nullable Invocation caller, boolean readOnly, boolean mayCommit, KvTransaction kv) {
     this.caller = caller;
     this.depth = caller == null ? 1 : caller.depth + 1;
     this.readOnly = readOnly;
     this.mayCommit = mayCommit;
-    this.transaction = transaction;
+    this.kv = kv;
   }
 
   void beforeStatement() {
@@ -46,7 +42,7 @@ final class Invocation implements AutoCloseable {
   /// Saves the caller's view before a statement takes its own.
   void enclose() {
     if (enclosing == null) {
-      enclosing = transaction.open().enclose();
+      enclosing = kv.open().enclose();
     }
   }
 
@@ -54,7 +50,7 @@ final class Invocation implements AutoCloseable {
   private void beginExpression() {
     beforeStatement();
     if (!readOnly) {
-      transaction.open().beginStatement();
+      kv.open().beginStatement();
     }
   }
 

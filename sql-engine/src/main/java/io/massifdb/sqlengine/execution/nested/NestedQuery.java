@@ -8,7 +8,7 @@ import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.KvTransaction;
 import io.massifdb.txnlayer.StatementView;
 import java.util.ArrayList;
 import java.util.function.Supplier;
@@ -21,7 +21,7 @@ final class NestedQuery {
   private static final int LOOP_ROWS = 50;
 
   private final PlanExecutor executor;
-  private final SessionTransaction transaction;
+  private final KvTransaction kv;
   private final Invocation invocation;
   private final PlannedStatement plan;
   private final Bindings bindings;
@@ -30,12 +30,12 @@ final class NestedQuery {
 
   NestedQuery(
       PlanExecutor executor,
-      SessionTransaction transaction,
+      KvTransaction kv,
       Invocation invocation,
       PlannedStatement plan,
       Bindings bindings) {
     this.executor = executor;
-    this.transaction = transaction;
+    this.kv = kv;
     this.invocation = invocation;
     this.plan = plan;
     this.bindings = bindings;
@@ -51,7 +51,7 @@ final class NestedQuery {
   Outcome stream(RowSink sink) {
     boolean pauses = sink.pause() == RowSink.Pause.STATEMENTS && !invocation.readOnly;
     try (ResultCursor cursor = open();
-        StatementView view = pauses ? transaction.open().suspendStatement(false) : null) {
+        StatementView view = pauses ? kv.open().suspendStatement(false) : null) {
       Supplier<@Nullable Batch> rows = () -> next(cursor, view);
       boolean prefetches =
           sink.pause() == RowSink.Pause.STATEMENTS

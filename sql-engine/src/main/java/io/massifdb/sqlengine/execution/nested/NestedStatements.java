@@ -84,12 +84,15 @@ public final class NestedStatements {
     Invocation caller = current;
     Invocation invocation =
         new Invocation(
-            caller, mode == Mode.READ_ONLY, mode == Mode.NON_ATOMIC && nextMayCommit, transaction);
+            caller,
+            mode == Mode.READ_ONLY,
+            mode == Mode.NON_ATOMIC && nextMayCommit,
+            transaction.kv());
     nextMayCommit = false;
     if (invocation.depth > DEPTH_MAX) {
       throw Limits.tooDeep();
     }
-    transaction.ensure();
+    transaction.status().ensure();
     current = invocation;
     transaction.nesting().setNested(true);
     try (invocation) {
@@ -105,7 +108,7 @@ public final class NestedStatements {
   /// Runs a CALL or DO. Its routine may end transactions if the statement is the only one in its
   /// transaction.
   public <T extends @Nullable Object> T nonAtomic(Supplier<T> call) {
-    transaction.ensure();
+    transaction.status().ensure();
     // fixes now() at the start of the call
     var _ = executor.evaluation(List.of()).transactionMicros();
     return allowing(attempts.isAlone(), call);
@@ -180,7 +183,7 @@ public final class NestedStatements {
   public Outcome run(NestedStatement statement, Bindings bindings, RowSink sink) {
     statement.parsed().ignored().forEach(results::ignored);
     if (!Objects.requireNonNull(current).readOnly) {
-      transaction.statementBegins();
+      transaction.schema().statementBegins();
     }
     if (!(statement.parsed().statement() instanceof Statement.Planned)) {
       return command(statement.parsed(), bindings, sink);
@@ -224,7 +227,7 @@ public final class NestedStatements {
     if (transaction.schema().areNewerThanStatement(plan.tables())) {
       invocation.enclose();
     }
-    return new NestedQuery(executor, transaction, invocation, plan, bindings);
+    return new NestedQuery(executor, transaction.kv(), invocation, plan, bindings);
   }
 
   private Outcome command(ParsedStatement parsed, Bindings bindings, RowSink sink) {

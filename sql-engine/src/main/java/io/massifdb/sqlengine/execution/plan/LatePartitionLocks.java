@@ -15,7 +15,8 @@ import io.massifdb.planner.plan.ReferenceCheck;
 import io.massifdb.sqlengine.state.plancache.PlanLocks;
 import io.massifdb.sqlengine.state.plancache.PlanSource;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.CatalogView;
+import io.massifdb.sqlengine.transaction.KvTransaction;
 import io.massifdb.sqlengine.transaction.TransactionLocks;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -31,7 +32,8 @@ import java.util.stream.Stream;
 final class LatePartitionLocks implements PartitionAccess {
   private final PlannedStatement plan;
   private final SessionPlans plans;
-  private final SessionTransaction transaction;
+  private final CatalogView catalogView;
+  private final TransactionLocks locks;
   private final IdentityHashMap<PhysicalPlan, PlannedStatement> replanned =
       new IdentityHashMap<>(1);
   private final IdentityHashMap<ReferenceCheck, Renewed> checks = new IdentityHashMap<>(1);
@@ -44,12 +46,18 @@ final class LatePartitionLocks implements PartitionAccess {
   /// A check as it is under one version of the catalog.
   private record Renewed(ReferenceCheck check, long catalogVersion) {}
 
-  LatePartitionLocks(PlannedStatement plan, SessionPlans plans, SessionTransaction transaction) {
+  LatePartitionLocks(
+      PlannedStatement plan,
+      SessionPlans plans,
+      KvTransaction kv,
+      CatalogView catalogView,
+      TransactionLocks locks) {
     this.plan = plan;
     this.plans = plans;
-    this.transaction = transaction;
+    this.catalogView = catalogView;
+    this.locks = locks;
     this.newest = plan;
-    this.readsPast = transaction.readsPast();
+    this.readsPast = kv.readsPast();
   }
 
   /// The run has locked the partitions that it expected to read. It reads others only if it changes
@@ -63,7 +71,6 @@ final class LatePartitionLocks implements PartitionAccess {
   }
 
   private void lockIfUnexpected(long leafId, CatalogSnapshot planned) {
-    TransactionLocks locks = transaction.locks();
     LockRequest ofLeaf = plan.locks().late(leafId);
     if (ofLeaf == null || locks.owner().holds(ofLeaf)) {
       return;
@@ -73,7 +80,7 @@ final class LatePartitionLocks implements PartitionAccess {
             .flatMap(it -> Stream.ofNullable(plan.locks().late(it.id())))
             .toList();
     locks.takeInStatement(locks.withPartitionLists(path));
-    if (plan.catalogVersion() != transaction.catalog().version()
+    if (plan.catalogVersion() != catalogView.catalog().version()
         && !Each.all(path, it -> locks.isUnchangedSince(planned, it))) {
       throw new StaleCatalogException("a table was changed by another transaction", leafId);
     }
@@ -87,15 +94,15 @@ final class LatePartitionLocks implements PartitionAccess {
       return write;
     }
     LockRequest lock = LockName.object(tableId).in(LockMode.ROW_EXCLUSIVE);
-    transaction.locks().takeInStatement(transaction.locks().withPartitionLists(List.of(lock)));
-    if (owner.catalogVersion() == transaction.catalog().version()
-        || transaction.locks().isUnchangedSince(source.catalog(), lock)) {
+    locks.takeInStatement(locks.withPartitionLists(List.of(lock)));
+    if (owner.catalogVersion() == catalogView.catalog().version()
+        || locks.isUnchangedSince(source.catalog(), lock)) {
       return write;
     }
-    while (newest.catalogVersion() != transaction.catalog().version()) {
+    while (newest.catalogVersion() != catalogView.catalog().version()) {
       newest = plans.again(source);
       PlanLocks.routedWrites(newest.plan()).forEach(it -> replanned.put(it, newest));
-      transaction.locks().takeInStatement(newest.locks().withoutLeaves().tables());
+      locks.takeInStatement(newest.locks().withoutLeaves().tables());
     }
     return counterpart(owner, write);
   }
@@ -115,7 +122,7 @@ final class LatePartitionLocks implements PartitionAccess {
 
   @Override
   public boolean keepAttached(long leafId, long tableId) {
-    return transaction.locks().keepAttached(leafId, tableId);
+    return locks.keepAttached(leafId, tableId);
   }
 
   @Override
@@ -126,11 +133,11 @@ final class LatePartitionLocks implements PartitionAccess {
       boolean waits) {
     long parent = check.parent().tableId();
     if (!checks.containsKey(check)) {
-      var _ = transaction.locks().lockReferenced(parent, List.of(), waits);
+      var _ = locks.lockReferenced(parent, List.of(), waits);
     }
     ReferenceCheck current = current(check, child);
     while (current.partitions() != null
-        && !transaction.locks().lockReferenced(parent, partitions.apply(current), waits)) {
+        && !locks.lockReferenced(parent, partitions.apply(current), waits)) {
       current = current(check, child);
     }
     return current;
@@ -138,14 +145,14 @@ final class LatePartitionLocks implements PartitionAccess {
 
   /// Once a table without partitions is locked, its check stays valid under later catalogs.
   private ReferenceCheck current(ReferenceCheck planned, TableLayout child) {
-    CatalogSnapshot catalog = transaction.catalog();
+    CatalogSnapshot catalog = catalogView.catalog();
     Renewed known = checks.get(planned);
     if (known != null
         && (known.check.partitions() == null || known.catalogVersion == catalog.version())) {
       return known.check;
     }
     ReferenceCheck check =
-        transaction.schema().isInDdl() || plan.catalogVersion() == catalog.version()
+        catalogView.isInDdl() || plan.catalogVersion() == catalog.version()
             ? planned
             : References.renewed(planned, child, catalog)
                 .orElseThrow(() ->
@@ -157,6 +164,6 @@ final class LatePartitionLocks implements PartitionAccess {
 
   @Override
   public void awaitParent(ReferenceCheck check) {
-    transaction.locks().await(LockName.object(check.parent().tableId()).in(LockMode.ROW_SHARE));
+    locks.await(LockName.object(check.parent().tableId()).in(LockMode.ROW_SHARE));
   }
 }

@@ -34,7 +34,9 @@ import io.massifdb.sqlengine.state.plancache.StatementPlanner;
 import io.massifdb.sqlengine.state.plancache.Viewer;
 import io.massifdb.sqlengine.state.settings.SessionSettings;
 import io.massifdb.sqlengine.state.settings.SettingDefinition;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.CatalogView;
+import io.massifdb.sqlengine.transaction.KvTransaction;
+import io.massifdb.sqlengine.transaction.TransactionLocks;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlfrontend.algebra.StoredRows;
 import io.massifdb.sqlfrontend.bind.context.PastMoments;
@@ -65,7 +67,9 @@ public final class SessionPlans {
   private final Flows flows;
   private final ClusterSettings clusterSettings;
   private final Clock clock;
-  private final SessionTransaction transaction;
+  private final KvTransaction kv;
+  private final CatalogView catalogView;
+  private final TransactionLocks locks;
   private final Function<List<@Nullable Object>, EvaluationContext> evaluations;
   private PlannerSettings limits = PlannerSettings.DEFAULT;
   private long limitsVersion = -1;
@@ -83,7 +87,9 @@ public final class SessionPlans {
       Flows flows,
       ClusterSettings clusterSettings,
       Clock clock,
-      SessionTransaction transaction,
+      KvTransaction kv,
+      CatalogView catalogView,
+      TransactionLocks locks,
       Function<List<@Nullable Object>, EvaluationContext> evaluations) {
     this.evaluations = evaluations;
     this.session = session;
@@ -92,7 +98,9 @@ public final class SessionPlans {
     this.flows = flows;
     this.clusterSettings = clusterSettings;
     this.clock = clock;
-    this.transaction = transaction;
+    this.kv = kv;
+    this.catalogView = catalogView;
+    this.locks = locks;
   }
 
   /// Sets what resolves AS OF SYSTEM TIME behind a table, which is created after this object.
@@ -117,7 +125,7 @@ public final class SessionPlans {
   }
 
   private PlannedStatement generic(ParsedStatement parsed, PlanCache.Key key) {
-    CatalogSnapshot catalog = transaction.catalog();
+    CatalogSnapshot catalog = catalogView.catalog();
     return cached(key, catalog, () -> plan(parsed, catalog, key, RunValues.NONE));
   }
 
@@ -143,11 +151,11 @@ public final class SessionPlans {
       ParsedStatement parsed, List<@Nullable SqlType> given, List<@Nullable Object> values) {
     PlanCache.Key key = key(parsed.sql(), given);
     if (!sharesPlans()) {
-      return plan(parsed, transaction.catalog(), key, visibleValues(values));
+      return plan(parsed, catalogView.catalog(), key, visibleValues(values));
     }
     PlannedStatement generic = generic(parsed, key);
     return generic.variants().varies()
-        ? variant(generic, key, values, it -> plan(parsed, transaction.catalog(), key, it))
+        ? variant(generic, key, values, it -> plan(parsed, catalogView.catalog(), key, it))
         : generic;
   }
 
@@ -171,7 +179,7 @@ public final class SessionPlans {
                 .variants()
                 .choose(
                     generic,
-                    transaction.catalog(),
+                    catalogView.catalog(),
                     values,
                     () -> planner.apply(values),
                     () -> planCache.reweigh(key.of(generic)));
@@ -212,7 +220,7 @@ public final class SessionPlans {
         if (!e.state().equals(SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE)) {
           throw e;
         }
-        return plan(parsed, asIfPopulated(transaction.catalog()), key, RunValues.NONE);
+        return plan(parsed, asIfPopulated(catalogView.catalog()), key, RunValues.NONE);
       }
     });
   }
@@ -230,7 +238,7 @@ public final class SessionPlans {
   /// Plans a statement that runs once. Error positions refer to the client's whole text.
   public PlannedStatement once(ParsedStatement parsed) {
     return locked(() -> {
-      CatalogSnapshot catalog = transaction.catalog();
+      CatalogSnapshot catalog = catalogView.catalog();
       PlanCache.Key key = key(parsed.sql(), List.of());
       // Without parameters a plan relies on no fact, so it may serve as the generic one although
       // its estimates know this session's settings. That saves a second planning.
@@ -246,7 +254,7 @@ public final class SessionPlans {
   /// Plans from the statement's tree. The text is only the cache key and need not be SQL.
   public PlannedStatement ofTree(ParsedStatement parsed, List<@Nullable SqlType> given) {
     return locked(() -> {
-      CatalogSnapshot catalog = transaction.catalog();
+      CatalogSnapshot catalog = catalogView.catalog();
       PlanCache.Key key = key(parsed.sql(), given);
       return cached(key, catalog, () -> planTree(parsed, key, catalog));
     });
@@ -265,7 +273,7 @@ public final class SessionPlans {
         }
         throw e;
       }
-      if (!takesLocks || transaction.locks().admit(plan)) {
+      if (!takesLocks || locks.admit(plan)) {
         return plan;
       }
     }
@@ -278,13 +286,11 @@ public final class SessionPlans {
     return takesLocks
         && lookedUp != null
         && error.state().code().matches("(42|22)...")
-        && !transaction
-            .locks()
-            .admit(
-                lookedUp.tables().stream()
-                    .map(id -> LockName.object(id).in(LockMode.ACCESS_SHARE))
-                    .toList(),
-                true);
+        && !locks.admit(
+            lookedUp.tables().stream()
+                .map(id -> LockName.object(id).in(LockMode.ACCESS_SHARE))
+                .toList(),
+            true);
   }
 
   /// Runs work without taking locks, for plans that are only inspected or that run later.
@@ -304,7 +310,7 @@ public final class SessionPlans {
   }
 
   private boolean sharesPlans() {
-    return (transaction.readsPast() || !transaction.schema().hasOwnSchemaChanges())
+    return (kv.readsPast() || !catalogView.hasOwnSchemaChanges())
         && variables.equals(Variables.NONE);
   }
 
@@ -335,7 +341,7 @@ public final class SessionPlans {
             planTree(
                 SqlParser.parseOne(StoredText.resolved(sql)),
                 key(sql, types, Viewer.SERVER),
-                transaction.catalog(),
+                catalogView.catalog(),
                 rows,
                 RunValues.NONE),
             values));
@@ -393,7 +399,7 @@ public final class SessionPlans {
     // As in a stored definition, no operator on the session's search path may replace a built-in
     // one.
     PlanCache.Key key = key(StoredText.resolved(sql), types, Viewer.SERVER);
-    return cached(key, transaction.catalog(), () -> plan(key, transaction.catalog()));
+    return cached(key, catalogView.catalog(), () -> plan(key, catalogView.catalog()));
   }
 
   /// Runs work whose statements may refer to these variables. Such plans are not shared.
@@ -409,7 +415,7 @@ public final class SessionPlans {
 
   /// Plans a statement of a routine, which keeps the plan while [#isCurrent] holds.
   public KeptPlan keep(ParsedStatement parsed, List<@Nullable SqlType> types, Variables names) {
-    CatalogSnapshot catalog = transaction.catalog();
+    CatalogSnapshot catalog = catalogView.catalog();
     PlanCache.Key key = key(parsed.sql(), types);
     PlannedStatement plan =
         withVariables(names, () -> cached(key, catalog, () -> planTree(parsed, key, catalog)));
@@ -417,7 +423,7 @@ public final class SessionPlans {
         plan,
         key,
         session.user().current(),
-        !transaction.schema().hasOwnSchemaChanges(),
+        !catalogView.hasOwnSchemaChanges(),
         catalog,
         session.settings().version());
   }
@@ -438,7 +444,7 @@ public final class SessionPlans {
                     planTree(
                         parsed,
                         key(parsed.sql(), kept.key.parameterTypes()),
-                        transaction.catalog(),
+                        catalogView.catalog(),
                         null,
                         it));
     return pruned(variant(generic, kept.key, values, planner), values);
@@ -456,7 +462,7 @@ public final class SessionPlans {
         || !kept.plan().statistics().areCurrent()) {
       return false;
     }
-    CatalogSnapshot catalog = transaction.catalog();
+    CatalogSnapshot catalog = catalogView.catalog();
     long settings = session.settings().version();
     if (catalog == kept.catalog && settings == kept.settingsVersion) {
       return true;
@@ -464,9 +470,7 @@ public final class SessionPlans {
     PlannedStatement valid =
         catalog == kept.catalog
             ? kept.plan()
-            : kept.committed && !transaction.schema().hasOwnSchemaChanges()
-                ? kept.plan().in(catalog)
-                : null;
+            : kept.committed && !catalogView.hasOwnSchemaChanges() ? kept.plan().in(catalog) : null;
     if (valid == null
         || !kept.key
             .of(kept.plan())
@@ -480,7 +484,7 @@ public final class SessionPlans {
 
   /// Returns the shape's cached plan, or null. The plan holds no locks until it passes [#admitted].
   public @Nullable PlannedStatement ofShape(Fingerprint shape) {
-    return planCache.ofShape(key(shape), transaction.catalog());
+    return planCache.ofShape(key(shape), catalogView.catalog());
   }
 
   /// Chooses the plan for one run and takes its locks. Null if the plan is outdated then.
@@ -489,15 +493,15 @@ public final class SessionPlans {
     PlannedStatement chosen = known;
     if (known.variants().varies()) {
       PlanCache.Key key = key(shape);
-      chosen = variant(known, key, values, it -> plan(key, transaction.catalog(), it));
+      chosen = variant(known, key, values, it -> plan(key, catalogView.catalog(), it));
     }
     PlannedStatement plan = pruned(chosen, values);
-    return transaction.locks().admit(plan) ? plan : null;
+    return locks.admit(plan) ? plan : null;
   }
 
   /// @param plan the plan of the text from which the shape was taken
   public void learn(Fingerprint shape, PlannedStatement plan) {
-    CatalogSnapshot catalog = transaction.catalog();
+    CatalogSnapshot catalog = catalogView.catalog();
     PlanCache.Key key = key(shape);
     planCache.learnShape(
         key,
@@ -511,7 +515,7 @@ public final class SessionPlans {
   }
 
   private PlanCache.Key key(String sql, List<@Nullable SqlType> given) {
-    return key(sql, given, Viewer.of(session.user().rights(), transaction.readsPast()));
+    return key(sql, given, Viewer.of(session.user().rights(), kv.readsPast()));
   }
 
   private @Nullable Rights rightsOf(@Nullable Viewer viewer) {
@@ -533,7 +537,7 @@ public final class SessionPlans {
   public SqlType current(SqlType type) {
     return type.user() == null && !type.isArray()
         ? type
-        : CatalogTypes.current(type, transaction.schema()::upcoming);
+        : CatalogTypes.current(type, catalogView::upcoming);
   }
 
   public TableLayout indexedLayout(TableDescriptor table, CatalogSnapshot catalog) {
@@ -627,8 +631,8 @@ public final class SessionPlans {
     session.usage().planned(key.sql(), spent);
     // DDL plans under intermediate catalogs, under which it cannot plan again later.
     return plan.locks().hasPartitions()
-            && !transaction.schema().isInDdl()
-            && catalog == transaction.catalog()
+            && !catalogView.isInDdl()
+            && catalog == catalogView.catalog()
         ? plan.with(plan.locks().routingLate(new PlanSource(parsed, key, catalog, given, names)))
         : plan;
   }
@@ -640,14 +644,14 @@ public final class SessionPlans {
             planTree(
                 source.parsed(),
                 source.key(),
-                transaction.catalog(),
+                catalogView.catalog(),
                 source.given(),
                 RunValues.NONE));
   }
 
   public PartitionAccess partitionsOf(PlannedStatement plan) {
     return plan.locks().hasPartitions() || !plan.readOnly()
-        ? new LatePartitionLocks(plan, this, transaction)
+        ? new LatePartitionLocks(plan, this, kv, catalogView, locks)
         : PartitionAccess.LOCKED;
   }
 }

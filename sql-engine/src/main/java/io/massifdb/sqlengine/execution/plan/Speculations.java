@@ -3,7 +3,7 @@ package io.massifdb.sqlengine.execution.plan;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.sqlengine.state.plancache.PlanCache;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.BlockStatus;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.txnlayer.speculation.Speculation;
 import java.time.Duration;
@@ -18,20 +18,19 @@ public final class Speculations {
   private final SessionContext session;
   private final PlanCache plans;
   private final Clock clock;
-  private final SessionTransaction transaction;
+  private final BlockStatus status;
 
-  public Speculations(
-      SessionContext session, PlanCache plans, Clock clock, SessionTransaction transaction) {
+  public Speculations(SessionContext session, PlanCache plans, Clock clock, BlockStatus status) {
     this.session = session;
     this.plans = plans;
     this.clock = clock;
-    this.transaction = transaction;
+    this.status = status;
   }
 
   /// Returns null if no write can follow the statement's reads, or none would fail.
   public @Nullable Speculation of(PlannedStatement plan, BooleanSupplier mayRestart) {
     if (plan.plainReads().indexes().isEmpty()
-        || !transaction.mayConflictLater()
+        || !status.mayConflictLater()
         || !session.settings().get("speculative_locks").equals("on")) {
       return null;
     }

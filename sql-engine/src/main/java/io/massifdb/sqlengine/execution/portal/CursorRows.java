@@ -13,7 +13,9 @@ import io.massifdb.kvapi.admission.Work;
 import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.CatalogView;
+import io.massifdb.sqlengine.transaction.DeferredWork;
+import io.massifdb.sqlengine.transaction.KvTransaction;
 import io.massifdb.txnlayer.StatementView;
 import java.util.Arrays;
 import java.util.List;
@@ -50,16 +52,19 @@ public final class CursorRows {
 
   public CursorRows(
       ResultCursor source,
-      SessionTransaction transaction,
+      KvTransaction kv,
+      CatalogView catalogView,
+      DeferredWork deferredWork,
       PlannedStatement plan,
       boolean keeps,
       SessionMemory memory,
       SpillSpace spill) {
     this.source = source;
-    this.view = Portal.viewOf(transaction.open(), plan);
+    this.view = Portal.viewOf(kv.open(), plan);
     this.types = plan.types();
     this.shape = CursorShape.of(plan.columns());
-    this.keys = shape.keyTables().isEmpty() ? null : new FetchedKeys(transaction, shape);
+    this.keys =
+        shape.keyTables().isEmpty() ? null : new FetchedKeys(kv, catalogView, deferredWork, shape);
     this.mayRepeatRows = joins(plan.plan());
     this.keeps = keeps;
     this.memory = memory;

@@ -10,7 +10,9 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.CatalogView;
+import io.massifdb.sqlengine.transaction.DeferredWork;
+import io.massifdb.sqlengine.transaction.KvTransaction;
 import io.massifdb.txnlayer.StatementView;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 final class FetchedKeys implements AutoCloseable {
   private static final int KEPT_MOVES = 10_000;
 
-  private final SessionTransaction transaction;
+  private final KvTransaction kv;
+  private final CatalogView catalogView;
   private final CatalogSnapshot opened;
   private final RowMoves.Watch watch;
 
@@ -40,9 +43,11 @@ final class FetchedKeys implements AutoCloseable {
 
   private record Chain(TableDescriptor leaf, List<RowMoves.Move> moves) {}
 
-  FetchedKeys(SessionTransaction transaction, CursorShape shape) {
-    this.transaction = transaction;
-    this.opened = transaction.catalog();
+  FetchedKeys(
+      KvTransaction kv, CatalogView catalogView, DeferredWork deferredWork, CursorShape shape) {
+    this.kv = kv;
+    this.catalogView = catalogView;
+    this.opened = catalogView.catalog();
     Set<Long> watched = new HashSet<>();
     for (int id : shape.keyTables()) {
       // No row ever takes or changes a hidden row number.
@@ -50,7 +55,7 @@ final class FetchedKeys implements AutoCloseable {
           .filter(it -> !it.hasImplicitKey() || shape.lockedTables().contains(id))
           .forEach(it -> watched.add(it.id()));
     }
-    this.watch = transaction.rowMoves().watch(watched);
+    this.watch = deferredWork.rowMoves().watch(watched);
   }
 
   private List<TableDescriptor> leaves(long tableId) {
@@ -70,8 +75,7 @@ final class FetchedKeys implements AutoCloseable {
   /// Whether the transaction has updated or deleted the row that a locking cursor is about to
   /// return.
   boolean wasChanged(long tableId, List<@Nullable Object> key, StatementView view) {
-    return Each.any(
-        storedKeys(tableId, key), it -> view.wasOverwritten(it.key(), transaction.open()));
+    return Each.any(storedKeys(tableId, key), it -> view.wasOverwritten(it.key(), kv.open()));
   }
 
   /// Forgets earlier key changes. A locking cursor returns only unchanged rows, so they cannot
@@ -117,7 +121,7 @@ final class FetchedKeys implements AutoCloseable {
   }
 
   private void requireFollowed(long tableId, long position) {
-    CatalogSnapshot now = transaction.catalog();
+    CatalogSnapshot now = catalogView.catalog();
     String name = opened.table(tableId).orElseThrow().name();
     if (now != opened && !primaries(now, tableId).equals(primaries(opened, tableId))) {
       throw new SqlException(

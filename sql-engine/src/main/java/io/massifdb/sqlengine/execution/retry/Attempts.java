@@ -93,7 +93,7 @@ public final class Attempts {
         new SessionContention(
             backends.contention(), backends.tableWaits(), clock, transaction.shown());
     transaction.shown().activity().afterEachStatement(contention::statementEnded);
-    transaction.waits().watchTables(contention::waitsFor);
+    transaction.shown().waits().watchTables(contention::waitsFor);
   }
 
   public interface Body {
@@ -116,7 +116,7 @@ public final class Attempts {
 
   /// Whether the running statement is the whole of its transaction.
   public boolean isAlone() {
-    return alone && !transaction.nesting().isNested();
+    return alone && !transaction.status().isNested();
   }
 
   /// @param single whether this statement is the whole implicit transaction, if there is no block;
@@ -128,7 +128,7 @@ public final class Attempts {
 
   private void repeat(boolean single, Body body) {
     for (int attempt = 1; ; attempt++) {
-      boolean inBlock = transaction.inBlock();
+      boolean inBlock = transaction.status().inBlock();
       boolean first = inBlock && transaction.canRestart();
       boolean mayRepeat = (single && !inBlock) || first;
       repeats = attempt - 1;
@@ -144,14 +144,14 @@ public final class Attempts {
     long mark = results.mark();
     long lasting = transaction.nesting().lastingEffects();
     role = user.current();
-    boolean implicit = !transaction.inBlock();
+    boolean implicit = !transaction.status().inBlock();
     alone = single && implicit;
     if (mayRepeat) {
       results.hold();
     }
     try {
       body.run(again);
-      if (alone && !transaction.inBlock()) {
+      if (alone && !transaction.status().inBlock()) {
         commit.run();
       }
       return true;
@@ -237,7 +237,7 @@ public final class Attempts {
         new Backoff(
             "transaction",
             n -> Duration.ofMillis(random.nextInt(Math.min(1 << Math.min(n, 6), 50)) + 1));
-    try (var _ = transaction.waits().during(WaitEvent.RETRY_BACKOFF)) {
+    try (var _ = transaction.shown().waits().during(WaitEvent.RETRY_BACKOFF)) {
       jittered.pause(clock, attempt);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -2,7 +2,9 @@ package io.massifdb.sqlengine.execution.retry;
 
 import io.massifdb.execution.ResultCursor;
 import io.massifdb.expression.vector.Batch;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.DeferredWork;
+import io.massifdb.sqlengine.transaction.KvTransaction;
+import io.massifdb.sqlengine.transaction.Nesting;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.StatementRetryException;
 import io.massifdb.txnlayer.Transaction;
@@ -20,25 +22,29 @@ public final class StatementRetries {
   /// needs no limit, since each try holds more of its locks.
   private static final int RETRIES_MAX = 100;
 
-  private final SessionTransaction transaction;
+  private final KvTransaction kv;
+  private final Nesting nesting;
+  private final DeferredWork deferredWork;
   private final Attempts attempts;
 
-  public StatementRetries(SessionTransaction transaction, Attempts attempts) {
-    this.transaction = transaction;
+  public StatementRetries(
+      KvTransaction kv, Nesting nesting, DeferredWork deferredWork, Attempts attempts) {
+    this.kv = kv;
+    this.nesting = nesting;
+    this.deferredWork = deferredWork;
     this.attempts = attempts;
   }
 
   /// @param canUndo whether `undo` can still take back what the caller has done with the rows
   public <T extends @Nullable Object> T run(
       Supplier<T> statement, BooleanSupplier canUndo, Runnable undo) {
-    long effects = transaction.nesting().nestedEffects();
-    Runnable restore = transaction.savepoints().statementRestorer();
-    Transaction open = transaction.open();
+    long effects = nesting.nestedEffects();
+    Runnable restore = deferredWork.restorer();
+    Transaction open = kv.open();
     for (int retries = 0; ; retries++) {
       boolean allowed = retries < RETRIES_MAX || open.isolation() == IsolationLevel.READ_COMMITTED;
       BooleanSupplier possible =
-          () ->
-              allowed && effects == transaction.nesting().nestedEffects() && canUndo.getAsBoolean();
+          () -> allowed && effects == nesting.nestedEffects() && canUndo.getAsBoolean();
       try {
         return open.<T>restartable(possible, statement);
       } catch (StatementRetryException e) {

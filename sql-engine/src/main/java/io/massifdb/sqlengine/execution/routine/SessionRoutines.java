@@ -23,7 +23,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Accumulator;
 import io.massifdb.sqlengine.state.settings.SessionSettings;
 import io.massifdb.sqlengine.state.settings.SettingDefinition;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.CatalogView;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlfrontend.bind.context.SqlBodies;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ public final class SessionRoutines implements RoutinePort {
   private static final int COMPILED_MAX = 1_000;
 
   private final SessionContext session;
-  private final SessionTransaction transaction;
+  private final CatalogView catalogView;
   private final Map<String, Language> languages = new HashMap<>();
   private final Map<Key, Compiled> compiled = new HashMap<>();
   private java.util.function.@Nullable Function<List<SqlType>, RowSpool> spools;
@@ -70,9 +70,9 @@ public final class SessionRoutines implements RoutinePort {
     void run(String sql, BiConsumer<List<SqlType>, @Nullable Object[]> rows);
   }
 
-  public SessionRoutines(SessionContext session, SessionTransaction transaction) {
+  public SessionRoutines(SessionContext session, CatalogView catalogView) {
     this.session = session;
-    this.transaction = transaction;
+    this.catalogView = catalogView;
   }
 
   /// Sets the factory of spools for large sets. Its executor is created after this object.
@@ -135,7 +135,7 @@ public final class SessionRoutines implements RoutinePort {
 
   /// Returns the routine with the current versions of its types.
   RoutineDescriptor routine(long id) {
-    CatalogSnapshot catalog = transaction.catalog();
+    CatalogSnapshot catalog = catalogView.catalog();
     return CatalogRoutines.current(
         catalog
             .routine(id)
@@ -147,7 +147,7 @@ public final class SessionRoutines implements RoutinePort {
 
   @SuppressWarnings("ReferenceEquality") // compares snapshot and rights by identity
   private Compiled find(Key key) {
-    CatalogSnapshot catalog = transaction.catalog();
+    CatalogSnapshot catalog = catalogView.catalog();
     Rights rights = session.user().rights();
     Compiled known = compiled.get(key);
     if (known != null && known.catalog() == catalog && known.rights() == rights) {
@@ -243,7 +243,7 @@ public final class SessionRoutines implements RoutinePort {
   /// stored as written does not follow renames.
   public void requireOwnTables(RoutineDescriptor routine, List<List<String>> names) {
     Relation other =
-        SqlBodies.replacedTable(routine, names, transaction.catalog(), session.searchPath().all());
+        SqlBodies.replacedTable(routine, names, catalogView.catalog(), session.searchPath().all());
     if (other != null) {
       throw new SqlException(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,

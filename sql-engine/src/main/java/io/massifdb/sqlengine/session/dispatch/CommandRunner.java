@@ -13,6 +13,7 @@ import io.massifdb.sqlengine.execution.portal.Arguments;
 import io.massifdb.sqlengine.execution.portal.Portal;
 import io.massifdb.sqlengine.session.resources.SessionResources;
 import io.massifdb.sqlengine.state.audit.AuditEvent.Kind;
+import io.massifdb.sqlengine.state.audit.SessionAudit;
 import io.massifdb.sqlengine.state.authorization.AccessRule;
 import io.massifdb.sqlengine.state.notification.NotificationRequests.Request;
 import io.massifdb.sqlengine.statement.command.CallCommand;
@@ -29,7 +30,8 @@ import io.massifdb.sqlengine.statement.explain.Explainer;
 import io.massifdb.sqlengine.statement.job.JobCommands;
 import io.massifdb.sqlengine.statement.job.ShowJobsCommand;
 import io.massifdb.sqlengine.statement.prepared.StatementPreparer;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.BlockStatus;
+import io.massifdb.sqlengine.transaction.KvTransaction;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.JobStatement;
@@ -51,7 +53,9 @@ public final class CommandRunner {
       role -> role.superuser("show or change cluster settings");
 
   private final ResultSink results;
-  private final SessionTransaction transaction;
+  private final BlockStatus status;
+  private final KvTransaction kv;
+  private final SessionAudit audit;
   private final SessionResources resources;
   private final DdlContexts contexts;
   private final DdlRunner ddl;
@@ -71,7 +75,9 @@ public final class CommandRunner {
 
   public CommandRunner(
       ResultSink results,
-      SessionTransaction transaction,
+      BlockStatus status,
+      KvTransaction kv,
+      SessionAudit audit,
       SessionResources resources,
       DdlContexts contexts,
       DdlRunner ddl,
@@ -89,7 +95,9 @@ public final class CommandRunner {
       CallCommand calls,
       CopyRunner copyRunner) {
     this.results = results;
-    this.transaction = transaction;
+    this.status = status;
+    this.kv = kv;
+    this.audit = audit;
     this.resources = resources;
     this.contexts = contexts;
     this.ddl = ddl;
@@ -112,11 +120,11 @@ public final class CommandRunner {
   void run(ParsedStatement parsed, Arguments arguments, boolean describeRows) {
     if (parsed.statement() instanceof Ddl statement
         && !(statement instanceof Ddl.CreateDatabase create && jobs.clones(create))) {
-      Kind audit = ddl.handler(statement).audit();
-      transaction.audit().run(parsed, audit, () -> ddl.run(statement, parsed, arguments));
+      Kind kind = ddl.handler(statement).audit();
+      audit.run(parsed, kind, () -> ddl.run(statement, parsed, arguments));
     } else {
       CommandHandler handler = handler(parsed, arguments, describeRows);
-      transaction.audit().run(parsed, handler.audit, () -> run(parsed.statement(), handler));
+      audit.run(parsed, handler.audit, () -> run(parsed.statement(), handler));
     }
   }
 
@@ -302,7 +310,7 @@ public final class CommandRunner {
     ParsedStatement command = prepared.execute(execute, arguments, describeRows);
     if (command != null) {
       CommandHandler handler = handler(command, arguments, describeRows);
-      transaction.audit().run(command, handler.audit, () -> run(command.statement(), handler));
+      audit.run(command, handler.audit, () -> run(command.statement(), handler));
     }
   }
 
@@ -317,8 +325,8 @@ public final class CommandRunner {
   }
 
   private void changeOwner(Utility.AlterLargeObject alter) {
-    transaction.ensure();
-    transaction.open().beginStatement();
+    status.ensure();
+    kv.open().beginStatement();
     resources.largeObjects().changeOwner(alter.oid(), contexts.current().roleName(alter.owner()));
   }
 }

@@ -7,14 +7,14 @@ import io.massifdb.sqlengine.execution.portal.Portals;
 import io.massifdb.sqlengine.session.resources.SessionResources;
 import io.massifdb.sqlengine.statement.commit.SessionCommit;
 import io.massifdb.sqlengine.statement.ddl.TemporaryTables;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.BlockStatus;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import java.util.Map;
 
 /// DISCARD: returns a session, or a part of it, to its state at the start.
 public final class DiscardCommand {
   private final SessionContext session;
-  private final SessionTransaction transaction;
+  private final BlockStatus status;
   private final SessionResources resources;
   private final Map<String, PreparedStatement> statements;
   private final Portals portals;
@@ -23,14 +23,14 @@ public final class DiscardCommand {
 
   public DiscardCommand(
       SessionContext session,
-      SessionTransaction transaction,
+      BlockStatus status,
       SessionResources resources,
       Map<String, PreparedStatement> statements,
       Portals portals,
       SessionCommit commit,
       TemporaryTables temporary) {
     this.session = session;
-    this.transaction = transaction;
+    this.status = status;
     this.resources = resources;
     this.statements = statements;
     this.portals = portals;
@@ -40,11 +40,11 @@ public final class DiscardCommand {
 
   void run(String what) {
     if (what.equals("all")) {
-      if (transaction.inBlock()) {
+      if (status.inBlock()) {
         throw new SqlException(
             SqlState.ACTIVE_SQL_TRANSACTION, "DISCARD ALL cannot run inside a transaction block");
       }
-      transaction.ensure();
+      status.ensure();
       portals.closeAll();
       statements.clear();
       session.settings().resetAll();
@@ -56,11 +56,11 @@ public final class DiscardCommand {
       resources.sequences().discard();
     }
     if (what.equals("all") || what.equals("temp") || what.equals("temporary")) {
-      if (transaction.inBlock()) {
+      if (status.inBlock()) {
         throw new SqlException(
             SqlState.ACTIVE_SQL_TRANSACTION, "DISCARD TEMP cannot run inside a transaction block");
       }
-      if (transaction.status() == SessionTransaction.Status.IMPLICIT) {
+      if (status.isImplicit()) {
         commit.commit();
       }
       temporary.drop();

@@ -12,7 +12,7 @@ import io.massifdb.sqlengine.state.plancache.StatementPlanner;
 import io.massifdb.sqlengine.statement.commit.SessionCommit;
 import io.massifdb.sqlengine.statement.explain.ExplainText;
 import io.massifdb.sqlengine.statement.explain.Explainer;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.BlockStatus;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.List;
@@ -22,7 +22,7 @@ public final class ExplainCommand {
   private final StatementPlanner planner;
   private final Clock clock;
   private final TextRows rows;
-  private final SessionTransaction transaction;
+  private final BlockStatus status;
   private final Attempts attempts;
   private final PlanExecutor executor;
   private final SessionCommit commit;
@@ -31,14 +31,14 @@ public final class ExplainCommand {
       StatementPlanner planner,
       Clock clock,
       TextRows rows,
-      SessionTransaction transaction,
+      BlockStatus status,
       Attempts attempts,
       PlanExecutor executor,
       SessionCommit commit) {
     this.planner = planner;
     this.clock = clock;
     this.rows = rows;
-    this.transaction = transaction;
+    this.status = status;
     this.attempts = attempts;
     this.executor = executor;
     this.commit = commit;
@@ -81,7 +81,7 @@ public final class ExplainCommand {
       ParsedStatement inner,
       Arguments arguments,
       boolean describeRows) {
-    transaction.ensure();
+    status.ensure();
     List<String> lines = explainer.explain(inner, arguments, this::commitIfAlone);
     rows.describe(List.of(Explainer.column(explain)), describeRows);
     lines.forEach(rows::row);

@@ -83,7 +83,7 @@ public record NestedCommands(
         transaction.rollback();
       }
     } finally {
-      transaction.ensure();
+      transaction.status().ensure();
     }
     if (chain) {
       transaction.characteristics().setModes(modes);

@@ -17,7 +17,10 @@ import io.massifdb.sqlengine.execution.portal.TextRows;
 import io.massifdb.sqlengine.session.resources.SessionState;
 import io.massifdb.sqlengine.state.authorization.RunAs;
 import io.massifdb.sqlengine.statement.prepared.StatementPreparer;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.BlockStatus;
+import io.massifdb.sqlengine.transaction.CatalogView;
+import io.massifdb.sqlengine.transaction.Characteristics;
+import io.massifdb.sqlengine.transaction.KvTransaction;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.Expr;
@@ -38,7 +41,10 @@ public final class PreparedCommands {
   private final CatalogStore catalog;
   private final ResultSink results;
   private final TextRows rows;
-  private final SessionTransaction transaction;
+  private final BlockStatus status;
+  private final Characteristics characteristics;
+  private final KvTransaction kv;
+  private final CatalogView catalogView;
   private final Map<String, PreparedStatement> statements;
   private final SessionState state;
   private final StatementPreparer preparer;
@@ -50,7 +56,10 @@ public final class PreparedCommands {
       CatalogStore catalog,
       ResultSink results,
       TextRows rows,
-      SessionTransaction transaction,
+      BlockStatus status,
+      Characteristics characteristics,
+      KvTransaction kv,
+      CatalogView catalogView,
       Map<String, PreparedStatement> statements,
       SessionState state,
       StatementPreparer preparer,
@@ -60,7 +69,10 @@ public final class PreparedCommands {
     this.catalog = catalog;
     this.results = results;
     this.rows = rows;
-    this.transaction = transaction;
+    this.status = status;
+    this.characteristics = characteristics;
+    this.kv = kv;
+    this.catalogView = catalogView;
     this.statements = statements;
     this.state = state;
     this.preparer = preparer;
@@ -77,9 +89,9 @@ public final class PreparedCommands {
     int[] oids = prepare.types().stream().map(this::resolve).mapToInt(SqlType::oid).toArray();
     statements.put(prepare.name(), preparer.prepare(prepare.sql(), oids));
     state.prepared(prepare.name(), text, true);
-    if (transaction.inBlock() && transaction.isolation() == IsolationLevel.REPEATABLE_READ) {
+    if (status.inBlock() && characteristics.isolation() == IsolationLevel.REPEATABLE_READ) {
       // As in PostgreSQL, this fixes the snapshot, and with it the partitions that are seen.
-      var _ = transaction.open().readTimestamp();
+      var _ = kv.open().readTimestamp();
     }
   }
 
@@ -103,7 +115,7 @@ public final class PreparedCommands {
       return null;
     }
     List<@Nullable Object> values = values(execute, prepared);
-    transaction.ensure();
+    status.ensure();
     if (!(parsed.statement() instanceof Statement.Planned)) {
       return SqlParser.parseOne(prepared.sql());
     }
@@ -126,9 +138,9 @@ public final class PreparedCommands {
             "SELECT CAST(("
                 + argument.sql()
                 + ") AS "
-                + CatalogTypes.reference(type, transaction.catalog())
+                + CatalogTypes.reference(type, catalogView.catalog())
                 + ")",
-            transaction.catalog());
+            catalogView.catalog());
   }
 
   /// @param name null for DEALLOCATE ALL

@@ -17,7 +17,8 @@ import io.massifdb.sqlengine.execution.portal.Arguments;
 import io.massifdb.sqlengine.execution.portal.Portal;
 import io.massifdb.sqlengine.execution.portal.ResultEncoder;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.BlockStatus;
+import io.massifdb.sqlengine.transaction.CatalogView;
 import io.massifdb.sqlfrontend.fingerprint.Fingerprint;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
@@ -30,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 /// all else to [CommandRunner].
 public final class StatementRunner {
   private final ResultSink results;
-  private final SessionTransaction transaction;
+  private final BlockStatus status;
+  private final CatalogView catalogView;
   private final TransactionOpener opener;
   private final PlanExecutor executor;
   private final PortalRunner portalRunner;
@@ -39,13 +41,15 @@ public final class StatementRunner {
 
   public StatementRunner(
       ResultSink results,
-      SessionTransaction transaction,
+      BlockStatus status,
+      CatalogView catalogView,
       TransactionOpener opener,
       PlanExecutor executor,
       PortalRunner portalRunner,
       CommandRunner commands) {
     this.results = results;
-    this.transaction = transaction;
+    this.status = status;
+    this.catalogView = catalogView;
     this.opener = opener;
     this.executor = executor;
     this.portalRunner = portalRunner;
@@ -66,8 +70,8 @@ public final class StatementRunner {
   /// Runs a simple query that is one query or DML statement. If its shape has a cached plan, it is
   /// neither parsed nor planned. Otherwise it is planned normally and the shape is learned.
   public void runShape(String sql, Fingerprint shape) {
-    transaction.ensure();
-    if (transaction.schema().hasOwnSchemaChanges()) {
+    status.ensure();
+    if (catalogView.hasOwnSchemaChanges()) {
       ParsedStatement parsed = SqlParser.parseOne(sql);
       portalRunner.runAtOnce(prepared(parsed), plans.once(parsed), List.of());
       return;

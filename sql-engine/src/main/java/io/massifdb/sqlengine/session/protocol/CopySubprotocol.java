@@ -11,7 +11,7 @@ import io.massifdb.sqlengine.statement.commit.SessionCommit;
 import io.massifdb.sqlengine.statement.copy.CopyIn;
 import io.massifdb.sqlengine.statement.copy.CopyRunner;
 import io.massifdb.sqlengine.statement.lifecycle.StatementLifecycle;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.BlockStatus;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.function.Consumer;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class CopySubprotocol {
   private final SessionCommit commit;
   private final ResultSink results;
-  private final SessionTransaction transaction;
+  private final BlockStatus status;
   private final CopyRunner runner;
   private final StatementLifecycle lifecycle;
   private final Interruption interruption;
@@ -36,7 +36,7 @@ public final class CopySubprotocol {
   public CopySubprotocol(
       SessionCommit commit,
       ResultSink results,
-      SessionTransaction transaction,
+      BlockStatus status,
       CopyRunner runner,
       StatementLifecycle lifecycle,
       Interruption interruption,
@@ -44,7 +44,7 @@ public final class CopySubprotocol {
       ShownActivity activity) {
     this.commit = commit;
     this.results = results;
-    this.transaction = transaction;
+    this.status = status;
     this.runner = runner;
     this.lifecycle = lifecycle;
     this.interruption = interruption;
@@ -83,8 +83,8 @@ public final class CopySubprotocol {
     });
     lifecycle.end(null);
     endCopy();
-    if (transaction.inBlock()) {
-      transaction.markSeenByClient();
+    if (status.inBlock()) {
+      status.markSeenByClient();
     }
   }
 
@@ -130,7 +130,7 @@ public final class CopySubprotocol {
     copyTimeout.cancel();
     closeCopy();
     interruption.end();
-    activity.becomeIdle(transaction.protocolStatus());
+    activity.becomeIdle(status.protocolStatus());
   }
 
   private static SqlException notCopying() {

@@ -78,8 +78,21 @@ public final class ExtendedQueries {
     this.state = state;
     this.inserts = new PostponedInserts(writer, transaction, executor, lifecycle, statements);
     this.lookAhead =
-        new LookAhead(writer, transaction, executor, statements, preparer::prepareAhead);
-    this.pipeline = new Pipeline(transaction, executor, inserts, lookAhead);
+        new LookAhead(
+            writer,
+            transaction.characteristics(),
+            transaction.schema(),
+            executor,
+            statements,
+            preparer::prepareAhead);
+    this.pipeline =
+        new Pipeline(
+            transaction.status(),
+            transaction.kv(),
+            transaction.schema(),
+            executor,
+            inserts,
+            lookAhead);
   }
 
   public void parse(FrontendMessage.Parse message) {
@@ -196,8 +209,8 @@ public final class ExtendedQueries {
         upcoming.isSyncNext()
             && maxRows == 0
             && portal.cursor() == null
-            && transaction.status() == SessionTransaction.Status.IDLE;
-    boolean last = pipelined && !alone && upcoming.isSyncNext() && !transaction.inBlock();
+            && transaction.status().isIdle();
+    boolean last = pipelined && !alone && upcoming.isSyncNext() && !transaction.status().inBlock();
     uncheckedFrom =
         last && !(parsed.statement() instanceof Statement.Query) ? writer.mark() : NOWHERE;
     lifecycle.textArrives(portal.statement().message());

@@ -11,7 +11,8 @@ import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.plan.PreparedStatement;
 import io.massifdb.sqlengine.execution.portal.Portal;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.CatalogView;
+import io.massifdb.sqlengine.transaction.Characteristics;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.txnlayer.KeyRead;
@@ -32,7 +33,8 @@ final class LookAhead {
   private static final int KEYS_MAX = 256;
 
   private final ResultSink results;
-  private final SessionTransaction transaction;
+  private final Characteristics characteristics;
+  private final CatalogView catalogView;
   private final PlanExecutor executor;
   private final Map<String, PreparedStatement> statements;
   private final Function<FrontendMessage.Parse, @Nullable PreparedStatement> preparer;
@@ -48,12 +50,14 @@ final class LookAhead {
   ///   DML
   LookAhead(
       ResultSink results,
-      SessionTransaction transaction,
+      Characteristics characteristics,
+      CatalogView catalogView,
       PlanExecutor executor,
       Map<String, PreparedStatement> statements,
       Function<FrontendMessage.Parse, @Nullable PreparedStatement> preparer) {
     this.results = results;
-    this.transaction = transaction;
+    this.characteristics = characteristics;
+    this.catalogView = catalogView;
     this.executor = executor;
     this.statements = statements;
     this.preparer = preparer;
@@ -65,7 +69,7 @@ final class LookAhead {
       return false;
     }
     // Rows must not be older than their descriptors.
-    if (covered > 0 && transaction.catalog().version() == catalogVersion) {
+    if (covered > 0 && catalogView.catalog().version() == catalogVersion) {
       if (reader.keepReadAhead()) {
         covered--;
         return true;
@@ -90,7 +94,7 @@ final class LookAhead {
     }
     Transaction open = executor.beginStatement(plan);
     reader = open;
-    catalogVersion = transaction.catalog().version();
+    catalogVersion = catalogView.catalog().version();
     if (open.readAhead(reads) && open.keepReadAhead()) {
       covered = following;
       keysMax = Math.min(KEYS_MAX, 2 * keysMax);
@@ -180,7 +184,7 @@ final class LookAhead {
       PlannedStatement plan, List<@Nullable Object> parameters, List<KeyRead> reads) {
     if (!PipelinedPlans.hasKnownKeys(plan.plan())
         || plan.writesRowByRow()
-        || (!plan.readOnly() && transaction.isReadOnly())) {
+        || (!plan.readOnly() && characteristics.isReadOnly())) {
       return false;
     }
     List<KeyRead> own = new ArrayList<>(1);

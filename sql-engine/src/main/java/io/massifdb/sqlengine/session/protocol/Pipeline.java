@@ -6,7 +6,9 @@ import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.portal.Portal;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.BlockStatus;
+import io.massifdb.sqlengine.transaction.CatalogView;
+import io.massifdb.sqlengine.transaction.KvTransaction;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +16,9 @@ import org.jspecify.annotations.Nullable;
 /// Lets pipelined statements share round trips: plain INSERTs through [PostponedInserts], and
 /// key-based statements through [LookAhead].
 final class Pipeline {
-  private final SessionTransaction transaction;
+  private final BlockStatus status;
+  private final KvTransaction kv;
+  private final CatalogView catalogView;
   private final PlanExecutor executor;
   private final PostponedInserts inserts;
   private final LookAhead lookAhead;
@@ -23,11 +27,15 @@ final class Pipeline {
   private @Nullable PhysicalPlan postponable;
 
   Pipeline(
-      SessionTransaction transaction,
+      BlockStatus status,
+      KvTransaction kv,
+      CatalogView catalogView,
       PlanExecutor executor,
       PostponedInserts inserts,
       LookAhead lookAhead) {
-    this.transaction = transaction;
+    this.status = status;
+    this.kv = kv;
+    this.catalogView = catalogView;
     this.executor = executor;
     this.inserts = inserts;
     this.lookAhead = lookAhead;
@@ -46,10 +54,10 @@ final class Pipeline {
   void run(Portal portal, ParsedStatement parsed, MessageLookahead upcoming, Runnable alone) {
     boolean followed = upcoming.isStatementNext();
     if (!lookAhead.coversNext() && (followed || !inserts.isEmpty())) {
-      boolean begins = transaction.status() == SessionTransaction.Status.IDLE;
-      transaction.ensure();
+      boolean begins = status.isIdle();
+      status.ensure();
       // Plans are not cached after DDL: planning twice would cost more than round trips save.
-      if (!transaction.schema().hasOwnSchemaChanges() && !transaction.readsPast()) {
+      if (!catalogView.hasOwnSchemaChanges() && !kv.readsPast()) {
         PlannedStatement plan =
             executor.plans().generic(parsed, portal.statement().given(), portal.parameters());
         portal.statement().requireSameResult(plan.columns());

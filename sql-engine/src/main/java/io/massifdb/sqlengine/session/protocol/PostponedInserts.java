@@ -128,8 +128,8 @@ final class PostponedInserts {
       compute(portal, plan, place, runs == null ? new InsertRuns(executor, plan) : runs);
     }
     portal.finish();
-    if (transaction.inBlock()) {
-      transaction.markSeenByClient();
+    if (transaction.status().inBlock()) {
+      transaction.status().markSeenByClient();
     }
   }
 
@@ -238,7 +238,7 @@ final class PostponedInserts {
   private void failAtFirstViolation() {
     int failed = current;
     transaction.rollback();
-    transaction.ensure();
+    transaction.status().ensure();
     try {
       applyAlone(false);
     } finally {
@@ -283,7 +283,7 @@ final class PostponedInserts {
   /// applied too.
   private boolean applyRest(@Nullable PostponedWrites vector, boolean commitFollows) {
     boolean checksAtCommit = commitFollows && !hasFailed && !inPortions;
-    Transaction open = transaction.open();
+    Transaction open = transaction.kv().open();
     TransactionAccess data = new TransactionAccess(open, checksAtCommit);
     List<KeyRead> reads = new ArrayList<>();
     inserts
@@ -293,7 +293,7 @@ final class PostponedInserts {
       vector.addReads(reads, checksAtCommit);
     }
     open.beginStatement();
-    transaction.applyLockTimeout();
+    transaction.kv().applyLockTimeout();
     boolean free = open.readAhead(reads); // if not, each statement reads and waits on its own
     for (; current < inserts.size(); current++) {
       var _ = open.keepReadAhead();

@@ -12,7 +12,7 @@ import io.massifdb.sqlengine.execution.portal.Portals;
 import io.massifdb.sqlengine.session.dispatch.StatementRunner;
 import io.massifdb.sqlengine.state.settings.SessionSettings;
 import io.massifdb.sqlengine.statement.lifecycle.StatementLifecycle;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.BlockStatus;
 import io.massifdb.sqlfrontend.fingerprint.Fingerprint;
 import io.massifdb.sqlfrontend.fingerprint.FingerprintLexer;
 import io.massifdb.sqlfrontend.parser.SqlParser;
@@ -29,7 +29,7 @@ public final class SimpleQueries {
   private static final int LONG_TEXT_CHARS = 1 << 16;
 
   private final MessageWriter writer;
-  private final SessionTransaction transaction;
+  private final BlockStatus status;
   private final StatementRunner runner;
   private final StatementLifecycle lifecycle;
 
@@ -40,7 +40,7 @@ public final class SimpleQueries {
 
   public SimpleQueries(
       MessageWriter writer,
-      SessionTransaction transaction,
+      BlockStatus status,
       StatementRunner runner,
       StatementLifecycle lifecycle,
       PlanExecutor executor,
@@ -49,7 +49,7 @@ public final class SimpleQueries {
       SessionSettings settings) {
 
     this.writer = writer;
-    this.transaction = transaction;
+    this.status = status;
     this.runner = runner;
     this.lifecycle = lifecycle;
 
@@ -109,9 +109,7 @@ public final class SimpleQueries {
   /// Returns the text without its constants; null if it is not a single query or DML statement, or
   /// has no constants.
   private @Nullable Fingerprint shape(String sql) {
-    boolean wanted =
-        transaction.status() != SessionTransaction.Status.FAILED
-            && settings.get("auto_parameterize").equals("on");
+    boolean wanted = !status.isFailed() && settings.get("auto_parameterize").equals("on");
     return wanted ? FingerprintLexer.of(sql) : null;
   }
 
@@ -151,8 +149,8 @@ public final class SimpleQueries {
                           .encode(
                               TextFormat.format(
                                   value, function.result(), executor.evaluation(List.of()))));
-          if (transaction.inBlock()) {
-            transaction.markSeenByClient();
+          if (status.inBlock()) {
+            status.markSeenByClient();
           }
         });
   }

@@ -137,7 +137,7 @@ public final class SessionEvaluation implements EvaluationContext {
 
   @Override
   public long transactionMicros() {
-    return transaction.beganMicros(madeMicros);
+    return transaction.status().beganMicros(madeMicros);
   }
 
   @Override
@@ -183,7 +183,7 @@ public final class SessionEvaluation implements EvaluationContext {
     long end = clock.monotonicNanos() + rest;
     for (; rest > 0; rest = end - clock.monotonicNanos()) {
       session.interruption().check();
-      try (var _ = transaction.waits().during(WaitEvent.SLEEP)) {
+      try (var _ = transaction.shown().waits().during(WaitEvent.SLEEP)) {
         clock.sleep(Duration.ofNanos(Math.min(rest, SLEEP_PIECE_NANOS)));
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
@@ -220,7 +220,12 @@ public final class SessionEvaluation implements EvaluationContext {
 
   @Override
   public String currentDatabase() {
-    return transaction.catalog().database(session.databaseId()).map(it -> it.name()).orElse("");
+    return transaction
+        .schema()
+        .catalog()
+        .database(session.databaseId())
+        .map(it -> it.name())
+        .orElse("");
   }
 
   @Override
@@ -252,12 +257,12 @@ public final class SessionEvaluation implements EvaluationContext {
 
   @Override
   public long transactionId() {
-    return transaction.showId();
+    return transaction.kv().showId();
   }
 
   @Override
   public boolean hasTransactionId() {
-    return transaction.hasWritten() || transaction.hasShownId();
+    return transaction.kv().hasAssignedId();
   }
 
   @Override

@@ -82,35 +82,76 @@ public final class SessionResources implements SessionView {
     SessionUser user = session.user();
     long databaseId = session.databaseId();
     settings.askForSearchConfigurations(name ->
-        new CatalogExtensions(transaction.catalog(), databaseId)
+        new CatalogExtensions(transaction.schema().catalog(), databaseId)
             .defaultConfiguration(name, session.searchPath().all()));
-    this.routines = new SessionRoutines(session, transaction);
+    this.routines = new SessionRoutines(session, transaction.schema());
     this.random = new SessionRandom(services.random());
-    this.tokens = new TransactionTokens(settings, transaction, writer::parameterStatus);
+    this.tokens =
+        new TransactionTokens(
+            settings, transaction.status(), transaction.kv(), writer::parameterStatus);
     this.sequences =
         new SessionSequences(
             services.sequences(),
-            transaction,
-            () -> transaction.readsPast() || settings.get("transaction_read_only").equals("on"),
+            transaction.schema(),
+            transaction.locks(),
+            () ->
+                transaction.kv().readsPast() || settings.get("transaction_read_only").equals("on"),
             user::rights,
             session.searchPath()::temporarySchema,
             this::neverRepeat);
     this.snapshots =
         new SnapshotSharing(databaseId, services.catalog(), services.transactions(), transaction);
-    this.locks = new SessionLocks(transaction, databaseId, writer);
+    this.locks =
+        new SessionLocks(
+            transaction.locks().owner(),
+            transaction.schema(),
+            transaction.nesting(),
+            transaction.shown(),
+            databaseId,
+            writer);
     this.largeObjects =
         new SessionLargeObjects(
-            transaction, user, databaseId, services.catalog(), services.history());
+            transaction.kv(),
+            transaction.schema(),
+            user,
+            databaseId,
+            services.catalog(),
+            services.history());
     SessionMonitor monitor = new SessionMonitor(services.backends(), writer);
     transaction.shown().activity().afterEachStatement(monitor::statementEnded);
     this.signals = new SessionSignals(user, services.backends(), writer, monitor);
     this.notifications =
         new SessionNotifications(
-            services.transactions(), services.notifications(), transaction, databaseId, processId);
+            services.transactions(),
+            services.notifications(),
+            transaction.status(),
+            transaction.characteristics(),
+            transaction.kv(),
+            transaction.deferred(),
+            databaseId,
+            processId);
     this.replication =
-        services.streams().open(session, writer, transaction, processId, this::neverRepeat);
+        services
+            .streams()
+            .open(
+                session,
+                writer,
+                transaction.status(),
+                transaction.audit(),
+                snapshots,
+                processId,
+                this::neverRepeat);
     this.subscriptions =
-        services.subscriptions().open(session, writer, transaction, this::neverRepeat);
+        services
+            .subscriptions()
+            .open(
+                session,
+                writer,
+                transaction.status(),
+                transaction.characteristics(),
+                transaction.kv(),
+                transaction.schema(),
+                this::neverRepeat);
     this.statistics =
         new SessionStatistics(
             services.jobs(),
@@ -208,8 +249,8 @@ public final class SessionResources implements SessionView {
   private void neverRepeat() {
     round.preventRetry();
     transaction.nesting().neverRepeat();
-    if (transaction.status() != SessionTransaction.Status.IDLE) {
-      transaction.markSeenByClient();
+    if (!transaction.status().isIdle()) {
+      transaction.status().markSeenByClient();
     }
   }
 
@@ -254,7 +295,7 @@ public final class SessionResources implements SessionView {
   @Override
   public SystemContext systemContext() {
     return new SystemContext(
-        transaction.catalog(),
+        transaction.schema().catalog(),
         session.databaseId(),
         session.user().current(),
         session.searchPath().all(),

@@ -5,8 +5,10 @@ import io.massifdb.expression.function.system.ReplicationFunctions;
 import io.massifdb.expression.ignored.IgnoredOptions;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.pgwire.StreamingClient;
+import io.massifdb.sqlengine.state.audit.SessionAudit;
 import io.massifdb.sqlengine.statement.lifecycle.StatementLifecycle;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.BlockStatus;
+import io.massifdb.sqlengine.transaction.SnapshotSharing;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import java.util.Map;
 
@@ -19,7 +21,9 @@ public interface ChangeStreams {
   Replication open(
       SessionContext session,
       MessageWriter writer,
-      SessionTransaction transaction,
+      BlockStatus status,
+      SessionAudit audit,
+      SnapshotSharing snapshots,
       int processId,
       Runnable noRetry);
 

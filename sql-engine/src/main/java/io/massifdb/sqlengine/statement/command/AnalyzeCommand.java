@@ -15,7 +15,9 @@ import io.massifdb.sqlengine.state.authorization.Authorizer;
 import io.massifdb.sqlengine.state.plancache.StatementPlanner;
 import io.massifdb.sqlengine.state.statistics.StatisticsStore;
 import io.massifdb.sqlengine.state.statistics.TableSampler;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.BlockStatus;
+import io.massifdb.sqlengine.transaction.CatalogView;
+import io.massifdb.sqlengine.transaction.TransactionLocks;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlengine.transaction.usage.NodeUsage;
 import io.massifdb.sqlfrontend.tree.Utility;
@@ -34,7 +36,9 @@ public final class AnalyzeCommand {
   private final StatisticsStore statistics;
   private final TableSampler sampler;
   private final NodeUsage usage;
-  private final SessionTransaction transaction;
+  private final BlockStatus status;
+  private final CatalogView catalogView;
+  private final TransactionLocks locks;
   private final CatalogSnapshot catalog;
 
   public AnalyzeCommand(
@@ -43,14 +47,18 @@ public final class AnalyzeCommand {
       StatisticsStore statistics,
       TableSampler sampler,
       NodeUsage usage,
-      SessionTransaction transaction) {
+      BlockStatus status,
+      CatalogView catalogView,
+      TransactionLocks locks) {
     this.session = session;
     this.planner = planner;
     this.statistics = statistics;
     this.sampler = sampler;
     this.usage = usage;
-    this.transaction = transaction;
-    this.catalog = transaction.catalog();
+    this.status = status;
+    this.catalogView = catalogView;
+    this.locks = locks;
+    this.catalog = catalogView.catalog();
   }
 
   /// Skips, with a warning, each table that the user owns neither directly nor as the database's
@@ -78,7 +86,7 @@ public final class AnalyzeCommand {
             "skipping \"" + table.name() + "\" --- only table or database owner can analyze it");
         continue;
       }
-      int mark = transaction.locks().owner().mark();
+      int mark = locks.owner().mark();
       TableDescriptor locked =
           lock(
               table,
@@ -99,10 +107,10 @@ public final class AnalyzeCommand {
       statistics.put(
           table.id(),
           sampler.sample(
-              planner.indexedLayout(locked, transaction.catalog()), session.interruption()::check));
+              planner.indexedLayout(locked, catalogView.catalog()), session.interruption()::check));
       analyzed.add(table.id());
-      if (!transaction.inBlock()) {
-        transaction.locks().owner().releaseTo(mark);
+      if (!status.inBlock()) {
+        locks.owner().releaseTo(mark);
       }
     }
     usage.analyzed(analyzed, /* automatically= */ false);
@@ -113,11 +121,9 @@ public final class AnalyzeCommand {
       TableDescriptor table, boolean skipsLocked, Consumer<String> skipped) {
     try {
       var _ =
-          transaction
-              .locks()
-              .admit(
-                  List.of(LockName.object(table.id()).in(LockMode.SHARE_UPDATE_EXCLUSIVE)),
-                  !skipsLocked);
+          locks.admit(
+              List.of(LockName.object(table.id()).in(LockMode.SHARE_UPDATE_EXCLUSIVE)),
+              !skipsLocked);
     } catch (SqlException e) {
       if (!skipsLocked || !e.state().equals(SqlState.LOCK_NOT_AVAILABLE)) {
         throw e;
@@ -125,7 +131,7 @@ public final class AnalyzeCommand {
       skipped.accept("lock not available");
       return null;
     }
-    TableDescriptor locked = transaction.catalog().table(table.id()).orElse(null);
+    TableDescriptor locked = catalogView.catalog().table(table.id()).orElse(null);
     if (locked == null) {
       skipped.accept("relation no longer exists");
     }

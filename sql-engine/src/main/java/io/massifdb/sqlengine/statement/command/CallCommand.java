@@ -18,7 +18,7 @@ import io.massifdb.sqlengine.execution.nested.NestedStatements;
 import io.massifdb.sqlengine.execution.portal.Arguments;
 import io.massifdb.sqlengine.execution.portal.ResultEncoder;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.BlockStatus;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.Arrays;
@@ -34,17 +34,17 @@ public final class CallCommand {
   private static final int LEADING_COLUMNS = 2;
 
   private final ResultSink results;
-  private final SessionTransaction transaction;
+  private final BlockStatus status;
   private final PlanExecutor executor;
   private final Supplier<NestedStatements> nested;
 
   public CallCommand(
       ResultSink results,
-      SessionTransaction transaction,
+      BlockStatus status,
       PlanExecutor executor,
       Supplier<NestedStatements> nested) {
     this.results = results;
-    this.transaction = transaction;
+    this.status = status;
     this.executor = executor;
     this.nested = nested;
   }
@@ -70,7 +70,7 @@ public final class CallCommand {
   public void run(
       Utility.Call call, ParsedStatement parsed, Arguments arguments, boolean describeRows) {
     arguments.requireFor(parsed);
-    transaction.ensure();
+    status.ensure();
     PlannedStatement query = executor.plans().ofTree(query(call, parsed), arguments.types());
     executor.requireRights(query);
     EvaluationContext evaluation = executor.evaluation(arguments.values());
@@ -93,8 +93,8 @@ public final class CallCommand {
       }
       write(columns, (RecordValue) result.orElse(null), arguments.formats(), evaluation);
     }
-    if (!transaction.nesting().isNested() && transaction.inBlock()) {
-      transaction.markSeenByClient();
+    if (!status.isNested() && status.inBlock()) {
+      status.markSeenByClient();
     }
   }
 

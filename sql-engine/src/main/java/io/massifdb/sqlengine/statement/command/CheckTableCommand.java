@@ -32,7 +32,10 @@ import io.massifdb.sqlengine.state.authorization.RunAs;
 import io.massifdb.sqlengine.state.plancache.PlanCache;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
 import io.massifdb.sqlengine.state.plancache.StatementPlanner;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.BlockStatus;
+import io.massifdb.sqlengine.transaction.KvTransaction;
+import io.massifdb.sqlengine.transaction.TransactionLocks;
+import io.massifdb.sqlengine.transaction.TransactionSchema;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlfrontend.bind.context.Variables;
 import io.massifdb.sqlfrontend.parser.SqlParser;
@@ -60,7 +63,10 @@ public final class CheckTableCommand {
   private final PlanCache plans;
   private final RowIdSource rowIds;
   private final SpillSpace spill;
-  private final SessionTransaction transaction;
+  private final BlockStatus status;
+  private final KvTransaction kv;
+  private final TransactionSchema transactionSchema;
+  private final TransactionLocks locks;
   private final Attempts attempts;
   private final PlanExecutor executor;
   private final List<TableDescriptor> tables;
@@ -73,7 +79,10 @@ public final class CheckTableCommand {
       PlanCache plans,
       RowIdSource rowIds,
       SpillSpace spill,
-      SessionTransaction transaction,
+      BlockStatus status,
+      KvTransaction kv,
+      TransactionSchema transactionSchema,
+      TransactionLocks locks,
       Attempts attempts,
       PlanExecutor executor,
       Utility.CheckTable statement) {
@@ -83,20 +92,23 @@ public final class CheckTableCommand {
     this.plans = plans;
     this.rowIds = rowIds;
     this.spill = spill;
-    this.transaction = transaction;
+    this.status = status;
+    this.kv = kv;
+    this.transactionSchema = transactionSchema;
+    this.locks = locks;
     this.attempts = attempts;
     this.executor = executor;
     this.tables =
         statement.tables().stream()
             .map(this::ownedTable)
-            .flatMap(it -> PartitionTree.leaves(transaction.catalog(), it).stream())
+            .flatMap(it -> PartitionTree.leaves(transactionSchema.catalog(), it).stream())
             .distinct()
             .toList();
   }
 
   private boolean isSystem(List<String> parts) {
     List<String> path = session.searchPath().all();
-    if (CatalogNames.relation(parts, transaction.catalog(), session.databaseId(), path)
+    if (CatalogNames.relation(parts, transactionSchema.catalog(), session.databaseId(), path)
         .isPresent()) {
       return false;
     }
@@ -120,7 +132,7 @@ public final class CheckTableCommand {
           null);
     }
     TableDescriptor table = session.searchPath().table(name);
-    SchemaDescriptor schema = transaction.catalog().schema(table.schemaId()).orElseThrow();
+    SchemaDescriptor schema = transactionSchema.catalog().schema(table.schemaId()).orElseThrow();
     if (!session.user().rights().mayUse(schema)) {
       throw Rights.denied("schema", schema.name());
     }
@@ -140,20 +152,18 @@ public final class CheckTableCommand {
   /// Emits one row with the values of [#COLUMNS] for each problem.
   public void run(Consumer<String[]> rows) {
     if (attempts.isAlone()) {
-      transaction.readOnlyHint();
+      status.readOnlyHint();
     }
     Set<Long> read = new TreeSet<>();
     for (TableDescriptor table : tables) {
       read.add(table.id());
-      PartitionTree.foreignKeys(transaction.catalog(), table)
+      PartitionTree.foreignKeys(transactionSchema.catalog(), table)
           .forEach(key -> read.add(key.referencedTableId()));
     }
-    transaction.schema().noteUse(read);
-    transaction
-        .locks()
-        .require(read.stream().map(id -> LockName.object(id).in(LockMode.ACCESS_SHARE)).toList());
-    transaction.open().beginStatement();
-    transaction.applyLockTimeout();
+    transactionSchema.noteUse(read);
+    locks.require(read.stream().map(id -> LockName.object(id).in(LockMode.ACCESS_SHARE)).toList());
+    kv.open().beginStatement();
+    kv.applyLockTimeout();
     for (TableDescriptor table : tables) {
       Consumer<Problem> report =
           it ->
@@ -164,11 +174,11 @@ public final class CheckTableCommand {
       executor
           .internal()
           .run(
-              RunAs.ownerOf(table, transaction.catalog()),
-              _ -> transaction.open().withoutCopies(() -> check(table, report)));
+              RunAs.ownerOf(table, transactionSchema.catalog()),
+              _ -> kv.open().withoutCopies(() -> check(table, report)));
     }
-    if (transaction.inBlock()) {
-      transaction.markSeenByClient();
+    if (status.inBlock()) {
+      status.markSeenByClient();
     }
   }
 
@@ -181,17 +191,18 @@ public final class CheckTableCommand {
             spill,
             context.evaluation(),
             session.interruption()::check);
-    TableLayout layout = planner.indexedLayout(table, transaction.catalog());
+    TableLayout layout = planner.indexedLayout(table, transactionSchema.catalog());
     // A query would fail on a row that cannot be decoded.
     if (new IndexCheck(layout, context.data(), bulk, report).run()) {
-      new ConstraintCheck(table, transaction.catalog(), this::open, context.evaluation(), report)
+      new ConstraintCheck(
+              table, transactionSchema.catalog(), this::open, context.evaluation(), report)
           .run();
     }
   }
 
   private ExecutionContext context() {
     return new ExecutionContext(
-        new TransactionAccess(transaction.open(), false),
+        new TransactionAccess(kv.open(), false),
         executor.evaluation(List.of()),
         executor.memoryBudget(),
         spill,
@@ -213,7 +224,7 @@ public final class CheckTableCommand {
             SETTINGS,
             null);
     PlannedStatement planned =
-        transaction.schema().hasOwnSchemaChanges()
+        transactionSchema.hasOwnSchemaChanges()
             ? plan(sql, catalog)
             : plans.get(key, catalog, () -> plan(sql, catalog));
     return Executor.execute(planned.plan(), context());

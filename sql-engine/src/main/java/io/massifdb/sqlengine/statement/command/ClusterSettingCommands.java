@@ -10,7 +10,7 @@ import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.pgwire.ResultSink;
 import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlengine.execution.portal.TextRows;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.BlockStatus;
 import io.massifdb.sqlfrontend.tree.Utility.ClusterSettingStatement;
 import io.massifdb.systemcatalog.state.ClusterSettingRow;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ public final class ClusterSettingCommands {
   private final StoredSettings storedSettings;
   private final ResultSink results;
   private final TextRows rows;
-  private final SessionTransaction transaction;
+  private final BlockStatus status;
 
   public ClusterSettingCommands(
       ClusterVersion clusterVersion,
@@ -39,13 +39,13 @@ public final class ClusterSettingCommands {
       StoredSettings storedSettings,
       ResultSink results,
       TextRows rows,
-      SessionTransaction transaction) {
+      BlockStatus status) {
     this.clusterVersion = clusterVersion;
     this.settings = settings;
     this.storedSettings = storedSettings;
     this.results = results;
     this.rows = rows;
-    this.transaction = transaction;
+    this.status = status;
   }
 
   public static List<Column> columns(ClusterSettingStatement.Show show) {
@@ -106,7 +106,7 @@ public final class ClusterSettingCommands {
   public void set(ClusterSettingStatement.Set set) {
     String name = set.name();
     String value = set.value();
-    if (transaction.inBlock() || transaction.nesting().isNested()) {
+    if (status.inBlock() || status.isNested()) {
       throw new SqlException(
           SqlState.ACTIVE_SQL_TRANSACTION, set.tag() + " cannot run inside a transaction block");
     }

@@ -5,7 +5,7 @@ import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.execution.portal.TextRows;
 import io.massifdb.sqlengine.statement.ddl.DdlContexts;
 import io.massifdb.sqlengine.statement.ddl.DdlRunner;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.BlockStatus;
 import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -16,7 +16,7 @@ public final class MaintenanceCommands {
   private final Function<Utility.CheckTable, CheckTableCommand> checks;
   private final ResultSink results;
   private final TextRows rows;
-  private final SessionTransaction transaction;
+  private final BlockStatus status;
   private final DdlContexts contexts;
   private final DdlRunner ddl;
 
@@ -25,25 +25,25 @@ public final class MaintenanceCommands {
       Function<Utility.CheckTable, CheckTableCommand> checks,
       ResultSink results,
       TextRows rows,
-      SessionTransaction transaction,
+      BlockStatus status,
       DdlContexts contexts,
       DdlRunner ddl) {
     this.analyses = analyses;
     this.checks = checks;
     this.results = results;
     this.rows = rows;
-    this.transaction = transaction;
+    this.status = status;
     this.contexts = contexts;
     this.ddl = ddl;
   }
 
   public void analyze(Utility.Analyze analyze) {
-    transaction.ensure();
+    status.ensure();
     analyses.get().run(analyze, results);
   }
 
   public void checkTable(Utility.CheckTable statement, boolean describeRows) {
-    transaction.ensure();
+    status.ensure();
     CheckTableCommand command = checks.apply(statement);
     rows.describe(CheckTableCommand.columns(), describeRows);
     results.release(); // there may be more problems than fit in memory

@@ -6,7 +6,8 @@ import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlengine.execution.portal.TextRows;
 import io.massifdb.sqlengine.state.settings.SessionSettings;
 import io.massifdb.sqlengine.state.settings.SettingDefinition;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.BlockStatus;
+import io.massifdb.sqlengine.transaction.Characteristics;
 import io.massifdb.sqlengine.transaction.TransactionTokens;
 import io.massifdb.sqlengine.transaction.user.SessionUser;
 import io.massifdb.sqlfrontend.tree.Utility;
@@ -18,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 public final class SettingCommands {
   private final ResultSink results;
   private final TextRows rows;
-  private final SessionTransaction transaction;
+  private final BlockStatus status;
+  private final Characteristics characteristics;
   private final SessionSettings settings;
   private final SessionUser user;
   private final TransactionTokens tokens;
@@ -26,20 +28,22 @@ public final class SettingCommands {
   public SettingCommands(
       ResultSink results,
       TextRows rows,
-      SessionTransaction transaction,
+      BlockStatus status,
+      Characteristics characteristics,
       SessionSettings settings,
       SessionUser user,
       TransactionTokens tokens) {
     this.results = results;
     this.rows = rows;
-    this.transaction = transaction;
+    this.status = status;
+    this.characteristics = characteristics;
     this.settings = settings;
     this.user = user;
     this.tokens = tokens;
   }
 
   public void set(Utility.SetVariable set) {
-    transaction.ensure();
+    status.ensure();
     List<String> values = set.values();
     if (values != null && values.isEmpty()) {
       setFromCurrent(set);
@@ -49,9 +53,7 @@ public final class SettingCommands {
       case SettingDefinition.ROLE, SettingDefinition.SESSION -> setUser(set);
       case "transaction_isolation" -> {
         if (values != null) {
-          transaction
-              .characteristics()
-              .setModes(new Utility.TransactionModes(values.getFirst(), null, null));
+          characteristics.setModes(new Utility.TransactionModes(values.getFirst(), null, null));
         }
       }
       case "transaction_read_only" -> {
@@ -59,7 +61,7 @@ public final class SettingCommands {
           boolean only =
               List.of("on", "true", "yes", "1")
                   .contains(values.getFirst().toLowerCase(Locale.ROOT));
-          transaction.characteristics().setModes(new Utility.TransactionModes(null, only, null));
+          characteristics.setModes(new Utility.TransactionModes(null, only, null));
         }
       }
       default -> {
@@ -93,7 +95,7 @@ public final class SettingCommands {
 
   /// @param name null for RESET ALL
   public void reset(@Nullable String name) {
-    transaction.ensure();
+    status.ensure();
     if (name == null) {
       settings.resetAll();
     } else if (SettingDefinition.namesUser(name)) {
@@ -113,7 +115,7 @@ public final class SettingCommands {
       return;
     }
 
-    transaction.ensure();
+    status.ensure();
     String value = settings.show(name);
     rows.describe(columns(name), describeRows);
     rows.row(value);

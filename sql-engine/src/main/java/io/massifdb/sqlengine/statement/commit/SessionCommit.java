@@ -62,8 +62,8 @@ public final class SessionCommit {
   }
 
   public void commitImplicit() {
-    transaction.releaseUnusedLocks();
-    if (transaction.status() == SessionTransaction.Status.IMPLICIT) {
+    transaction.locks().releaseUnused();
+    if (transaction.status().isImplicit()) {
       cursors.holdAll();
       commit();
     }
@@ -85,8 +85,8 @@ public final class SessionCommit {
   }
 
   private void failIfForced() {
-    if (transaction.inBlock()
-        && transaction.hasWritten()
+    if (transaction.status().inBlock()
+        && transaction.kv().hasWritten()
         && backends.local().forcedConflicts().take()) {
       throw new SqlException(
           SqlState.SERIALIZATION_FAILURE,
@@ -99,13 +99,13 @@ public final class SessionCommit {
   private void commitAndPublish() {
     commitBegins.run();
     List<NotificationRequests.Request> requests;
-    boolean readOnly = transaction.isReadOnly();
+    boolean readOnly = transaction.characteristics().isReadOnly();
     try {
       deferred.run(); // its triggers may read the temporary tables
       temporary.beforeCommit();
       failIfForced();
       ddl.beforeCommit();
-      requests = transaction.notifications().all();
+      requests = transaction.deferred().notifications().all();
       notifications.beforeCommit(requests);
     } catch (RuntimeException e) {
       transaction.rollback();

@@ -17,7 +17,9 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.state.authorization.Authorizer;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.CatalogView;
+import io.massifdb.sqlengine.transaction.KvTransaction;
+import io.massifdb.sqlengine.transaction.TransactionLocks;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlfrontend.bind.result.Access;
 import io.massifdb.sqlfrontend.tree.Only;
@@ -30,9 +32,13 @@ import org.apache.calcite.sql.SqlIdentifier;
 
 /// LOCK TABLE, which also locks the relations below a view and, without ONLY, a table's partitions.
 public record TableLocks(
-    SessionContext session, SessionTransaction transaction, PlanExecutor executor) {
+    SessionContext session,
+    KvTransaction kv,
+    CatalogView catalogView,
+    TransactionLocks locks,
+    PlanExecutor executor) {
   void take(Utility.LockTable lock) {
-    LockOwner owner = transaction.locks().owner();
+    LockOwner owner = locks.owner();
     int mark = owner.mark();
     while (true) {
       List<LockRequest> requests =
@@ -40,9 +46,7 @@ public record TableLocks(
       // After a wait a name may mean another table.
       Set<LockRequest> wanted = Set.copyOf(requests);
       owner.release(Each.filter(owner.since(mark), it -> !wanted.contains(it)));
-      if (transaction.locks().admit(requests, !lock.nowait())) {
-        transaction.shown().uses(requests);
-        transaction.markSeenByClient(); // a silent retry would continue without the locks
+      if (locks.admitExplicit(requests, !lock.nowait())) {
         return;
       }
     }
@@ -51,7 +55,7 @@ public record TableLocks(
   private List<LockRequest> requests(SqlIdentifier name, Utility.LockTable lock) {
     LockMode mode = mode(lock.mode());
     // Authorizer checked the grants of the past, but a strong lock blocks current sessions.
-    boolean checkAll = mode.isStrong() && transaction.readsPast();
+    boolean checkAll = mode.isStrong() && kv.readsPast();
     // This query finds the tables below views. The privileges are checked again after each wait.
     String query =
         "SELECT 1 FROM "
@@ -61,21 +65,21 @@ public record TableLocks(
         executor.plans().withoutLocks(() -> executor.plans().of(query, List.of()));
     long named =
         CatalogNames.relation(
-                name.names, transaction.catalog(), session.databaseId(), session.searchPath().all())
+                name.names, catalogView.catalog(), session.databaseId(), session.searchPath().all())
             .map(Relation::id)
             .orElse(0L);
     executor.requireRights(
         Each.filter(
             read.accesses(),
             it -> checkAll || !(it instanceof Access.OnRelation on) || on.owner() != null));
-    TableDescriptor relation = transaction.catalog().table(named).orElse(null);
+    TableDescriptor relation = catalogView.catalog().table(named).orElse(null);
     if (relation != null && !relation.isView()) {
       Authorizer.checkLock(session.user().rights(), lock, relation);
       // Do not use the query's locks: it also reads the tables that policies name.
       return Each.map(
           name instanceof Only
               ? List.of(relation)
-              : PartitionTree.subtree(transaction.catalog(), relation),
+              : PartitionTree.subtree(catalogView.catalog(), relation),
           it -> LockName.object(it.id()).in(mode));
     }
     for (Access access : read.accesses()) {
@@ -83,7 +87,7 @@ public record TableLocks(
         Owner owner = on.owner();
         Rights rights =
             owner == null ? session.user().rights() : session.user().rights().ofViewOwner(owner);
-        transaction
+        catalogView
             .catalog()
             .table(on.relationId())
             .ifPresent(it -> Authorizer.checkLock(rights, lock, it));

@@ -54,10 +54,10 @@ public final class TransactionCommands {
   }
 
   public void begin(Utility.Begin statement, @Nullable AsOf asOf) {
-    if (transaction.inBlock()) {
+    if (transaction.status().inBlock()) {
       results.notice("WARNING", "25001", "there is already a transaction in progress");
     } else {
-      transaction.beginBlock(statement.modes());
+      transaction.status().beginBlock(statement.modes());
       readPast(asOf);
     }
   }
@@ -66,7 +66,7 @@ public final class TransactionCommands {
     if (asOf != null) {
       opener.readPast(asOf);
       // Open it now, so that an invalid time fails this statement.
-      transaction.open();
+      transaction.kv().open();
     }
   }
 
@@ -75,11 +75,11 @@ public final class TransactionCommands {
   public void end(boolean commit, boolean chain) {
     if (chain) {
       requireBlock(commit ? "COMMIT AND CHAIN" : "ROLLBACK AND CHAIN");
-    } else if (!transaction.inBlock()) {
+    } else if (!transaction.status().inBlock()) {
       results.notice("WARNING", "25P01", "there is no transaction in progress");
     }
     Utility.TransactionModes modes = transaction.characteristics().modes();
-    if (commit && transaction.status() != SessionTransaction.Status.FAILED) {
+    if (commit && !transaction.status().isFailed()) {
       cursors.holdAll();
       portals.closeUnheld();
       sessionCommit.commit();
@@ -90,7 +90,7 @@ public final class TransactionCommands {
       results.commandComplete("ROLLBACK");
     }
     if (chain) {
-      transaction.beginBlock(modes);
+      transaction.status().beginBlock(modes);
     }
   }
 
@@ -116,7 +116,7 @@ public final class TransactionCommands {
         throw new SqlException(
             SqlState.FEATURE_NOT_SUPPORTED, "AS OF SYSTEM TIME concerns one transaction");
       }
-      transaction.ensure();
+      transaction.status().ensure();
       String isolation = modes.isolation();
       Boolean readOnly = modes.readOnly();
       if (isolation != null) {
@@ -125,7 +125,7 @@ public final class TransactionCommands {
       if (readOnly != null) {
         settings.set("default_transaction_read_only", readOnly ? "on" : "off", false);
       }
-    } else if (transaction.inBlock()) {
+    } else if (transaction.status().inBlock()) {
       transaction.characteristics().setModes(modes);
       readPast(asOf);
     } else {
@@ -138,7 +138,7 @@ public final class TransactionCommands {
   }
 
   public void setConstraints(List<SqlIdentifier> names, boolean deferred) {
-    if (transaction.inBlock()) {
+    if (transaction.status().inBlock()) {
       deferredChecks.set(Each.map(names, it -> it.names), deferred);
     } else {
       results.notice("WARNING", "25P01", "SET CONSTRAINTS can only be used in transaction blocks");
@@ -151,7 +151,7 @@ public final class TransactionCommands {
   }
 
   private void requireBlock(String command) {
-    if (!transaction.inBlock()) {
+    if (!transaction.status().inBlock()) {
       throw new SqlException(
           SqlState.NO_ACTIVE_SQL_TRANSACTION, command + " can only be used in transaction blocks");
     }

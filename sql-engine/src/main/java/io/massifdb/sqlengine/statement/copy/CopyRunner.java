@@ -16,7 +16,9 @@ import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.TableLoad;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.BlockStatus;
+import io.massifdb.sqlengine.transaction.CatalogView;
+import io.massifdb.sqlengine.transaction.Characteristics;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlfrontend.tree.AsOf;
 import io.massifdb.sqlfrontend.tree.Utility;
@@ -36,24 +38,30 @@ public final class CopyRunner {
 
   private final SessionContext session;
   private final MessageWriter writer;
-  private final SessionTransaction transaction;
+  private final BlockStatus status;
+  private final Characteristics characteristics;
+  private final CatalogView catalogView;
   private final PlanExecutor executor;
 
   public CopyRunner(
       SessionContext session,
       MessageWriter writer,
-      SessionTransaction transaction,
+      BlockStatus status,
+      Characteristics characteristics,
+      CatalogView catalogView,
       PlanExecutor executor) {
     this.session = session;
     this.writer = writer;
-    this.transaction = transaction;
+    this.status = status;
+    this.characteristics = characteristics;
+    this.catalogView = catalogView;
     this.executor = executor;
   }
 
   /// Begins COPY FROM STDIN: from now on the client sends data.
   public CopyIn begin(Utility.Copy copy, boolean ofPortal) {
-    transaction.ensure();
-    if (transaction.isReadOnly()) {
+    status.ensure();
+    if (characteristics.isReadOnly()) {
       throw new SqlException(
           SqlState.READ_ONLY_SQL_TRANSACTION,
           "cannot execute COPY FROM in a read-only transaction");
@@ -71,7 +79,7 @@ public final class CopyRunner {
             columns(copy, table),
             options,
             (sql, types) -> authorized(executor.plans().of(sql, types), table),
-            !ofPortal && !transaction.inBlock());
+            !ofPortal && !status.inBlock());
     writer.copyIn(started.width(), options.formatCode());
     return started;
   }
@@ -106,7 +114,7 @@ public final class CopyRunner {
     options.requireColumns(target.columns());
     StringBuilder sql =
         new StringBuilder("INSERT INTO ")
-            .append(Names.qualified(table, transaction.catalog()))
+            .append(Names.qualified(table, catalogView.catalog()))
             .append(" (");
     List<@Nullable SqlType> types = new ArrayList<>();
     StringBuilder values = new StringBuilder();
@@ -118,7 +126,7 @@ public final class CopyRunner {
     sql.append(") OVERRIDING SYSTEM VALUE VALUES (").append(values).append(')');
     String text =
         columns.isEmpty()
-            ? "INSERT INTO " + Names.qualified(table, transaction.catalog()) + " DEFAULT VALUES"
+            ? "INSERT INTO " + Names.qualified(table, catalogView.catalog()) + " DEFAULT VALUES"
             : sql.toString();
     PlannedStatement plan = planner.apply(text, types);
     session.progress().beginCopy(table.id(), true);
@@ -167,7 +175,7 @@ public final class CopyRunner {
   // ---- out
 
   public void out(Utility.Copy copy) {
-    transaction.ensure();
+    status.ensure();
     CopyOptions options = CopyOptions.of(copy.options(), writer.encoding());
     String sql = query(copy);
     PlannedStatement plan = executor.plans().of(sql, List.of());
@@ -243,7 +251,7 @@ public final class CopyRunner {
     return "SELECT "
         + String.join(", ", names)
         + " FROM "
-        + Names.qualified(table, transaction.catalog());
+        + Names.qualified(table, catalogView.catalog());
   }
 
   private int write(

@@ -21,7 +21,10 @@ import io.massifdb.sqlengine.execution.portal.Portals;
 import io.massifdb.sqlengine.execution.portal.ResultEncoder;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
 import io.massifdb.sqlengine.statement.prepared.StatementPreparer;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.BlockStatus;
+import io.massifdb.sqlengine.transaction.CatalogView;
+import io.massifdb.sqlengine.transaction.DeferredWork;
+import io.massifdb.sqlengine.transaction.KvTransaction;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Utility;
@@ -35,7 +38,10 @@ public final class CursorCommands {
   private final SpillSpace spill;
   private final Clock clock;
   private final ResultSink results;
-  private final SessionTransaction transaction;
+  private final BlockStatus status;
+  private final KvTransaction kv;
+  private final CatalogView catalogView;
+  private final DeferredWork deferredWork;
   private final Portals portals;
   private final StatementPreparer preparer;
   private final PlanExecutor executor;
@@ -46,14 +52,20 @@ public final class CursorCommands {
       SpillSpace spill,
       Clock clock,
       ResultSink results,
-      SessionTransaction transaction,
+      BlockStatus status,
+      KvTransaction kv,
+      CatalogView catalogView,
+      DeferredWork deferredWork,
       Portals portals,
       StatementPreparer preparer,
       PlanExecutor executor) {
     this.spill = spill;
     this.clock = clock;
     this.results = results;
-    this.transaction = transaction;
+    this.status = status;
+    this.kv = kv;
+    this.catalogView = catalogView;
+    this.deferredWork = deferredWork;
     this.portals = portals;
     this.preparer = preparer;
     this.executor = executor;
@@ -62,7 +74,7 @@ public final class CursorCommands {
 
   public void declare(Utility.DeclareCursor cursor, ParsedStatement parsed, Arguments arguments) {
     arguments.requireFor(parsed);
-    if (!transaction.inBlock() && !cursor.hold()) {
+    if (!status.inBlock() && !cursor.hold()) {
       throw new SqlException(
           SqlState.NO_ACTIVE_SQL_TRANSACTION,
           "DECLARE CURSOR can only be used in transaction blocks");
@@ -73,7 +85,7 @@ public final class CursorCommands {
     }
     PreparedStatement prepared =
         preparer.prepare(SqlParser.parseOne(cursor.querySql()), arguments.types());
-    transaction.ensure();
+    status.ensure();
     Portal portal =
         new Portal(prepared, arguments.values(), cursor.binary() ? new short[] {1} : new short[0])
             .declared(cursor.scroll(), cursor.hold())
@@ -88,7 +100,7 @@ public final class CursorCommands {
     if (portal == null) {
       throw Portals.noCursor(fetch.cursor());
     }
-    transaction.ensure();
+    status.ensure();
     fetch(portal, fetch, arguments, describeRows);
   }
 
@@ -98,7 +110,7 @@ public final class CursorCommands {
     CursorRows rows = rows(portal);
     if (fetch.move()) {
       long moved = rows.fetch(fetch.direction(), fetch.count(), null);
-      transaction.markSeenByClient();
+      status.markSeenByClient();
       results.commandComplete(fetch.tag() + " " + moved);
       return;
     }
@@ -123,7 +135,7 @@ public final class CursorCommands {
               }
             });
     send(pending, encoder);
-    transaction.markSeenByClient();
+    status.markSeenByClient();
     results.commandComplete(fetch.tag() + " " + fetched);
   }
 
@@ -207,8 +219,8 @@ public final class CursorCommands {
             .forCursor(parsed.forCursor(), portal.statement().given(), portal.parameters());
     executor.requireRights(plan);
     ResultCursor source = executor.open(plan, executor.evaluation(portal.parameters()));
-    transaction.markSeenByClient(); // a restart of the transaction would lose the cursor
-    return new CursorRows(source, transaction, plan, keeps, memory, spill())
+    status.markSeenByClient(); // a restart of the transaction would lose the cursor
+    return new CursorRows(source, kv, catalogView, deferredWork, plan, keeps, memory, spill())
         .counted(portal.parameters());
   }
 }

@@ -16,7 +16,10 @@ import io.massifdb.sqlengine.execution.portal.CursorShape;
 import io.massifdb.sqlengine.execution.portal.Portal;
 import io.massifdb.sqlengine.execution.portal.Portals;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.CatalogView;
+import io.massifdb.sqlengine.transaction.DeferredWork;
+import io.massifdb.sqlengine.transaction.KvTransaction;
+import io.massifdb.sqlengine.transaction.Nesting;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.Arrays;
@@ -28,7 +31,10 @@ import org.jspecify.annotations.Nullable;
 
 /// The session's cursors as routines use them. The client can fetch from those that they open.
 public final class RoutineCursors {
-  private final SessionTransaction transaction;
+  private final KvTransaction kv;
+  private final CatalogView catalogView;
+  private final Nesting nesting;
+  private final DeferredWork deferredWork;
   private final Portals portals;
   private final CursorCommands commands;
   private final NestedStatements nested;
@@ -39,12 +45,18 @@ public final class RoutineCursors {
   public record Fetched(List<Column> columns, long count, @Nullable List<@Nullable Object> row) {}
 
   public RoutineCursors(
-      SessionTransaction transaction,
+      KvTransaction kv,
+      CatalogView catalogView,
+      Nesting nesting,
+      DeferredWork deferredWork,
       Portals portals,
       CursorCommands commands,
       NestedStatements nested,
       java.util.function.LongSupplier nowMicros) {
-    this.transaction = transaction;
+    this.kv = kv;
+    this.catalogView = catalogView;
+    this.nesting = nesting;
+    this.deferredWork = deferredWork;
     this.portals = portals;
     this.commands = commands;
     this.nested = nested;
@@ -86,7 +98,15 @@ public final class RoutineCursors {
     ResultCursor source = nested.open(plan, bindings);
     portal.knowColumns(CursorShape.of(plan.columns()).shown());
     portal.keep(
-        new CursorRows(source, transaction, plan, portal.scrolls(), memory(), commands.spill())
+        new CursorRows(
+                source,
+                kv,
+                catalogView,
+                deferredWork,
+                plan,
+                portal.scrolls(),
+                memory(),
+                commands.spill())
             .counted(bindings.values()));
   }
 
@@ -104,7 +124,7 @@ public final class RoutineCursors {
       portal.close();
       throw e;
     }
-    transaction.nesting().noteNestedEffect();
+    nesting.noteNestedEffect();
   }
 
   private CursorRows keptRows(Portal portal, List<Column> columns) {

@@ -89,7 +89,7 @@ public final class DdlCommit {
     transaction
         .locks()
         .require(
-            transaction.catalog().tablesChangedSince(before).stream()
+            transaction.schema().catalog().tablesChangedSince(before).stream()
                 .filter(table ->
                     before
                         .table(table.id())
@@ -121,7 +121,7 @@ public final class DdlCommit {
       // cancelled.
       for (SchemaWork item : committed.work()) {
         if (item instanceof SchemaWork.Restart restart) {
-          sequences.set(restart.sequence, restart.position);
+          sequences.set(restart.sequence(), restart.position());
         }
       }
     } finally {
@@ -255,7 +255,7 @@ public final class DdlCommit {
       if (!IndexSteps.evaluatesExpressions(run.job(), catalog)) {
         return steps.apply(executor.internal().evaluation());
       }
-      transaction.ensure();
+      transaction.status().ensure();
       try {
         TableDescriptor table = catalog.table(run.job().target().tableId()).orElseThrow();
         return executor.internal().call(RunAs.ownerOf(table, catalog), steps);

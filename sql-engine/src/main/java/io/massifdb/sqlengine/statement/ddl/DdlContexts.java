@@ -9,7 +9,8 @@ import io.massifdb.sqlengine.state.authorization.AccessRule;
 import io.massifdb.sqlengine.state.authorization.Authorizer;
 import io.massifdb.sqlengine.state.plancache.StatementPlanner;
 import io.massifdb.sqlengine.statement.ddl.rows.DdlValues;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.BlockStatus;
+import io.massifdb.sqlengine.transaction.CatalogView;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Utility;
@@ -21,7 +22,8 @@ public final class DdlContexts {
   private final CatalogStore catalogStore;
   private final StatementPlanner planner;
   private final ClusterVersion version;
-  private final SessionTransaction transaction;
+  private final BlockStatus status;
+  private final CatalogView catalogView;
   private final InternalExecutor ownStatements;
 
   public DdlContexts(
@@ -29,13 +31,15 @@ public final class DdlContexts {
       CatalogStore catalogStore,
       StatementPlanner planner,
       ClusterVersion version,
-      SessionTransaction transaction,
+      BlockStatus status,
+      CatalogView catalogView,
       InternalExecutor ownStatements) {
     this.session = session;
     this.catalogStore = catalogStore;
     this.planner = planner;
     this.version = version;
-    this.transaction = transaction;
+    this.status = status;
+    this.catalogView = catalogView;
     this.ownStatements = ownStatements;
   }
 
@@ -57,7 +61,7 @@ public final class DdlContexts {
         session.user().session(),
         searchPath,
         catalogStore::newId,
-        new DdlValues(session, transaction, planner, ownStatements, version),
+        new DdlValues(session, catalogView, planner, ownStatements, version),
         () -> session.searchPath().makeTemporarySchema(catalogStore::newId),
         false,
         session.user().isTrusted());
@@ -65,8 +69,8 @@ public final class DdlContexts {
 
   /// Returns a context with the transaction's catalog, opening a transaction if needed.
   public DdlContext current() {
-    transaction.ensure();
-    return of(transaction.catalog());
+    status.ensure();
+    return of(catalogView.catalog());
   }
 
   /// Throws 42501 unless the user may run the statement. The planner does not see such statements.
@@ -74,13 +78,13 @@ public final class DdlContexts {
     Authorizer.check(
         rule,
         () -> {
-          transaction.ensure();
+          status.ensure();
           CatalogSnapshot today = session.user().rights().catalog();
           // These two name tables in the transaction's catalog, which may be past, and check
           // current rights on each table themselves.
           boolean namesTables =
               statement instanceof Utility.LockTable || statement instanceof Utility.CheckTable;
-          return of(namesTables ? transaction.catalog() : today);
+          return of(namesTables ? catalogView.catalog() : today);
         });
   }
 }

@@ -51,7 +51,7 @@ import io.massifdb.sqlengine.state.authorization.Requirements;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
 import io.massifdb.sqlengine.state.settings.DefaultSettings;
 import io.massifdb.sqlengine.statement.ddl.rows.DdlValues;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.BlockStatus;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
 import io.massifdb.sqlfrontend.tree.Ddl.ObjectKind;
@@ -66,17 +66,14 @@ import java.util.Objects;
 
 /// Gives each DDL statement its [DdlHandler].
 public final class DdlDispatcher {
-  private final SessionTransaction transaction;
+  private final BlockStatus status;
   private final PlanExecutor executor;
   private final RangeAdministration ranges;
   private final RandomSource random;
 
   public DdlDispatcher(
-      SessionTransaction transaction,
-      PlanExecutor executor,
-      RangeAdministration ranges,
-      RandomSource random) {
-    this.transaction = transaction;
+      BlockStatus status, PlanExecutor executor, RangeAdministration ranges, RandomSource random) {
+    this.status = status;
     this.executor = executor;
     this.ranges = ranges;
     this.random = random;
@@ -311,7 +308,7 @@ public final class DdlDispatcher {
   }
 
   private SchemaChange createDatabase(Ddl.CreateDatabase create, DdlContext context) {
-    if (transaction.inBlock()) {
+    if (status.inBlock()) {
       throw new SqlException(
           SqlState.ACTIVE_SQL_TRANSACTION, "CREATE DATABASE cannot run inside a transaction block");
     }

@@ -25,6 +25,7 @@ import io.massifdb.ddl.lock.LockName;
 import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlengine.statement.ddl.rows.ColumnBackfill;
+import io.massifdb.sqlengine.transaction.TransactionLocks;
 import io.massifdb.sqlengine.transaction.TransactionSchema;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.ExtensionChange;
@@ -50,6 +51,7 @@ final class DdlLocks {
   private final DdlHandler handler;
   private final DdlContext context;
   private final TransactionSchema schema;
+  private final TransactionLocks locks;
   private final CatalogSnapshot committed;
   private final boolean concurrent;
   private final @Nullable LockMode mode;
@@ -62,11 +64,13 @@ final class DdlLocks {
       DdlHandler handler,
       boolean concurrent,
       DdlContext context,
-      TransactionSchema schema) {
+      TransactionSchema schema,
+      TransactionLocks locks) {
     this.statement = statement;
     this.handler = handler;
     this.context = context;
     this.schema = schema;
+    this.locks = locks;
     this.committed = schema.committed();
     this.concurrent = concurrent;
     this.mode = concurrent ? LockMode.SHARE_UPDATE_EXCLUSIVE : handler.lockMode;
@@ -278,7 +282,7 @@ final class DdlLocks {
   }
 
   void take() {
-    schema.lockForDdl(
+    locks.lockForDdl(
         Stream.concat(
                 objects.entrySet().stream().map(it -> it.getKey().in(it.getValue())),
                 others.stream())

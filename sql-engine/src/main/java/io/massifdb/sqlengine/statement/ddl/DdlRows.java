@@ -33,7 +33,8 @@ import io.massifdb.sqlengine.statement.ddl.rows.ColumnBackfill;
 import io.massifdb.sqlengine.statement.ddl.rows.DdlJournal;
 import io.massifdb.sqlengine.statement.ddl.rows.RowRewrite;
 import io.massifdb.sqlengine.statement.ddl.rows.StoredCode;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.KvTransaction;
+import io.massifdb.sqlengine.transaction.TransactionSchema;
 import io.massifdb.sqlfrontend.bind.result.Access;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -49,7 +50,8 @@ import java.util.stream.Stream;
 public final class DdlRows {
   private final CatalogStore catalogStore;
   private final StatementPlanner planner;
-  private final SessionTransaction transaction;
+  private final KvTransaction kv;
+  private final TransactionSchema schema;
   private final PlanExecutor executor;
   private final DdlContexts contexts;
   private final DdlJournal journal;
@@ -59,14 +61,16 @@ public final class DdlRows {
   public DdlRows(
       CatalogStore catalogStore,
       StatementPlanner planner,
-      SessionTransaction transaction,
+      KvTransaction kv,
+      TransactionSchema schema,
       PlanExecutor executor,
       DdlContexts contexts,
       DdlJournal journal) {
     this.journal = journal;
     this.catalogStore = catalogStore;
     this.planner = planner;
-    this.transaction = transaction;
+    this.kv = kv;
+    this.schema = schema;
     this.executor = executor;
     this.contexts = contexts;
     this.ownStatements = executor.internal();
@@ -90,7 +94,7 @@ public final class DdlRows {
         () -> {
           for (SchemaChange.Rewrite rewrite : change.rewrites()) {
             RunAs role = rewriter(rewrite.old().id(), /* movesKeys= */ true, statement, before);
-            new RowRewrite(executor, rewrite).run(role, before, transaction.catalog());
+            new RowRewrite(executor, rewrite).run(role, before, schema.catalog());
           }
           updated.addAll(backfillColumns(change, statement, before));
         });
@@ -146,7 +150,7 @@ public final class DdlRows {
 
   /// Copies the rows once, even if both their key and their group change.
   private void move(long tableId, boolean toPrimaryKey, boolean toGroup) {
-    CatalogSnapshot before = transaction.catalog();
+    CatalogSnapshot before = schema.catalog();
     TableDescriptor old = before.table(tableId).orElseThrow();
     TableDescriptor target = toPrimaryKey ? StorageKeys.underPrimaryKey(old) : old;
     if (toGroup) {
@@ -155,7 +159,7 @@ public final class DdlRows {
     SchemaChange moved = SchemaChange.of(before.with(target));
     CatalogSnapshot after = IndexIds.madeUnique(before, moved, catalogStore::newId).catalog();
     executor.triggers().requireIdle("ALTER TABLE", before, after);
-    transaction.change(after, List.of());
+    schema.change(after, List.of());
     TableDescriptor table = after.table(tableId).orElseThrow();
     if (!table.isPartitioned()
         && executor.bulk().moveRows(old, table, executor.memoryBudget(), ownStatements.evaluation())
@@ -175,11 +179,10 @@ public final class DdlRows {
 
   private long insertRows(Ddl.CreateTableAs create, Arguments arguments, CatalogSnapshot before) {
     long rows = -1;
-    for (TableDescriptor table : transaction.catalog().tablesChangedSince(before)) {
+    for (TableDescriptor table : schema.catalog().tablesChangedSince(before)) {
       if (before.table(table.id()).isEmpty()) {
         rows =
-            insertRows(
-                table, create.querySql(), arguments, contexts.of(transaction.catalog()).rights());
+            insertRows(table, create.querySql(), arguments, contexts.of(schema.catalog()).rights());
       }
     }
     return rows;
@@ -201,21 +204,19 @@ public final class DdlRows {
   }
 
   private CatalogSnapshot asTable(TableDescriptor table) {
-    return table.isMaterializedView()
-        ? transaction.catalog().with(table.asTable())
-        : transaction.catalog();
+    return table.isMaterializedView() ? schema.catalog().with(table.asTable()) : schema.catalog();
   }
 
   private long refresh(
       Ddl.RefreshMaterializedView statement, Arguments arguments, CatalogSnapshot before) {
-    TableDescriptor view = Views.materializedView(statement, contexts.of(transaction.catalog()));
+    TableDescriptor view = Views.materializedView(statement, contexts.of(schema.catalog()));
     if (before.table(view.id()).orElseThrow().primary().id() == view.primary().id()) {
       ownStatements.runWithoutKeyActions(
           ownerOf(view.id()), "DELETE FROM " + qualified(view.id()), asTable(view));
     }
     String sql = view.viewSql();
     if (statement.withData() && sql != null) {
-      CatalogSnapshot catalog = transaction.catalog();
+      CatalogSnapshot catalog = schema.catalog();
       Rights owner = contexts.of(catalog).rights().ofViewOwner(view.owner());
       AccessCheck.require(
           executor.plans().under(catalog, sql, List.of(), owner).accesses().stream()
@@ -235,7 +236,7 @@ public final class DdlRows {
     Set<Long> updated = new TreeSet<>();
     for (long table : ColumnBackfill.tables(change)) {
       ColumnBackfill fill =
-          new ColumnBackfill(executor, transaction, catalogStore::newId, change, table);
+          new ColumnBackfill(executor, schema, catalogStore::newId, change, table);
       boolean copied = fill.run(rewriter(table, /* movesKeys= */ false, statement, before));
       if (!copied) {
         updated.add(table);
@@ -245,7 +246,7 @@ public final class DdlRows {
   }
 
   private void fillInside(SchemaChange.NewIndex index, boolean isEmpty) {
-    TableDescriptor table = transaction.catalog().table(index.tableId()).orElseThrow();
+    TableDescriptor table = schema.catalog().table(index.tableId()).orElseThrow();
     IndexDescriptor descriptor = table.findIndex(index.indexId()).orElseThrow();
     ownStatements.run(
         ownerOf(table.id()), evaluation -> fill(table, descriptor, isEmpty, evaluation));
@@ -256,8 +257,8 @@ public final class DdlRows {
       IndexDescriptor descriptor,
       boolean isEmpty,
       EvaluationContext evaluation) {
-    TableLayout layout = planner.indexedLayout(table, transaction.catalog());
-    transaction.open().beginStatement();
+    TableLayout layout = planner.indexedLayout(table, schema.catalog());
+    kv.open().beginStatement();
     if (isEmpty
         && executor
             .bulk()
@@ -266,7 +267,7 @@ public final class DdlRows {
     }
     var _ =
         IndexBackfill.runAll(
-            new TransactionAccess(transaction.open(), false, true, null),
+            new TransactionAccess(kv.open(), false, true, null),
             layout,
             descriptor.id(),
             evaluation);
@@ -277,8 +278,7 @@ public final class DdlRows {
   private boolean isEnforcedByWriters(
       Statement statement, SchemaChange.NewCheck check, CatalogSnapshot before) {
     return DdlLocks.onlyValidates(statement)
-        && transaction
-            .schema()
+        && schema
             .committed()
             .table(check.tableId())
             .filter(it ->
@@ -298,12 +298,11 @@ public final class DdlRows {
 
   private boolean isViolated(SchemaChange.NewCheck check, boolean keptByWriters) {
     if (keptByWriters) {
-      return transaction
-          .open()
+      return kv.open()
           .withoutValidation(() ->
               ownStatements.ownValue(ownerOf(check.definerId()), ofViolation("1", check)) != null);
     }
-    return transaction
+    return schema
             .catalog()
             .table(check.tableId())
             .filter(it -> !canSkipCheck(check, it))
@@ -316,7 +315,7 @@ public final class DdlRows {
   private boolean canSkipCheck(SchemaChange.NewCheck check, TableDescriptor table) {
     return !check.error().apply(table).state().equals(SqlState.CHECK_VIOLATION)
         && !table.isPartitioned()
-        && TableProbe.count(table, transaction.open(), 1) == 0;
+        && TableProbe.count(table, kv.open(), 1) == 0;
   }
 
   private String ofViolation(String value, SchemaChange.NewCheck check) {
@@ -334,12 +333,12 @@ public final class DdlRows {
       return;
     }
     RunAs owner = ownerOf(check.definerId());
-    TableDescriptor holder = transaction.catalog().table(check.tableId()).orElseThrow();
+    TableDescriptor holder = schema.catalog().table(check.tableId()).orElseThrow();
     String within = "";
     String partition = SchemaChange.ROW + ".tableoid";
     if (PartitionTree.showsLeaves(holder)
         && ownStatements.ownValue(owner, ofViolation(partition, check)) instanceof Long id) {
-      holder = transaction.catalog().table(id).orElseThrow();
+      holder = schema.catalog().table(id).orElseThrow();
       within = " AND %s OPERATOR(pg_catalog.=) '%s'".formatted(partition, id);
     }
     SqlException error = check.error().apply(holder);
@@ -352,7 +351,7 @@ public final class DdlRows {
   }
 
   private RunAs.OwningRole ownerOf(long id) {
-    CatalogSnapshot catalog = transaction.catalog();
+    CatalogSnapshot catalog = schema.catalog();
     return RunAs.ownerOf(catalog.relation(id).orElseThrow(), catalog);
   }
 
@@ -361,18 +360,18 @@ public final class DdlRows {
   /// if it can run no code of another role.
   private RunAs rewriter(
       long tableId, boolean movesKeys, Statement statement, CatalogSnapshot before) {
-    TableDescriptor table = transaction.catalog().table(tableId).orElseThrow();
+    TableDescriptor table = schema.catalog().table(tableId).orElseThrow();
     if (!(statement instanceof Ddl.Alter)) {
       return ownerOf(tableId);
     }
     return StoredCode.runsInRewrite(
-            before.table(tableId).orElse(table), table, movesKeys, transaction.catalog())
+            before.table(tableId).orElse(table), table, movesKeys, schema.catalog())
         ? new RunAs.InPlaceOfCaller(ownerOf(tableId).role())
         : RunAs.CALLER;
   }
 
   private String qualified(long tableId) {
-    CatalogSnapshot catalog = transaction.catalog();
+    CatalogSnapshot catalog = schema.catalog();
     return Names.qualified(catalog.table(tableId).orElseThrow(), catalog);
   }
 }

@@ -117,9 +117,9 @@ public final class DdlRunner {
 
   public void run(Ddl statement, ParsedStatement parsed, Arguments arguments) {
     arguments.requireFor(parsed);
-    transaction.ensure();
+    transaction.status().ensure();
     rowsWritten = -1;
-    if (transaction.isReadOnly()) {
+    if (transaction.characteristics().isReadOnly()) {
       throw new SqlException(
           SqlState.READ_ONLY_SQL_TRANSACTION,
           "cannot execute " + statement.tag() + " in a read-only transaction");
@@ -143,9 +143,9 @@ public final class DdlRunner {
   /// Marks the index that CLUSTER names. Any role may run CLUSTER, also in a read-only transaction,
   /// but only the table's owner changes the catalog by it.
   public void markClustered(SqlIdentifier table, String index) {
-    transaction.ensure();
+    transaction.status().ensure();
     DdlContext context = contexts.current();
-    if (!transaction.isReadOnly()
+    if (!transaction.characteristics().isReadOnly()
         && context.findRelation(table).orElse(null) instanceof TableDescriptor found
         && !found.isPartitioned()
         && context.rights().owns(found.owner())) {
@@ -217,18 +217,24 @@ public final class DdlRunner {
         IndexIds.madeUnique(before, withConsequences(statement, change, context), context.newId());
     executor.triggers().requireIdle(statement.tag(), before, change.catalog());
     locks(statement, false, context).changing(change).reading().take();
-    transaction.change(change.catalog(), List.of());
+    transaction.schema().change(change.catalog(), List.of());
     rows.adapt(
         statement,
         change,
         before,
-        IndexBuilds.of(change, before, false, false, transaction),
+        IndexBuilds.of(change, before, false, false, transaction.kv(), transaction.schema()),
         List.of(),
         false);
   }
 
   private DdlLocks locks(Ddl statement, boolean concurrent, DdlContext context) {
-    return new DdlLocks(statement, handler(statement), concurrent, context, transaction.schema());
+    return new DdlLocks(
+        statement,
+        handler(statement),
+        concurrent,
+        context,
+        transaction.schema(),
+        transaction.locks());
   }
 
   private SchemaChange compute(DdlHandler handler, Arguments arguments, DdlContext context) {
@@ -268,7 +274,7 @@ public final class DdlRunner {
     change = DeclarationUpkeep.withoutOrphans(change, before);
     ReplicationDdl.check(before, change.catalog(), planner);
     largeObjects.follow(statement, context, change.catalog());
-    change = backups.followRoles(statement, context, change, transaction);
+    change = backups.followRoles(statement, context, change, transaction.kv());
     subscriptions.follow(statement, context, change.catalog());
     if (statement instanceof Ddl.Drop drop && drop.kind() == Ddl.ObjectKind.DATABASE) {
       databaseUse.end(before, change.catalog(), drop.cascade());
@@ -317,7 +323,8 @@ public final class DdlRunner {
         .reading()
         .take();
     sendNotices(change);
-    IndexBuilds builds = IndexBuilds.of(change, before, inJob, concurrent, transaction);
+    IndexBuilds builds =
+        IndexBuilds.of(change, before, inJob, concurrent, transaction.kv(), transaction.schema());
     List<SchemaWork> work = builds.work(change, sql);
     CatalogSnapshot after = IndexStates.publicWhereOwn(change, builds.inside());
     if (mayRunJobs) {
@@ -334,9 +341,9 @@ public final class DdlRunner {
           new SchemaWork.RemoveStatistics(
               Each.map(after.tablesChangedSince(before), TableDescriptor::id)));
     }
-    transaction.change(after, work);
+    transaction.schema().change(after, work);
     if (statement instanceof Ddl.DefineRoutine(RoutineChange.Create _)) {
-      transaction.change(executor.routines().validated(before, after), List.of());
+      transaction.schema().change(executor.routines().validated(before, after), List.of());
       locks(statement, false, context).reading().take();
     }
     planGeneratedColumns(before, after);
@@ -346,13 +353,13 @@ public final class DdlRunner {
   /// Returns the catalog to change. The first DDL in a database from an earlier release resolves
   /// the names in its definitions, before any of them can change meaning.
   private CatalogSnapshot withDefinitionsResolved() {
-    CatalogSnapshot found = transaction.catalog();
+    CatalogSnapshot found = transaction.schema().catalog();
     CatalogSnapshot resolved = Definitions.migrated(contexts.of(found));
     if (resolved.changesSince(found).isEmpty()) {
       return found;
     }
-    transaction.change(resolved, List.of());
-    return transaction.catalog();
+    transaction.schema().change(resolved, List.of());
+    return transaction.schema().catalog();
   }
 
   /// Only the planner sees whether a new generated value would depend on the session.
@@ -385,7 +392,8 @@ public final class DdlRunner {
   private void createSchema(Ddl.CreateSchema create, String sql) {
     transaction.schema().runDdl(() -> changeCatalog(create, false, sql, Arguments.NONE));
     DdlContext context = contexts.current();
-    new SchemaElements(session, transaction, context.schemaNamed(Schemas.name(create, context)))
+    new SchemaElements(
+            session, transaction.schema(), context.schemaNamed(Schemas.name(create, context)))
         .run(create.elements(), this::runElement);
   }
 
@@ -407,7 +415,7 @@ public final class DdlRunner {
         .schema()
         .runDdl(() -> {
           contexts.authorize(statement, handler(statement).rule);
-          DdlContext context = contexts.of(transaction.catalog());
+          DdlContext context = contexts.of(transaction.schema().catalog());
           tables.clear();
           tables.addAll(
               orAfterWaiting(
@@ -421,7 +429,7 @@ public final class DdlRunner {
   }
 
   private void truncate(Ddl.Truncate statement) {
-    CatalogSnapshot before = transaction.catalog();
+    CatalogSnapshot before = transaction.schema().catalog();
     DdlContext context = contexts.of(before);
     DdlHandler handler = handler(statement);
     Authorizer.check(handler.rule, () -> context);
@@ -430,7 +438,7 @@ public final class DdlRunner {
     CatalogSnapshot after = IndexIds.madeUnique(before, change, context.newId()).catalog();
     executor.triggers().requireIdle("TRUNCATE", before, after);
     locks(statement, false, context).changing(SchemaChange.of(after)).take();
-    transaction.change(after, List.of(new SchemaWork.RemoveStatistics(emptied)));
+    transaction.schema().change(after, List.of(new SchemaWork.RemoveStatistics(emptied)));
     journal.truncated(statement, emptied);
   }
 

@@ -4,8 +4,9 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.execution.bulk.TableProbe;
 import io.massifdb.sqlengine.statement.ddl.rows.ColumnBackfill;
+import io.massifdb.sqlengine.transaction.CatalogView;
+import io.massifdb.sqlengine.transaction.KvTransaction;
 import io.massifdb.sqlengine.transaction.SchemaWork;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -25,18 +26,18 @@ record IndexBuilds(Set<Long> inside, Set<Long> empty, Set<Long> large) {
       CatalogSnapshot before,
       boolean inJob,
       boolean concurrent,
-      SessionTransaction transaction) {
+      KvTransaction kv,
+      CatalogView catalogView) {
     IndexBuilds builds =
         new IndexBuilds(
             new TreeSet<>(ColumnBackfill.tables(change)), new TreeSet<>(), new TreeSet<>());
     change.rewrites().forEach(it -> builds.inside.add(it.old().id()));
     for (SchemaChange.NewIndex index : change.newIndexes()) {
       long table = index.tableId();
-      if (!inJob || transaction.schema().committed().table(table).isEmpty()) {
+      if (!inJob || catalogView.committed().table(table).isEmpty()) {
         builds.inside.add(table);
       } else if (!concurrent && !builds.inside.contains(table)) {
-        int rows =
-            TableProbe.count(before.table(table).orElseThrow(), transaction.open(), SMALL_ROWS + 1);
+        int rows = TableProbe.count(before.table(table).orElseThrow(), kv.open(), SMALL_ROWS + 1);
         if (rows == 0) {
           builds.inside.add(table);
           builds.empty.add(table);

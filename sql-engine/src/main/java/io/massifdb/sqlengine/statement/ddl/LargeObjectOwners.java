@@ -10,7 +10,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlengine.state.history.History;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.KvTransaction;
 import io.massifdb.sqlengine.transaction.largeobject.StoredLargeObjects;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -23,7 +23,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
 /// Applies role DDL to large objects, which are stored outside the catalog.
-public record LargeObjectOwners(History history, SessionTransaction transaction) {
+public record LargeObjectOwners(History history, KvTransaction kv) {
   /// @param context the state before the statement
   public void follow(Statement statement, DdlContext context, CatalogSnapshot after) {
     if (statement instanceof Ddl.Owned owned) {
@@ -45,7 +45,7 @@ public record LargeObjectOwners(History history, SessionTransaction transaction)
   private void dropOrReassign(Ddl.Owned statement, DdlContext context) {
     List<String> owners = Each.map(statement.roles(), context::roleName);
     SqlIdentifier newOwner = statement.newOwner();
-    StoredLargeObjects objects = new StoredLargeObjects(transaction.open(), context.databaseId());
+    StoredLargeObjects objects = new StoredLargeObjects(kv.open(), context.databaseId());
     find(context.databaseId(), it -> owners.contains(it.owner(context.catalog())))
         .forEach((oid, entry) -> {
           if (newOwner == null) {
@@ -70,7 +70,7 @@ public record LargeObjectOwners(History history, SessionTransaction transaction)
       boolean inherits =
           !named.isEmpty()
               && before.relations().stream().anyMatch(it -> it.owner().isNamed(newName));
-      StoredLargeObjects objects = new StoredLargeObjects(transaction.open(), database.id());
+      StoredLargeObjects objects = new StoredLargeObjects(kv.open(), database.id());
       named.forEach((oid, entry) ->
           objects.put(
               oid,
@@ -98,7 +98,7 @@ public record LargeObjectOwners(History history, SessionTransaction transaction)
   /// A transaction without writes reads through a separate snapshot, so that writes to other roles'
   /// objects do not make it fail.
   private Map<Long, LargeObjectEntry> find(long databaseId, Predicate<LargeObjectEntry> wanted) {
-    Transaction own = transaction.open();
+    Transaction own = kv.open();
     own.beginStatement();
     Transaction snapshot = own.hasWrites() ? null : history.readAt(own.readTimestamp());
     Map<Long, LargeObjectEntry> found = new TreeMap<>();

@@ -5,7 +5,7 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.text.Quoting;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.CatalogView;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.TriggerChange;
@@ -17,12 +17,12 @@ import org.apache.calcite.sql.SqlIdentifier;
 /// schema's owner, with the schema at the head of the search path.
 final class SchemaElements {
   private final SessionContext session;
-  private final SessionTransaction transaction;
+  private final CatalogView catalogView;
   private final SchemaDescriptor schema;
 
-  SchemaElements(SessionContext session, SessionTransaction transaction, SchemaDescriptor schema) {
+  SchemaElements(SessionContext session, CatalogView catalogView, SchemaDescriptor schema) {
     this.session = session;
-    this.transaction = transaction;
+    this.catalogView = catalogView;
     this.schema = schema;
   }
 
@@ -79,7 +79,7 @@ final class SchemaElements {
   }
 
   private boolean exists(SqlIdentifier name) {
-    return transaction
+    return catalogView
         .catalog()
         .relation(session.databaseId(), schema.name(), name.names.getLast())
         .isPresent();

@@ -57,26 +57,26 @@ public record SessionJobTransaction(
 
   @Override
   public void releaseCatalog() {
-    transaction.releaseCatalog();
+    transaction.schema().releaseCatalog();
   }
 
   @Override
   public void waitIn(Transaction other, Runnable calls) {
-    transaction.waitInAuxiliary(other, calls);
+    transaction.kv().waitInAuxiliary(other, calls);
   }
 
   @Override
   public void commit(Consumer<Transaction> work) {
-    transaction.ensure();
+    transaction.status().ensure();
     try {
-      work.accept(transaction.open());
+      work.accept(transaction.kv().open());
       commitTransaction.run();
     } catch (RuntimeException e) {
       // The job's clean-up must not wait for this transaction's locks.
       transaction.rollback();
       throw e;
     } finally {
-      transaction.ensure();
+      transaction.status().ensure();
     }
     transaction.nesting().neverRepeat();
   }
@@ -89,15 +89,21 @@ public record SessionJobTransaction(
     transaction
         .schema()
         .runDdl(() -> {
-          CatalogSnapshot before = transaction.catalog();
+          CatalogSnapshot before = transaction.schema().catalog();
           CatalogSnapshot after = change.apply(before);
-          new DdlLocks(statement, LOCKING, false, contexts.of(before), transaction.schema())
+          new DdlLocks(
+                  statement,
+                  LOCKING,
+                  false,
+                  contexts.of(before),
+                  transaction.schema(),
+                  transaction.locks())
               .changing(SchemaChange.of(after))
               .freezing(frozen.apply(before))
               .reading()
               .take();
           if (!after.changesSince(before).isEmpty()) {
-            transaction.change(after, List.of());
+            transaction.schema().change(after, List.of());
           }
         });
   }
@@ -109,7 +115,7 @@ public record SessionJobTransaction(
 
   @Override
   public @Nullable SqlException violation(TableDescriptor table, ForeignKey key) {
-    CatalogSnapshot catalog = transaction.catalog();
+    CatalogSnapshot catalog = transaction.schema().catalog();
     SchemaChange.NewCheck check =
         ForeignKeyDefinition.checked(catalog, table, key).checks().getFirst();
     String sql =
@@ -148,7 +154,7 @@ public record SessionJobTransaction(
   @Override
   public long insert(
       TableDescriptor table, List<ColumnDescriptor> columns, Consumer<Consumer<Batch>> rows) {
-    CatalogSnapshot catalog = transaction.catalog();
+    CatalogSnapshot catalog = transaction.schema().catalog();
     CatalogSnapshot plain = catalog;
     for (TableDescriptor ancestor : PartitionTree.ancestors(catalog, table)) {
       plain = plain.with(ancestor.withForeignKeys(List.of()));

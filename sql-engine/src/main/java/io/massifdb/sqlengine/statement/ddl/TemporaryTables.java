@@ -19,7 +19,9 @@ import io.massifdb.sqlengine.execution.InternalExecutor;
 import io.massifdb.sqlengine.state.authorization.RunAs;
 import io.massifdb.sqlengine.state.plancache.StatementPlanner;
 import io.massifdb.sqlengine.statement.ddl.job.IndexSteps;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.KvTransaction;
+import io.massifdb.sqlengine.transaction.TransactionLocks;
+import io.massifdb.sqlengine.transaction.TransactionSchema;
 import io.massifdb.sqlengine.transaction.context.SearchPath;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
@@ -36,7 +38,9 @@ public final class TemporaryTables {
   private final StatementPlanner planner;
   private final SpillSpace spill;
 
-  private final SessionTransaction transaction;
+  private final KvTransaction kv;
+  private final TransactionSchema transactionSchema;
+  private final TransactionLocks locks;
   private final InternalExecutor statements;
   private final DdlContexts contexts;
 
@@ -46,7 +50,9 @@ public final class TemporaryTables {
       CatalogStore catalogStore,
       StatementPlanner planner,
       SpillSpace spill,
-      SessionTransaction transaction,
+      KvTransaction kv,
+      TransactionSchema transactionSchema,
+      TransactionLocks locks,
       InternalExecutor statements,
       DdlContexts contexts) {
     this.session = session;
@@ -55,7 +61,9 @@ public final class TemporaryTables {
     this.planner = planner;
     this.spill = spill;
 
-    this.transaction = transaction;
+    this.kv = kv;
+    this.transactionSchema = transactionSchema;
+    this.locks = locks;
     this.statements = statements;
     this.contexts = contexts;
   }
@@ -66,7 +74,7 @@ public final class TemporaryTables {
     if (session.searchPath().temporarySchema().isEmpty()) {
       return;
     }
-    CatalogSnapshot catalog = transaction.catalog();
+    CatalogSnapshot catalog = transactionSchema.catalog();
     SchemaDescriptor schema = schema(catalog).orElse(null);
     if (schema == null) {
       return;
@@ -78,10 +86,10 @@ public final class TemporaryTables {
           case DELETE_ROWS -> deleteRows(table, catalog);
           case DROP -> {
             CatalogSnapshot rest =
-                Dependencies.withoutRelation(table, true, contexts.of(transaction.catalog()));
-            KeyChange.requireNoneDropped(transaction.catalog(), rest);
-            transaction.open().beginStatement();
-            transaction.change(rest, List.of());
+                Dependencies.withoutRelation(table, true, contexts.of(transactionSchema.catalog()));
+            KeyChange.requireNoneDropped(transactionSchema.catalog(), rest);
+            kv.open().beginStatement();
+            transactionSchema.change(rest, List.of());
           }
         }
       }
@@ -125,7 +133,7 @@ public final class TemporaryTables {
             spill,
             statements.evaluation(),
             session.interruption()::check,
-            transaction.locks().owner(),
+            locks.owner(),
             0)
         .inOwnTransaction(this::without)
         .ifPresent(commit -> catalogStore.publish(commit, Set.of(), () -> {}));

@@ -4,7 +4,7 @@ import io.massifdb.cluster.job.Job;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.pgwire.ResultSink.Column;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.KvTransaction;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.JobStatement;
@@ -42,5 +42,5 @@ public interface BackupStatements {
   /// @param context the state before the statement
   /// @return the change, with a warning for each schedule that it stops
   SchemaChange followRoles(
-      Statement statement, DdlContext context, SchemaChange change, SessionTransaction transaction);
+      Statement statement, DdlContext context, SchemaChange change, KvTransaction kv);
 }

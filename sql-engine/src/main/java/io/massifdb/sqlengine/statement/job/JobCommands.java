@@ -14,7 +14,9 @@ import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.portal.Arguments;
 import io.massifdb.sqlengine.state.authorization.Authorizer;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.BlockStatus;
+import io.massifdb.sqlengine.transaction.Characteristics;
+import io.massifdb.sqlengine.transaction.TransactionSchema;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.JobStatement;
@@ -31,7 +33,9 @@ public final class JobCommands {
   private final Jobs nodeJobs;
   private final BackupStatements backups;
   private final ResultSink results;
-  private final SessionTransaction transaction;
+  private final BlockStatus status;
+  private final Characteristics characteristics;
+  private final TransactionSchema schema;
   private final PlanExecutor executor;
   private final JobTransaction ending;
 
@@ -40,7 +44,9 @@ public final class JobCommands {
       Jobs nodeJobs,
       BackupStatements backups,
       ResultSink results,
-      SessionTransaction transaction,
+      BlockStatus status,
+      Characteristics characteristics,
+      TransactionSchema schema,
       PlanExecutor executor,
       JobTransaction ending) {
     this.session = session;
@@ -48,7 +54,9 @@ public final class JobCommands {
     this.nodeJobs = nodeJobs;
     this.backups = backups;
     this.results = results;
-    this.transaction = transaction;
+    this.status = status;
+    this.characteristics = characteristics;
+    this.schema = schema;
     this.executor = executor;
     this.ending = ending;
   }
@@ -60,7 +68,7 @@ public final class JobCommands {
   public void run(
       JobStatement statement, ParsedStatement parsed, Arguments bound, boolean describeRows) {
     bound.requireFor(parsed);
-    transaction.ensure();
+    status.ensure();
     if (!statement.isShow()) {
       requireNoTransaction(statement.command());
     }
@@ -90,8 +98,7 @@ public final class JobCommands {
     return create.asOf() != null
         || (template != null
             && (!Set.of("template0", "template1").contains(template)
-                || transaction
-                    .schema()
+                || schema
                     .upcoming()
                     .database(template)
                     .filter(it -> it.limits().template())
@@ -100,7 +107,7 @@ public final class JobCommands {
 
   public void cloneDatabase(Ddl.CreateDatabase create, ParsedStatement parsed, Arguments bound) {
     bound.requireFor(parsed);
-    transaction.ensure();
+    status.ensure();
     requireWritable(create.tag());
     requireNoTransaction(create.tag());
     EvaluationContext evaluation = executor.evaluation(List.of());
@@ -110,14 +117,14 @@ public final class JobCommands {
 
   /// A job is not part of a transaction: it would neither see its writes nor end with it.
   private void requireNoTransaction(String command) {
-    if (transaction.inBlock() || !transaction.isUntouched()) {
+    if (status.inBlock() || !schema.isUntouched()) {
       throw new SqlException(
           SqlState.ACTIVE_SQL_TRANSACTION, command + " cannot run inside a transaction block");
     }
   }
 
   private void requireWritable(String command) {
-    if (transaction.isReadOnly()) {
+    if (characteristics.isReadOnly()) {
       throw new SqlException(
           SqlState.READ_ONLY_SQL_TRANSACTION,
           "cannot execute " + command + " in a read-only transaction");
@@ -127,7 +134,7 @@ public final class JobCommands {
   /// Waits for the job and returns it, or throws its error. The session releases its catalog first,
   /// so that it blocks no schema change. If the statement is cancelled, the job continues.
   public Job await(Job job) {
-    transaction.releaseCatalog();
+    schema.releaseCatalog();
     Job ended = nodeJobs.await(job.id(), session.interruption()::check);
     ended.requireSuccess();
     return ended;

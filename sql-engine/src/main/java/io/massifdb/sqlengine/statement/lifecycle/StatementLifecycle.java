@@ -71,7 +71,7 @@ public final class StatementLifecycle {
   /// Refuses a statement that a failed transaction does not allow.
   public void admit(Statement statement) {
     round.aboutToRun(statement);
-    if (transaction.status() != SessionTransaction.Status.FAILED) {
+    if (!transaction.status().isFailed()) {
       return;
     }
     switch (statement) {
@@ -114,8 +114,8 @@ public final class StatementLifecycle {
       failed = false;
       transaction.audit().statementSucceeded();
       tokens.report();
-      if (transaction.inBlock()) {
-        var _ = transaction.beganMicros(clock.wallMillis() * 1000);
+      if (transaction.status().inBlock()) {
+        var _ = transaction.status().beganMicros(clock.wallMillis() * 1000);
       }
     } catch (RuntimeException | Error e) {
       watch.end(e);
@@ -126,8 +126,8 @@ public final class StatementLifecycle {
       sequences.statementEnded(!failed);
       transaction.anchors().statementEnded();
       interruption.end();
-      activity.becomeIdle(transaction.protocolStatus());
-      if (transaction.status() == SessionTransaction.Status.IDLE) {
+      activity.becomeIdle(transaction.status().protocolStatus());
+      if (transaction.status().isIdle()) {
         timeouts.transactionEnded();
       }
     }
@@ -149,7 +149,7 @@ public final class StatementLifecycle {
       watch.end(null);
       timeout.cancel();
       interruption.end();
-      activity.becomeIdle(transaction.protocolStatus());
+      activity.becomeIdle(transaction.status().protocolStatus());
     }
   }
 
@@ -167,13 +167,13 @@ public final class StatementLifecycle {
     } finally {
       watch.end(null);
       interruption.end();
-      activity.becomeIdle(transaction.protocolStatus());
+      activity.becomeIdle(transaction.status().protocolStatus());
     }
   }
 
   /// Commits the implicit transaction, accounting it as the remainder of the last statement.
   public void commitImplicit() {
-    if (transaction.status() != SessionTransaction.Status.IMPLICIT || watch.isRunning()) {
+    if (!transaction.status().isImplicit() || watch.isRunning()) {
       attempts.commitImplicit();
       return;
     }
@@ -185,7 +185,7 @@ public final class StatementLifecycle {
       watch.end(e);
       throw e;
     } finally {
-      activity.becomeIdle(transaction.protocolStatus());
+      activity.becomeIdle(transaction.status().protocolStatus());
     }
     watch.end(null);
   }
@@ -193,8 +193,8 @@ public final class StatementLifecycle {
   /// Runs parsing or planning outside a running statement, subject to cancel requests and timeouts.
   public <T extends @Nullable Object> T stoppable(String sql, Supplier<T> step) {
     transaction.audit().statementBegins(sql);
-    transaction.statementBegins();
-    transaction.clearCancel();
+    transaction.schema().statementBegins();
+    transaction.kv().clearCancel();
     interruption.begin(sql);
     Clock.Timer timeout = startTimeout();
     long started = clock.monotonicNanos();
@@ -226,12 +226,12 @@ public final class StatementLifecycle {
 
   private void begin(String sql, boolean remainder) {
     transaction.audit().statementBegins(sql);
-    transaction.statementBegins();
-    transaction.clearCancel();
+    transaction.schema().statementBegins();
+    transaction.kv().clearCancel();
     interruption.begin(sql);
     activity.begins(sql);
     long now = clock.monotonicNanos();
-    if (transaction.status() == SessionTransaction.Status.IDLE) {
+    if (transaction.status().isIdle()) {
       timeouts.transactionBegins(now);
     }
     watch.begin(sql, remainder, now);
@@ -262,7 +262,7 @@ public final class StatementLifecycle {
       return () -> {};
     }
     activity.begins(sql);
-    return () -> activity.becomeIdle(transaction.protocolStatus());
+    return () -> activity.becomeIdle(transaction.status().protocolStatus());
   }
 
   public boolean isRunning() {

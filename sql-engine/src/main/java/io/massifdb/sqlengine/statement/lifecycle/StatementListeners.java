@@ -3,10 +3,11 @@ package io.massifdb.sqlengine.statement.lifecycle;
 import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.sqlengine.state.activity.RunningStatement;
+import io.massifdb.sqlengine.state.activity.ShownTransaction;
 import io.massifdb.sqlengine.statement.telemetry.SlowStatements;
 import io.massifdb.sqlengine.statement.telemetry.StatementTrace;
 import io.massifdb.sqlengine.statement.telemetry.Telemetry;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.BlockStatus;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlengine.transaction.usage.SessionUsage;
 import org.jspecify.annotations.Nullable;
@@ -26,15 +27,16 @@ public final class StatementListeners {
       Metrics nodeMetrics,
       Telemetry telemetry,
       SessionContext session,
-      SessionTransaction transaction,
+      BlockStatus status,
+      ShownTransaction shown,
       SessionStatistics statistics,
       int processId) {
     trace =
         telemetry.tracer().isOn()
-            ? new StatementTrace(catalog, telemetry, session, transaction, processId)
+            ? new StatementTrace(catalog, telemetry, session, status, processId)
             : null;
     slow = new SlowStatements(catalog, session, processId);
-    metrics = new StatementMetrics(nodeMetrics, transaction);
+    metrics = new StatementMetrics(nodeMetrics, status, shown);
     usage = session.usage();
     this.statistics = statistics;
   }

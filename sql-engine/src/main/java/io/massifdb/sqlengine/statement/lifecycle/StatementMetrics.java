@@ -5,14 +5,16 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.admission.WaitAccount;
 import io.massifdb.sqlengine.state.activity.RunningStatement;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.state.activity.ShownTransaction;
+import io.massifdb.sqlengine.transaction.BlockStatus;
 
 /// Counts the statements and transactions of a session in the node's metrics.
 final class StatementMetrics {
   private static final long NONE = -1;
 
   private final Metrics metrics;
-  private final SessionTransaction transaction;
+  private final BlockStatus status;
+  private final ShownTransaction shown;
 
   /// The duration of the last statement, which is not counted yet because its implicit transaction
   /// is open.
@@ -23,10 +25,11 @@ final class StatementMetrics {
   private long consensusNanos;
   private long oracleNanos;
 
-  StatementMetrics(Metrics metrics, SessionTransaction transaction) {
+  StatementMetrics(Metrics metrics, BlockStatus status, ShownTransaction shown) {
     this.metrics = metrics;
-    this.transaction = transaction;
-    transaction.onEnd(metrics::transactionEnded);
+    this.status = status;
+    this.shown = shown;
+    status.onEnd(metrics::transactionEnded);
   }
 
   void ends(RunningStatement statement) {
@@ -50,7 +53,7 @@ final class StatementMetrics {
       return;
     }
     long nanos = statement.nanos() + Math.max(0, uncommittedNanos);
-    if (!failed && transaction.status() == SessionTransaction.Status.IMPLICIT) {
+    if (!failed && status.isImplicit()) {
       uncommittedNanos = nanos;
     } else {
       uncommittedNanos = NONE;
@@ -69,7 +72,7 @@ final class StatementMetrics {
   }
 
   private void countWaits() {
-    WaitAccount waits = transaction.waits();
+    WaitAccount waits = shown.waits();
     long lock = waits.lockNanos();
     long consensus = waits.consensusNanos();
     long oracle = waits.oracleNanos();

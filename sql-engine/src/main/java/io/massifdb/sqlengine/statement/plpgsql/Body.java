@@ -73,7 +73,7 @@ final class Body {
   /// Returns the type of a variable that is declared by a catalog type. It is resolved again when
   /// the catalog changes.
   SqlType type(Variable variable) {
-    CatalogSnapshot catalog = runtime.transaction().catalog();
+    CatalogSnapshot catalog = runtime.catalogView().catalog();
     if (!catalog.equals(typesCatalog)) {
       Arrays.fill(types, null);
       typesCatalog = catalog;

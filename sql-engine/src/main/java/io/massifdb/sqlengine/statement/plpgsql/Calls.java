@@ -51,7 +51,7 @@ record Calls(Frame frame, Sql sql) {
     List<@Nullable Object> row = first.values(types.size());
     long id = (Long) Objects.requireNonNull(row.getFirst());
     List<Place> outputs =
-        outputs(call.procedure(), frame.runtime.transaction().catalog().routine(id).orElseThrow());
+        outputs(call.procedure(), frame.runtime.catalogView().catalog().routine(id).orElseThrow());
     Function.CallSite site =
         new Function.CallSite(
             frame.evaluation(), types.subList(LEADING_COLUMNS, types.size()), types.get(1));

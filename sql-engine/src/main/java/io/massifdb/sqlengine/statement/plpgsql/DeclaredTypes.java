@@ -87,7 +87,7 @@ record DeclaredTypes(PlEnvironment runtime) {
     }
     SqlType type = row.fields().get(index).type();
     return runtime
-        .transaction()
+        .catalogView()
         .catalog()
         .table(row.isOfTable() ? row.oid() : 0)
         .flatMap(it -> it.column(column))

@@ -6,7 +6,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlengine.execution.nested.RowSink;
 import io.massifdb.sqlengine.state.StatementErrors;
 import io.massifdb.sqlengine.state.settings.Interruption;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.Savepoints;
 import io.massifdb.sqlfrontend.plpgsql.Command;
 import io.massifdb.sqlfrontend.plpgsql.Place;
 import io.massifdb.sqlfrontend.plpgsql.Sql;
@@ -173,9 +173,9 @@ final class Interpreter {
 
   /// A block with handlers is a subtransaction. Variables keep their values when it is undone.
   private Command.@Nullable Exit guarded(Command.Block block) {
-    SessionTransaction transaction = frame.runtime.transaction();
+    Savepoints savepoints = frame.runtime.savepoints();
     Runnable closeCursors = frame.runtime.cursors().closerOfNew();
-    transaction.savepoints().beginSubtransaction();
+    savepoints.beginSubtransaction();
     Command.Handler handler = null;
     SqlException caught;
     try {
@@ -193,7 +193,7 @@ final class Interpreter {
       closeCursors.run();
     } finally {
       // An outer handler that catches the error undoes this block along with its own.
-      transaction.savepoints().endSubtransaction(handler == null);
+      savepoints.endSubtransaction(handler == null);
     }
     return handle(caught, handler, block.errorSlot());
   }
@@ -202,7 +202,7 @@ final class Interpreter {
   /// handler that turned it into "not banned" would let the reader past a policy.
   private boolean refusesThePast(SqlException error) {
     return error.state().equals(SqlState.INSUFFICIENT_PRIVILEGE)
-        && frame.runtime.transaction().readsChosenPast();
+        && frame.runtime.kv().readsChosenPast();
   }
 
   /// Returns the error that handlers may catch, or null. An interrupted statement continues only if

@@ -8,7 +8,9 @@ import io.massifdb.sqlengine.execution.nested.NestedStatements;
 import io.massifdb.sqlengine.state.StatementErrors;
 import io.massifdb.sqlengine.state.authorization.ErrorDetails;
 import io.massifdb.sqlengine.statement.cursor.RoutineCursors;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.CatalogView;
+import io.massifdb.sqlengine.transaction.KvTransaction;
+import io.massifdb.sqlengine.transaction.Savepoints;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.txnlayer.ConditionFailedException;
 import io.massifdb.txnlayer.LockNotAvailableException;
@@ -22,7 +24,9 @@ import org.jspecify.annotations.Nullable;
 record PlEnvironment(
     SessionContext session,
     ResultSink results,
-    SessionTransaction transaction,
+    KvTransaction kv,
+    CatalogView catalogView,
+    Savepoints savepoints,
     PlanExecutor executor,
     NestedStatements nested,
     RoutineCursors cursors,
@@ -40,7 +44,7 @@ record PlEnvironment(
       return null;
     }
     SqlException error =
-        StatementErrors.sql(failure, transaction.catalog(), EvaluationContext.NONE);
+        StatementErrors.sql(failure, catalogView.catalog(), EvaluationContext.NONE);
     return ErrorDetails.visible(error, session.user()::rights);
   }
 

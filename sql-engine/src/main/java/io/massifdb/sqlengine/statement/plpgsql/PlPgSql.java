@@ -11,7 +11,10 @@ import io.massifdb.sqlengine.execution.routine.CompiledRoutine;
 import io.massifdb.sqlengine.execution.routine.Language;
 import io.massifdb.sqlengine.execution.routine.RoutineInstance;
 import io.massifdb.sqlengine.statement.cursor.RoutineCursors;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.BlockStatus;
+import io.massifdb.sqlengine.transaction.CatalogView;
+import io.massifdb.sqlengine.transaction.KvTransaction;
+import io.massifdb.sqlengine.transaction.Savepoints;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlfrontend.bind.context.Variables;
 import io.massifdb.sqlfrontend.plpgsql.PlParser;
@@ -27,21 +30,28 @@ public final class PlPgSql implements Language {
   private static final String INLINE = "inline_code_block";
 
   private final PlEnvironment runtime;
+  private final BlockStatus status;
   private @Nullable Frame running;
 
   public PlPgSql(
       SessionContext session,
       ResultSink results,
-      SessionTransaction transaction,
+      BlockStatus status,
+      KvTransaction kv,
+      CatalogView catalogView,
+      Savepoints savepoints,
       PlanExecutor executor,
       NestedStatements nested,
       RoutineCursors cursors,
       Clock clock) {
+    this.status = status;
     this.runtime =
         new PlEnvironment(
             session,
             results,
-            transaction,
+            kv,
+            catalogView,
+            savepoints,
             executor,
             nested,
             cursors,
@@ -63,12 +73,9 @@ public final class PlPgSql implements Language {
     Body body = parse(block);
     Supplier<@Nullable Datum> call =
         () -> runtime.nested().<@Nullable Datum>nonAtomic(() -> run(body));
-    var _ =
-        runtime.transaction().nesting().isNested()
-            ? call.get()
-            : runtime.notices().<@Nullable Datum>atOnceDuring(call);
-    if (!runtime.transaction().nesting().isNested() && runtime.transaction().inBlock()) {
-      runtime.transaction().markSeenByClient();
+    var _ = status.isNested() ? call.get() : runtime.notices().<@Nullable Datum>atOnceDuring(call);
+    if (!status.isNested() && status.inBlock()) {
+      status.markSeenByClient();
     }
   }
 

@@ -94,7 +94,7 @@ public final class PlRoutine implements CompiledRoutine, TriggerFunction {
   private List<SqlException> faults() {
     List<Consumer<Frame>> entries =
         Headings.isTrigger(routine)
-            ? TriggerVariables.declarations(routine, body.runtime.transaction().catalog())
+            ? TriggerVariables.declarations(routine, body.runtime.catalogView().catalog())
             : List.of(frame -> enter(frame, new Object[routine.inputs().size()]));
     Map<Integer, Map<String, SqlException>> everywhere = null;
     for (Consumer<Frame> entry : entries) {

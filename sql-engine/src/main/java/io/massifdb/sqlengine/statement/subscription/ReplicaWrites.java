@@ -86,16 +86,16 @@ public final class ReplicaWrites {
   ///
   /// @param shown the text for `pg_stat_activity`
   public void statement(String shown, Runnable work) {
-    transaction.markSeenByClient(); // the work consumes its input, so it cannot run again
+    transaction.status().markSeenByClient(); // the work consumes its input, so it cannot run again
     lifecycle.attempt(shown, false, _ -> work.run());
   }
 
   public Transaction transaction() {
-    return transaction.open();
+    return transaction.kv().open();
   }
 
   public CatalogSnapshot catalog() {
-    return transaction.catalog();
+    return transaction.schema().catalog();
   }
 
   public EvaluationContext evaluation() {
@@ -113,7 +113,8 @@ public final class ReplicaWrites {
 
   /// Runs work with the rights of the table's owner. It can leave nothing in the session.
   public <T extends @Nullable Object> T asOwnerOf(TableDescriptor table, Supplier<T> work) {
-    return new OwnerWork(session, transaction).get(RunAs.ownerOf(table, catalog()), work);
+    return new OwnerWork(session, transaction.deferred().references())
+        .get(RunAs.ownerOf(table, catalog()), work);
   }
 
   /// Runs work, and undoes it if it returns false.
@@ -234,31 +235,33 @@ public final class ReplicaWrites {
         .schema()
         .runDdl(() -> {
           transaction
-              .schema()
+              .locks()
               .lockForDdl(
                   List.of(
                       LockName.object(tableId).in(LockMode.ACCESS_EXCLUSIVE),
                       LockName.definition(tableId).in(LockMode.EXCLUSIVE)));
-          transaction.open().beginStatement();
+          transaction.kv().open().beginStatement();
           if (mayReplace(tableId)) {
             CatalogSnapshot before = catalog();
             SchemaChange emptied =
                 SchemaChange.of(
                     before.with(Truncation.emptied(before.table(tableId).orElseThrow())));
-            transaction.change(
-                IndexIds.madeUnique(before, emptied, catalogStore::newId).catalog(), List.of());
+            transaction
+                .schema()
+                .change(
+                    IndexIds.madeUnique(before, emptied, catalogStore::newId).catalog(), List.of());
           }
         });
   }
 
   private boolean mayReplace(long tableId) {
     TableDescriptor table = catalog().table(tableId).orElse(null);
-    transaction.open().beginStatement();
+    transaction.kv().open().beginStatement();
     return table != null
         && !table.isPartitioned()
         && Truncation.mayMove(table)
         && PublishedTable.of(table, catalog()).isEmpty()
-        && TableProbe.count(table, transaction.open(), 1) == 0;
+        && TableProbe.count(table, transaction.kv().open(), 1) == 0;
   }
 
   /// Begins to load the text format of COPY into these columns.

@@ -4,7 +4,10 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.pgwire.ResultSink;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.BlockStatus;
+import io.massifdb.sqlengine.transaction.Characteristics;
+import io.massifdb.sqlengine.transaction.KvTransaction;
+import io.massifdb.sqlengine.transaction.TransactionSchema;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.SubscriptionChange;
@@ -18,7 +21,13 @@ public interface SubscriptionStatements {
   ///
   /// @param noRetry keeps the server from retrying the running statement
   OfSession open(
-      SessionContext session, ResultSink results, SessionTransaction transaction, Runnable noRetry);
+      SessionContext session,
+      ResultSink results,
+      BlockStatus status,
+      Characteristics characteristics,
+      KvTransaction kv,
+      TransactionSchema schema,
+      Runnable noRetry);
 
   /// One session's view of the subscriptions. Its changes are part of the session's transaction.
   interface OfSession {

@@ -7,7 +7,7 @@ import io.massifdb.kvapi.trace.Tracer;
 import io.massifdb.sqlengine.state.activity.RunningStatement;
 import io.massifdb.sqlengine.state.settings.SessionSettings;
 import io.massifdb.sqlengine.state.settings.SettingDefinition;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.BlockStatus;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlfrontend.fingerprint.NormalizedText;
 import java.util.Locale;
@@ -25,7 +25,7 @@ public final class StatementTrace {
   private final Tracer tracer;
   private final SessionNames names;
   private final SessionSettings settings;
-  private final SessionTransaction transaction;
+  private final BlockStatus status;
 
   private long settingsVersion = -1;
   private @Nullable TraceParent ofSettings;
@@ -44,12 +44,12 @@ public final class StatementTrace {
       CatalogStore catalog,
       Telemetry telemetry,
       SessionContext session,
-      SessionTransaction transaction,
+      BlockStatus status,
       int processId) {
     this.tracer = telemetry.tracer();
     this.names = new SessionNames(catalog, session, processId);
     this.settings = session.settings();
-    this.transaction = transaction;
+    this.status = status;
   }
 
   public void textArrives(String text) {
@@ -82,7 +82,7 @@ public final class StatementTrace {
   }
 
   private void forgetEndedTransaction() {
-    if (transaction.status() == SessionTransaction.Status.IDLE) {
+    if (status.isIdle()) {
       ofTransaction = null;
       last = null;
     }

@@ -9,7 +9,7 @@ import io.massifdb.catalog.name.SearchOrder;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlengine.state.settings.SessionSettings;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.CatalogView;
 import io.massifdb.sqlengine.transaction.user.SessionUser;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// that the user may use. The temporary schema comes first unless the setting lists it. Recomputed
 /// when the catalog, the setting or the user changes. Confined to the session's thread.
 public final class SearchPath {
-  private final SessionTransaction transaction;
+  private final CatalogView catalogView;
   private final long databaseId;
   private final SessionSettings settings;
   private final SessionUser user;
@@ -39,8 +39,8 @@ public final class SearchPath {
   }
 
   public SearchPath(
-      SessionTransaction transaction, long databaseId, SessionSettings settings, SessionUser user) {
-    this.transaction = transaction;
+      CatalogView catalogView, long databaseId, SessionSettings settings, SessionUser user) {
+    this.catalogView = catalogView;
     this.databaseId = databaseId;
     this.settings = settings;
     this.user = user;
@@ -57,7 +57,7 @@ public final class SearchPath {
   }
 
   private Found found() {
-    CatalogSnapshot catalog = transaction.catalog();
+    CatalogSnapshot catalog = catalogView.catalog();
     String setting = settings.get("search_path");
     String current = user.current();
     Found known = found;
@@ -115,14 +115,14 @@ public final class SearchPath {
   }
 
   public SearchOrder order() {
-    return new SearchOrder(transaction.catalog(), databaseId, all());
+    return new SearchOrder(catalogView.catalog(), databaseId, all());
   }
 
   /// As [#all], followed by `pg_temp` itself if the setting sends new objects there.
   public List<String> forDefinitions() {
     List<String> names = parse(settings.get("search_path"));
     int place = names.indexOf(CatalogNames.TEMPORARY);
-    return place >= 0 && existing(names.subList(0, place), transaction.catalog()).isEmpty()
+    return place >= 0 && existing(names.subList(0, place), catalogView.catalog()).isEmpty()
         ? Stream.concat(all().stream(), Stream.of(CatalogNames.TEMPORARY)).toList()
         : all();
   }

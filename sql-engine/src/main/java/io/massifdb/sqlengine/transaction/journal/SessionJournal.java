@@ -17,7 +17,9 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.StorageId;
 import io.massifdb.kvapi.Key;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.BlockStatus;
+import io.massifdb.sqlengine.transaction.KvTransaction;
+import io.massifdb.sqlengine.transaction.TransactionSchema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +36,8 @@ import org.jspecify.annotations.Nullable;
 /// A stream sends the versions of a table's rows if it finds no journal. So the commit adds an
 /// empty entry wherever those versions hold more than the changes that were recorded.
 public final class SessionJournal implements Journal {
-  private final SessionTransaction transaction;
+  private final KvTransaction kv;
+  private final TransactionSchema schema;
   private final Map<Long, Use> used = new TreeMap<>();
   private final Set<Long> paused = new TreeSet<>();
   private int steps;
@@ -69,10 +72,11 @@ public final class SessionJournal implements Journal {
     }
   }
 
-  public SessionJournal(SessionTransaction transaction) {
-    this.transaction = transaction;
-    transaction.beforeDdlCommit(this::complete);
-    transaction.onEnd(_ -> {
+  public SessionJournal(BlockStatus status, KvTransaction kv, TransactionSchema schema) {
+    this.kv = kv;
+    this.schema = schema;
+    schema.beforeDdlCommit(this::complete);
+    status.onEnd(_ -> {
       if (!used.isEmpty()) {
         used.clear();
       }
@@ -92,7 +96,7 @@ public final class SessionJournal implements Journal {
     }
     List<Descriptor> descriptors = ownDescriptors(tableId);
     Use use = use(tableId);
-    TableDescriptor table = transaction.catalog().table(tableId).orElseThrow();
+    TableDescriptor table = schema.catalog().table(tableId).orElseThrow();
     use.databaseId = table.databaseId();
     use.journals.add(table.storageId());
     if (use.descriptors.isEmpty() && !descriptors.isEmpty()) {
@@ -106,12 +110,12 @@ public final class SessionJournal implements Journal {
   @Override
   public JournalStep nextStep(DataAccess data) {
     steps = Math.incrementExact(steps);
-    return new JournalStep(data::put, transaction.open().id(), steps);
+    return new JournalStep(data::put, kv.open().id(), steps);
   }
 
   /// Starts a step outside any write operator.
   public JournalStep nextStep() {
-    return nextStep(new TransactionAccess(transaction.open(), false));
+    return nextStep(new TransactionAccess(kv.open(), false));
   }
 
   /// Whether streams would take the table's changes from the versions of its rows, where they
@@ -143,8 +147,8 @@ public final class SessionJournal implements Journal {
     return switch (use(tableId).coverage) {
       case ALL -> true;
       case FROM_OWN_DDL ->
-          transaction.schema().catalogBefore() != null
-              && isPublished(tableId, transaction.catalog())
+          schema.catalogBefore() != null
+              && isPublished(tableId, schema.catalog())
               && !isPublished(tableId, committed());
     };
   }
@@ -154,8 +158,8 @@ public final class SessionJournal implements Journal {
   }
 
   private Coverage coverage(long tableId) {
-    CatalogSnapshot committed = transaction.schema().catalogBefore();
-    return isPublished(tableId, transaction.catalog())
+    CatalogSnapshot committed = schema.catalogBefore();
+    return isPublished(tableId, schema.catalog())
             || (committed != null && isPublished(tableId, committed))
         ? Coverage.ALL
         : Coverage.FROM_OWN_DDL;
@@ -167,7 +171,7 @@ public final class SessionJournal implements Journal {
   }
 
   private CatalogSnapshot committed() {
-    return requireNonNullElse(transaction.schema().catalogBefore(), transaction.catalog());
+    return requireNonNullElse(schema.catalogBefore(), schema.catalog());
   }
 
   private void requireNotPublishedByOthers(long tableId) {
@@ -184,7 +188,7 @@ public final class SessionJournal implements Journal {
   /// Writes the empty entries and the pointers. No rollback to a savepoint can undo them here.
   private void complete() {
     CatalogSnapshot before = committed();
-    CatalogSnapshot after = transaction.catalog();
+    CatalogSnapshot after = schema.catalog();
     for (TableDescriptor table : after.tablesChangedSince(before)) {
       if (before
           .table(table.id())
@@ -210,8 +214,8 @@ public final class SessionJournal implements Journal {
       }
       if (needsPointers(id, use)) {
         for (StorageId journal : use.journals) {
-          Key key = JournalPointers.key(transaction.open().id(), pointers++);
-          transaction.open().put(key, JournalPointers.value(use.databaseId, journal), null);
+          Key key = JournalPointers.key(kv.open().id(), pointers++);
+          kv.open().put(key, JournalPointers.value(use.databaseId, journal), null);
         }
       }
     }
@@ -221,7 +225,7 @@ public final class SessionJournal implements Journal {
   private Set<StorageId> committedJournals(long tableId) {
     Set<StorageId> journals = new TreeSet<>();
     committed().table(tableId).ifPresent(it -> journals.add(it.storageId()));
-    transaction.catalog().table(tableId).ifPresent(it -> journals.add(it.storageId()));
+    schema.catalog().table(tableId).ifPresent(it -> journals.add(it.storageId()));
     return journals;
   }
 
@@ -233,15 +237,15 @@ public final class SessionJournal implements Journal {
     return all.size() > 1
         || (!use.descriptors.isEmpty()
             && (use.hadOtherDescriptors
-                || transaction.catalog().table(tableId).isEmpty()
+                || schema.catalog().table(tableId).isEmpty()
                 || !use.descriptors.equals(ownDescriptors(tableId))));
   }
 
   /// Returns the descriptors that decide how the table is published, if the transaction has changed
   /// them.
   private List<Descriptor> ownDescriptors(long tableId) {
-    CatalogSnapshot catalog = transaction.catalog();
-    CatalogSnapshot committed = transaction.schema().catalogBefore();
+    CatalogSnapshot catalog = schema.catalog();
+    CatalogSnapshot committed = schema.catalogBefore();
     if (committed == null) {
       return List.of();
     }

@@ -12,7 +12,8 @@ import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.sqlengine.state.authorization.Authorizer;
 import io.massifdb.sqlengine.state.history.History;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.CatalogView;
+import io.massifdb.sqlengine.transaction.KvTransaction;
 import io.massifdb.sqlengine.transaction.user.SessionUser;
 import io.massifdb.systemcatalog.state.SystemState;
 import io.massifdb.txnlayer.Transaction;
@@ -30,7 +31,8 @@ public final class SessionLargeObjects implements LargeObjects {
   static final int PAGE_BYTES = 16 << 10;
   private static final long LENGTH_MAX = 4L << 40;
 
-  private final SessionTransaction current;
+  private final KvTransaction kv;
+  private final CatalogView catalogView;
   private final SessionUser user;
   private final long databaseId;
   private final CatalogStore catalog;
@@ -52,12 +54,14 @@ public final class SessionLargeObjects implements LargeObjects {
   }
 
   public SessionLargeObjects(
-      SessionTransaction current,
+      KvTransaction kv,
+      CatalogView catalogView,
       SessionUser user,
       long databaseId,
       CatalogStore catalog,
       History history) {
-    this.current = current;
+    this.kv = kv;
+    this.catalogView = catalogView;
     this.user = user;
     this.databaseId = databaseId;
     this.catalog = catalog;
@@ -66,7 +70,7 @@ public final class SessionLargeObjects implements LargeObjects {
 
   @Override
   public long create(long oid) {
-    user.requireRole(current.catalog());
+    user.requireRole(catalogView.catalog());
     long chosen = oid == 0 ? catalog.newId() : oid;
     // A user or a restore may have used ids that this node had already reserved.
     while (oid == 0 && entry(chosen) != null) {
@@ -86,7 +90,7 @@ public final class SessionLargeObjects implements LargeObjects {
 
   @Override
   public void remove(long oid) {
-    new StoredLargeObjects(current.open(), databaseId).remove(oid, existing(oid));
+    new StoredLargeObjects(kv.open(), databaseId).remove(oid, existing(oid));
     descriptors.values().removeIf(descriptor -> descriptor.oid == oid);
   }
 
@@ -98,7 +102,7 @@ public final class SessionLargeObjects implements LargeObjects {
           SqlState.INVALID_PARAMETER_VALUE, "invalid flags for opening a large object: " + flags);
     }
     var _ = existing(oid);
-    Transaction open = current.open();
+    Transaction open = kv.open();
     if (openedBy != open) {
       openedBy = open;
       descriptors.clear();
@@ -119,7 +123,7 @@ public final class SessionLargeObjects implements LargeObjects {
 
   @SuppressWarnings("ReferenceEquality")
   private Descriptor find(long number) {
-    Descriptor found = openedBy == current.open() ? descriptors.get(number) : null;
+    Descriptor found = openedBy == kv.open() ? descriptors.get(number) : null;
     if (found == null) {
       throw new SqlException(
           SqlState.UNDEFINED_OBJECT, "invalid large-object descriptor: " + number);
@@ -213,7 +217,7 @@ public final class SessionLargeObjects implements LargeObjects {
     Descriptor cut = findWritable(descriptor);
     long present = existing(cut.oid);
     requireLength(length);
-    Transaction open = current.open();
+    Transaction open = kv.open();
     long last = length / PAGE_BYTES;
     for (long page = last; page * PAGE_BYTES < present; page++) {
       Key key = LargeObjectKeys.page(databaseId, cut.oid, page);
@@ -243,15 +247,15 @@ public final class SessionLargeObjects implements LargeObjects {
   }
 
   private LargeObjectEntry owned(long length, String owner) {
-    return LargeObjectEntry.of(length, owner, current.catalog());
+    return LargeObjectEntry.of(length, owner, catalogView.catalog());
   }
 
   /// Returns all large objects of the database in oid order.
   public List<SystemState.LargeObject> all() {
     List<SystemState.LargeObject> found = new ArrayList<>();
-    new StoredLargeObjects(current.open(), databaseId)
+    new StoredLargeObjects(kv.open(), databaseId)
         .forEach((oid, entry) ->
-            found.add(new SystemState.LargeObject(oid, entry.owner(current.catalog()))));
+            found.add(new SystemState.LargeObject(oid, entry.owner(catalogView.catalog()))));
     return found;
   }
 
@@ -273,7 +277,7 @@ public final class SessionLargeObjects implements LargeObjects {
   }
 
   private List<byte @Nullable []> values(List<Key> keys) {
-    Transaction open = current.open();
+    Transaction open = kv.open();
     return open.isReadOnly()
         ? open.get(keys)
         : open.check(keys, LockStrength.NONE, WaitPolicy.WAIT);
@@ -285,7 +289,7 @@ public final class SessionLargeObjects implements LargeObjects {
       throw new SqlException(SqlState.UNDEFINED_OBJECT, "large object " + oid + " does not exist");
     }
     Rights rights = user.rights();
-    if (!current.readsPast()) {
+    if (!kv.readsPast()) {
       Authorizer.checkLargeObject(rights, oid, entry.owner(rights.catalog()));
     } else if (!rights.isUnrestricted()) {
       requireOwnerThenAndNow(oid, entry, rights);
@@ -297,10 +301,10 @@ public final class SessionLargeObjects implements LargeObjects {
   /// object.
   private void requireOwnerThenAndNow(long oid, LargeObjectEntry then, Rights rights) {
     LargeObjectEntry byId =
-        LargeObjectEntry.of(0, then.owner(current.catalog()), current.catalog());
+        LargeObjectEntry.of(0, then.owner(catalogView.catalog()), catalogView.catalog());
     Authorizer.checkLargeObject(rights, oid, byId.owner(rights.catalog()));
     history
-        .lastWrite(LargeObjectKeys.entry(databaseId, oid), current.open().readTimestamp())
+        .lastWrite(LargeObjectKeys.entry(databaseId, oid), kv.open().readTimestamp())
         .map(change -> LargeObjectEntry.decode(Objects.requireNonNull(change.value())))
         .ifPresent(last -> Authorizer.checkLargeObject(rights, oid, last.owner(rights.catalog())));
   }
@@ -318,7 +322,7 @@ public final class SessionLargeObjects implements LargeObjects {
   }
 
   private void put(Key key, byte[] value) {
-    Transaction open = current.open();
+    Transaction open = kv.open();
     if (open.isReadOnly()) {
       throw new SqlException(
           SqlState.READ_ONLY_SQL_TRANSACTION,

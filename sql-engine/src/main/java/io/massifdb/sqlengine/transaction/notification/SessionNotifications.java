@@ -7,7 +7,10 @@ import io.massifdb.sqlengine.state.notification.Inbox;
 import io.massifdb.sqlengine.state.notification.Notification;
 import io.massifdb.sqlengine.state.notification.NotificationHub;
 import io.massifdb.sqlengine.state.notification.NotificationRequests.Request;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.BlockStatus;
+import io.massifdb.sqlengine.transaction.Characteristics;
+import io.massifdb.sqlengine.transaction.DeferredWork;
+import io.massifdb.sqlengine.transaction.KvTransaction;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
@@ -26,7 +29,10 @@ public final class SessionNotifications implements Notifications, NotificationHu
 
   private final NotificationHub hub;
   private final TransactionCoordinator coordinator;
-  private final SessionTransaction transaction;
+  private final BlockStatus status;
+  private final Characteristics characteristics;
+  private final KvTransaction kv;
+  private final DeferredWork deferredWork;
   private final long databaseId;
   private final int processId;
   private final Set<String> channels = new LinkedHashSet<>();
@@ -40,12 +46,18 @@ public final class SessionNotifications implements Notifications, NotificationHu
   public SessionNotifications(
       TransactionCoordinator transactions,
       NotificationHub hub,
-      SessionTransaction transaction,
+      BlockStatus status,
+      Characteristics characteristics,
+      KvTransaction kv,
+      DeferredWork deferredWork,
       long databaseId,
       int processId) {
     this.hub = hub;
     this.coordinator = transactions;
-    this.transaction = transaction;
+    this.status = status;
+    this.characteristics = characteristics;
+    this.kv = kv;
+    this.deferredWork = deferredWork;
     this.databaseId = databaseId;
     this.processId = processId;
   }
@@ -58,8 +70,8 @@ public final class SessionNotifications implements Notifications, NotificationHu
   // ---- transaction state
 
   public void request(Request request) {
-    transaction.ensure();
-    transaction.notifications().add(request);
+    status.ensure();
+    deferredWork.notifications().add(request);
   }
 
   @Override
@@ -87,8 +99,8 @@ public final class SessionNotifications implements Notifications, NotificationHu
       hub.add(this);
     }
     List<Notification> sent = sent(requests);
-    if (!sent.isEmpty() && !transaction.isReadOnly()) {
-      hub.send(transaction.open(), databaseId, sent);
+    if (!sent.isEmpty() && !characteristics.isReadOnly()) {
+      hub.send(kv.open(), databaseId, sent);
     }
   }
 

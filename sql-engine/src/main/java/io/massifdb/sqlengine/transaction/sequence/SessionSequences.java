@@ -11,7 +11,8 @@ import io.massifdb.sqlengine.state.authorization.AccessCheck;
 import io.massifdb.sqlengine.state.sequence.SequenceReservations;
 import io.massifdb.sqlengine.state.sequence.SequenceStore;
 import io.massifdb.sqlengine.transaction.SchemaWork;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.TransactionLocks;
+import io.massifdb.sqlengine.transaction.TransactionSchema;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -22,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 /// nextval, currval, lastval and setval of one session.
 public final class SessionSequences implements SequenceAccess {
   private final SequenceStore store;
-  private final SessionTransaction transaction;
+  private final TransactionSchema schema;
+  private final TransactionLocks locks;
   private final SequenceReservations reservations;
   private final BooleanSupplier readOnly;
   private final Supplier<Rights> rights;
@@ -35,7 +37,8 @@ public final class SessionSequences implements SequenceAccess {
 
   public SessionSequences(
       SequenceStore store,
-      SessionTransaction transaction,
+      TransactionSchema schema,
+      TransactionLocks locks,
       BooleanSupplier readOnly,
       Supplier<Rights> rights,
       Supplier<String> temporarySchema,
@@ -44,7 +47,8 @@ public final class SessionSequences implements SequenceAccess {
     this.temporarySchema = temporarySchema;
     this.rights = rights;
     this.store = store;
-    this.transaction = transaction;
+    this.schema = schema;
+    this.locks = locks;
     this.reservations = new SequenceReservations(store);
     this.readOnly = readOnly;
   }
@@ -66,29 +70,23 @@ public final class SessionSequences implements SequenceAccess {
   }
 
   private long allocate(SequenceDescriptor seen, int expected) {
-    SequenceDescriptor sequence = transaction.locks().lockSequence(seen);
+    SequenceDescriptor sequence = locks.lockSequence(seen);
     long sequenceOid = sequence.id();
-    SchemaWork.Restart restart = transaction.schema().restartOf(sequenceOid);
-    long value;
-    if (restart == null) {
-      value = reservations.next(sequence, expected);
-    } else {
-      value = restart.position.next(sequence);
-      restart.position = new SequencePosition(value, true);
-    }
+    SchemaWork.Restart restart = schema.restartOf(sequenceOid);
+    long value = restart == null ? reservations.next(sequence, expected) : restart.next(sequence);
     obtained.put(sequenceOid, value);
     lastSequence = sequenceOid;
     return value;
   }
 
   public SequencePosition position(SequenceDescriptor sequence) {
-    SchemaWork.Restart restart = transaction.schema().restartOf(sequence.id());
-    return restart == null ? store.position(sequence) : restart.position;
+    SchemaWork.Restart restart = schema.restartOf(sequence.id());
+    return restart == null ? store.position(sequence) : restart.position();
   }
 
   /// Null if the sequence has handed out no value since its start or restart.
   public @Nullable Long lastValue(long sequenceId) {
-    if (!(transaction.catalog().relation(sequenceId).orElse(null)
+    if (!(schema.catalog().relation(sequenceId).orElse(null)
         instanceof SequenceDescriptor sequence)) {
       return null;
     }
@@ -125,7 +123,7 @@ public final class SessionSequences implements SequenceAccess {
 
   /// Inserting into a table with an identity column needs no privilege on its sequence.
   private boolean mayTakeForIdentity(SequenceDescriptor sequence) {
-    TableDescriptor table = transaction.catalog().table(sequence.ownerTableId()).orElse(null);
+    TableDescriptor table = schema.catalog().table(sequence.ownerTableId()).orElse(null);
     return table != null
         && table
             .findColumn(sequence.ownerColumnId())
@@ -142,13 +140,12 @@ public final class SessionSequences implements SequenceAccess {
   }
 
   private SequenceDescriptor find(long oid) {
-    if (transaction.catalog().relation(oid).orElse(null) instanceof SequenceDescriptor sequence) {
+    if (schema.catalog().relation(oid).orElse(null) instanceof SequenceDescriptor sequence) {
       AccessCheck.requireOwnTemporary(
-          sequence, transaction.catalog(), temporarySchema.get(), rights.get());
+          sequence, schema.catalog(), temporarySchema.get(), rights.get());
       return sequence;
     }
-    String name =
-        transaction.catalog().relation(oid).map(it -> it.name()).orElse(Long.toString(oid));
+    String name = schema.catalog().relation(oid).map(it -> it.name()).orElse(Long.toString(oid));
     throw new SqlException(SqlState.WRONG_OBJECT_TYPE, "\"" + name + "\" is not a sequence");
   }
 
@@ -172,8 +169,7 @@ public final class SessionSequences implements SequenceAccess {
       throw new SqlException(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, "lastval is not yet defined in this session");
     }
-    if (transaction.catalog().relation(lastSequence).orElse(null)
-            instanceof SequenceDescriptor sequence
+    if (schema.catalog().relation(lastSequence).orElse(null) instanceof SequenceDescriptor sequence
         && !mayTakeForIdentity(sequence)) {
       require(sequence, "usage", "select");
     }
@@ -185,16 +181,16 @@ public final class SessionSequences implements SequenceAccess {
     requireWritable("setval");
     SequenceDescriptor sequence = find(sequenceOid);
     require(sequence, "update", "update");
-    sequence = transaction.locks().lockSequence(sequence);
+    sequence = locks.lockSequence(sequence);
     SequencePosition position = SequencePosition.checked(sequence, value, called);
     reservations.discard(sequenceOid);
-    SchemaWork.Restart restart = transaction.schema().restartOf(sequenceOid);
+    SchemaWork.Restart restart = schema.restartOf(sequenceOid);
     if (restart == null) {
       // A retry would move the sequence back over the values that others have taken since.
       neverRepeat.run();
       store.set(sequence, position);
     } else {
-      restart.position = position;
+      restart.moveTo(position);
     }
     if (called) {
       obtained.put(sequenceOid, value);

@@ -12,7 +12,8 @@ import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.state.activity.RunningStatement;
 import io.massifdb.sqlengine.state.statistics.StatisticsStore;
 import io.massifdb.sqlengine.state.statistics.WrittenRows;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.BlockStatus;
+import io.massifdb.sqlengine.transaction.CatalogView;
 import io.massifdb.sqlengine.transaction.user.SessionUser;
 import io.massifdb.sqlfrontend.lexer.SecretWords;
 import io.massifdb.systemcatalog.state.Counter;
@@ -27,7 +28,8 @@ public final class SessionUsage {
   private final CatalogStore catalog;
   private final Clock clock;
   private final SessionUser user;
-  private final SessionTransaction transaction;
+  private final BlockStatus status;
+  private final CatalogView catalogView;
   private final Counters database;
   private final TableCounting tables;
   private final WrittenRows written;
@@ -63,15 +65,19 @@ public final class SessionUsage {
       Clock clock,
       long databaseId,
       SessionUser user,
-      SessionTransaction transaction) {
+      BlockStatus status,
+      CatalogView catalogView) {
     this.node = usage;
     this.catalog = catalog;
     this.clock = clock;
     this.user = user;
-    this.transaction = transaction;
+    this.status = status;
+    this.catalogView = catalogView;
     this.database = node.counters.database(databaseId);
     this.written = new WrittenRows(statistics);
-    this.tables = new TableCounting(node.counters, catalog, transaction, written::add);
+    this.tables =
+        new TableCounting(
+            node.counters, catalog, new TableCounting.OfSession(status, catalogView), written::add);
     this.spill = spill.withListener(this::spilled);
   }
 
@@ -152,7 +158,7 @@ public final class SessionUsage {
   }
 
   public void ends(RunningStatement statement) {
-    idleInBlock = transaction.inBlock();
+    idleInBlock = status.inBlock();
     endedNanos = statement.startedNanos() + statement.nanos();
     activeNanos += statement.nanos();
     database.add(Counter.ACTIVE_MICROS, activeNanos / 1000);
@@ -217,7 +223,7 @@ public final class SessionUsage {
     }
     if (!name.equals(userName)) {
       CatalogSnapshot roles =
-          transaction.schema().hasOwnSchemaChanges() ? transaction.catalog() : catalog.latest();
+          catalogView.hasOwnSchemaChanges() ? catalogView.catalog() : catalog.latest();
       userId = roles.role(name).map(RoleDescriptor::id).orElse(RoleDescriptor.BOOTSTRAP_ID);
       userName = name;
     }

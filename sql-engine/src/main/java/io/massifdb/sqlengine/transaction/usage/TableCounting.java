@@ -2,7 +2,8 @@ package io.massifdb.sqlengine.transaction.usage;
 
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.execution.usage.TableUsage;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.BlockStatus;
+import io.massifdb.sqlengine.transaction.CatalogView;
 import io.massifdb.sqlengine.transaction.usage.CounterRegistry.Place;
 import io.massifdb.systemcatalog.state.Counter;
 import io.massifdb.systemcatalog.state.Counts;
@@ -20,25 +21,23 @@ final class TableCounting implements TableUsage {
   private final Writes writes;
   private final CounterRegistry registry;
   private final CatalogStore catalog;
-  private final @Nullable SessionTransaction transaction;
+  private final @Nullable OfSession session;
   private final Counts ofBlock = new Counts();
 
   /// A session's cache of recent lookups, indexed by a hash of table and index; null if threads
   /// share this object.
   private final @Nullable Place @Nullable [] recent;
 
-  /// @param transaction the transaction of the session whose thread uses this object; null makes it
-  ///   thread-safe
+  record OfSession(BlockStatus status, CatalogView catalogView) {}
+
+  /// @param session the session whose thread uses this object; null makes it thread-safe
   TableCounting(
-      CounterRegistry registry,
-      CatalogStore catalog,
-      @Nullable SessionTransaction transaction,
-      Writes writes) {
+      CounterRegistry registry, CatalogStore catalog, @Nullable OfSession session, Writes writes) {
     this.writes = writes;
     this.registry = registry;
     this.catalog = catalog;
-    this.transaction = transaction;
-    this.recent = transaction == null ? null : new @Nullable Place[RECENT];
+    this.session = session;
+    this.recent = session == null ? null : new @Nullable Place[RECENT];
   }
 
   /// Returns the counts of the open transaction block. The caller clears them at its end.
@@ -111,8 +110,8 @@ final class TableCounting implements TableUsage {
     if (place == null) {
       place = registry.add(tableId, indexId, catalog.latest());
     }
-    if (place == null && transaction != null && transaction.schema().hasOwnSchemaChanges()) {
-      place = registry.add(tableId, indexId, transaction.catalog());
+    if (place == null && session != null && session.catalogView().hasOwnSchemaChanges()) {
+      place = registry.add(tableId, indexId, session.catalogView().catalog());
     }
     return place;
   }
@@ -125,7 +124,7 @@ final class TableCounting implements TableUsage {
     if (relation.database != null && counter != Counter.SCANS) {
       relation.database.add(counter, amount);
     }
-    if (transaction != null && transaction.inBlock()) {
+    if (session != null && session.status().inBlock()) {
       ofBlock.add(relation.oid, counter, amount);
     }
   }

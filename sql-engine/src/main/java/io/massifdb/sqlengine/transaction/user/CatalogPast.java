@@ -6,8 +6,10 @@ import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.privilege.PastRead;
 import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.sqlengine.state.history.History;
+import io.massifdb.sqlengine.transaction.BlockStatus;
+import io.massifdb.sqlengine.transaction.CatalogView;
+import io.massifdb.sqlengine.transaction.KvTransaction;
 import io.massifdb.sqlengine.transaction.PastSnapshot;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.systemcatalog.dependency.PolicyTranslation;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,31 +18,34 @@ import org.jspecify.annotations.Nullable;
 
 /// The history of the catalog, from the time that a session's transaction reads up to the present.
 public final class CatalogPast implements PastRead.Source {
-  private final SessionTransaction transaction;
+  private final KvTransaction kv;
+  private final CatalogView catalogView;
   private final History history;
   private final Map<Long, CatalogSnapshot> beforeDrops = new HashMap<>();
 
-  public CatalogPast(SessionTransaction transaction, History history) {
-    this.transaction = transaction;
+  public CatalogPast(
+      BlockStatus status, KvTransaction kv, CatalogView catalogView, History history) {
+    this.kv = kv;
+    this.catalogView = catalogView;
     this.history = history;
-    transaction.onEnd(_ -> beforeDrops.clear());
+    status.onEnd(_ -> beforeDrops.clear());
   }
 
   /// Whether the transaction reads at a past timestamp.
   public boolean isRead() {
-    return transaction.readsPast();
+    return kv.readsPast();
   }
 
   /// The role whose statement has the clause behind a table; null if the session has chosen the
   /// time for its whole transaction.
   @Nullable String chooser() {
-    PastSnapshot aside = transaction.aside();
+    PastSnapshot aside = kv.aside();
     return aside == null ? null : aside.role();
   }
 
   @Override
   public CatalogSnapshot then() {
-    return transaction.catalog();
+    return catalogView.catalog();
   }
 
   @Override
@@ -49,7 +54,7 @@ public final class CatalogPast implements PastRead.Source {
         relation.id(),
         _ ->
             history
-                .lastWrite(CatalogKeys.of(relation), transaction.open().readTimestamp())
+                .lastWrite(CatalogKeys.of(relation), kv.open().readTimestamp())
                 .map(change -> history.catalogAt(change.at()))
                 .orElseGet(this::then));
   }

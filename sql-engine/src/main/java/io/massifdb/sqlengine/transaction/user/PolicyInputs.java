@@ -18,7 +18,9 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.sqlengine.state.authorization.Authorizer;
 import io.massifdb.sqlengine.state.history.History;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.BlockStatus;
+import io.massifdb.sqlengine.transaction.CatalogView;
+import io.massifdb.sqlengine.transaction.KvTransaction;
 import io.massifdb.sqlfrontend.bind.result.Access;
 import io.massifdb.systemcatalog.dependency.ReachedCode;
 import java.util.HashSet;
@@ -30,7 +32,9 @@ import java.util.Set;
 /// view or a SECURITY DEFINER routine would see the old rows, and so could admit a role that has
 /// since been removed from a membership table.
 public final class PolicyInputs {
-  private final SessionTransaction transaction;
+  private final BlockStatus status;
+  private final KvTransaction kv;
+  private final CatalogView catalogView;
   private final History history;
 
   /// Each object is checked once per transaction, since the transaction keeps its snapshot.
@@ -43,8 +47,11 @@ public final class PolicyInputs {
   /// The query of a set-returning function may have been inlined into the plan.
   private boolean callsSetFunction;
 
-  public PolicyInputs(SessionTransaction transaction, History history) {
-    this.transaction = transaction;
+  public PolicyInputs(
+      BlockStatus status, KvTransaction kv, CatalogView catalogView, History history) {
+    this.status = status;
+    this.kv = kv;
+    this.catalogView = catalogView;
     this.history = history;
   }
 
@@ -58,14 +65,14 @@ public final class PolicyInputs {
   public void requireUnchanged(List<Access> accesses, Rights user) {
     Rights reader = user.pastReader();
     boolean lendsRights = !reader.owns(Owner.named(user.user()));
-    boolean mayServePolicy = lendsRights || (callsRoutine && transaction.nesting().isNested());
+    boolean mayServePolicy = lendsRights || (callsRoutine && status.isNested());
     Set<Long> guarded = new HashSet<>();
     Set<Long> seen = new HashSet<>();
     Set<Long> named = new HashSet<>();
     for (Access access : accesses) {
       if (access instanceof Access.OnPolicies it && it.apply() && guarded.add(it.tableId())) {
         TableDescriptor table =
-            user.governing(transaction.catalog().table(it.tableId()).orElseThrow());
+            user.governing(catalogView.catalog().table(it.tableId()).orElseThrow());
         for (Definition condition : Definition.of(table)) {
           if (condition.kind() == Definition.Kind.POLICY_USING && limitsReads(condition.policy())) {
             follow(condition, seen, user);
@@ -81,7 +88,7 @@ public final class PolicyInputs {
     }
     for (Access access : accesses) {
       if (access instanceof Access.OnRelation it && named.add(it.relationId())) {
-        transaction
+        catalogView
             .catalog()
             .table(it.relationId())
             .filter(TableDescriptor::isView)
@@ -97,7 +104,7 @@ public final class PolicyInputs {
     if (reader.ownsRelation(view)) {
       return;
     }
-    ReachedCode code = ReachedCode.of(Definition.queryOf(view), transaction.catalog());
+    ReachedCode code = ReachedCode.of(Definition.queryOf(view), catalogView.catalog());
     boolean decides =
         user.governing(view).properties().security().has(RowSecurity.Option.SECURITY_BARRIER)
             || code.isDynamic()
@@ -126,10 +133,10 @@ public final class PolicyInputs {
     if (unchanged.contains(id) || !seen.add(id)) {
       return;
     }
-    Relation relation = transaction.catalog().relation(id).orElse(null);
+    Relation relation = catalogView.catalog().relation(id).orElse(null);
     // A routine whose body is a string would now resolve the name to another object.
     if (relation != null
-        && !fullName(id, transaction.catalog()).equals(fullName(id, user.catalog()))) {
+        && !fullName(id, catalogView.catalog()).equals(fullName(id, user.catalog()))) {
       throw changed(relation);
     }
     switch (relation) {
@@ -145,10 +152,10 @@ public final class PolicyInputs {
   }
 
   private void requireSameRows(TableDescriptor table, CatalogSnapshot today) {
-    List<KeySpan> spans = spans(table, transaction.catalog());
+    List<KeySpan> spans = spans(table, catalogView.catalog());
     // TRUNCATE and the removal of a partition change the spans without writing rows.
     if (today.table(table.id()).filter(it -> spans(it, today).equals(spans)).isEmpty()
-        || Each.any(spans, it -> history.hasChanged(it, transaction.open().readTimestamp()))) {
+        || Each.any(spans, it -> history.hasChanged(it, kv.open().readTimestamp()))) {
       throw changed(table);
     }
   }

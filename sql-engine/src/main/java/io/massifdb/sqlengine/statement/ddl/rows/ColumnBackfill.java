@@ -14,7 +14,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.state.authorization.RunAs;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.TransactionSchema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,7 @@ import java.util.function.LongSupplier;
 /// their keys, so its other indexes stay valid (ADR 0043).
 public final class ColumnBackfill {
   private final PlanExecutor executor;
-  private final SessionTransaction transaction;
+  private final TransactionSchema schema;
   private final LongSupplier newId;
   private final long tableId;
 
@@ -41,12 +41,12 @@ public final class ColumnBackfill {
   /// The transaction's catalog must already hold the change.
   public ColumnBackfill(
       PlanExecutor executor,
-      SessionTransaction transaction,
+      TransactionSchema schema,
       LongSupplier newId,
       SchemaChange change,
       long tableId) {
     this.executor = executor;
-    this.transaction = transaction;
+    this.schema = schema;
     this.newId = newId;
     this.tableId = tableId;
     for (SchemaChange.NewValue value : change.newValues()) {
@@ -89,7 +89,7 @@ public final class ColumnBackfill {
 
   /// Streams do not send the updates of a rewrite, so these need no replica identity.
   private CatalogSnapshot withoutPublications() {
-    CatalogSnapshot catalog = transaction.catalog();
+    CatalogSnapshot catalog = schema.catalog();
     DatabaseDescriptor database = catalog.database(table().databaseId()).orElseThrow();
     return database.publications().isEmpty()
         ? catalog
@@ -97,7 +97,7 @@ public final class ColumnBackfill {
   }
 
   private TableDescriptor table() {
-    TableDescriptor table = transaction.catalog().table(tableId).orElseThrow();
+    TableDescriptor table = schema.catalog().table(tableId).orElseThrow();
     // An index on virtual columns either keeps its entries or is built afterwards.
     return (table.isMaterializedView() ? table.asTable() : table).withoutVirtualColumns();
   }
@@ -119,18 +119,18 @@ public final class ColumnBackfill {
         copy.set(column.name(), value == null ? Names.quoted(column.name()) : value.value());
       }
     }
-    copy.run(role, transaction.catalog(), source, transaction.catalog(), target);
+    copy.run(role, schema.catalog(), source, schema.catalog(), target);
   }
 
   private void movePrimaryIndex() {
-    CatalogSnapshot before = transaction.catalog();
+    CatalogSnapshot before = schema.catalog();
     TableDescriptor table = before.table(tableId).orElseThrow();
     TableDescriptor moved =
         table
             .withPrimary(table.primary().withId(table.nextIndexId()))
             .withVersion(table.version() + 1);
     SchemaChange change = IndexIds.madeUnique(before, SchemaChange.of(before.with(moved)), newId);
-    transaction.change(change.catalog(), List.of());
+    schema.change(change.catalog(), List.of());
   }
 
   /// Returns the table without secondary indexes, and with every stored value, including the hidden

@@ -11,7 +11,7 @@ import io.massifdb.execution.journal.JournalEntry;
 import io.massifdb.execution.journal.JournalStep;
 import io.massifdb.expression.SqlState;
 import io.massifdb.pgwire.ResultSink;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.CatalogView;
 import io.massifdb.sqlengine.transaction.journal.SessionJournal;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import java.util.List;
@@ -21,19 +21,19 @@ import java.util.TreeSet;
 /// Tells the transaction's journal what DDL does to rows, and warns about changes of partitions
 /// that publications do not send.
 public final class DdlJournal {
-  private final SessionTransaction transaction;
+  private final CatalogView catalogView;
   private final SessionJournal journal;
   private final ResultSink results;
 
-  public DdlJournal(SessionTransaction transaction, SessionJournal journal, ResultSink results) {
-    this.transaction = transaction;
+  public DdlJournal(CatalogView catalogView, SessionJournal journal, ResultSink results) {
+    this.catalogView = catalogView;
     this.journal = journal;
     this.results = results;
   }
 
   /// @param tableIds the tables that the statement has emptied, with all their partitions
   public void truncated(Ddl.Truncate statement, List<Long> tableIds) {
-    CatalogSnapshot catalog = transaction.catalog();
+    CatalogSnapshot catalog = catalogView.catalog();
     var options =
         new JournalEntry.TruncateOptions(statement.cascade(), statement.restartIdentity());
     Set<Long> emptied = Set.copyOf(tableIds);

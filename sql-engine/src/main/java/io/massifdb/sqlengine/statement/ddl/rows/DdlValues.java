@@ -18,7 +18,7 @@ import io.massifdb.sqlengine.execution.InternalExecutor;
 import io.massifdb.sqlengine.state.authorization.RunAs;
 import io.massifdb.sqlengine.state.plancache.StatementPlanner;
 import io.massifdb.sqlengine.state.settings.SettingDefinition;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.CatalogView;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlfrontend.bind.context.BindContext;
 import io.massifdb.sqlfrontend.deparse.Deparser;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// Evaluates and types expressions for DDL, under a session's catalog and search path.
 public record DdlValues(
     SessionContext session,
-    SessionTransaction transaction,
+    CatalogView catalogView,
     StatementPlanner planner,
     InternalExecutor ownStatements,
     ClusterVersion version)
@@ -54,9 +54,9 @@ public record DdlValues(
             "SELECT CAST(("
                 + sql
                 + ") AS "
-                + CatalogTypes.reference(type, transaction.catalog())
+                + CatalogTypes.reference(type, catalogView.catalog())
                 + ")",
-            transaction.catalog());
+            catalogView.catalog());
     return value == null ? null : CanonicalText.withOids(value, type);
   }
 
@@ -65,7 +65,7 @@ public record DdlValues(
     if (type.isArray() && type.domain() == null) {
       return checker(type.declaredElement());
     }
-    CatalogSnapshot catalog = transaction.catalog();
+    CatalogSnapshot catalog = catalogView.catalog();
     Rights caller = session.user().rights();
     Relation defined =
         StoredCode.mayHaveChecks(type) ? catalog.relation(type.catalogOid()).orElse(null) : null;
@@ -79,7 +79,7 @@ public record DdlValues(
   @Override
   public SqlType type(String sql, TableDescriptor table) {
     // The table may be one that this statement creates.
-    CatalogSnapshot catalog = transaction.catalog().with(table);
+    CatalogSnapshot catalog = catalogView.catalog().with(table);
     String query = "SELECT (" + sql + ") FROM " + Names.qualified(table, catalog);
     return storable(ownStatements.types(query, catalog)).getFirst().withoutModifiers();
   }
@@ -87,7 +87,7 @@ public record DdlValues(
   @Override
   public Expression condition(String sql, SqlType type) {
     return planner.condition(
-        sql, type, transaction.catalog(), session.databaseId(), session.searchPath().all());
+        sql, type, catalogView.catalog(), session.databaseId(), session.searchPath().all());
   }
 
   @Override

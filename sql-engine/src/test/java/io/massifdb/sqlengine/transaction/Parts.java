@@ -1,0 +1,32 @@
+package io.massifdb.sqlengine.transaction;
+
+import io.massifdb.sqlengine.state.settings.SessionSettings;
+import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.TransactionWatcher;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The parts of a session's transaction that need no cluster. Their KV transactions only note the
+/// methods that are called on them.
+final class Parts {
+  final List<String> calls = new ArrayList<>();
+  final SessionSettings settings = new SessionSettings();
+  final Nesting nesting = new Nesting();
+  final KvTransaction kv =
+      new KvTransaction(() -> begin("present"), TransactionWatcher.NOBODY, settings, nesting);
+  final Characteristics characteristics = new Characteristics(kv, settings);
+  final BlockStatus status = new BlockStatus(characteristics, nesting);
+
+  Transaction begin(String name) {
+    calls.add(name + " begins");
+    return (Transaction)
+        Proxy.newProxyInstance(
+            Transaction.class.getClassLoader(),
+            new Class<?>[] {Transaction.class},
+            (_, method, _) -> {
+              calls.add(name + " " + method.getName());
+              return null;
+            });
+  }
+}
