@@ -9,6 +9,7 @@ done
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 umask 022
 source "$here/steps.sh"
+massif=${MASSIF:-$root/massif} # MASSIF names another distribution's script to test.
 source "$here/kubernetes/api-server.sh"
 source "$here/kubernetes/pods.sh"
 

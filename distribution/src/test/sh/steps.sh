@@ -1,10 +1,9 @@
 # shellcheck shell=bash
 # The steps, failures and clean-up of docker.sh and kubernetes.sh, whose nodes Compose and the manifests start.
-# MASSIF names another distribution's script to test. MASSIF_KEEP_LOGS=1 keeps the logs of a run that passed.
-# Sets root, massif and work (a scratch directory). The processes in pid[] end with the script.
+# MASSIF_KEEP_LOGS=1 keeps the logs of a run that passed.
+# Sets root and work (a scratch directory). The processes in pid[] end with the script.
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../../.." && pwd)
-massif=${MASSIF:-$root/massif}
 work=$(mktemp -d "${TMPDIR:-/tmp}/massif-processes.XXXXXX")
 declare -a pid
 step_name=start
