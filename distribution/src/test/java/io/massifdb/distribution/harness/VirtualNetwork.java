@@ -196,11 +196,12 @@ public final class VirtualNetwork implements Network {
 
   @Override
   public String exchange(HostAndPort address, String request) throws IOException {
-    String script = "exec 3<>/dev/tcp/%s/%s; printf %%s \"$0\" >&3; exec cat <&3";
+    String script =
+        "exec 3<>/dev/tcp/%s/%s; printf %%s \"$0\" >&3; exec cat <&3"
+            .formatted(address.host(), address.port());
     Program.Result result;
     try {
-      String filled = String.format(script, address.host(), address.port());
-      result = middle.client().run("timeout", "10", "bash", "-ec", filled, request);
+      result = middle.client().run("timeout", "10", "bash", "-ec", script, request);
     } catch (Exception e) {
       throw new IOException(e);
     }
