@@ -23,8 +23,8 @@ class DateBoundsTest {
     "=, 00:00, ="
   })
   void aTimestampBecomesTheDateThatKeepsTheSameRows(String written, String time, String rewritten) {
-    // Timestamps count from the year 2000, so the first day tests the rounding of negative ones.
-    for (String day : List.of("1998-12-01", "2021-05-05")) {
+    // The first day lies before the epoch, and so tests the rounding of negative timestamps.
+    for (String day : List.of("1968-12-01", "2021-05-05")) {
       assertThat(
               Shop.condition(
                   "placed::timestamp %s timestamp '%s %s'".formatted(written, day, time)))
