@@ -34,14 +34,6 @@ class CorpusUnderFireIT {
 
   private static final Duration REST = Duration.ofSeconds(2);
 
-  /// A young range, a replica that is not on the given node, and a node without a replica.
-  private static final String POSSIBLE_MOVE =
-      """
-      SELECT range_id, (array_remove(replicas, %s))[1], n
-      FROM massif_internal.massif_ranges, generate_series(1, 4) n
-      WHERE n <> ALL (replicas) ORDER BY 1 DESC LIMIT 1 OFFSET %d
-      """;
-
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path directory;
 
@@ -114,7 +106,7 @@ class CorpusUnderFireIT {
     }
     String victimId = find("(?m)^ready node=(\\d+)", cluster.log(victim));
     for (int offset = 0; offset < 2; offset++) {
-      String row = cluster.client(1).psql(POSSIBLE_MOVE.formatted(victimId, offset)).out();
+      String row = cluster.client(1).psql(possibleMove(victimId, offset)).out();
       if (!row.isBlank()) {
         String[] move = row.strip().split("\\|", -1);
         moveAndHandOver(move[0], move[1], move[2], victimId);
@@ -123,6 +115,16 @@ class CorpusUnderFireIT {
     cluster.kill(victim);
     kills++;
     cluster.start(List.of(victim));
+  }
+
+  /// A query for a young range, a replica that is not on this node, and a node without a replica.
+  private static String possibleMove(String nodeId, int offset) {
+    return """
+    SELECT range_id, (array_remove(replicas, %s))[1], n
+    FROM massif_internal.massif_ranges, generate_series(1, 4) n
+    WHERE n <> ALL (replicas) ORDER BY 1 DESC LIMIT 1 OFFSET %d
+    """
+        .formatted(nodeId, offset);
   }
 
   private void moveAndHandOver(String range, String from, String to, String leaseholder)

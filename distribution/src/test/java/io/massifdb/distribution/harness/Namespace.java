@@ -47,6 +47,7 @@ final class Namespace implements AutoCloseable {
   }
 
   /// Runs a shell script that must succeed, after [String#formatted] has filled it in.
+  @SuppressWarnings("AnnotateFormatMethod")
   void configure(String script, Object... values) throws Exception {
     client().run("sh", "-ec", String.format(script, values)).succeeded();
   }
