@@ -12,13 +12,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Two seeds of each workload under faults; thousands are a matter of `massif simulate`.
-@Tag("slow")
+/// One seed in every build, and two of each workload among the slow tests. Thousands are a matter
+/// of `massif simulate`.
 class SimulationTest {
   private static final Duration FAULTS = Duration.ofSeconds(5);
 
+  @Test
+  void aBankUnderFaultsKeepsItsMoney() {
+    keepsItsPromises(1, WorkloadKind.BANK);
+  }
+
   /// Continuous integration takes `massif.seed` from the id of the commit.
   @ParameterizedTest
+  @Tag("slow")
   @EnumSource(WorkloadKind.class)
   void theSeedOfThisCommitPasses(WorkloadKind workload) {
     long seed =
@@ -37,18 +43,24 @@ class SimulationTest {
   }
 
   @ParameterizedTest
+  @Tag("slow")
   @EnumSource(WorkloadKind.class)
   void aClusterUnderFaultsKeepsItsPromises(WorkloadKind workload) {
+    keepsItsPromises(8, workload);
+  }
+
+  private static void keepsItsPromises(long seed, WorkloadKind workload) {
     Outcome outcome =
         Simulation.run(
             new SimulationSettings(
-                8, workload, FAULTS, InjectedBug.NONE, Set.of(), Focus.NONE, null));
+                seed, workload, FAULTS, InjectedBug.NONE, Set.of(), Focus.NONE, null));
     assertThat(outcome.failure()).as(outcome.report()).isEmpty();
     assertThat(outcome.statistics().committed()).isPositive();
     assertThat(outcome.faults()).isNotEmpty();
   }
 
   @Test
+  @Tag("slow")
   void aClusterGoesOnWhileItsAddressesChange() {
     Outcome outcome =
         Simulation.run(
@@ -65,6 +77,7 @@ class SimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void rangesReturnToANodeWithSlowWorkers() {
     Outcome outcome =
         Simulation.run(
@@ -75,6 +88,7 @@ class SimulationTest {
   }
 
   @ParameterizedTest
+  @Tag("slow")
   @EnumSource(
       names = {
         "BANK_INDEX",
