@@ -264,7 +264,7 @@ final class BufferedTransaction implements Transaction {
     if (context.isolation != IsolationLevel.READ_COMMITTED) {
       // The client has seen nothing of this first statement, so it may take a new snapshot.
       reads.forgetAll();
-      known.forgetFound();
+      known.forgetRecorded();
       timestamps.discardSnapshot();
     }
     reads.forgetGuardsSince(statements.firstStep());

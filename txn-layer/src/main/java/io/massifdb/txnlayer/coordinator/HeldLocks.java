@@ -363,6 +363,7 @@ final class HeldLocks implements WriteThrough.Locks {
       List<WriteBuffer.Write> flushed, List<Request.Lock> locks) {
     Map<Key, Timestamp> lockedSince = new HashMap<>();
     for (WriteBuffer.Write write : flushed) {
+      known.forgetLocked(write.key()); // The intent hides the row that was read.
       Grant grant = granted.get(write.key());
       if (grant != null) {
         if (mustLast(write.key(), grant)) {

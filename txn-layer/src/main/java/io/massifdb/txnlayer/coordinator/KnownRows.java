@@ -86,6 +86,12 @@ final class KnownRows {
     locked.readAt = at;
   }
 
+  /// Must be called when the transaction forgets its reads, which no refresh validates any more.
+  void forgetRecorded() {
+    locked.byKey.clear();
+    found.byKey.clear();
+  }
+
   // ---- locked rows
 
   /// Keeps a row that was read at the timestamp under a lock that stops updates, if there is room.
@@ -115,8 +121,8 @@ final class KnownRows {
     return row == null || row.lock.compareTo(lock) < 0 ? null : row;
   }
 
-  /// Returns whether the key was locked for a write and had no committed row. The key may have an
-  /// intent of this transaction by now, unless the caller has read it again since the last flush.
+  /// Returns whether the key was locked for a write and has no row. A flush forgets the keys that
+  /// it writes, so this also holds after one.
   boolean isLockedAndAbsent(Key key) {
     Locked row =
         !locked.byKey.isEmpty() && locked.readAt.equals(timestamps.read())
@@ -151,11 +157,6 @@ final class KnownRows {
   private boolean areFoundCurrent() {
     return context.isolation == IsolationLevel.SERIALIZABLE
         || (!timestamps.isRangeDrawDue() && found.readAt.equals(timestamps.read()));
-  }
-
-  /// Must be called when the transaction forgets its reads.
-  void forgetFound() {
-    found.byKey.clear();
   }
 
   // ---- rows behind an index

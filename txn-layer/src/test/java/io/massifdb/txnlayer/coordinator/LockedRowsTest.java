@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.WaitPolicy;
+import io.massifdb.txnlayer.ConditionFailedException;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionRetryException;
@@ -180,5 +181,27 @@ class LockedRowsTest implements InWorld.Inhabited {
     transaction.beginStatement();
     assertThat(read(transaction, "a", LockStrength.EXCLUSIVE)).isEqualTo("9");
     transaction.rollback();
+  }
+
+  /// The ranges of this world keep no locks, so the first attempt's lock counts as lost.
+  @Test
+  void aRestartedStatementDoesNotTakeTheRowsOfItsFirstAttempt() {
+    Transaction transaction = world.begin();
+    transaction.beginStatement();
+    assertThat(read(transaction, "a", LockStrength.NO_KEY_EXCLUSIVE)).isEqualTo("1");
+    world.write("a", "2");
+    transaction.restartStatement();
+    transaction.moveSnapshot();
+    assertThat(read(transaction, "a", LockStrength.NO_KEY_EXCLUSIVE)).isEqualTo("2");
+  }
+
+  @Test
+  void aKeyThatWasLockedWhileAbsentIsTakenByAFlushedInsert() {
+    Transaction transaction = world.begin();
+    assertThat(transaction.get(key("c"), LockStrength.EXCLUSIVE, WaitPolicy.WAIT)).isNull();
+    transaction.insert(key("c"), bytes("1"));
+    transaction.flush();
+    transaction.insert(key("c"), bytes("2"));
+    assertThatThrownBy(transaction::commit).isInstanceOf(ConditionFailedException.class);
   }
 }
