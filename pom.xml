@@ -66,6 +66,8 @@
     <massif.processes.required>true</massif.processes.required>
     <!-- The build directory of each module; the profiles "quick" and "lint" have their own. -->
     <massif.target>target</massif.target>
+    <!-- Where Maven runs on an older JDK, the toolchain resolves this name. -->
+    <massif.java>java</massif.java>
     <!-- Modules that no application depends on set this, and get no Maven artifacts in the profile "release". -->
     <maven.deploy.skip>false</maven.deploy.skip>
     <maven.javadoc.skip>${maven.deploy.skip}</maven.javadoc.skip>
@@ -338,6 +340,12 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Maven selects no toolchain on this JDK, and the java on the PATH may be an older one. -->
+      <id>maven-on-jdk-25</id>
+      <activation><jdk>[25,)</jdk></activation>
+      <properties><massif.java>${java.home}/bin/java</massif.java></properties>
+    </profile>
     <profile>
       <!-- Generated sources (protobuf, parser) compile first, alone and without lint; then ours, against their classes. -->
       <id>generated-sources</id>

@@ -12,8 +12,6 @@
     <massif.assemble.skip>true</massif.assemble.skip>
     <!-- These jars go into tools/, which no node has on its class path. LayerTest checks that none needs them. -->
     <massif.tools>benchmarks,fuzzer,simulation,sqllogictest,testkit,HdrHistogram,HikariCP,jmh-core,jopt-simple,tpch</massif.tools>
-    <!-- Where Maven runs on an older JDK, the toolchain resolves this name. -->
-    <massif.java>java</massif.java>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
   <dependencies>
@@ -170,12 +168,6 @@
     </plugins>
   </build>
   <profiles>
-    <profile>
-      <!-- Maven selects no toolchain on this JDK, and the java on the PATH may be an older one. -->
-      <id>maven-on-jdk-25</id>
-      <activation><jdk>[25,)</jdk></activation>
-      <properties><massif.java>${java.home}/bin/java</massif.java></properties>
-    </profile>
     <profile>
       <id>quick</id>
       <properties><massif.assemble.skip>false</massif.assemble.skip></properties>

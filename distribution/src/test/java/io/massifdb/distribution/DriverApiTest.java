@@ -1,5 +1,6 @@
 package io.massifdb.distribution;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
@@ -37,6 +38,8 @@ class DriverApiTest {
   private static final String RELEASE =
       Repository.read(Repository.root().resolve(".ci/last-release")).strip();
 
+  private static final String GENERATOR = "jdbc-driver/src/build/GenerateForwarders.java";
+
   @TempDir private static Path directory;
 
   private static Path sources;
@@ -53,7 +56,7 @@ class DriverApiTest {
       abort(message);
     }
     sources = directory.resolve("release.zip");
-    assertThat(git("archive", "--output=" + sources, RELEASE, "jdbc-driver/src/main/java"))
+    assertThat(git("archive", "--output=" + sources, RELEASE, "jdbc-driver/src"))
         .as("git archive succeeds")
         .isTrue();
     Path built =
@@ -62,13 +65,13 @@ class DriverApiTest {
   }
 
   @Test
-  void programsOfTheLastReleaseKeepWorking() throws IOException {
+  void programsOfTheLastReleaseKeepWorking() throws Exception {
     assertThat(incompatibilities(release(UnaryOperator.identity()))).isEmpty();
   }
 
   /// Had the release had one more method, today's driver would have removed it.
   @Test
-  void aRemovedMethodIsFound() throws IOException {
+  void aRemovedMethodIsFound() throws Exception {
     String head = "public final class MassifDataSource implements DataSource {";
     Path richer = release(source -> source.replace(head, head + " public void vanished() {}"));
     assertThat(incompatibilities(richer))
@@ -98,14 +101,18 @@ class DriverApiTest {
     return classes.isEmpty() ? "" : new StdoutOutputGenerator(options, classes).generate();
   }
 
-  private static Path release(UnaryOperator<String> edit) throws IOException {
+  private static Path release(UnaryOperator<String> edit) throws Exception {
     Path folder = Files.createTempDirectory(directory, "release");
     Path classes = folder.resolve("classes");
     List<String> arguments =
         new ArrayList<>(List.of("-proc:none", "-encoding", "UTF-8", "-d", classes.toString()));
     arguments.addAll(List.of("-implicit:none", "-cp", System.getProperty("java.class.path")));
     try (FileSystem zip = FileSystems.newFileSystem(sources);
-        Stream<Path> files = Files.walk(zip.getPath("jdbc-driver"))) {
+        Stream<Path> files = Files.walk(zip.getPath("jdbc-driver/src/main/java"))) {
+      if (Files.exists(zip.getPath(GENERATOR))) {
+        Path generated = generate(zip.getPath(GENERATOR), folder);
+        arguments.addAll(List.of("-sourcepath", generated.toString(), "-Xprefer:source"));
+      }
       for (Path file : files.filter(DriverApiTest::isCompared).toList()) {
         Path copy = folder.resolve(file.toString());
         Files.createDirectories(copy.getParent());
@@ -115,6 +122,20 @@ class DriverApiTest {
     }
     run("javac", arguments.toArray(String[]::new));
     return jar(classes);
+  }
+
+  /// A release is compiled against the `Forwarding...` classes of its own generator.
+  private static Path generate(Path generator, Path folder) throws Exception {
+    Path copy = Files.copy(generator, folder.resolve("GenerateForwarders.java"));
+    Path generated = folder.resolve("generated");
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    Process process =
+        new ProcessBuilder(java, copy.toString(), generated.toString(), "17")
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+    assertThat(process.waitFor()).as(output).isZero();
+    return generated;
   }
 
   /// Only Spring calls the package `spring`, and this module has no Spring to compile it.

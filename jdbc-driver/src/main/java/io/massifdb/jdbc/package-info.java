@@ -9,8 +9,9 @@
 /// [io.massifdb.jdbc.internal.topology.Topology] holds what was discovered of a cluster and decides
 /// where connections go; [io.massifdb.jdbc.Replay] repeats a transaction that lost a conflict.
 ///
-/// The `Forwarding...` classes hold the calls of java.sql that only hand on; their subclasses hold
-/// what is ours. Needs PgJDBC and Java 17, nothing else.
+/// The `Forwarding...` classes hold the calls of java.sql that only hand on. The build generates
+/// them with `src/build/GenerateForwarders.java`, and their subclasses hold what is ours. The
+/// driver needs PgJDBC and Java 17, nothing else.
 @NullMarked
 package io.massifdb.jdbc;
 
