@@ -100,6 +100,7 @@
     <jqwik.version>1.9.3</jqwik.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.4</junit.version>
+    <logback.version>1.6.8</logback.version>
     <netty.version>4.2.20.Final</netty.version>
     <nullaway.version>0.14.3</nullaway.version>
     <opentelemetry.version>1.69.1</opentelemetry.version>
@@ -110,7 +111,7 @@
     <protobuf.version>4.36.2</protobuf.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <selenium.version>4.53.0</selenium.version>
-    <slf4j.version>2.0.18</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <sql-logic-test.version>0.3</sql-logic-test.version>
     <stringprep.version>2.2</stringprep.version>
     <tpch.version>1.2</tpch.version>
@@ -219,6 +220,8 @@
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>${slf4j.version}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><version>${slf4j.version}</version></dependency>
+      <dependency><groupId>org.slf4j</groupId><artifactId>jul-to-slf4j</artifactId><version>${slf4j.version}</version></dependency>
+      <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>
       <dependency><groupId>net.hydromatic</groupId><artifactId>sql-logic-test</artifactId><version>${sql-logic-test.version}</version></dependency>
       <dependency><groupId>io.trino.tpch</groupId><artifactId>tpch</artifactId><version>${tpch.version}</version></dependency>
       <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>${jqwik.version}</version></dependency>

@@ -22,7 +22,8 @@
     <dependency><groupId>io.massifdb</groupId><artifactId>fuzzer</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>benchmarks</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>simulation</artifactId></dependency>
-    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>jul-to-slf4j</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>embedded-junit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk-extension-autoconfigure</artifactId><scope>runtime</scope></dependency>

@@ -22,7 +22,7 @@ import javax.tools.ToolProvider;
 final class GenerateForwarders {
   /// @param type the interface of `java.sql`; only the methods that it declares itself count
   /// @param methods matches the names of those to forward. The compiler makes the subclass
-  ///     implement the others.
+  ///   implement the others.
   /// @param head the class up to its first generated method
   private record Forwarder(
       String type, String methods, Function<ExecutableElement, String> body, String head) {}
@@ -163,8 +163,8 @@ final class GenerateForwarders {
     return (returns ? "return " : "") + target + "." + call(method) + ";";
   }
 
-  /// A setter takes the index and then the value. How the statement remembers the value for
-  /// another connection depends on its type.
+  /// A setter takes the index and then the value. How the statement remembers the value for another
+  /// connection depends on its type.
   private static String setParameter(ExecutableElement method) {
     List<String> types = parameterTypes(method);
     String call = call(method);
@@ -179,7 +179,10 @@ final class GenerateForwarders {
       copies = "java.util.Calendar zone = ParameterValues.copyCalendar(p2);\n    ";
       call = call.replace("p2", "zone");
     }
-    return copies + "set(p0, p1, (statement, kept) -> statement." + call.replace("p1", "kept") + ");";
+    return copies
+        + "set(p0, p1, (statement, kept) -> statement."
+        + call.replace("p1", "kept")
+        + ");";
   }
 
   private static String call(ExecutableElement method) {

@@ -7,9 +7,9 @@ import io.massifdb.benchmarks.replication.LogLoadCommand;
 import io.massifdb.benchmarks.replication.LogNodeCommand;
 import io.massifdb.benchmarks.tpcc.TpccCommand;
 import io.massifdb.benchmarks.tpch.TpchCommand;
+import io.massifdb.server.log.ProcessLog;
+import io.massifdb.server.log.Severity;
 import java.util.ServiceLoader;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -31,14 +31,12 @@ import picocli.CommandLine.Command;
       LogLoadCommand.class
     })
 public final class Workload {
-  /// Strong reference: the logging framework keeps its own weakly.
-  private static final Logger POOL_LOG = Logger.getLogger("com.zaxxer.hikari");
-
   private Workload() {}
 
   /// Ends the process with the exit code.
   public static void main(String... arguments) {
-    POOL_LOG.setLevel(Level.SEVERE);
+    ProcessLog.configure(
+        ProcessLog.levels().withDefault("com.zaxxer.hikari", Severity.ERROR), ProcessLog.format());
     System.exit(run(arguments));
   }
 

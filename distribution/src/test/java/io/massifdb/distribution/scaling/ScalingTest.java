@@ -2,6 +2,7 @@ package io.massifdb.distribution.scaling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Logger;
 import io.massifdb.benchmarks.tpcc.Kind;
 import io.massifdb.benchmarks.tpcc.Layout;
 import io.massifdb.benchmarks.tpcc.Scale;
@@ -20,14 +21,30 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 @Tag("slow")
 class ScalingTest {
   private static final int NODES = 4;
   private static final Experiment GROUPED =
       new Experiment(1, Layout.GROUPED, 1, false, 100, 1, Duration.ofMinutes(2), 5 << 20);
+
+  private static final Logger PRODUCT = (Logger) LoggerFactory.getLogger("io.massifdb");
+
+  /// Simulated threads must not wait for the console, which other threads use too.
+  @BeforeAll
+  static void silenceTheNodes() {
+    PRODUCT.setAdditive(false);
+  }
+
+  @AfterAll
+  static void restoreTheLog() {
+    PRODUCT.setAdditive(true);
+  }
 
   @Test
   void groupedWarehousesShareTheWorkAndCommitInOneRange() throws Exception {

@@ -94,6 +94,9 @@ class PlainJvmTest {
     assertThat(loader.getResource("org/slf4j/LoggerFactory.class")).isNotNull();
     assertThat(loader.getResource("META-INF/services/org.slf4j.spi.SLF4JServiceProvider")).isNull();
     assertThat(loader.getResource("org/slf4j/impl/StaticLoggerBinder.class")).isNull();
+    assertThat(loader.getResource("META-INF/services/ch.qos.logback.classic.spi.Configurator"))
+        .as("it would replace the configuration of an application's Logback")
+        .isNull();
   }
 
   @Test

@@ -58,7 +58,7 @@ final class TelemetryOptions {
     LogLevels levels = levels(environment);
     LineFormat lines = StartCommand.checked("--log-format", () -> LineFormat.parse(format));
     // The memory budget is logged at every level.
-    ProcessLog.configure(levels.withDefault(NodeMemory.class, Severity.INFO), lines);
+    ProcessLog.configure(levels.withDefault(NodeMemory.class.getName(), Severity.INFO), lines);
     return lines;
   }
 

@@ -17,7 +17,14 @@ final class FormerNames {
 
   /// Whether a release had a class or package of this name.
   static boolean contains(String name) {
-    return LINES.stream().anyMatch(line -> (line.getFirst() + ".").startsWith(name + "."));
+    return successors(name).findAny().isPresent();
+  }
+
+  /// Returns the present names of the classes that a release had under this name.
+  static Stream<String> successors(String name) {
+    return LINES.stream()
+        .filter(line -> (line.getFirst() + ".").startsWith(name + "."))
+        .map(List::getLast);
   }
 
   /// Returns the earlier names of a class that logs.

@@ -31,7 +31,7 @@ public enum LineFormat {
   }
 
   /// Includes the line terminator.
-  String write(LogEntry entry) {
+  public String write(LogEntry entry) {
     return this == JSON ? json(entry) : text(entry, LineFormat::title);
   }
 

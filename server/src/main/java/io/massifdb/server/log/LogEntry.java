@@ -12,7 +12,7 @@ import org.slf4j.helpers.MessageFormatter;
 ///
 /// @param template has `{}` for each argument
 /// @param span in which the thread was
-record LogEntry(
+public record LogEntry(
     Instant time,
     Severity level,
     String logger,

@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 public record LogLevels(Severity general, Map<String, Severity> byLogger) {
   public static final LogLevels DEFAULT = new LogLevels(Severity.WARN, Map.of());
 
-  private static final String OWN = "io.massifdb.";
+  private static final String PRODUCT = "io.massifdb";
+  private static final String OWN = PRODUCT + ".";
 
   public LogLevels {
     byLogger = Map.copyOf(byLogger);
@@ -50,10 +51,32 @@ public record LogLevels(Severity general, Map<String, Severity> byLogger) {
   }
 
   /// Sets the logger's level unless it already has one.
-  public LogLevels withDefault(Class<?> logger, Severity level) {
+  public LogLevels withDefault(String logger, Severity level) {
     Map<String, Severity> more = new HashMap<>(byLogger);
-    more.putIfAbsent(shortened(logger.getName()), level);
+    more.putIfAbsent(shortened(logger), level);
     return new LogLevels(general, more);
+  }
+
+  public boolean writes(String logger, Severity level) {
+    return level.isAtLeast(of(logger));
+  }
+
+  /// The loggers whose threshold may differ from that of the package around them.
+  public Stream<String> distinctLoggers() {
+    return Stream.concat(
+        Stream.of(PRODUCT),
+        byLogger.keySet().stream()
+            .flatMap(name ->
+                Stream.concat(
+                    Stream.of(name, OWN + name), FormerNames.successors(name).map(OWN::concat))));
+  }
+
+  /// The least level that a logger passes on. The recent log takes our own entries from INFO up,
+  /// also if they are not written.
+  public Severity threshold(String logger) {
+    String name = logger.equals(PRODUCT) ? OWN : logger;
+    Severity written = of(name);
+    return isOwn(name) && written.isAtLeast(Severity.INFO) ? Severity.INFO : written;
   }
 
   /// Libraries go below INFO only if named, because the planner's would log pages per statement.
@@ -71,7 +94,10 @@ public record LogLevels(Severity general, Map<String, Severity> byLogger) {
     if (own != null) {
       return own;
     }
-    return isOwn(logger) || general.isAtLeast(Severity.INFO) ? general : Severity.INFO;
+    if (isOwn(logger)) {
+      return byLogger.getOrDefault(PRODUCT, general);
+    }
+    return general.isAtLeast(Severity.INFO) ? general : Severity.INFO;
   }
 
   static boolean isOwn(String logger) {

@@ -1,23 +1,19 @@
 package io.massifdb.server.log;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.massifdb.kvapi.trace.Span;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The single log of this process, initially configured from the environment. Thread-safe.
+/// The levels, the format and the recent entries of this process's log. The environment gives the
+/// first settings. Thread-safe.
 public final class ProcessLog {
-  private static final Map<String, ProcessLogger> LOGGERS = new ConcurrentHashMap<>();
   private static final RecentLog RECENT = new RecentLog();
 
   private static volatile LineFormat format = LineFormat.TEXT;
   private static volatile LogLevels levels = LogLevels.DEFAULT;
-  private static volatile @Nullable JavaLogging javaLogging;
+  private static volatile Consumer<LogLevels> follower = _ -> {};
 
   static {
     format = variable("MASSIF_LOG_FORMAT", LineFormat::parse, format);
@@ -32,8 +28,13 @@ public final class ProcessLog {
     try {
       return text == null || text.isBlank() ? otherwise : parser.apply(text);
     } catch (IllegalArgumentException e) {
-      List<@Nullable Object> arguments = List.of(name, String.valueOf(e.getMessage()));
-      write(Severity.WARN, ProcessLog.class.getName(), "{} is not used: {}", arguments, null);
+      // No logger works yet, because the logging library waits for these settings.
+      LogEntry entry =
+          warning(ProcessLog.class, "{} is not used: {}", name, String.valueOf(e.getMessage()));
+      if (levels.writes(entry.logger(), entry.level())) {
+        System.err.print(format.write(entry));
+      }
+      keep(entry);
       return otherwise;
     }
   }
@@ -42,28 +43,31 @@ public final class ProcessLog {
     return levels;
   }
 
+  public static LineFormat format() {
+    return format;
+  }
+
   public static void configure(LogLevels newLevels, LineFormat newFormat) {
     levels = newLevels;
     format = newFormat;
-    LOGGERS.values().forEach(ProcessLogger::levelsChanged);
-    JavaLogging bridge = javaLogging;
-    if (bridge != null) {
-      bridge.follow(newLevels);
-    }
+    follower.accept(newLevels);
   }
 
-  /// Captures `java.util.logging`, which the JDK and some libraries use.
-  public static void takeOverJavaLogging() {
-    JavaLogging bridge = JavaLogging.install();
-    bridge.follow(levels);
-    javaLogging = bridge;
+  /// Gives the levels to the logging library, now and after each change.
+  public static void follow(Consumer<LogLevels> library) {
+    follower = library;
+    library.accept(levels);
   }
 
   /// For [#recent] only: a warning that the caller prints in its own way.
   public static void keep(Class<?> logger, String warning) {
-    RECENT.add(
-        new LogEntry(
-            Instant.now(), Severity.WARN, logger.getName(), "{}", List.of(warning), null, null));
+    keep(warning(logger, "{}", warning));
+  }
+
+  public static void keep(LogEntry entry) {
+    if (entry.level().isAtLeast(Severity.INFO)) {
+      RECENT.add(entry);
+    }
   }
 
   /// The last entries from INFO up, whatever the levels are, without user data.
@@ -71,31 +75,9 @@ public final class ProcessLog {
     return RECENT.text();
   }
 
-  static ProcessLogger logger(String name) {
-    return LOGGERS.computeIfAbsent(name, ProcessLogger::new);
-  }
-
-  /// Entries below this are neither written nor kept.
-  static Severity leastWanted(String logger) {
-    Severity written = levels.of(logger);
-    return LogLevels.isOwn(logger) && written.isAtLeast(Severity.INFO) ? Severity.INFO : written;
-  }
-
-  static void write(
-      Severity level,
-      String logger,
-      String template,
-      List<@Nullable Object> arguments,
-      @Nullable Throwable thrown) {
-    LogEntry entry =
-        new LogEntry(
-            Instant.now(), level, logger, template, arguments, thrown, Span.current().context());
-    if (level.isAtLeast(levels.of(logger))) {
-      // One write, so that the lines of threads do not mix.
-      System.err.writeBytes(format.write(entry).getBytes(UTF_8));
-    }
-    if (level.isAtLeast(Severity.INFO)) {
-      RECENT.add(entry);
-    }
+  private static LogEntry warning(Class<?> logger, String template, Object... arguments) {
+    List<@Nullable Object> given = List.of(arguments);
+    return new LogEntry(
+        Instant.now(), Severity.WARN, logger.getName(), template, given, null, null);
   }
 }

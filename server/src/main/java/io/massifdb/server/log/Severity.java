@@ -28,7 +28,7 @@ public enum Severity {
     }
   }
 
-  static Severity of(Level level) {
+  private static Severity of(Level level) {
     Severity found = TRACE;
     for (Severity severity : values()) {
       if (level.intValue() >= severity.javaLevel().intValue()) {
@@ -38,7 +38,7 @@ public enum Severity {
     return found;
   }
 
-  Level javaLevel() {
+  private Level javaLevel() {
     return switch (this) {
       case TRACE -> Level.FINEST;
       case DEBUG -> Level.FINE;

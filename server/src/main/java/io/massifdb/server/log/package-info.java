@@ -1,6 +1,6 @@
-/// The log of a process that the launcher has started: levels, lines of text or JSON on standard
-/// error, and the recent entries without user data. An application that embeds the database has its
-/// own binding of SLF4J instead.
+/// What MassifDB adds to a logging library: the levels of `--log-level`, lines of text or JSON, and
+/// the recent entries without user data. The launcher's commands connect these to Logback, in the
+/// module `distribution`. An application that embeds the database has its own binding of SLF4J.
 @NullMarked
 package io.massifdb.server.log;
 

@@ -40,6 +40,7 @@ class LogTest {
     assertThat(levels.of("io.massifdb.rangestores.Other")).isEqualTo(Severity.DEBUG);
     assertThat(levels.of("io.netty.Channel")).isEqualTo(Severity.DEBUG);
     assertThat(levels.of("org.apache.calcite.Planner")).isEqualTo(Severity.INFO);
+    assertThat(LogLevels.parse("io.massifdb=debug").of(LOGGER)).isEqualTo(Severity.DEBUG);
   }
 
   @Test

@@ -34,7 +34,6 @@ class ReplayTest {
             "java.base/java.lang=ALL-UNNAMED",
             "-XX:+UnlockExperimentalVMOptions",
             "-XX:hashCode=3",
-            "-Djava.util.logging.config.class=io.massifdb.server.LogFormat",
             "-cp",
             System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
             Simulate.class.getName()));
