@@ -77,19 +77,19 @@
     <awaitility.version>4.4.0</awaitility.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <commons-codec.version>1.16.0</commons-codec.version>
+    <commons-codec.version>1.23.0</commons-codec.version>
     <!-- Stored vectors and indexes hold what its stemmers gave: see docs/internals/formats/search.md. -->
     <lucene.version>9.12.3</lucene.version>
     <caffeine.version>3.3.1</caffeine.version>
     <calcite.version>1.42.0</calcite.version>
-    <commons-lang3.version>3.18.0</commons-lang3.version>
+    <commons-lang3.version>3.22.0</commons-lang3.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <errorprone.version>2.50.0</errorprone.version>
     <google-java-format.version>2.0.0</google-java-format.version>
     <guava.version>33.8.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <hikaricp.version>7.1.0</hikaricp.version>
-    <jackson.version>2.18.6</jackson.version>
+    <jackson.version>2.23.0</jackson.version>
     <jacoco.version>0.8.16</jacoco.version>
     <japicmp.version>0.27.0</japicmp.version>
     <!-- Indexes hold its sort keys: see docs/internals/formats before you change it. -->
