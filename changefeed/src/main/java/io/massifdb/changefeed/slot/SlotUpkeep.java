@@ -42,6 +42,10 @@ public final class SlotUpkeep implements AutoCloseable {
 
   private void round() {
     CatalogSnapshot known = catalog.get();
+    // A starting node knows no database yet, and would take every slot for an orphan.
+    if (known.version() == 0) {
+      return;
+    }
     if (!slots.isUsed() && known.databases().stream().allMatch(it -> it.publications().isEmpty())) {
       return;
     }
