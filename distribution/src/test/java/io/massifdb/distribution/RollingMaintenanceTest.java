@@ -16,12 +16,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /// Three real processes are restarted and upgraded one at a time under [PooledBank]. The property
-/// `massif.older` names the launchers of releases with older formats, and `massif.rows` says how
-/// many rows a node misses while it is down.
+/// `massif.previous` names the launcher of the previous release, and `massif.rows` says how many
+/// rows a node misses while it is down.
 @Tag("long")
 @Tag("upgrade")
 @Timeout(900)
@@ -60,11 +58,11 @@ class RollingMaintenanceTest {
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("io.massifdb.distribution.processes.Releases#withOlderFormats")
-  @EnabledIfSystemProperty(named = "massif.older", matches = ".+")
-  void upgradeBackForwardAndFinalize(String older) throws Exception {
-    try (Cluster nodes = Cluster.foundedBy(older, directory, 3);
+  @Test
+  @EnabledIfSystemProperty(named = "massif.previous", matches = ".+")
+  void upgradeBackForwardAndFinalize() throws Exception {
+    String previous = System.getProperty("massif.previous");
+    try (Cluster nodes = Cluster.foundedBy(previous, directory, 3);
         PooledBank bank = new PooledBank(nodes.url())) {
       report("start", bank);
       roll(nodes, bank, null, 1, 2);
@@ -76,7 +74,7 @@ class RollingMaintenanceTest {
       assertThat(nodes.log(3)).contains("is not finalized");
       report("schema changes", bank);
 
-      roll(nodes, bank, older, 1, 2, 3);
+      roll(nodes, bank, previous, 1, 2, 3);
       bank.execute("INSERT INTO by_new (note) VALUES ('old'); CHECK TABLE by_new, accounts");
       changeSchema(bank, "by_old");
       report("schema changes", bank);
@@ -90,11 +88,11 @@ class RollingMaintenanceTest {
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("io.massifdb.distribution.processes.Releases#withOlderFormats")
-  @EnabledIfSystemProperty(named = "massif.older", matches = ".+")
-  void finalizingShutsAnOlderFormatOut(String older) throws Exception {
-    try (Cluster nodes = Cluster.foundedBy(older, directory, 3)) {
+  @Test
+  @EnabledIfSystemProperty(named = "massif.previous", matches = ".+")
+  void finalizingShutsAnOlderFormatOut() throws Exception {
+    String previous = System.getProperty("massif.previous");
+    try (Cluster nodes = Cluster.foundedBy(previous, directory, 3)) {
       nodes.terminate(1, 2, 3);
       nodes.useLauncher(null);
       for (int node = 1; node <= 3; node++) {
@@ -103,22 +101,22 @@ class RollingMaintenanceTest {
       for (int node = 1; node <= 3; node++) {
         nodes.awaitHealthy(node);
       }
-      finalizeWithoutThirdNode(nodes, older);
+      finalizeWithoutThirdNode(nodes, previous);
     }
   }
 
-  private void finalizeWithoutThirdNode(Cluster nodes, String older) throws Exception {
+  private void finalizeWithoutThirdNode(Cluster nodes, String previous) throws Exception {
     try (PooledBank bank = new PooledBank(nodes.url())) {
       nodes.terminate(3);
       int olderFormat = nodes.format(1);
       assertThat(nodes.admin(1, "finalize").succeeded()).startsWith(FINALIZED);
       bank.execute("SET CLUSTER SETTING drain.timeout = '20s'");
       // Node 3 was down, so its directory is not marked: the cluster turns the old build away.
-      nodes.useLauncher(older);
+      nodes.useLauncher(previous);
       nodes.launch(3);
-      while (!nodes.log(3).contains("active version is " + StoreFormat.CURRENT + ": upgrade it")) {
-        Thread.sleep(100);
-      }
+      String refusal = "active version is " + StoreFormat.CURRENT + ": upgrade it";
+      nodes.await(
+          "node 3 is refused", Duration.ofSeconds(60), () -> nodes.log(3).contains(refusal));
       report("finalize", bank);
       bank.check();
 

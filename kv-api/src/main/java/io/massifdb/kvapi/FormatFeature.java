@@ -8,10 +8,7 @@ package io.massifdb.kvapi;
 /// the newest version of this build.
 public enum FormatFeature {
   /// All that the previous release knows. It is always active while a node serves.
-  BASE(2),
-
-  /// A node encrypts the files of its data directory.
-  ENCRYPTED_STORES(14),
+  BASE(14),
 
   /// One entry holds many sorted intents of a transaction, and each replica resolves it from its
   /// own copy.

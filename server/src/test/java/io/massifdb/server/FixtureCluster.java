@@ -17,9 +17,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -28,7 +29,7 @@ import java.util.zip.ZipInputStream;
 final class FixtureCluster implements AutoCloseable {
   static final int NODES = 3;
 
-  private final List<NodeProcess> nodes = new ArrayList<>();
+  private final Map<Integer, NodeProcess> nodes = new TreeMap<>();
 
   private final List<String> rpc;
   private final Path directory;
@@ -52,12 +53,12 @@ final class FixtureCluster implements AutoCloseable {
   }
 
   static FixtureCluster start(Path directory) throws Exception {
-    FixtureCluster cluster = new FixtureCluster(directory);
+    FixtureCluster cluster = stopped(directory);
     try {
       for (int i = 0; i < NODES; i++) {
-        cluster.nodes.add(cluster.launch(i));
+        var _ = cluster.launch(i);
       }
-      for (NodeProcess node : cluster.nodes) {
+      for (NodeProcess node : cluster.nodes.values()) {
         node.ready().get(90, TimeUnit.SECONDS);
       }
       return cluster;
@@ -67,15 +68,22 @@ final class FixtureCluster implements AutoCloseable {
     }
   }
 
-  private NodeProcess launch(int index) throws IOException {
-    return NodeProcess.start(
-        configuration(directory, index, rpc), node -> Optional.of(rpc.get(node.value() - 1)));
+  static FixtureCluster stopped(Path directory) throws IOException {
+    return new FixtureCluster(directory);
   }
 
-  /// Starts a node that was closed.
+  /// Starts a node that does not run, without waiting for it.
+  NodeProcess launch(int index) throws IOException {
+    nodes.put(
+        index,
+        NodeProcess.start(
+            configuration(directory, index, rpc), node -> Optional.of(rpc.get(node.value() - 1))));
+    return node(index);
+  }
+
+  /// Starts a node that does not run, and waits until it is ready.
   NodeProcess restart(int index) throws Exception {
-    nodes.set(index, launch(index));
-    node(index).ready().get(90, TimeUnit.SECONDS);
+    launch(index).ready().get(90, TimeUnit.SECONDS);
     return node(index);
   }
 
@@ -124,6 +132,6 @@ final class FixtureCluster implements AutoCloseable {
 
   @Override
   public void close() {
-    nodes.parallelStream().forEach(NodeProcess::close);
+    List.copyOf(nodes.values()).parallelStream().forEach(NodeProcess::close);
   }
 }

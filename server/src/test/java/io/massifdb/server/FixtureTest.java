@@ -1,5 +1,6 @@
 package io.massifdb.server;
 
+import static io.massifdb.testkit.Await.await;
 import static java.util.Comparator.comparingInt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -42,15 +43,14 @@ import org.junit.jupiter.api.io.TempDir;
 /// build. `FixtureMaker` in `distribution` makes them.
 class FixtureTest {
   private static final Path FIXTURES = Path.of("src/test/resources/fixtures");
+  private static final int FIRST_WITH_BACKUPS = 5;
   private static final String QUERY = "> ";
-  private static final String ACTIVITY =
-      "CREATE OR REPLACE FUNCTION activity() RETURNS SETOF pg_stat_activity LANGUAGE sql"
-          + " AS 'TABLE pg_stat_activity'";
 
   /// The archives that this platform can open, oldest format first.
   private static List<Path> fixtures() throws IOException {
     try (Stream<Path> files = Files.list(FIXTURES)) {
       return files
+          .filter(it -> it.getFileName().toString().startsWith("version-"))
           .filter(
               it -> !it.toString().endsWith("-encrypted.zip") || EncryptedEnv.obstacle().isEmpty())
           .sorted(comparingInt(FixtureTest::version).thenComparing(Path::toString))
@@ -101,6 +101,9 @@ class FixtureTest {
       try (Connection session = cluster.connect(1, "other")) {
         assertThat(rows(session, "TABLE elsewhere")).containsExactly("1|in another database");
       }
+      if (version(archive) >= FIRST_WITH_BACKUPS) {
+        restore(cluster, directory.resolve("backups"));
+      }
       try (Connection session = cluster.connect(0, "massif")) {
         write(session);
         checkConstraints(session);
@@ -108,11 +111,10 @@ class FixtureTest {
           writeWithinAbandonedRuns(session);
         }
       }
-      if (version(archive) == 12) {
-        refusesSystemRowTypes(cluster);
-      }
-      // Clusters of older versions have no way back, and finalize by themselves.
-      if (version(archive) > 3) {
+      // Only a cluster of version 1 finalizes by itself.
+      if (version(archive) > 1) {
+        assertThat(storedVersion(cluster.node(0)))
+            .isEqualTo(Math.max(version(archive), StoreFormat.LEAST_WRITTEN));
         assertThat(Main.run("node", "finalize", "--rpc", cluster.node(0).rpcAddress())).isZero();
       }
       awaitActiveVersion(cluster.node(0));
@@ -121,12 +123,6 @@ class FixtureTest {
         Connection session = cluster.connect(1, "massif")) {
       checkWritten(session);
       checkDefinitions(session);
-      if (version(archive) == 12) {
-        try (Statement statement = session.createStatement()) {
-          statement.execute(ACTIVITY);
-          statement.execute("CREATE TABLE methods (m pg_am)");
-        }
-      }
       checkOwner(session);
     }
     Path data = directory.resolve("node1");
@@ -137,31 +133,35 @@ class FixtureTest {
         .isInstanceOf(IllegalArgumentException.class);
   }
 
-  /// Nodes of format 12 know no row types of system relations, but can run a function that returns
-  /// such rows.
-  private static void refusesSystemRowTypes(FixtureCluster cluster) throws SQLException {
-    try (Connection session = cluster.connect(0, "massif");
-        Statement statement = session.createStatement()) {
-      for (String sql :
-          List.of(
-              "CREATE TABLE methods (m pg_am)",
-              "CREATE DOMAIN methods AS pg_am",
-              "CREATE VIEW methods AS SELECT (NULL::pg_am).amname",
-              "CREATE FUNCTION methods(pg_am) RETURNS int RETURN 1")) {
-        assertThatThrownBy(() -> statement.execute(sql), sql).hasMessageContaining("version 13");
-      }
-      statement.execute(ACTIVITY);
-    }
+  private static int storedVersion(NodeProcess process) {
+    MetaEntries entries = Objects.requireNonNull(process.node()).services().catalog().entries();
+    byte[] stored = entries.get(Keys.ACTIVE_VERSION);
+    return stored == null ? 1 : ByteBuffer.wrap(stored).getInt();
   }
 
-  private static void awaitActiveVersion(NodeProcess process) throws InterruptedException {
-    MetaEntries entries = Objects.requireNonNull(process.node()).services().catalog().entries();
-    byte[] current = ByteBuffer.allocate(4).putInt(StoreFormat.CURRENT).array();
-    for (int i = 0; i < 600 && !Arrays.equals(entries.get(Keys.ACTIVE_VERSION), current); i++) {
-      Thread.sleep(50);
-    }
-    assertThat(entries.get(Keys.ACTIVE_VERSION)).isEqualTo(current);
+  private static void awaitActiveVersion(NodeProcess process) {
+    await("the newest version").until(() -> storedVersion(process) == StoreFormat.CURRENT);
     assertThat(Main.run("node", "status", "--rpc", process.rpcAddress())).isZero();
+  }
+
+  /// The backup holds what the cluster's own history has for the time of the backup.
+  private static void restore(FixtureCluster cluster, Path backups) throws SQLException {
+    String place = " IN '" + backups.toUri() + "'";
+    try (Connection live = cluster.connect(0, "massif");
+        Statement statement = live.createStatement();
+        ResultSet chain = statement.executeQuery("SHOW BACKUPS" + place)) {
+      assertThat(chain.next()).isTrue();
+      String then = " AS OF SYSTEM TIME '" + chain.getString("end_time") + "'";
+      statement.execute("RESTORE DATABASE massif FROM LATEST" + place + " WITH new_db_name = 'b'");
+      try (Connection restored = cluster.connect(1, "b")) {
+        for (String table : List.of("every_type", "accounts", "shop.orders", "jobs", "keyless")) {
+          assertThat(rows(restored, "TABLE " + table))
+              .isNotEmpty()
+              .containsExactlyInAnyOrderElementsOf(rows(live, "TABLE " + table + then));
+          assertThat(rows(restored, "CHECK TABLE " + table)).isEmpty();
+        }
+      }
+    }
   }
 
   /// Among the rows are those on which the killed transaction left intents.
@@ -223,7 +223,7 @@ class FixtureTest {
         .containsExactly("t");
   }
 
-  /// The table has stored its owner's name, unless the newest format was active then.
+  /// The table follows its owner through renames, though the release may have stored names.
   private static void checkOwner(Connection session) throws SQLException {
     try (Statement statement = session.createStatement()) {
       statement.execute("ALTER ROLE heir RENAME TO second");
@@ -275,7 +275,7 @@ class FixtureTest {
         .hasMessageContaining("holds no format version");
   }
 
-  private static Map<Path, Integer> contents(Path directory) throws IOException {
+  static Map<Path, Integer> contents(Path directory) throws IOException {
     Map<Path, Integer> hashes = new TreeMap<>();
     try (Stream<Path> files = Files.walk(directory)) {
       for (Path file : files.toList()) {

@@ -42,11 +42,6 @@ record AddressClaim(String clusterId, NodeDescriptor last, NodeDescriptor wanted
   /// Returns why this node must not start, if the answer of another process gives a reason.
   Optional<String> objection(ClusterReply answer) {
     NodeId self = wanted.id();
-    if (answer instanceof ClusterReply.Identified(var cluster, var node, _, _)) {
-      return Optional.of(node)
-          .filter(_ -> cluster.equals(clusterId) && node.id().equals(self))
-          .map(AddressClaim::runs);
-    }
     if (answer instanceof ClusterReply.Exchanged(var list) && list.clusterId().equals(clusterId)) {
       // An outdated copy that still runs does not keep the node from starting: it will stop.
       NodeDescriptor node = list.node();

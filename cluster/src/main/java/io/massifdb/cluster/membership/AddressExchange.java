@@ -244,7 +244,7 @@ public final class AddressExchange implements AutoCloseable {
 
   private void take(Answer answer) {
     byte[] payload = answer.payload();
-    NodeId node = payload == null ? null : responder(decode(payload), answer.contact());
+    NodeId node = payload == null ? null : responder(decode(payload));
     answer.contact().waiting = false;
     answer.contact().answeredAs = node;
     if (node != null) {
@@ -253,18 +253,9 @@ public final class AddressExchange implements AutoCloseable {
   }
 
   /// Learns from a reply, and returns the member that has sent it, if any.
-  private @Nullable NodeId responder(ClusterReply reply, Contact asked) {
+  private @Nullable NodeId responder(ClusterReply reply) {
     if (reply instanceof ClusterReply.Exchanged(var list) && isOfThisCluster(list.clusterId())) {
       return hear(list) ? list.node().id() : null;
-    }
-    if (reply instanceof ClusterReply.Identified(var clusterId, var node, _, _)
-        && isOfThisCluster(clusterId)) {
-      // An older release has no generations, so its word counts only until the member answers.
-      NodeDescriptor known = seen.get(node.id());
-      if (known == null || !answers(known) || asked.equals(contacts.get(known.rpcAddress()))) {
-        addresses.learnOfOlderRelease(node);
-        return node.id();
-      }
     }
     return null;
   }
@@ -296,7 +287,6 @@ public final class AddressExchange implements AutoCloseable {
     }
     Set<String> places = new TreeSet<>(ofMembers);
     places.addAll(join);
-    places.addAll(addresses.doubtfulAddresses());
     places.removeIf(address -> !isElsewhere(address));
     contacts.keySet().retainAll(places);
     // A node sends about one list a second, however large its cluster is.

@@ -11,8 +11,7 @@ public sealed interface ClusterRequest {
   /// @param address the caller's address; empty if it does not want to join
   record Identify(String address) implements ClusterRequest {}
 
-  /// Tells the caller's addresses and asks for the receiver's. A node of an older release takes it
-  /// for an [Identify].
+  /// Tells the caller's addresses and asks for the receiver's.
   record Exchange(AddressList list) implements ClusterRequest {}
 
   /// Makes a fresh node a member; idempotent for the same cluster id.

@@ -40,9 +40,13 @@ public final class IdentityFile {
 
   /// Rewrites a file of format version 1 so that a build of that version refuses the directory.
   public void upgrade() throws IOException {
-    if (disk.exists(NAME) && !isGuarded(disk.read(NAME))) {
+    if (isOfVersionOne()) {
       read().ifPresent(this::write);
     }
+  }
+
+  boolean isOfVersionOne() throws IOException {
+    return disk.exists(NAME) && !isGuarded(disk.read(NAME));
   }
 
   private static boolean isGuarded(byte[] content) {

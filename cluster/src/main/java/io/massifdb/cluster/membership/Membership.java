@@ -1,7 +1,8 @@
 package io.massifdb.cluster.membership;
 
 import io.massifdb.cluster.rpc.NettyTransport;
-import io.massifdb.kvapi.FormatFeature;
+import io.massifdb.cluster.version.EarlierRelease;
+import io.massifdb.cluster.version.VersionRange;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Clock;
@@ -62,6 +63,7 @@ public final class Membership {
   private final ReentrantLock lock = new ReentrantLock();
   private volatile Drainer drainer = _ -> notRunning();
   private volatile @Nullable Supplier<ClusterReply> keyRotation;
+  private volatile @Nullable MigrationGate migration;
 
   /// Drains this node, or undoes that. Blocks.
   public interface Drainer {
@@ -122,6 +124,11 @@ public final class Membership {
     return identity;
   }
 
+  /// Lets the gate speak for this node until [#serve].
+  public void waitAt(MigrationGate gate) {
+    migration = gate;
+  }
+
   /// Starts serving the requests that need a running node.
   public void serve(ClusterService running, Drainer ofNode) {
     drainer = ofNode;
@@ -155,7 +162,7 @@ public final class Membership {
       case ClusterRequest.CheckInit _ -> checkInit();
       case ClusterRequest.Join(var candidate) -> admit(candidate);
       case ClusterRequest.Status _ -> service.isDone() ? service.join().status() : notRunning();
-      case ClusterRequest.Versions _ -> service.isDone() ? service.join().versions() : notRunning();
+      case ClusterRequest.Versions _ -> versions();
       case ClusterRequest.Diagnostics(var node) -> diagnose(node);
       case ClusterRequest.SetStanding(var node, var standing) ->
           service.isDone() ? service.join().setStanding(node, standing) : notRunning();
@@ -172,6 +179,14 @@ public final class Membership {
       case ClusterRequest.MoveLease(long range, var to) ->
           service.isDone() ? service.join().moveLease(range, to) : notRunning();
     };
+  }
+
+  private ClusterReply versions() {
+    MigrationGate gate = migration;
+    if (service.isDone()) {
+      return service.join().versions();
+    }
+    return gate == null ? notRunning() : gate.versions();
   }
 
   private ClusterReply drain(ClusterRequest.Drain request) throws InterruptedException {
@@ -200,7 +215,8 @@ public final class Membership {
 
   private ClusterReply notRunning() {
     if (identity.isDone()) {
-      return new ClusterReply.Refused("the node is starting");
+      MigrationGate gate = migration;
+      return new ClusterReply.Refused(gate == null ? "the node is starting" : gate.waitsFor());
     }
     return new ClusterReply.Refused(
         "the cluster is not initialised yet, or this node has not joined it: run `massif init`, or"
@@ -447,17 +463,15 @@ public final class Membership {
         || clusterId.isEmpty()) {
       return found;
     }
-    if (keyRotation != null && !awaited) {
-      // The previous release could not take over this node's directory.
-      ClusterReply versions = caller.call(address, new ClusterRequest.Versions(), CALL);
-      if (!(versions instanceof ClusterReply.Versions(int active, _))) {
-        return versions;
-      }
-      if (active < FormatFeature.ENCRYPTED_STORES.version()) {
+    // As a member, this node would make its oldest version active beside nodes that lack it.
+    ClusterReply versions = caller.call(address, new ClusterRequest.Versions(), CALL);
+    if (versions instanceof ClusterReply.Versions(int active, _)) {
+      if (active < VersionRange.THIS_BUILD.oldest()) {
         return new ClusterReply.Refused(
-            "an encrypted node joins only when the upgrade is finalized: run `massif node"
-                + " finalize`");
+            "the cluster of %s must migrate first. %s".formatted(address, EarlierRelease.STOP_ALL));
       }
+    } else if (!awaited) {
+      return versions;
     }
     ClusterReply reply = caller.call(address, new ClusterRequest.Join(self), CALL);
     if (reply instanceof ClusterReply.Joined joined) {

@@ -22,10 +22,6 @@ public final class NodeAddresses implements AddressBook {
   private final ConcurrentSkipListMap<NodeId, NodeDescriptor> members =
       new ConcurrentSkipListMap<>();
 
-  /// Entries of the registry that have no generation, of members whose descriptors have one. Either
-  /// the entry is outdated, or the member has gone back to an older release.
-  private final Map<NodeId, NodeDescriptor> doubtful = new ConcurrentSkipListMap<>();
-
   /// The member that answered last at each address.
   private final Map<String, NodeId> occupants = new HashMap<>();
 
@@ -77,9 +73,6 @@ public final class NodeAddresses implements AddressBook {
       for (NodeDescriptor node : nodes) {
         if (node.generation() >= generation(node.id())) {
           put(node);
-          doubtful.remove(node.id());
-        } else if (node.generation() == 0 && !node.id().equals(self)) {
-          doubtful.put(node.id(), node);
         }
       }
     });
@@ -93,24 +86,9 @@ public final class NodeAddresses implements AddressBook {
             .forEach(this::put));
   }
 
-  /// Takes what a node of an older release says of itself, which lacks its locality. The generation
-  /// stays, so that what others still pass on of the node does not come back.
-  void learnOfOlderRelease(NodeDescriptor node) {
-    change(() -> {
-      NodeDescriptor registered = doubtful.get(node.id());
-      Locality place = registered == null ? locality(node.id()) : registered.locality();
-      put(node.in(place).inGeneration(generation(node.id())));
-    });
-  }
-
   /// Notes that a member has answered at an address.
   void found(NodeId node, String address) {
     change(() -> occupants.put(address, node));
-  }
-
-  /// Returns further addresses at which members may listen.
-  List<String> doubtfulAddresses() {
-    return doubtful.values().stream().map(NodeDescriptor::rpcAddress).toList();
   }
 
   private void put(NodeDescriptor node) {

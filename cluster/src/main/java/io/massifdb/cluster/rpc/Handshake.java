@@ -1,5 +1,6 @@
 package io.massifdb.cluster.rpc;
 
+import io.massifdb.cluster.version.EarlierRelease;
 import io.massifdb.cluster.version.VersionRange;
 import io.massifdb.kvapi.NodeId;
 import java.util.Set;
@@ -16,9 +17,6 @@ import org.slf4j.LoggerFactory;
 /// refusing. Thread-safe.
 final class Handshake {
   static final long GREETING_ID = 0;
-
-  /// From this active version on, a caller greets again on its open connections when it rises.
-  static final int GREETS_AGAIN_FROM = 5;
 
   private static final Logger LOG = LoggerFactory.getLogger(Handshake.class);
   private static final int WARNINGS_REMEMBERED = 256;
@@ -102,22 +100,43 @@ final class Handshake {
         && caller.generation() < members.generation(new NodeId(caller.node()))) {
       return callerName + " runs on an outdated copy of its data directory";
     }
-    if (!caller.versions().overlaps(spoken)) {
-      return "%s speaks format version %s and %s speaks %s: upgrade the older one"
-          .formatted(callerName, caller.versions(), ownName, spoken);
+    return versionRefusal(caller, callerName, own, ownName);
+  }
+
+  private @Nullable String versionRefusal(
+      Frame.Greeting caller, String callerName, Frame.Greeting own, String ownName) {
+    // The previous release speaks this build's oldest version, but may not have activated it.
+    if (own.activeVersion() == VersionRange.NONE_ACTIVE
+        && caller.versions().newest() < spoken.newest()
+        && caller.activeVersion() < spoken.oldest()) {
+      return ("%s runs a newer release than %s, and waits. %s. Until then %s can go back to its"
+              + " earlier release")
+          .formatted(ownName, callerName, EarlierRelease.STOP_ALL, ownName);
     }
     if (caller.versions().newest() < own.activeVersion()) {
-      return tooOld(callerName, caller.versions(), own.activeVersion());
+      return tooOld(callerName, caller.versions(), own.activeVersion(), ownName);
     }
     if (spoken.newest() < caller.activeVersion()) {
-      return tooOld(ownName, spoken, caller.activeVersion());
+      return tooOld(ownName, spoken, caller.activeVersion(), callerName);
+    }
+    if (!caller.versions().overlaps(spoken)) {
+      return "%s speaks format version %s and %s speaks %s: start both with the same release"
+          .formatted(callerName, caller.versions(), ownName, spoken);
     }
     return null;
   }
 
-  private static String tooOld(String name, VersionRange versions, int activeVersion) {
-    return "%s speaks format version %s, and the cluster's active version is %d: upgrade it"
-        .formatted(name, versions, activeVersion);
+  private static String tooOld(String name, VersionRange versions, int active, String newer) {
+    return ("%s speaks format version %s, and the cluster's active version is %d: upgrade it to the"
+            + " release of %s, and keep its data directory")
+        .formatted(name, versions, active, newer);
+  }
+
+  /// An earlier release advises to upgrade it alone, which helps only once its cluster has
+  /// migrated.
+  String explain(String refusal) {
+    boolean migrated = node() != 0 && activeVersion() != VersionRange.NONE_ACTIVE;
+    return migrated ? refusal : EarlierRelease.withCurrentAdvice(refusal);
   }
 
   /// Logs each message once, because a refused node keeps retrying.

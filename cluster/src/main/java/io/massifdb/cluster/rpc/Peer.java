@@ -1,5 +1,6 @@
 package io.massifdb.cluster.rpc;
 
+import io.massifdb.cluster.version.EarlierRelease;
 import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.seam.Transport.Channel;
 import io.massifdb.kvapi.seam.TransportException;
@@ -95,8 +96,7 @@ final class Peer {
     }
 
     void write(Frame frame) {
-      int active = handshake.activeVersion();
-      if (active > toldVersion.get() && active >= Handshake.GREETS_AGAIN_FROM) {
+      if (handshake.activeVersion() > toldVersion.get()) {
         greet();
       }
       output.write(frame);
@@ -371,9 +371,10 @@ final class Peer {
       message = "cannot connect to " + address + ": " + diagnosis;
     } else if (unansweredGreetings > 0) {
       message +=
-          " before the greeting was answered: it is no RPC port, or the node is stopping. If it"
-              + " is of an older release, give --certs on both sides or on neither; this build does"
-              + " not speak format version 1";
+          " "
+              + EarlierRelease.HANGS_UP
+              + ": it is no RPC port, or the node is stopping. If it is of an older release, give"
+              + " --certs on both sides or on neither; this build does not speak format version 1";
     }
     if (unansweredGreetings == UNANSWERED_GREETINGS_BEFORE_WARNING) {
       transport.handshake().warnOnce(message);
@@ -439,8 +440,9 @@ final class Peer {
       unansweredGreetings = 0;
       switch (frame) {
         case Frame.Failure(long id, String error) when id == Handshake.GREETING_ID -> {
-          String message = address + " refuses the connection: " + error;
-          noteRefusal(error);
+          String reason = transport.handshake().explain(error);
+          String message = address + " refuses the connection: " + reason;
+          noteRefusal(reason);
           transport.handshake().warnOnce(message);
           failAll(message, true);
         }

@@ -32,10 +32,13 @@ import org.slf4j.LoggerFactory;
 /// in the system range and never falls. Each node publishes the versions that it speaks, and the
 /// active version can rise once all members speak a newer one.
 ///
-/// From version 4 on it rises only when the operator [finalizes][#finalizeUpgrade] the upgrade,
-/// since the previous release can take over until then. A node marks its directory before it counts
-/// a version as active, and the transport tells that version ahead of every later message. So the
-/// previous release refuses each directory that may hold something new.
+/// It rises only when the operator [finalizes][#finalizeUpgrade] the upgrade, since the previous
+/// release can take over until then. A node marks its directory before it counts a version as
+/// active, and the transport tells that version ahead of every later message. So the previous
+/// release refuses each directory that may hold something new.
+///
+/// The oldest version that a node speaks is active from its start, because it opens an older
+/// directory only when its cluster migrates. It then raises the stored version to that one.
 ///
 /// A node may learn of a raise some seconds late. So it must understand every version that it
 /// speaks at any time, and ask [#isActive] only before it sends or proposes something new.
@@ -44,9 +47,6 @@ public final class ClusterVersion {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterVersion.class);
   private static final Duration INTERVAL = Duration.ofSeconds(5);
   private static final Duration RETRY = Duration.ofSeconds(1);
-
-  /// Versions up to this one allow no rollback, so they activate without being finalized.
-  private static final int LAST_RAISED_UNASKED = 4;
 
   /// The members that constrain the active version. Both methods may block.
   public interface Members {
@@ -97,14 +97,11 @@ public final class ClusterVersion {
 
   /// Marks the node's directory as the active version rises. Before [#start].
   public void keepIn(StoreFormat format) throws IOException {
-    int marked = format.check();
-    if (marked > LAST_RAISED_UNASKED) {
-      active.accumulateAndGet(marked, Math::max);
-    }
+    active.accumulateAndGet(format.check(), Math::max);
     directory = format;
   }
 
-  /// For a cluster that has no operator, or no release to go back to.
+  /// For a cluster that has no operator.
   public void finalizeByItself() {
     finalizesItself = true;
   }
@@ -170,7 +167,7 @@ public final class ClusterVersion {
       if (format != null) {
         format.mark(version);
       }
-      if (active.getAndAccumulate(version, Math::max) < version && version > LAST_RAISED_UNASKED) {
+      if (active.getAndAccumulate(version, Math::max) < version) {
         LOG.info("format version {} is active", version);
       }
     } catch (IOException e) {
@@ -270,20 +267,20 @@ public final class ClusterVersion {
     byte[] stored = reader.get();
     int version = decode(stored);
     // Without an entry the cluster is new, or of version 1.
-    int limit =
-        finalizesItself || stored == null
-            ? spoken.newest()
-            : Math.min(spoken.newest(), Math.max(active(), LAST_RAISED_UNASKED));
+    int limit = finalizesItself || stored == null ? spoken.newest() : active();
     if (version < limit) {
       int common = Math.min(limit, newestInCommon(ranges));
-      if (common > version) {
-        if (!entries.compareAndSet(Keys.ACTIVE_VERSION, stored, encode(common))) {
+      if (stored == null && common < spoken.oldest()) {
+        return false;
+      }
+      // A member that was last started with an earlier release does not hold a migration up.
+      int raised = Math.max(common, spoken.oldest());
+      if (raised > version) {
+        if (!entries.compareAndSet(Keys.ACTIVE_VERSION, stored, encode(raised))) {
           return false;
         }
-        LOG.info("the active format version of the cluster is {}", common);
-        version = common;
-      } else if (stored == null) {
-        return false;
+        LOG.info("the active format version of the cluster is {}", raised);
+        version = raised;
       }
     }
     if (spoken.contains(version)) {

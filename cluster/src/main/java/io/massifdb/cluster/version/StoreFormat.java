@@ -13,8 +13,8 @@ public final class StoreFormat {
   /// The newest version that this build writes; it reads all earlier ones.
   public static final int CURRENT = VersionRange.THIS_BUILD.newest();
 
-  /// The version that this build writes until a newer one is active.
-  public static final int LEAST_WRITTEN = 4;
+  /// The version that this build writes as soon as it opens a store, until a newer one is active.
+  public static final int LEAST_WRITTEN = VersionRange.THIS_BUILD.oldest();
 
   private static final String NAME = "format";
 

@@ -10,6 +10,9 @@ public record VersionRange(int oldest, int newest) {
   /// Assumed for a build that announces no versions.
   public static final VersionRange FIRST_RELEASE = new VersionRange(1, 1);
 
+  /// A node that waits for its cluster to migrate tells this as its active version.
+  public static final int NONE_ACTIVE = 0;
+
   public VersionRange {
     if (oldest < 1 || newest < oldest) {
       throw new IllegalArgumentException("no range of versions: " + oldest + " to " + newest);

@@ -95,14 +95,6 @@ class AddressExchangeTest {
           });
     }
 
-    /// An older release takes the request for an Identify.
-    void startOlderRelease(String at) {
-      var self = descriptor(identity.self().value(), at);
-      byte[] answer =
-          ClusterMessageCodec.encode(new ClusterReply.Identified("c", self, FOUNDERS, false));
-      boot(at).register(Channel.CLUSTER, (_, _, reply) -> reply.ok(answer));
-    }
-
     void stop() {
       scheduler.kill();
       network.release(address);
@@ -282,20 +274,5 @@ class AddressExchangeTest {
     settle();
     assertThat(copy.stopped).contains("outdated copy", "new2");
     assertKnows(node(1), "old1", "new2", "old3", "old4", "old5");
-  }
-
-  @Test
-  void aNodeMayGoBackToAnOlderReleaseMoveAndReturn() {
-    node(2).stop();
-    node(2).startOlderRelease("back2");
-    for (int other : new int[] {1, 3, 4, 5}) {
-      node(other).addresses.learn(List.of(descriptor(2, "back2")));
-    }
-    settle();
-    assertKnows(node(1), "old1", "back2", "old3", "old4", "old5");
-
-    node(2).stop();
-    node(2).start("old2");
-    assertAllKnow("old1", "old2", "old3", "old4", "old5");
   }
 }

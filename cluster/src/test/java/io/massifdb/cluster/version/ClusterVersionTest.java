@@ -53,26 +53,16 @@ class ClusterVersionTest {
   }
 
   @Test
-  void aRollingUpgradeRaisesTheVersionWithTheLastNode() {
-    startAll(2, 2);
-    ClusterVersion first = start(1, 2, 3);
-    assertThat(start(2, 2, 3).isActive(3)).isFalse();
-    assertThat(start(3, 2, 3).isActive(3)).isTrue();
-    first.refresh();
-    assertThat(first.active()).isEqualTo(3);
-    assertThat(first.published().values()).hasSize(3).containsOnly(new VersionRange(2, 3));
-    assertThat(stops).isEmpty();
-  }
-
-  @Test
   void aNodeLooksAgainBeforeItDeniesAVersion() {
     startAll(2, 2);
     ClusterVersion first = start(1, 2, 3);
     start(2, 2, 3);
     assertThat(first.confirmActive(3)).isFalse();
-    start(3, 2, 3);
+    start(3, 2, 3).finalizeUpgrade();
     assertThat(first.isActive(3)).isFalse();
     assertThat(first.confirmActive(3)).isTrue();
+    assertThat(first.published().values()).hasSize(3).containsOnly(new VersionRange(2, 3));
+    assertThat(stops).isEmpty();
   }
 
   @Test
@@ -88,7 +78,7 @@ class ClusterVersionTest {
     startAll(2, 2);
     start(1, 2, 3);
     left.add(new NodeId(3));
-    assertThat(start(2, 2, 3).active()).isEqualTo(3);
+    start(2, 2, 3).finalizeUpgrade();
     start(3, 2, 2);
     assertThat(stops)
         .containsExactly("the active format version of the cluster is 3, and this node speaks 2");
@@ -96,15 +86,27 @@ class ClusterVersionTest {
   }
 
   @Test
-  void aNodeThatSkipsAVersionStops() {
+  void aMigrationStoresTheOldestVersionWithoutWaitingForAllMembers() {
     startAll(2, 2);
-    start(1, 3, 4);
-    assertThat(stops)
-        .containsExactly("the active format version of the cluster is 2, and this node speaks 3-4");
+    ClusterVersion first = start(1, 4, 5);
+    assertThat(entries.get(Keys.ACTIVE_VERSION)).containsExactly(0, 0, 0, 4);
+    start(2, 4, 5);
+    assertThatThrownBy(first::finalizeUpgrade).hasMessageEndingWith(": node 3 speaks 2");
+
+    assertThat(start(3, 4, 5).active()).isEqualTo(4);
+    assertThat(first.awaitsFinalizing()).isTrue();
+    assertThat(stops).isEmpty();
   }
 
   @Test
-  void fromVersionFourOnTheOperatorFinalizes() {
+  void aClusterOfVersionOneFinalizesWithItsLastMember() {
+    assertThat(start(1, 4, 5).active()).isEqualTo(4);
+    assertThat(start(2, 4, 5).active()).isEqualTo(4);
+    assertThat(start(3, 4, 5).active()).isEqualTo(5);
+  }
+
+  @Test
+  void theOperatorFinalizes() {
     startAll(2, 4);
     ClusterVersion first = start(1, 2, 5);
     start(2, 2, 5);

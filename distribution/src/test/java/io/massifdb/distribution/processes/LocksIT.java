@@ -26,8 +26,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /// Table locks and advisory locks on three processes. `-Dmassif.scale=N` sets pgbench's scale.
 @Tag("long")
@@ -191,11 +189,11 @@ ALTER TABLE pgbench_history RENAME TO past; CREATE TABLE pgbench_history AS TABL
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("io.massifdb.distribution.processes.Releases#withOlderFormats")
-  @EnabledIfSystemProperty(named = "massif.older", matches = ".+")
-  void locksHoldBesideAnOlderFormatAndThroughFinalizing(String older) throws Exception {
-    cluster.useLauncher(older);
+  @Test
+  @EnabledIfSystemProperty(named = "massif.previous", matches = ".+")
+  void locksHoldBesideThePreviousReleaseAndThroughFinalizing() throws Exception {
+    String previous = System.getProperty("massif.previous");
+    cluster.useLauncher(previous);
     cluster.found();
     cluster.query(1, "CREATE TABLE t AS SELECT 1 AS n");
     upgrade(1);

@@ -12,16 +12,15 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /// Three processes of the last release, whose launcher `massif.previous` names, are upgraded one at
 /// a time under pgbench. Then a node joins, and a chain of backups that the last release began is
-/// restored. The same is done from each release with an older format that `massif.older` names.
+/// restored.
 @Tag("upgrade")
 @EnabledIfSystemProperty(named = "massif.previous", matches = ".+")
 class UpgradeIT {
@@ -62,9 +61,9 @@ class UpgradeIT {
 
   @AutoClose private Cluster cluster;
 
-  @ParameterizedTest
-  @MethodSource("io.massifdb.distribution.processes.Releases#all")
-  void upgradeUnderLoadThenAddANodeAndRestore(String release) throws Throwable {
+  @Test
+  void upgradeUnderLoadThenAddANodeAndRestore() throws Throwable {
+    String release = System.getProperty("massif.previous");
     String backups = "'" + directory.resolve("backups") + "'";
     cluster = new Cluster(directory, Map.of(), "--insecure");
     cluster.useLauncher(release);

@@ -155,10 +155,6 @@ public final class InitCommand implements Callable<Integer> {
       if (!e.sent()) {
         return new InitState(false, List.of(reason));
       }
-      // A node of an older release cannot read the question, and does the waiting itself.
-      if (reason.equals("empty cluster request") || reason.endsWith("is not a node's")) {
-        return new InitState(false, List.of());
-      }
       if (reason.startsWith("the node is starting")) {
         return new InitState(false, List.of(reason));
       }

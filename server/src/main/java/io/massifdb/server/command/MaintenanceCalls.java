@@ -8,7 +8,6 @@ import io.massifdb.cluster.membership.ClusterRequest;
 import io.massifdb.cluster.version.VersionRange;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.placement.SpanPlacements;
-import io.massifdb.kvapi.seam.TransportException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,13 +16,10 @@ import java.util.List;
 final class MaintenanceCalls {
   private static final Duration CALL = Duration.ofSeconds(60);
 
-  /// A node of format version 4 answers an unknown request with this error.
-  private static final String UNKNOWN_REQUEST = "empty cluster request";
-
   private MaintenanceCalls() {}
 
   static void drain(NodeId node, AdminConnection connection) throws InterruptedException {
-    call(new ClusterRequest.Drain(node, false), ClusterRequest.Drain.TIME_MAX, connection);
+    var _ = connection.call(new ClusterRequest.Drain(node, false), ClusterRequest.Drain.TIME_MAX);
     List<Long> needy = rangesThatNeed(node, NodeCommand.report(connection));
     if (!needy.isEmpty()) {
       throw new IllegalStateException(
@@ -34,12 +30,12 @@ final class MaintenanceCalls {
   }
 
   static void undoDrain(NodeId node, AdminConnection connection) throws InterruptedException {
-    call(new ClusterRequest.Drain(node, true), CALL, connection);
+    var _ = connection.call(new ClusterRequest.Drain(node, true), CALL);
     System.out.println("node " + node.value() + " serves again");
   }
 
   static void finalizeUpgrade(AdminConnection connection) throws InterruptedException {
-    if (!(call(new ClusterRequest.Finalize(), CALL, connection)
+    if (!(connection.call(new ClusterRequest.Finalize(), CALL)
         instanceof ClusterReply.Versions versions)) {
       throw new IllegalStateException("unexpected answer to Finalize");
     }
@@ -68,19 +64,5 @@ final class MaintenanceCalls {
                 == RangeHealth.State.UNAVAILABLE)
         .map(RangeReport::id)
         .toList();
-  }
-
-  private static ClusterReply call(
-      ClusterRequest request, Duration timeout, AdminConnection connection)
-      throws InterruptedException {
-    try {
-      return connection.call(request, timeout);
-    } catch (IllegalStateException | TransportException e) {
-      if (String.valueOf(e.getMessage()).contains(UNKNOWN_REQUEST)) {
-        throw new IllegalStateException(
-            "that node, or the one at --rpc, runs an older release, which lacks this command", e);
-      }
-      throw e;
-    }
   }
 }

@@ -167,7 +167,7 @@ final class StoppedNode implements AutoCloseable {
     Path before =
         Files.createDirectories(
             data.resolve("before-recovery." + plan.newClusterId().substring(0, 8)));
-    for (String name : List.of("identity", "cluster")) {
+    for (String name : List.of("identity", "cluster", "format")) {
       if (Files.exists(data.resolve(name)) && !Files.exists(before.resolve(name))) {
         Folders.write(before.resolve(name), Files.readAllBytes(data.resolve(name)));
       }
@@ -176,6 +176,8 @@ final class StoppedNode implements AutoCloseable {
     if (ring == null) {
       Folders.write(before.resolve("report.txt"), report.getBytes(StandardCharsets.UTF_8));
     }
+    // This build has written the copy, and the survivors cannot wait for the lost majority.
+    new StoreFormat(disk, data.toString()).mark(StoreFormat.LEAST_WRITTEN);
     // The damaged engines may hold the last copy of a range that now starts empty.
     new EngineFolder(data).moveKeptTo(before);
     for (String name : List.of(ENGINE, Store.LOG_DIRECTORY)) {

@@ -114,7 +114,6 @@ final class NodeRegistry {
     List<NodeDescriptor> members = read();
     standings = read;
     addresses.learn(members);
-    // An older release reads only this file, so it must not lag behind what the members have told.
     known = new KnownCluster(newest(members), systemRange.get());
     store();
   }

@@ -7,8 +7,10 @@ import io.massifdb.cluster.membership.Identity;
 import io.massifdb.cluster.membership.IdentityFile;
 import io.massifdb.cluster.membership.KnownClusterFile;
 import io.massifdb.cluster.membership.Membership;
+import io.massifdb.cluster.membership.MigrationGate;
 import io.massifdb.cluster.membership.NodeAddresses;
 import io.massifdb.cluster.membership.NodeEncryption;
+import io.massifdb.cluster.membership.NodeStanding;
 import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.cluster.repair.StoreRepair;
 import io.massifdb.cluster.rpc.AddressBook;
@@ -72,6 +74,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -115,6 +118,7 @@ public final class NodeProcess implements AutoCloseable {
   private final NodeDescriptor self;
   private final CompletableFuture<NodeId> ready = new CompletableFuture<>();
   private final NodeFailure failure;
+  private volatile @Nullable MigrationGate gate;
   private volatile @Nullable Node node;
   private volatile @Nullable Drain drain;
   private volatile @Nullable Readiness readiness;
@@ -124,7 +128,7 @@ public final class NodeProcess implements AutoCloseable {
   private @Nullable RocksEngine engine;
   private volatile @Nullable EngineRewrite rewrite;
   private long diskQuota;
-  private boolean closed;
+  private volatile boolean closed;
   private final ReentrantLock life = new ReentrantLock();
 
   private NodeProcess(
@@ -317,7 +321,11 @@ public final class NodeProcess implements AutoCloseable {
 
   private void run(Identity identity) {
     try {
-      sql.setStartingReason(() -> "the node is starting");
+      Optional<MigrationGate> migration =
+          MigrationGate.of(identity, disk, addresses, transport, clock);
+      gate = migration.orElse(null);
+      migration.ifPresent(membership::waitAt);
+      sql.setStartingReason(this::starting);
       console.watch(this::trouble);
       if (!hasFixedRoutes) {
         exchange.prepare(identity, numbered(identity.self()));
@@ -328,7 +336,12 @@ public final class NodeProcess implements AutoCloseable {
           hasRunBefore && Math.max(identity.founders().size(), configuration.join().size()) > 1;
       CompletableFuture<Void> planner =
           rejoins ? PlannerWarmUp.begin() : CompletableFuture.completedFuture(null);
-      Node member = open(identity);
+      NodeDescriptor own = whileOpen(() -> meetMembers(identity));
+      if (migration.isPresent()
+          && !migration.get().await(() -> closed || failure.reason() != null)) {
+        return;
+      }
+      Node member = whileOpen(() -> open(identity, own));
       planner.join();
       Readiness start = Objects.requireNonNull(readiness);
       sql.setStartingReason(start::starting);
@@ -371,7 +384,12 @@ public final class NodeProcess implements AutoCloseable {
       return Optional.of("the certificate of the node is revoked");
     }
     Readiness present = readiness;
-    return present == null ? Optional.of("the node is starting") : present.trouble();
+    return present == null ? Optional.of(starting()) : present.trouble();
+  }
+
+  private String starting() {
+    MigrationGate pending = gate;
+    return pending == null ? "the node is starting" : pending.waitsFor();
   }
 
   private ClusterReply drainOnRequest(Node member, boolean undo) throws InterruptedException {
@@ -406,27 +424,52 @@ public final class NodeProcess implements AutoCloseable {
     }
   }
 
-  private Node open(Identity identity) throws IOException {
+  private interface StartStep<T> {
+    T run() throws IOException;
+  }
+
+  /// Runs a step that writes to the directory, which another process may own after [#close].
+  private <T> T whileOpen(StartStep<T> step) throws IOException {
     life.lock();
     try {
-      return openLocked(identity);
+      if (closed) {
+        throw new IllegalStateException("closed while starting");
+      }
+      return step.run();
     } finally {
       life.unlock();
     }
   }
 
-  private Node openLocked(Identity identity) throws IOException {
-    if (closed) {
-      throw new IllegalStateException("closed while starting");
-    }
-    int found = format.check();
-    format.mark(StoreFormat.LEAST_WRITTEN);
-    new IdentityFile(disk).upgrade();
+  /// Lets the members find this node, and returns its descriptor. An earlier release ignores all
+  /// that this writes.
+  private NodeDescriptor meetMembers(Identity identity) throws IOException {
     if (hasFixedRoutes) {
       addresses.learn(identity.founders());
     }
     NodeDescriptor own = hasFixedRoutes ? numbered(identity.self()) : exchange.claim(random);
+    MigrationGate pending = gate;
+    if (pending != null) {
+      transport.followActiveVersion(pending::active, _ -> {});
+    }
     transport.becomeMember(identity.clusterId(), identity.self());
+    if (!hasFixedRoutes) {
+      exchange.start(scheduler, this::standings, this::stopAsCopy);
+    }
+    return own;
+  }
+
+  private Map<NodeId, NodeStanding> standings() {
+    Node member = node;
+    return member == null ? Map.of() : member.standings();
+  }
+
+  private Node open(Identity identity, NodeDescriptor own) throws IOException {
+    MigrationGate pending = gate;
+    if (pending != null) {
+      pending.pass();
+    }
+    format.mark(StoreFormat.LEAST_WRITTEN);
     RocksEngine opened = repair.open(configuration.memory().engine(), ring());
     engine = opened;
     tracer = configuration.telemetry().traces().open(identity);
@@ -458,14 +501,7 @@ public final class NodeProcess implements AutoCloseable {
     if (encryption != null) {
       startRewrite(encryption, opened, member);
     }
-    // Without a mark the directory is new, or of a cluster that has no active version yet.
-    if (found > 1 && found < StoreFormat.LEAST_WRITTEN) {
-      member.version().finalizeByItself();
-    }
     transport.followActiveVersion(member.version()::active, member.version()::learn);
-    if (!hasFixedRoutes) {
-      exchange.start(scheduler, member::standings, this::stopAsCopy);
-    }
     NodeGauges.register(metrics, member, sql::connections, configuration.memory().shared());
     metrics.source(sql.traffic());
     reportLimits();

@@ -5,7 +5,6 @@ import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.cluster.membership.NodeStanding;
 import io.massifdb.cluster.recovery.RecoveryPlan;
 import io.massifdb.cluster.recovery.Survey;
-import io.massifdb.cluster.version.StoreFormat;
 import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
@@ -102,8 +101,7 @@ public final class SystemRangeRepair {
     // A directory is marked with a version only when that is active.
     byte[] active = get(Keys.ACTIVE_VERSION);
     int marked = (int) max(Survey::format);
-    if (active == null
-        || (marked > StoreFormat.LEAST_WRITTEN && ByteBuffer.wrap(active).getInt() < marked)) {
+    if (active == null || ByteBuffer.wrap(active).getInt() < marked) {
       put(Keys.ACTIVE_VERSION, ByteBuffer.allocate(Integer.BYTES).putInt(marked).array());
     }
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.massifdb.cluster.membership.NodeAddresses;
 import io.massifdb.cluster.proto.Envelope;
 import io.massifdb.cluster.proto.Hello;
+import io.massifdb.cluster.version.EarlierRelease;
 import io.massifdb.cluster.version.VersionRange;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
@@ -43,15 +44,40 @@ class HandshakeTest {
     assertThat(node(2, 2, 3, 2).refusal(old.greeting())).isNull();
 
     String tooOld =
-        "node 1 speaks format version 2, and the cluster's active version is 3: upgrade it";
+        "node 1 speaks format version 2, and the cluster's active version is 3: upgrade it"
+            + " to the release of node 2, and keep its data directory";
     assertThat(old.refusal(node(2, 2, 3, 3).greeting())).isEqualTo(tooOld);
     assertThat(node(2, 2, 3, 3).refusal(old.greeting())).isEqualTo(tooOld);
   }
 
   @Test
   void nodesWithoutACommonVersionAreRefused() {
-    assertThat(node(1, 2, 2, 2).refusal(node(2, 3, 4, 3).greeting()))
-        .isEqualTo("node 2 speaks format version 3-4 and node 1 speaks 2: upgrade the older one");
+    assertThat(node(1, 2, 2, 2).refusal(node(2, 3, 4, VersionRange.NONE_ACTIVE).greeting()))
+        .isEqualTo(
+            "node 2 speaks format version 3-4 and node 1 speaks 2: start both with the same"
+                + " release");
+    assertThat(node(2, 14, 15, 14).refusal(node(1, 2, 6, 6).greeting()))
+        .startsWith("node 1 speaks format version 2-6, and the cluster's active version is 14");
+  }
+
+  @Test
+  void aNodeThatWaitsToMigrateRefusesEarlierReleasesUnlessTheyHaveFinalized() {
+    Handshake waiting = node(1, 14, 15, VersionRange.NONE_ACTIVE);
+    for (Handshake earlier : List.of(node(2, 2, 6, 6), node(2, 2, 14, 6))) {
+      assertThat(waiting.refusal(earlier.greeting()))
+          .contains(EarlierRelease.STOP_ALL, "node 1 can go back to its earlier release");
+    }
+    assertThat(waiting.refusal(node(2, 2, 14, 14).greeting())).isNull();
+    assertThat(waiting.refusal(node(2, 14, 15, VersionRange.NONE_ACTIVE).greeting())).isNull();
+  }
+
+  @Test
+  void theAdviceOfAnEarlierReleaseHoldsOnlyAfterTheMigration() {
+    String refusal =
+        "node 1 speaks format version 14-15 and node 2 speaks 2-6: upgrade the older one";
+    assertThat(node(1, 14, 15, 14).explain(refusal)).isEqualTo(refusal);
+    assertThat(node(1, 14, 15, VersionRange.NONE_ACTIVE).explain(refusal))
+        .endsWith("node 2 speaks 2-6. " + EarlierRelease.STOP_ALL);
   }
 
   @Test
@@ -146,7 +172,7 @@ class HandshakeTest {
       for (long id : new long[] {Handshake.GREETING_ID, 7}) {
         Envelope answer = Envelope.parseFrom(in.readNBytes(in.readInt()));
         assertThat(answer.getId()).isEqualTo(id);
-        assertThat(answer.getError()).startsWith("node 3 speaks format version 1 and");
+        assertThat(answer.getError()).startsWith("node 3 speaks format version 1, and");
       }
       assertThat(in.read()).isEqualTo(-1);
     }

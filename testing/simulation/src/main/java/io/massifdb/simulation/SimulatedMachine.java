@@ -2,13 +2,16 @@ package io.massifdb.simulation;
 
 import io.massifdb.cluster.membership.AddressExchange;
 import io.massifdb.cluster.membership.ClusterMessageCodec;
+import io.massifdb.cluster.membership.ClusterReply;
 import io.massifdb.cluster.membership.ClusterRequest;
 import io.massifdb.cluster.membership.Identity;
+import io.massifdb.cluster.membership.MigrationGate;
 import io.massifdb.cluster.membership.NodeAddresses;
 import io.massifdb.cluster.membership.NodeStanding;
 import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.cluster.repair.RepairSettings;
 import io.massifdb.cluster.repair.Repairs;
+import io.massifdb.cluster.version.StoreFormat;
 import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.Locality;
 import io.massifdb.kvapi.NodeDescriptor;
@@ -38,6 +41,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A machine with a disk and an engine that outlive the node running on it. Each [#start] begins a
@@ -416,14 +421,23 @@ final class SimulatedMachine {
             disk,
             seams.clock(),
             join);
+    Optional<MigrationGate> gate =
+        MigrationGate.of(identity, disk, addresses, transport, seams.clock());
+    ClusterReply migrated = new ClusterReply.Versions(StoreFormat.LEAST_WRITTEN, Map.of());
     transport.register(
         Channel.CLUSTER,
-        (_, payload, reply) -> {
-          var request = (ClusterRequest.Exchange) ClusterMessageCodec.decodeRequest(payload);
-          reply.ok(ClusterMessageCodec.encode(exchange.answer(request)));
-        });
+        (_, payload, reply) ->
+            reply.ok(
+                ClusterMessageCodec.encode(
+                    ClusterMessageCodec.decodeRequest(payload) instanceof ClusterRequest.Exchange it
+                        ? exchange.answer(it)
+                        : gate.<ClusterReply>map(MigrationGate::versions).orElse(migrated))));
     exchange.prepare(identity, descriptor);
-    Node node = open(seams, exchange.claim(seams.random()), addresses);
+    NodeDescriptor self = exchange.claim(seams.random());
+    if (gate.isPresent() && gate.get().await(() -> false)) {
+      gate.get().pass();
+    }
+    Node node = open(seams, self, addresses);
     exchange.start(seams.scheduler(), node::standings, reason -> brokenBecause = reason);
     return node;
   }

@@ -35,8 +35,9 @@ public final class FolderStorage implements NodeStorage {
     if (format.protection() != StoreFormat.Protection.PLAIN) {
       throw new IOException(data + " is encrypted, and an embedded database takes no store key");
     }
-    format.mark(StoreFormat.CURRENT);
+    // All nodes of the folder are in this process, so none waits for the others to migrate.
     new IdentityFile(disk).upgrade();
+    format.mark(StoreFormat.CURRENT);
     this.engine = RocksEngine.open(data.resolve("engine"), settings);
   }
 

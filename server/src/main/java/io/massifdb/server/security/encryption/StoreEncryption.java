@@ -3,7 +3,6 @@ package io.massifdb.server.security.encryption;
 import io.massifdb.cluster.membership.IdentityFile;
 import io.massifdb.cluster.version.StoreFormat;
 import io.massifdb.cluster.version.StoreFormat.Protection;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.encryption.EncryptionException;
 import io.massifdb.kvapi.encryption.KeyRing;
 import io.massifdb.kvapi.encryption.WrappingKey;
@@ -72,7 +71,7 @@ public final class StoreEncryption {
       if (source != null && Files.isDirectory(data) && protection(data) == Protection.PLAIN) {
         // A directory that has keys has passed this check, even if it has lost its file `format`.
         if (present == null) {
-          requireFinalized(data);
+          requireMigrated(data);
         }
         Conversion.requirePossible(data);
       }
@@ -98,14 +97,13 @@ public final class StoreEncryption {
     }
   }
 
-  /// The previous release cannot open an encrypted directory, and may take over until then.
-  private static void requireFinalized(Path data) throws IOException {
-    int needed = FormatFeature.ENCRYPTED_STORES.version();
-    if (format(data).check() < needed && isMember(data)) {
+  /// An earlier release cannot open an encrypted directory, and may take over until the migration.
+  private static void requireMigrated(Path data) throws IOException {
+    if (format(data).check() < StoreFormat.LEAST_WRITTEN && isMember(data)) {
       throw new EncryptionException(
-          ("%s cannot be encrypted until the upgrade to format version %d is finalized: start the"
-                  + " node without the key, run `massif node finalize`, and then give the key")
-              .formatted(data, needed));
+          ("%s cannot be encrypted until the upgrade to format version %d is done: start the node"
+                  + " without the key, and give the key once it has served")
+              .formatted(data, StoreFormat.LEAST_WRITTEN));
     }
   }
 
