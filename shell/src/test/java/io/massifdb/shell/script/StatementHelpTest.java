@@ -93,7 +93,8 @@ class StatementHelpTest {
 
     // Every kind of statement has a row there, and ours say that PostgreSQL lacks them.
     List<String> matrix =
-        Files.readAllLines(Path.of("../testing/sql-tests/src/test/resources/privileges/matrix.txt"));
+        Files.readAllLines(
+            Path.of("../testing/sql-tests/src/test/resources/privileges/matrix.txt"));
     Set<String> ours = new TreeSet<>();
     for (int line = 1; line < matrix.size(); line++) {
       if (matrix.get(line - 1).startsWith("# differs: PostgreSQL has no")) {

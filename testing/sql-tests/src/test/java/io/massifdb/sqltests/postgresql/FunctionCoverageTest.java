@@ -39,7 +39,8 @@ final class FunctionCoverageTest {
     StringBuilder asked =
         new StringBuilder(
             Files.readString(
-                Path.of("../../expression/src/test/resources/io/massifdb/expression/functions.txt")));
+                Path.of(
+                    "../../expression/src/test/resources/io/massifdb/expression/functions.txt")));
     for (Script script : Script.all(Path.of("src/test/resources/postgresql"))) {
       script.steps().stream()
           .filter(step -> step.differs().isEmpty())
