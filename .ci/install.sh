@@ -81,14 +81,9 @@ build_release() { # COMMIT
   [ -x "$cache/$release/massif" ] || { echo "Release $release cannot be built; a shallow clone needs git fetch --unshallow" >&2; return 1; }
 }
 
-# Several launchers are joined by colons.
-launcher_of() { # FILE with the commit of a release on each line
-  local release releases launchers=''
-  mapfile -t releases <"$1"
-  for release in "${releases[@]}"; do
-    build_release "$release" || return 1
-    launchers+=${launchers:+:}$cache/$release/massif
-  done
-  echo "$launchers"
+launcher_of() { # FILE with the commit of a release
+  local release
+  release=$(<"$1")
+  build_release "$release" && echo "$cache/$release/massif"
 }
 previous=$(launcher_of .ci/last-release) || exit 1
