@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.massifdb.cluster.version.EarlierRelease;
 import io.massifdb.cluster.version.StoreFormat;
 import io.massifdb.distribution.harness.Cluster;
+import io.massifdb.distribution.harness.Ports;
+import io.massifdb.distribution.harness.Program;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -136,6 +140,39 @@ class MigrationIT {
     for (int node : List.of(1, 4)) {
       cluster.awaitReady(node);
       assertThat(cluster.query(node, "UPDATE t SET n = n RETURNING n")).isEqualTo("42");
+    }
+  }
+
+  @Test
+  void theDemoAndTheEmbeddedModeMigrateAndFinalizeWhenTheyOpen() throws Exception {
+    for (String name : List.of("demo", "embedded")) {
+      Path folder = directory.resolve(name);
+      inDemo(OLDER, folder, "CREATE TABLE t AS SELECT 42 AS n");
+      String check = "INSERT INTO t SELECT 1 / count(*) FROM t WHERE n = 42";
+      if (name.equals("demo")) {
+        inDemo(Program.MASSIF, folder, check);
+      } else {
+        execute("jdbc:massif:embedded:file:" + folder + "?nodes=3", check);
+      }
+      assertThat(Files.readString(folder.resolve("node1/format")).strip())
+          .isEqualTo("" + StoreFormat.CURRENT);
+    }
+  }
+
+  private void inDemo(String launcher, Path folder, String sql) throws Exception {
+    int port = Ports.reserve(6);
+    List<String> command = new ArrayList<>(List.of(launcher, "demo", "--no-shell", "--data", "" + folder));
+    command.addAll(List.of("--sql-port", "" + port, "--http-port", "" + (port + 3)));
+    try (Program demo = new Program(directory, Map.of(), command)) {
+      demo.awaitLine("ready", PATIENCE);
+      execute(url(port), sql);
+    }
+  }
+
+  private static void execute(String url, String sql) throws SQLException {
+    try (Connection connection = DriverManager.getConnection(url);
+        Statement statement = connection.createStatement()) {
+      statement.execute(sql);
     }
   }
 
