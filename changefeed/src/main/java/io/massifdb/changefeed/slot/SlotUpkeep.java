@@ -17,16 +17,21 @@ import java.util.function.Supplier;
 public final class SlotUpkeep implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
-  /// A younger slot may belong to a database that this node has not heard of yet.
-  private static final long CATALOG_DELAY_MILLIS = 60_000;
-
   private final Slots slots;
   private final Supplier<CatalogSnapshot> catalog;
+  private final Supplier<CatalogSnapshot> newest;
   private final LeaderTask rounds;
 
-  public SlotUpkeep(Slots slots, Supplier<CatalogSnapshot> catalog, LeaseView lease) {
+  /// @param catalog this node's catalog, which is empty at its start and may be outdated later
+  /// @param newest reads a catalog that includes every commit that ended before the call
+  public SlotUpkeep(
+      Slots slots,
+      Supplier<CatalogSnapshot> catalog,
+      Supplier<CatalogSnapshot> newest,
+      LeaseView lease) {
     this.slots = slots;
     this.catalog = catalog;
+    this.newest = newest;
     this.rounds = new LeaderTask("replication-slots", slots.clock, lease, PAUSE, this::round);
   }
 
@@ -40,12 +45,8 @@ public final class SlotUpkeep implements AutoCloseable {
     slots.close();
   }
 
-  private void round() {
+  void round() {
     CatalogSnapshot known = catalog.get();
-    // A starting node knows no database yet, and would take every slot for an orphan.
-    if (known.version() == 0) {
-      return;
-    }
     if (!slots.isUsed() && known.databases().stream().allMatch(it -> it.publications().isEmpty())) {
       return;
     }
@@ -57,9 +58,10 @@ public final class SlotUpkeep implements AutoCloseable {
     for (Slot slot : all) {
       Hold hold = holds.remove(slot.holdName());
       overdue |= hold != null && !hold.lost() && hold.endMillis() < now.millis();
+      // The slot was read first, so the newest catalog lacks its database only if that was dropped.
       boolean orphaned =
           known.database(slot.databaseId()).isEmpty()
-              && now.millis() - new Timestamp(slot.id()).millis() > CATALOG_DELAY_MILLIS;
+              && newest.get().database(slot.databaseId()).isEmpty();
       if (orphaned || slot.isAbandonedAt(now)) {
         slots.remove(slot);
       } else if (hold != null && !hold.lost() && !hold.bound().equals(slots.bound())) {

@@ -191,6 +191,11 @@ public final class CatalogStore implements AutoCloseable {
     return book.current();
   }
 
+  /// Returns a catalog that includes every commit that ended before the call. Blocks.
+  public CatalogSnapshot loadNewest() {
+    return cache.loadNewest();
+  }
+
   /// The catalog at the snapshot of a read-only transaction.
   public CatalogSnapshot read(Transaction reader) {
     return cache.seenBy(reader);
