@@ -36,13 +36,13 @@ class FinalizeTest {
 
   @Test
   void oneNodeWaitsWithoutAChangeAMajorityMigratesAndALateNodeFollows() throws Exception {
-    FixtureCluster.unpack(Path.of("src/test/resources/fixtures/version-6.zip"), directory);
+    Fixtures.unpack(Path.of("src/test/resources/fixtures/version-6.zip"), directory);
     Map<Path, Integer> before = stored(1);
-    try (FixtureCluster cluster = FixtureCluster.stopped(directory)) {
-      NodeProcess alone = cluster.launch(0);
+    try (TestNodes cluster = Fixtures.stopped(directory)) {
+      NodeProcess alone = cluster.launch(1);
       await("the node says why it waits")
           .untilAsserted(() ->
-              assertThatThrownBy(() -> cluster.connect(0, "massif").close())
+              assertThatThrownBy(() -> cluster.connect(1, "massif").close())
                   .isInstanceOfSatisfying(
                       SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("57P03"))
                   .hasMessageContainingAll(
@@ -52,22 +52,22 @@ class FinalizeTest {
       alone.close();
       assertThat(stored(1)).isEqualTo(before);
 
-      NodeProcess first = cluster.launch(0);
-      var _ = cluster.restart(2);
+      NodeProcess first = cluster.launch(1);
+      var _ = cluster.start(3);
       first.ready().get(90, TimeUnit.SECONDS);
       assertThat(formats()).containsExactly("14", "6", "14");
-      try (Connection session = cluster.connect(0, "massif");
+      try (Connection session = cluster.connect(1, "massif");
           Statement statement = session.createStatement()) {
         statement.execute("CREATE TABLE missed AS SELECT 42 AS n");
         assertThatThrownBy(() -> statement.execute(FINALIZE))
             .hasMessageContaining("node 2 speaks 2-6");
       }
 
-      var _ = cluster.restart(1);
+      var _ = cluster.start(2);
       assertThat(formats()).containsOnly("14");
       assertThat(Main.run("node", "finalize", "--rpc", first.rpcAddress())).isZero();
       first.close();
-      try (Connection session = cluster.connect(1, "massif");
+      try (Connection session = cluster.connect(2, "massif");
           ResultSet row = session.createStatement().executeQuery("TABLE missed")) {
         assertThat(row.next()).isTrue();
         assertThat(row.getInt(1)).isEqualTo(42);
@@ -85,20 +85,20 @@ class FinalizeTest {
 
   @Test
   void anOfflineNodeLearnsOfTheFinalizingAfterwards() throws Exception {
-    FixtureCluster.unpack(Path.of("src/test/resources/fixtures/version-14.zip"), directory);
-    try (FixtureCluster cluster = FixtureCluster.start(directory);
-        Connection session = cluster.connect(0, "massif");
+    Fixtures.unpack(Path.of("src/test/resources/fixtures/version-14.zip"), directory);
+    try (TestNodes cluster = Fixtures.start(directory);
+        Connection session = cluster.connect(1, "massif");
         Statement statement = session.createStatement()) {
-      assertThat(requireNonNull(cluster.node(1).node()).version().awaitsFinalizing()).isTrue();
+      assertThat(cluster.node(2).version().awaitsFinalizing()).isTrue();
       assertThat(formats()).containsOnly("14");
 
-      cluster.node(2).close();
+      cluster.process(3).close();
       statement.execute(FINALIZE);
       statement.execute("SET CLUSTER SETTING drain.timeout = '9s'");
       // Node 2 has acknowledged that write, so it has marked its directory before.
       assertThat(formats()).containsExactly(NEWEST, NEWEST, "14");
 
-      NodeProcess back = cluster.restart(2);
+      NodeProcess back = cluster.start(3);
       assertThat(formats()).containsOnly(NEWEST);
       assertThat(requireNonNull(back.node()).settings().get(MemberSettings.DRAIN_TIMEOUT))
           .hasSeconds(9);
@@ -107,7 +107,7 @@ class FinalizeTest {
 
   private List<String> formats() throws IOException {
     List<String> formats = new ArrayList<>();
-    for (int node = 1; node <= FixtureCluster.NODES; node++) {
+    for (int node = 1; node <= Fixtures.NODES; node++) {
       formats.add(Files.readString(directory.resolve("node" + node).resolve("format")).strip());
     }
     return formats;

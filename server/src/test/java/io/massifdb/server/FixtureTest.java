@@ -12,7 +12,6 @@ import io.massifdb.cluster.version.StoreFormat;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.rangestore.engine.encrypted.EncryptedEnv;
 import io.massifdb.server.configuration.NodeConfiguration;
-import io.massifdb.server.embedded.FreePorts;
 import io.massifdb.server.process.NodeProcess;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -90,21 +89,21 @@ class FixtureTest {
   }
 
   private static void opensReadsWholeAndWrites(Path archive, Path directory) throws Exception {
-    FixtureCluster.unpack(archive, directory);
+    Fixtures.unpack(archive, directory);
     List<String> recorded = corrected(Files.readAllLines(directory.resolve("answers")));
     assertThat(recorded).hasSizeGreaterThan(500);
-    try (FixtureCluster cluster = FixtureCluster.start(directory)) {
+    try (TestNodes cluster = Fixtures.start(directory)) {
       // Node 3 was behind when the others were killed.
-      try (Connection session = cluster.connect(2, "massif")) {
+      try (Connection session = cluster.connect(3, "massif")) {
         assertThat(answers(session, recorded)).containsExactlyElementsOf(recorded);
       }
-      try (Connection session = cluster.connect(1, "other")) {
+      try (Connection session = cluster.connect(2, "other")) {
         assertThat(rows(session, "TABLE elsewhere")).containsExactly("1|in another database");
       }
       if (version(archive) >= FIRST_WITH_BACKUPS) {
         restore(cluster, directory.resolve("backups"));
       }
-      try (Connection session = cluster.connect(0, "massif")) {
+      try (Connection session = cluster.connect(1, "massif")) {
         write(session);
         checkConstraints(session);
         if (version(archive) >= 15) {
@@ -113,14 +112,14 @@ class FixtureTest {
       }
       // Only a cluster of version 1 finalizes by itself.
       if (version(archive) > 1) {
-        assertThat(storedVersion(cluster.node(0)))
+        assertThat(storedVersion(cluster.process(1)))
             .isEqualTo(Math.max(version(archive), StoreFormat.LEAST_WRITTEN));
-        assertThat(Main.run("node", "finalize", "--rpc", cluster.node(0).rpcAddress())).isZero();
+        assertThat(Main.run("node", "finalize", "--rpc", cluster.process(1).rpcAddress())).isZero();
       }
-      awaitActiveVersion(cluster.node(0));
+      awaitActiveVersion(cluster.process(1));
     }
-    try (FixtureCluster cluster = FixtureCluster.start(directory);
-        Connection session = cluster.connect(1, "massif")) {
+    try (TestNodes cluster = Fixtures.start(directory);
+        Connection session = cluster.connect(2, "massif")) {
       checkWritten(session);
       checkDefinitions(session);
       checkOwner(session);
@@ -145,15 +144,15 @@ class FixtureTest {
   }
 
   /// The backup holds what the cluster's own history has for the time of the backup.
-  private static void restore(FixtureCluster cluster, Path backups) throws SQLException {
+  private static void restore(TestNodes cluster, Path backups) throws SQLException {
     String place = " IN '" + backups.toUri() + "'";
-    try (Connection live = cluster.connect(0, "massif");
+    try (Connection live = cluster.connect(1, "massif");
         Statement statement = live.createStatement();
         ResultSet chain = statement.executeQuery("SHOW BACKUPS" + place)) {
       assertThat(chain.next()).isTrue();
       String then = " AS OF SYSTEM TIME '" + chain.getString("end_time") + "'";
       statement.execute("RESTORE DATABASE massif FROM LATEST" + place + " WITH new_db_name = 'b'");
-      try (Connection restored = cluster.connect(1, "b")) {
+      try (Connection restored = cluster.connect(2, "b")) {
         for (String table : List.of("every_type", "accounts", "shop.orders", "jobs", "keyless")) {
           assertThat(rows(restored, "TABLE " + table))
               .isNotEmpty()
@@ -257,13 +256,13 @@ class FixtureTest {
 
   @Test
   void aNewerDirectoryIsRefusedAndNotChanged(@TempDir Path directory) throws IOException {
-    FixtureCluster.unpack(FIXTURES.resolve("version-1.zip"), directory);
+    Fixtures.unpack(FIXTURES.resolve("version-1.zip"), directory);
     Path data = directory.resolve("node1");
     int newer = StoreFormat.CURRENT + 1;
     Files.writeString(data.resolve("format"), newer + "\n");
     Map<Path, Integer> before = contents(data);
     NodeConfiguration configuration =
-        FixtureCluster.configuration(directory, 0, FreePorts.addresses(1));
+        Fixtures.stopped(directory).configuration(1);
 
     assertThatThrownBy(() -> NodeProcess.start(configuration))
         .hasMessageContaining("has format version " + newer);

@@ -1,7 +1,6 @@
 package io.massifdb.server;
 
 import static io.massifdb.testkit.Await.await;
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -36,17 +35,17 @@ class MigratedObjectsTest {
   private static final List<String> TABLES = List.of("small", "large", "by_kind");
 
   @TempDir private static Path directory;
-  @AutoClose private static FixtureCluster cluster;
+  @AutoClose private static TestNodes cluster;
 
   @BeforeAll
   static void migrate() throws Exception {
-    FixtureCluster.unpack(Path.of("src/test/resources/fixtures/never-finalized.zip"), directory);
-    cluster = FixtureCluster.start(directory);
+    Fixtures.unpack(Path.of("src/test/resources/fixtures/never-finalized.zip"), directory);
+    cluster = Fixtures.start(directory);
   }
 
   @Test
   void anIndexJobIsFinishedAndTheLocksOfKilledSessionsAreFree() throws Exception {
-    try (Connection session = cluster.connect(0, "massif");
+    try (Connection session = cluster.connect(1, "massif");
         Statement sql = session.createStatement()) {
       String status =
           "SELECT status FROM massif_internal.massif_jobs WHERE table_name = 'public.notes'";
@@ -61,7 +60,7 @@ class MigratedObjectsTest {
 
   @Test
   void storedIndexExpressionsKeepWorkingAndBecomeVirtual() throws Exception {
-    try (Connection session = cluster.connect(0, "massif");
+    try (Connection session = cluster.connect(1, "massif");
         Statement sql = session.createStatement()) {
       assertThat(expressions(sql)).hasSize(2).noneMatch(ColumnDescriptor::isVirtual);
       useAll(sql);
@@ -105,7 +104,7 @@ class MigratedObjectsTest {
 
   private static List<ColumnDescriptor> expressions(Statement sql) throws SQLException {
     long id = Long.parseLong(column(sql, "SELECT 'small'::regclass::oid").getFirst());
-    CatalogSnapshot catalog = requireNonNull(cluster.node(0).node()).services().catalog().latest();
+    CatalogSnapshot catalog = cluster.node(1).services().catalog().latest();
     return Each.filter(catalog.table(id).orElseThrow().columns(), ColumnDescriptor::isExpression);
   }
 
@@ -121,8 +120,8 @@ class MigratedObjectsTest {
 
   @Test
   void bodiesOfRoutinesStayWithTheirObjects() throws Exception {
-    try (Connection office = cluster.connect(0, "office");
-        Connection annex = cluster.connect(0, "annex")) {
+    try (Connection office = cluster.connect(1, "office");
+        Connection annex = cluster.connect(1, "annex")) {
       assertThat(value(office, "SELECT prosqlbody FROM pg_proc WHERE proname = 'put'"))
           .as("the text that 0.1.0 can run")
           .startsWith("INSERT INTO inbox VALUES (k)");
@@ -172,7 +171,7 @@ class MigratedObjectsTest {
   @Test
   void oneSlotReadsTheTransactionsWithoutAndWithJournals() throws Exception {
     reviveSlot();
-    try (Connection session = cluster.connect(0, "stream")) {
+    try (Connection session = cluster.connect(1, "stream")) {
       run(session, "BEGIN; UPDATE streamed SET id = 4; UPDATE streamed SET id = 5; COMMIT");
       String kinds =
           """
@@ -187,14 +186,14 @@ class MigratedObjectsTest {
   /// The archive gets older than a slot may lag, so the slot needs a new hold on its history.
   private static void reviveSlot() throws IOException {
     Duration lag = Duration.ofDays(100 * 365);
-    for (int i = 0; i < FixtureCluster.NODES; i++) {
-      requireNonNull(cluster.node(i).node()).settings().override(ReplicationSettings.MAX_LAG, lag);
+    for (int i = 1; i <= Fixtures.NODES; i++) {
+      cluster.node(i).settings().override(ReplicationSettings.MAX_LAG, lag);
     }
     // A slot's id is the time at which it was created.
     Timestamp at =
         new Timestamp(Long.parseLong(Files.readString(directory.resolve("slot-id")).strip()));
     String name = "slot up " + at.value();
-    Holds holds = requireNonNull(cluster.node(0).node()).streams().history().holds();
+    Holds holds = cluster.node(1).streams().history().holds();
     holds.create(new Hold(name, name, List.of(Holds.EVERYTHING), at, HoldBound.ofAge(lag)));
   }
 

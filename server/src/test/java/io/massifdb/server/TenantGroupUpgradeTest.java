@@ -20,9 +20,9 @@ import org.junit.jupiter.api.io.TempDir;
 class TenantGroupUpgradeTest {
   @Test
   void theParametersAreKeptOnlyAfterFinalizing(@TempDir Path directory) throws Exception {
-    FixtureCluster.unpack(Path.of("src/test/resources/fixtures/version-14.zip"), directory);
-    try (FixtureCluster cluster = FixtureCluster.start(directory);
-        Connection session = cluster.connect(0, "massif");
+    Fixtures.unpack(Path.of("src/test/resources/fixtures/version-14.zip"), directory);
+    try (TestNodes cluster = Fixtures.start(directory);
+        Connection session = cluster.connect(1, "massif");
         Statement sql = session.createStatement()) {
       sql.execute("SET default_tenant_group = shop");
       for (String create :

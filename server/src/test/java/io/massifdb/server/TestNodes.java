@@ -236,6 +236,14 @@ public final class TestNodes implements AutoCloseable {
     return "jdbc:massif://" + sql(node) + "/massif?massif.discover=false";
   }
 
+  /// Opens a session whose values come as the text that psql shows in UTC.
+  public Connection connect(int node, String database) throws SQLException {
+    String url = "jdbc:postgresql://%s/%s?preferQueryMode=simple&socketTimeout=90";
+    Connection connection = DriverManager.getConnection(url.formatted(sql(node), database), "massif", "");
+    Sql.run(connection, "SET TIME ZONE 'UTC'");
+    return connection;
+  }
+
   /// Connects with PgJDBC, as the superuser without a password.
   public Connection connect(int node) throws SQLException {
     return DriverManager.getConnection("jdbc:postgresql://" + sql(node) + "/massif?user=massif");
