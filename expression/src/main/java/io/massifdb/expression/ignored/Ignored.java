@@ -20,7 +20,7 @@ public enum Ignored {
   DIAGNOSTIC_SETTING(false, "MassifDB has no such switch for logs, traces or statistics."),
   SYNCHRONOUS_COMMIT(false, "Every commit waits for a majority of replicas."),
   COMMENT(false, "Built-in objects and large objects have no comments."),
-  NOT_FINALIZED(false, "The catalog keeps it only after the upgrade is finalized."),
+  NOT_FINALIZED(true, "The catalog keeps it only after the upgrade is finalized."),
   LANGUAGE(false, "PL/pgSQL is built in."),
   XML(false, "MassifDB has no functions that produce XML."),
 
