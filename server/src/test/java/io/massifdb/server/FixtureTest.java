@@ -261,8 +261,7 @@ class FixtureTest {
     int newer = StoreFormat.CURRENT + 1;
     Files.writeString(data.resolve("format"), newer + "\n");
     Map<Path, Integer> before = contents(data);
-    NodeConfiguration configuration =
-        Fixtures.stopped(directory).configuration(1);
+    NodeConfiguration configuration = Fixtures.stopped(directory).configuration(1);
 
     assertThatThrownBy(() -> NodeProcess.start(configuration))
         .hasMessageContaining("has format version " + newer);

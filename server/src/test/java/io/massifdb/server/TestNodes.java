@@ -238,8 +238,13 @@ public final class TestNodes implements AutoCloseable {
 
   /// Opens a session whose values come as the text that psql shows in UTC.
   public Connection connect(int node, String database) throws SQLException {
-    String url = "jdbc:postgresql://%s/%s?preferQueryMode=simple&socketTimeout=90";
-    Connection connection = DriverManager.getConnection(url.formatted(sql(node), database), "massif", "");
+    String url =
+        "jdbc:postgresql://"
+            + sql(node)
+            + "/"
+            + database
+            + "?preferQueryMode=simple&socketTimeout=90";
+    Connection connection = DriverManager.getConnection(url, "massif", "");
     Sql.run(connection, "SET TIME ZONE 'UTC'");
     return connection;
   }

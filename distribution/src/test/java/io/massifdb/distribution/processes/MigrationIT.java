@@ -161,7 +161,8 @@ class MigrationIT {
 
   private void inDemo(String launcher, Path folder, String sql) throws Exception {
     int port = Ports.reserve(6);
-    List<String> command = new ArrayList<>(List.of(launcher, "demo", "--no-shell", "--data", "" + folder));
+    List<String> command =
+        new ArrayList<>(List.of(launcher, "demo", "--no-shell", "--data", "" + folder));
     command.addAll(List.of("--sql-port", "" + port, "--http-port", "" + (port + 3)));
     try (Program demo = new Program(directory, Map.of(), command)) {
       demo.awaitLine("ready", PATIENCE);

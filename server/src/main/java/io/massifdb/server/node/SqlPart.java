@@ -192,7 +192,8 @@ final class SqlPart {
             services.sampler(),
             services.usage(),
             clock);
-    this.slotUpkeep = new SlotUpkeep(streams.slots(), catalog::latest, catalog::loadNewest, storage.localRanges);
+    this.slotUpkeep =
+        new SlotUpkeep(streams.slots(), catalog::latest, catalog::loadNewest, storage.localRanges);
     this.indexJobs =
         new IndexJobs(
             services.jobs(),
