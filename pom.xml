@@ -57,6 +57,7 @@
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- Tests run much code a few times: the optimising JIT would take a core and give little back. -->
     <massif.test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms512m</massif.test.jit>
+    <massif.test.pages/>
     <!-- The tests of server and sql-tests often wait for a cluster, so they run in two JVMs. -->
     <massif.test.forks>2</massif.test.forks>
     <!-- JUnit tags that "mvn verify" leaves out. The profiles of the same names run them. -->
@@ -68,6 +69,8 @@
     <massif.target>target</massif.target>
     <!-- Where Maven runs on an older JDK, the toolchain resolves this name. -->
     <massif.java>java</massif.java>
+    <massif.toolchain.phase>validate</massif.toolchain.phase>
+    <maven.compiler.fork>true</maven.compiler.fork>
     <!-- Modules that no application depends on set this, and get no Maven artifacts in the profile "release". -->
     <maven.deploy.skip>false</maven.deploy.skip>
     <maven.javadoc.skip>${maven.deploy.skip}</maven.javadoc.skip>
@@ -116,9 +119,6 @@
     <stringprep.version>2.2</stringprep.version>
     <tpch.version>1.2</tpch.version>
     <uplot.version>1.6.30</uplot.version>
-    <!-- Where shared test data lives; .ci/run sets them from MASSIF_SHARED. Empty means: skip loudly. -->
-    <massif.etcd.testdata/>
-    <massif.shared/>
   </properties>
 
   <dependencyManagement>
@@ -292,6 +292,7 @@
             <configuration>
               <rules>
                 <requireMavenVersion><version>[3.8.6,)</version></requireMavenVersion>
+                <requireJavaVersion><version>[17,)</version></requireJavaVersion>
                 <requireUpperBoundDeps/>
                 <banDuplicatePomDependencyVersions/>
               </rules>
@@ -304,7 +305,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-toolchains-plugin</artifactId>
         <version>3.3.0</version>
-        <executions><execution><goals><goal>select-jdk-toolchain</goal></goals></execution></executions>
+        <executions><execution><phase>${massif.toolchain.phase}</phase><goals><goal>select-jdk-toolchain</goal></goals></execution></executions>
         <configuration><version>[25,)</version></configuration>
       </plugin>
       <plugin>
@@ -316,12 +317,6 @@
           <failOnWarning>true</failOnWarning>
           <compilerArgs>
             <arg>-Xlint:all,-path,-classfile,-this-escape,-try,-processing,-serial,-requires-automatic,-requires-transitive-automatic</arg>
-            <!-- Maven forks javac unless it runs on a JDK 25 itself. A fork lives for seconds, so the optimising JIT never pays off. -->
-            <arg>-J-XX:TieredStopAtLevel=1</arg>
-            <arg>-J-XX:+UseSerialGC</arg>
-            <arg>-J-Xms1g</arg>
-            <arg>-J-Xmn600m</arg>
-            <arg>-J-XX:ReservedCodeCacheSize=128m</arg>
           </compilerArgs>
         </configuration>
       </plugin>
@@ -330,13 +325,9 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- Tests in many modules simulate from a seed, so they get the simulator's identity hash codes. Those named *IT start nodes without. -->
-          <argLine>${massif.test.jit} @{argLine} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens java.base/java.lang=ALL-UNNAMED -XX:+UnlockExperimentalVMOptions -XX:hashCode=3 -Xss8m</argLine>
+          <argLine>${massif.test.jit} ${massif.test.pages} -XX:+UseCompactObjectHeaders @{argLine} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens java.base/java.lang=ALL-UNNAMED -XX:+UnlockExperimentalVMOptions -XX:hashCode=3 -Xss8m</argLine>
           <excludedGroups>${massif.test.excluded}</excludedGroups>
           <printSummary>${massif.test.progress}</printSummary>
-          <systemPropertyVariables>
-            <massif.etcd.testdata>${massif.etcd.testdata}</massif.etcd.testdata>
-            <massif.shared>${massif.shared}</massif.shared>
-          </systemPropertyVariables>
         </configuration>
       </plugin>
     </plugins>
@@ -347,7 +338,25 @@
       <!-- Maven selects no toolchain on this JDK, and the java on the PATH may be an older one. -->
       <id>maven-on-jdk-25</id>
       <activation><jdk>[25,)</jdk></activation>
-      <properties><massif.java>${java.home}/bin/java</massif.java></properties>
+      <properties>
+        <massif.java>${java.home}/bin/java</massif.java>
+        <maven.compiler.fork>false</maven.compiler.fork>
+      </properties>
+    </profile>
+    <profile>
+      <!-- One warm JVM stands in for all forks of javac. It finds the JDK itself, and an earlier toolchain would be warned about. -->
+      <id>compile-server</id>
+      <activation><os><family>unix</family></os></activation>
+      <properties>
+        <maven.compiler.executable>${maven.multiModuleProjectDirectory}/.mvn/javac</maven.compiler.executable>
+        <massif.toolchain.phase>process-test-classes</massif.toolchain.phase>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Large pages make tests faster, above all in a virtual machine. Where they are switched off, the JVM need not say so. -->
+      <id>huge-pages</id>
+      <activation><file><exists>/sys/kernel/mm/transparent_hugepage/enabled</exists></file></activation>
+      <properties><massif.test.pages>-XX:+UseTransparentHugePages -Xlog:pagesize=off</massif.test.pages></properties>
     </profile>
     <profile>
       <!-- Generated sources (protobuf, parser) compile first, alone and without lint; then ours, against their classes. -->
@@ -368,7 +377,7 @@
                   <compileSourceRoots><root>${project.build.directory}/generated-sources/protobuf</root></compileSourceRoots>
                   <failOnWarning>false</failOnWarning>
                   <showWarnings>false</showWarnings>
-                  <compilerArgs combine.self="override"><arg>-Xlint:none</arg><arg>-nowarn</arg><arg>-J-XX:TieredStopAtLevel=1</arg><arg>-J-XX:+UseSerialGC</arg></compilerArgs>
+                  <compilerArgs combine.self="override"><arg>-Xlint:none</arg><arg>-nowarn</arg></compilerArgs>
                   <annotationProcessorPaths combine.self="override"/>
                   <proc>none</proc>
                 </configuration>

@@ -20,22 +20,50 @@
     <plugins>
       <plugin>
         <!-- The grammar needs no template processor: it is a plain JavaCC file with a lexer of our own. -->
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>javacc-maven-plugin</artifactId>
-        <version>3.2.1</version>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
+            <id>generate-parser</id>
             <phase>generate-sources</phase>
-            <goals><goal>javacc</goal></goals>
+            <goals><goal>run</goal></goals>
             <configuration>
-              <sourceDirectory>${project.basedir}/src/main/javacc</sourceDirectory>
-              <outputDirectory>${project.build.directory}/generated-sources/javacc</outputDirectory>
+              <target xmlns:unless="ant:unless">
+                <property name="grammar" location="src/main/javacc/MassifGrammar.jj"/>
+                <property name="parser" location="${project.build.directory}/generated-sources/javacc/io/massifdb/sqlfrontend/parser/generated"/>
+                <uptodate property="current" srcfile="${grammar}" targetfile="${parser}/MassifGrammar.java"/>
+                <mkdir dir="${parser}"/>
+                <java unless:set="current" classname="org.javacc.parser.Main" classpathref="maven.plugin.classpath" fork="true" failonerror="true">
+                  <jvmarg value="-Dfile.encoding=UTF-8"/>
+                  <arg value="-OUTPUT_DIRECTORY=${parser}"/>
+                  <arg file="${grammar}"/>
+                  <!-- JavaCC warns for each token that our lexer takes its place, and its own plugin cannot leave that out. -->
+                  <redirector logError="true">
+                    <errorfilterchain><linecontains negate="true"><contains value="USER_TOKEN_MANAGER"/></linecontains></errorfilterchain>
+                  </redirector>
+                </java>
+                <!-- Each parser makes one of these to leave a lookahead, and would spend more on its stack trace than on a short statement. -->
+                <replace unless:set="current" file="${parser}/MassifGrammar.java" failOnNoReplacements="true"
+                    token="class LookaheadSuccess extends java.lang.Error { }"
+                    value="class LookaheadSuccess extends java.lang.Error { LookaheadSuccess() { super(null, null, false, false); } }"/>
+              </target>
             </configuration>
           </execution>
         </executions>
         <dependencies>
           <dependency><groupId>net.java.dev.javacc</groupId><artifactId>javacc</artifactId><version>4.0</version></dependency>
         </dependencies>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <version>3.6.0</version>
+        <executions>
+          <execution>
+            <goals><goal>add-source</goal></goals>
+            <configuration><sources><source>${project.build.directory}/generated-sources/javacc</source></sources></configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <!-- The generated parser compiles first, without lint, and only reads the tree's sources; then ours, against its classes. -->
@@ -54,7 +82,7 @@
               <includes><include>**/generated/*.java</include></includes>
               <failOnWarning>false</failOnWarning>
               <showWarnings>false</showWarnings>
-              <compilerArgs combine.self="override"><arg>-Xlint:none</arg><arg>-nowarn</arg><arg>-implicit:none</arg><arg>-J-XX:TieredStopAtLevel=1</arg><arg>-J-XX:+UseSerialGC</arg></compilerArgs>
+              <compilerArgs combine.self="override"><arg>-Xlint:none</arg><arg>-nowarn</arg><arg>-implicit:none</arg></compilerArgs>
               <annotationProcessorPaths combine.self="override"/>
               <proc>none</proc>
             </configuration>

@@ -119,7 +119,7 @@ final class GenerateForwarders {
 
   private GenerateForwarders() {}
 
-  static void main(String[] arguments) throws IOException {
+  public static void main(String[] arguments) throws IOException {
     Path folder = Files.createDirectories(Path.of(arguments[0], "io", "massifdb", "jdbc"));
     List<String> options = List.of("--release", arguments[1], "-proc:none");
     var compiler = ToolProvider.getSystemJavaCompiler();
@@ -175,7 +175,7 @@ final class GenerateForwarders {
       return "set(p0, statement -> statement." + call + ");";
     }
     String copies = "";
-    if (types.getLast().equals("java.util.Calendar")) {
+    if (types.get(types.size() - 1).equals("java.util.Calendar")) {
       copies = "java.util.Calendar zone = ParameterValues.copyCalendar(p2);\n    ";
       call = call.replace("p2", "zone");
     }

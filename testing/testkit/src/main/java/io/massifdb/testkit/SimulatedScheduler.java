@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 /// [#kill] is a crash: no thread of the node runs one more instruction. [#pause] is a process that
 /// gets no processor for a while, and [#delay] does that to single threads.
 public final class SimulatedScheduler implements Scheduler {
+  private static volatile @Nullable Constructor<?> builderConstructor;
+
   private final Timeline timeline;
   private final String node;
   private final List<Runnable> paused = new ArrayList<>();
@@ -51,9 +53,13 @@ public final class SimulatedScheduler implements Scheduler {
 
   private static Thread.Builder.OfVirtual builder(Executor executor) {
     try {
-      Class<?> type = Class.forName("java.lang.ThreadBuilders$VirtualThreadBuilder");
-      Constructor<?> constructor = type.getDeclaredConstructor(Executor.class);
-      constructor.setAccessible(true);
+      Constructor<?> constructor = builderConstructor;
+      if (constructor == null) {
+        Class<?> type = Class.forName("java.lang.ThreadBuilders$VirtualThreadBuilder");
+        constructor = type.getDeclaredConstructor(Executor.class);
+        constructor.setAccessible(true);
+        builderConstructor = constructor;
+      }
       return (Thread.Builder.OfVirtual) constructor.newInstance(executor);
     } catch (ReflectiveOperationException | RuntimeException e) {
       Throwable cause =

@@ -2,9 +2,8 @@ package io.massifdb.testkit;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.PriorityQueue;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -22,14 +21,20 @@ public final class Timeline {
   /// A piece of work and whose it is.
   private record Piece(String owner, Runnable work) {}
 
-  private record Timer(long atNanos, long sequence, String owner, Runnable action) {}
+  private record Timer(long atNanos, long sequence, String owner, Runnable action)
+      implements Comparable<Timer> {
+    @Override
+    public int compareTo(Timer other) {
+      return atNanos != other.atNanos
+          ? Long.compare(atNanos, other.atNanos)
+          : Long.compare(sequence, other.sequence);
+    }
+  }
 
   private volatile Thread driver = Thread.currentThread();
   private final SeededRandom random;
   private final List<Piece> ready = new ArrayList<>();
-  private final PriorityQueue<Timer> timers =
-      new PriorityQueue<>(
-          Comparator.comparingLong(Timer::atNanos).thenComparingLong(Timer::sequence));
+  private final TreeSet<Timer> timers = new TreeSet<>();
   private long nowNanos;
   private long sequence;
   private long steps;
@@ -92,7 +97,7 @@ public final class Timeline {
   /// Does one piece of work, moving time if need be; false when there is nothing left at all.
   public boolean step() {
     if (ready.isEmpty()) {
-      Timer timer = timers.poll();
+      Timer timer = timers.pollFirst();
       if (timer == null) {
         return false;
       }
@@ -120,8 +125,7 @@ public final class Timeline {
     driver = Thread.currentThread();
     long endNanos = nowNanos + limit.toNanos();
     while (!condition.getAsBoolean()) {
-      Timer next = timers.peek();
-      if (ready.isEmpty() && (next == null || next.atNanos > endNanos)) {
+      if (ready.isEmpty() && (timers.isEmpty() || timers.first().atNanos > endNanos)) {
         nowNanos = Math.max(nowNanos, endNanos);
         return condition.getAsBoolean();
       }
