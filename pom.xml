@@ -327,6 +327,8 @@
           <!-- Tests in many modules simulate from a seed, so they get the simulator's identity hash codes. Those named *IT start nodes without. -->
           <argLine>${massif.test.jit} ${massif.test.pages} -XX:+UseCompactObjectHeaders @{argLine} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens java.base/java.lang=ALL-UNNAMED -XX:+UnlockExperimentalVMOptions -XX:hashCode=3 -Xss8m</argLine>
           <excludedGroups>${massif.test.excluded}</excludedGroups>
+          <!-- The default, the order of the file system, differs between two clones. -->
+          <runOrder>alphabetical</runOrder>
           <printSummary>${massif.test.progress}</printSummary>
         </configuration>
       </plugin>
