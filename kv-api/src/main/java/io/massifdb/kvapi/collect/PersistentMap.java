@@ -1,5 +1,6 @@
 package io.massifdb.kvapi.collect;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -28,6 +29,25 @@ public final class PersistentMap<K, V> {
       implements Entry<K, V> {
     Node<K, V> over(@Nullable Node<K, V> newLeft, @Nullable Node<K, V> newRight) {
       return new Node<>(key, value, priority, newLeft, newRight);
+    }
+  }
+
+  /// Steps through entries without comparing keys.
+  public static final class Cursor<K, V> {
+    /// The nodes that are still to come, each followed by its right subtree.
+    private final ArrayDeque<Node<K, V>> ahead = new ArrayDeque<>();
+
+    private Cursor() {}
+
+    /// Returns null after the last entry.
+    public @Nullable Entry<K, V> next() {
+      Node<K, V> next = ahead.poll();
+      if (next != null) {
+        for (Node<K, V> node = next.right; node != null; node = node.left) {
+          ahead.push(node);
+        }
+      }
+      return next;
     }
   }
 
@@ -83,6 +103,20 @@ public final class PersistentMap<K, V> {
       }
     }
     return best;
+  }
+
+  /// Returns the entries after the key, in key order.
+  public Cursor<K, V> cursorAfter(K key) {
+    Cursor<K, V> cursor = new Cursor<>();
+    for (Node<K, V> node = root; node != null; ) {
+      if (keys.compare(key, node.key) < 0) {
+        cursor.ahead.push(node);
+        node = node.left;
+      } else {
+        node = node.right;
+      }
+    }
+    return cursor;
   }
 
   /// Returns the last entry before the key, or at it if `inclusive`.

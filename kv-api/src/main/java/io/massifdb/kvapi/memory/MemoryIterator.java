@@ -1,6 +1,7 @@
 package io.massifdb.kvapi.memory;
 
 import io.massifdb.kvapi.collect.PersistentMap;
+import io.massifdb.kvapi.collect.PersistentMap.Cursor;
 import io.massifdb.kvapi.collect.PersistentMap.Entry;
 import io.massifdb.kvapi.seam.EngineIterator;
 import java.util.Arrays;
@@ -13,6 +14,9 @@ final class MemoryIterator implements EngineIterator {
   private final byte[] upper;
   private @Nullable Entry<byte[], byte[]> current;
 
+  /// The entries after the current one, once [#next] has asked for them.
+  private @Nullable Cursor<byte[], byte[]> following;
+
   MemoryIterator(PersistentMap<byte[], byte[]> entries, byte[] lower, byte[] upper) {
     this.entries = entries;
     this.lower = lower;
@@ -22,31 +26,33 @@ final class MemoryIterator implements EngineIterator {
   @Override
   public void seek(byte[] key) {
     boolean below = Arrays.compareUnsigned(key, lower) < 0;
-    current = bounded(entries.entryAfter(below ? lower : key, true));
+    moveTo(entries.entryAfter(below ? lower : key, true));
   }
 
   @Override
   public void seekForPrevious(byte[] key) {
     boolean above = Arrays.compareUnsigned(key, upper) >= 0;
-    current = bounded(entries.entryBefore(above ? upper : key, !above));
+    moveTo(entries.entryBefore(above ? upper : key, !above));
   }
 
   @Override
   public void seekToFirst() {
-    current = bounded(entries.entryAfter(lower, true));
+    moveTo(entries.entryAfter(lower, true));
   }
 
   @Override
   public void seekToLast() {
-    current = bounded(entries.entryBefore(upper, false));
+    moveTo(entries.entryBefore(upper, false));
   }
 
-  private @Nullable Entry<byte[], byte[]> bounded(@Nullable Entry<byte[], byte[]> entry) {
-    return entry != null
-            && Arrays.compareUnsigned(entry.key(), lower) >= 0
-            && Arrays.compareUnsigned(entry.key(), upper) < 0
-        ? entry
-        : null;
+  private void moveTo(@Nullable Entry<byte[], byte[]> entry) {
+    following = null;
+    current =
+        entry != null
+                && Arrays.compareUnsigned(entry.key(), lower) >= 0
+                && Arrays.compareUnsigned(entry.key(), upper) < 0
+            ? entry
+            : null;
   }
 
   @Override
@@ -56,12 +62,20 @@ final class MemoryIterator implements EngineIterator {
 
   @Override
   public void next() {
-    current = bounded(entries.entryAfter(entry().key(), false));
+    if (following == null) {
+      following = entries.cursorAfter(entry().key());
+    }
+    Entry<byte[], byte[]> next = following.next();
+    if (next != null && Arrays.compareUnsigned(next.key(), upper) < 0) {
+      current = next;
+    } else {
+      moveTo(null);
+    }
   }
 
   @Override
   public void previous() {
-    current = bounded(entries.entryBefore(entry().key(), false));
+    moveTo(entries.entryBefore(entry().key(), false));
   }
 
   @Override

@@ -56,6 +56,11 @@ final class PersistentMapTest {
       assertThat(before.values()).containsExactlyElementsOf(modelBefore.values());
       assertThat(map.valuesFrom(20, key -> key < 60))
           .containsExactlyElementsOf(model.subMap(20, 60).values());
+      PersistentMap.Cursor<Integer, String> cursor = map.cursorAfter(round % 100);
+      for (int key : model.tailMap(round % 100, false).keySet()) {
+        assertThat(keyOf(cursor.next())).isEqualTo(key);
+      }
+      assertThat(cursor.next()).isNull();
     }
   }
 

@@ -129,6 +129,16 @@ final class Crew implements World {
     return clients.stream().map(Actor::committed).toList();
   }
 
+  /// Whether each client has got further than an earlier [#progress] says.
+  boolean hasProgressed(List<Integer> before) {
+    for (int i = 0; i < clients.size(); i++) {
+      if (clients.get(i).committed() <= before.get(i)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   /// Cuts a range somewhere, beside what the clients do.
   void split() {
     Actor helper = actor(1_000 + helpers++);

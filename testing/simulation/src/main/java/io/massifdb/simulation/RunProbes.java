@@ -27,6 +27,7 @@ final class RunProbes implements WriteBatch.Visitor {
     this.probes = probes;
   }
 
+  /// @param probes has counted all earlier batches of this engine
   static void count(WriteBatch batch, EngineReader before, Probes probes) {
     RunProbes visitor = new RunProbes(before, probes);
     batch.forEach(Family.INTENT, visitor);
@@ -36,7 +37,8 @@ final class RunProbes implements WriteBatch.Visitor {
   @Override
   public void put(Family family, byte[] key, byte[] value) {
     if (!IntentRun.is(value)) {
-      probes.count(Probe.RUN_SHADOWED, isInRun(new Key(key)) ? 1 : 0);
+      boolean mayHaveRuns = probes.counts().containsKey(Probe.RUN_WRITTEN);
+      probes.count(Probe.RUN_SHADOWED, mayHaveRuns && isInRun(new Key(key)) ? 1 : 0);
       return;
     }
     IntentRun run = IntentRun.decode(value);

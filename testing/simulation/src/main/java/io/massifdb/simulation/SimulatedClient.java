@@ -35,7 +35,7 @@ final class SimulatedClient implements SimulatedSocket.Receiver, Connection {
   private final @Nullable Runnable cancelled;
   private final ByteArrayOutputStream received = new ByteArrayOutputStream();
   private CompletableFuture<Boolean> news = new CompletableFuture<>();
-  private byte[] unread = {};
+  private ByteBuffer unread = ByteBuffer.allocate(0);
   private final List<String> warnings = new ArrayList<>();
   private boolean broken;
 
@@ -133,7 +133,7 @@ final class SimulatedClient implements SimulatedSocket.Receiver, Connection {
 
   /// Whether some of a message has arrived, or the connection has ended.
   boolean hasNews() {
-    return unread.length > 0 || received.size() > 0 || broken;
+    return unread.hasRemaining() || received.size() > 0 || broken;
   }
 
   void sendCopyData(byte[] data) {
@@ -173,7 +173,10 @@ final class SimulatedClient implements SimulatedSocket.Receiver, Connection {
   }
 
   private static byte[] message(char type, byte[]... parts) {
-    int length = Arrays.stream(parts).mapToInt(part -> part.length).sum();
+    int length = 0;
+    for (byte[] part : parts) {
+      length += part.length;
+    }
     ByteBuffer message = ByteBuffer.allocate(HEADER_BYTES + length);
     message.put((byte) type).putInt(4 + length);
     for (byte[] part : parts) {
@@ -208,6 +211,9 @@ final class SimulatedClient implements SimulatedSocket.Receiver, Connection {
 
   private Answer untilReady(String sql) {
     List<Answer> answers = allUntilReady(sql);
+    if (answers.size() == 1) {
+      return answers.getFirst();
+    }
     return new Answer(
         answers.isEmpty() ? "" : answers.getLast().tag(),
         answers.stream().flatMap(it -> it.rows().stream()).toList());
@@ -242,7 +248,7 @@ final class SimulatedClient implements SimulatedSocket.Receiver, Connection {
         }
         default -> {}
       }
-      if (error != null && broken && unread.length == 0) {
+      if (error != null && broken && !unread.hasRemaining()) {
         throw traced(sql, error);
       }
     }
@@ -266,21 +272,20 @@ final class SimulatedClient implements SimulatedSocket.Receiver, Connection {
 
   private ByteBuffer next(String sql) {
     while (true) {
-      ByteBuffer bytes = ByteBuffer.wrap(unread);
-      if (unread.length >= HEADER_BYTES && unread.length >= 1 + bytes.getInt(1)) {
-        int length = 1 + bytes.getInt(1);
-        byte[] message = Arrays.copyOf(unread, length);
-        unread = Arrays.copyOfRange(unread, length, unread.length);
-        return ByteBuffer.wrap(message);
+      if (unread.remaining() >= HEADER_BYTES) {
+        int length = 1 + unread.getInt(unread.position() + 1);
+        if (unread.remaining() >= length) {
+          byte[] message = new byte[length];
+          unread.get(message);
+          return ByteBuffer.wrap(message);
+        }
       }
       if (received.size() == 0) {
         await(sql);
       }
       byte[] more = received.toByteArray();
       received.reset();
-      int had = unread.length;
-      unread = Arrays.copyOf(unread, had + more.length);
-      System.arraycopy(more, 0, unread, had, more.length);
+      unread = ByteBuffer.allocate(unread.remaining() + more.length).put(unread).put(more).flip();
     }
   }
 

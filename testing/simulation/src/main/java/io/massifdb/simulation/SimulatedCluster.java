@@ -168,11 +168,13 @@ final class SimulatedCluster {
   }
 
   boolean isServing() {
-    return machines.stream()
-        .allMatch(machine -> {
-          SimulatedSqlPort sql = machine.sql();
-          return sql != null && sql.isServing();
-        });
+    for (SimulatedMachine machine : machines) {
+      SimulatedSqlPort sql = machine.sql();
+      if (sql == null || !sql.isServing()) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /// The machine that leads the system range, or else the first one.

@@ -6,6 +6,7 @@ import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.Iterator;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
@@ -117,10 +118,21 @@ final class SimulatedTombstones implements WriteBatch.Visitor {
     }
 
     private void passed(byte[] from, byte[] to) {
-      gaveUp =
-          Arrays.compareUnsigned(from, to) < 0
-              && (long) weight * tombstones.subSet(from, false, to, false).size() > skipsMax;
+      gaveUp = Arrays.compareUnsigned(from, to) < 0 && hasTooManyBetween(from, to);
       probes.count(Probe.ITERATOR_GAVE_UP, gaveUp ? 1 : 0);
+    }
+
+    private boolean hasTooManyBetween(byte[] from, byte[] to) {
+      if ((long) weight * tombstones.size() <= skipsMax) {
+        return false;
+      }
+      long skips = 0;
+      Iterator<byte[]> between = tombstones.subSet(from, false, to, false).iterator();
+      while (skips <= skipsMax && between.hasNext()) {
+        between.next();
+        skips += weight;
+      }
+      return skips > skipsMax;
     }
 
     @Override

@@ -195,11 +195,11 @@ public final class Simulation {
       until(stalls::hasEnded, END_LIMIT, "a detour outlasts the fault, or a timed client hangs");
     }
     List<Integer> before = crew.progress();
-    if (!timeline.runUntil(() -> isBroken() || hasProgressed(before), THINKING_LIMIT)) {
+    if (!timeline.runUntil(() -> isBroken() || crew.hasProgressed(before), THINKING_LIMIT)) {
       crew.stopThinking();
     }
     until(
-        () -> hasProgressed(before),
+        () -> crew.hasProgressed(before),
         PROGRESS_LIMIT,
         "no progress after everything was healed: transactions before " + before);
     crew.stop();
@@ -258,16 +258,6 @@ public final class Simulation {
       probes.look(cluster);
       left = left.minus(LOOK);
     }
-  }
-
-  private boolean hasProgressed(List<Integer> before) {
-    List<Integer> now = crew.progress();
-    for (int i = 0; i < now.size(); i++) {
-      if (now.get(i) <= before.get(i)) {
-        return false;
-      }
-    }
-    return true;
   }
 
   private void until(BooleanSupplier condition, Duration limit, String otherwise) {

@@ -6,9 +6,9 @@ import io.massifdb.kvapi.seam.Transport.Lane;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,21 +28,43 @@ public final class SimulatedNetwork {
         new Link(Duration.ofNanos(100_000), Duration.ofNanos(500_000), 0, 0);
   }
 
-  private record Direction(NodeId from, NodeId to) {}
+  /// The state of the link from one node to another.
+  private static final class Direction {
+    private final NodeId from;
+    private final NodeId to;
+    private final Map<Lane, Long> lastArrival = new EnumMap<>(Lane.class);
+    private final Map<Channel, String> events = new EnumMap<>(Channel.class);
+    private @Nullable Link link;
+    private boolean cut;
 
-  private record Order(Direction direction, Lane lane) {}
+    /// What is held back, or null unless the link is stalled.
+    private @Nullable List<Runnable> waiting;
+
+    Direction(NodeId from, NodeId to) {
+      this.from = from;
+      this.to = to;
+    }
+
+    /// Returns what the trace calls a message on this channel.
+    String event(Channel channel) {
+      String event = events.get(channel);
+      if (event == null) {
+        event = from.value() + "->" + to.value() + " " + channel.name();
+        events.put(channel, event);
+      }
+      return event;
+    }
+  }
 
   private final Timeline timeline;
   private final SeededRandom random;
   private final Map<NodeId, SimulatedTransport> nodes = new TreeMap<>();
   private final Map<String, NodeId> listeners = new HashMap<>();
-  private final Map<Direction, Link> links = new LinkedHashMap<>();
-  private final Set<Direction> cut = new HashSet<>();
-  private final Map<Direction, List<Runnable>> stalled = new LinkedHashMap<>();
+  private final Map<Long, Direction> directions = new HashMap<>();
+  private final List<Direction> stalled = new ArrayList<>();
   private final Map<NodeId, Channel> silenced = new HashMap<>();
   private final Set<NodeId> held = new HashSet<>();
   private final List<Runnable> late = new ArrayList<>();
-  private final Map<Order, Long> lastArrival = new HashMap<>();
   private Link usual = Link.LAN;
   private Listener listener = (_, _, _) -> {};
   private Tap tap = (_, _, _) -> {};
@@ -89,23 +111,30 @@ public final class SimulatedNetwork {
   }
 
   public void set(NodeId from, NodeId to, Link link) {
-    links.put(new Direction(from, to), link);
+    direction(from, to).link = link;
   }
 
   /// Loses everything from one node to another.
   public void cut(NodeId from, NodeId to) {
-    cut.add(new Direction(from, to));
+    direction(from, to).cut = true;
   }
 
   /// Holds back everything from one node to another until [#resume]. TCP makes a short outage look
   /// like this.
   public void stall(NodeId from, NodeId to) {
-    stalled.putIfAbsent(new Direction(from, to), new ArrayList<>());
+    Direction direction = direction(from, to);
+    if (direction.waiting == null) {
+      direction.waiting = new ArrayList<>();
+      stalled.add(direction);
+    }
   }
 
   /// Delivers what [#stall] has held back, in its order.
   public void resume(NodeId from, NodeId to) {
-    List<Runnable> waiting = stalled.remove(new Direction(from, to));
+    Direction direction = direction(from, to);
+    List<Runnable> waiting = direction.waiting;
+    direction.waiting = null;
+    stalled.remove(direction);
     for (int i = 0; waiting != null && i < waiting.size(); i++) {
       var _ = timeline.schedule(timeline.nowNanos() + i, "network", waiting.get(i));
     }
@@ -133,23 +162,35 @@ public final class SimulatedNetwork {
 
   /// Ends all cuts and all links' own settings; what was held arrives now.
   public void heal() {
-    cut.clear();
-    links.clear();
+    for (Direction direction : directions.values()) {
+      direction.cut = false;
+      direction.link = null;
+    }
     silenced.clear();
     held.clear();
-    List.copyOf(stalled.keySet()).forEach(direction -> resume(direction.from, direction.to));
+    List.copyOf(stalled).forEach(direction -> resume(direction.from, direction.to));
     List<Runnable> arriving = List.copyOf(late);
     late.clear();
     arriving.forEach(Runnable::run);
   }
 
+  private Direction direction(NodeId from, NodeId to) {
+    Long key = ((long) from.value() << Integer.SIZE) + to.value();
+    Direction direction = directions.get(key);
+    if (direction == null) {
+      direction = new Direction(from, to);
+      directions.put(key, direction);
+    }
+    return direction;
+  }
+
   /// Delivers (or loses) a message: `arrival` runs at the receiver.
   void carry(NodeId from, NodeId to, Channel channel, boolean mayDuplicate, Arrival arrival) {
     tap.sent(from, to, channel);
-    Direction direction = new Direction(from, to);
-    Link link = links.getOrDefault(direction, usual);
+    Direction direction = direction(from, to);
+    Link link = direction.link == null ? usual : direction.link;
     boolean silent = silenced.get(from) == channel || silenced.get(to) == channel;
-    if (silent || cut.contains(direction) || random.chance(link.loss)) {
+    if (silent || direction.cut || random.chance(link.loss)) {
       return;
     }
     int copies = mayDuplicate && random.chance(link.duplication) ? 2 : 1;
@@ -159,17 +200,17 @@ public final class SimulatedNetwork {
   }
 
   private void deliver(Direction direction, Lane lane, Link link, Arrival arrival) {
-    long spread = link.delayMax.minus(link.delayMin).toNanos();
+    long spread = link.delayMax.toNanos() - link.delayMin.toNanos();
     long delay = link.delayMin.toNanos() + (long) (random.nextDouble() * spread);
-    Order order = new Order(direction, lane);
-    long at = Math.max(timeline.nowNanos() + delay, lastArrival.getOrDefault(order, 0L) + 1);
-    lastArrival.put(order, at);
+    long at =
+        Math.max(timeline.nowNanos() + delay, direction.lastArrival.getOrDefault(lane, 0L) + 1);
+    direction.lastArrival.put(lane, at);
     var _ =
         timeline.schedule(
             at,
             "network",
             () -> {
-              List<Runnable> waiting = stalled.get(direction);
+              List<Runnable> waiting = direction.waiting;
               if (waiting != null) {
                 waiting.add(() -> arrive(direction, arrival));
               } else if (held.contains(direction.from)) {
@@ -182,17 +223,14 @@ public final class SimulatedNetwork {
 
   private void arrive(Direction direction, Arrival arrival) {
     SimulatedTransport receiver = nodes.get(direction.to);
-    if (receiver != null && !cut.contains(direction)) {
+    if (receiver != null && !direction.cut) {
       arrival.at(receiver);
     }
   }
 
   /// A message is being received.
   void note(NodeId from, NodeId to, Channel channel, byte[] payload) {
-    timeline.note(
-        "network",
-        from.value() + "->" + to.value() + " " + channel.name(),
-        Arrays.hashCode(payload));
+    timeline.note("network", direction(from, to).event(channel), Arrays.hashCode(payload));
     listener.received(from, channel, payload);
   }
 

@@ -103,18 +103,7 @@ public final class SimulatedScheduler implements Scheduler {
       paused.add(work);
       return;
     }
-    timeline.execute(
-        node,
-        () -> {
-          if (killed) {
-            return;
-          }
-          if (pausing) {
-            paused.add(work);
-          } else {
-            attempt(work);
-          }
-        });
+    timeline.execute(node, new Turn(work));
   }
 
   private void attempt(Runnable work) {
@@ -205,6 +194,28 @@ public final class SimulatedScheduler implements Scheduler {
     Throwable found = failure;
     if (found != null) {
       throw new AssertionError("a thread of " + node + " failed", found);
+    }
+  }
+
+  /// Queued work, whose node may be killed or paused before it runs. Every step of a run makes one,
+  /// and without the optimising JIT a class is much cheaper to instantiate than a lambda.
+  private final class Turn implements Runnable {
+    private final Runnable work;
+
+    Turn(Runnable work) {
+      this.work = work;
+    }
+
+    @Override
+    public void run() {
+      if (killed) {
+        return;
+      }
+      if (pausing) {
+        paused.add(work);
+      } else {
+        attempt(work);
+      }
     }
   }
 

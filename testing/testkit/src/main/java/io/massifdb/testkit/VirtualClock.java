@@ -53,9 +53,7 @@ public final class VirtualClock implements Clock {
   @Override
   public Timer schedule(Duration delay, Runnable action) {
     long nanos = (long) Math.ceil(Math.max(0, delay.toNanos()) / rate);
-    Object timer =
-        timeline.schedule(timeline.nowNanos() + nanos, "timer", () -> scheduler.run(action));
-    return () -> timeline.cancel(timer);
+    return new Alarm(timeline.nowNanos() + nanos, action);
   }
 
   @Override
@@ -84,6 +82,27 @@ public final class VirtualClock implements Clock {
       if (!timeline.step()) {
         throw new AssertionError("waiting for something that never happens");
       }
+    }
+  }
+
+  /// A timer of the timeline that hands its action to the node's scheduler.
+  private final class Alarm implements Timer, Runnable {
+    private final Runnable action;
+    private final Object timer;
+
+    Alarm(long atNanos, Runnable action) {
+      this.action = action;
+      this.timer = timeline.schedule(atNanos, "timer", this);
+    }
+
+    @Override
+    public void run() {
+      scheduler.run(action);
+    }
+
+    @Override
+    public void cancel() {
+      timeline.cancel(timer);
     }
   }
 }
