@@ -8,7 +8,9 @@ import io.massifdb.catalog.name.Recollation;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.sqlfrontend.bind.scope.NamedCollations;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -46,12 +48,12 @@ public record RecordedVersions(SortedMap<String, String> byName) {
   }
 
   public static List<Relation> relations(CatalogSnapshot catalog, long databaseId) {
-    return catalog.schemas(databaseId).stream()
-        .flatMap(it ->
-            Stream.concat(
-                catalog.relationsIn(it.id()).stream(), catalog.routinesIn(it.id()).stream()))
-        .distinct()
-        .toList();
+    Map<Long, Relation> byId = new LinkedHashMap<>();
+    for (SchemaDescriptor schema : catalog.schemas(databaseId)) {
+      catalog.relationsIn(schema.id()).forEach(it -> byId.putIfAbsent(it.id(), it));
+      catalog.routinesIn(schema.id()).forEach(it -> byId.putIfAbsent(it.id(), it));
+    }
+    return List.copyOf(byId.values());
   }
 
   private void add(String name, String version) {

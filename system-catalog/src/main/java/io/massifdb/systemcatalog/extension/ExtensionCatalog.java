@@ -246,34 +246,53 @@ public final class ExtensionCatalog {
     if (installed().isEmpty()) {
       return;
     }
-    for (TypeKind kind : TypeKind.values()) {
-      addMember(rows, TYPES, kind.oid(), ownerOfType(kind.oid()));
-      addMember(rows, TYPES, kind.arrayOid(), ownerOfType(kind.arrayOid()));
+    for (Member member : Member.ALL) {
+      if (installed(member.owner()) != null) {
+        rows.add()
+            .set("classid", member.catalog())
+            .set("objid", member.object())
+            .set("refclassid", OID)
+            .set("refobjid", oid(member.owner()))
+            .set("deptype", "e");
+      }
     }
-    FunctionCatalog.functions().forEach(it -> addMember(rows, FUNCTIONS, it.oid(), owner(it)));
-    FunctionCatalog.operators().forEach(it -> addMember(rows, OPERATORS, it.oid(), owner(it)));
-    for (OperatorClass each : OperatorClasses.all()) {
-      Extension owner = Extension.named(each.extension());
-      addMember(rows, OPERATOR_CLASSES, AccessMethods.oid(each), owner);
-      addMember(rows, OPERATOR_FAMILIES, AccessMethods.oid(each), owner);
-    }
-    for (OrderedClass each : OrderedClass.OF_EXTENSIONS) {
-      addMember(rows, OPERATOR_CLASSES, each.oid(), each.extension());
-      addMember(rows, OPERATOR_FAMILIES, each.oid(), each.extension());
-    }
-    addMember(rows, ACCESS_METHODS, AccessMethods.BLOOM, Extension.BLOOM);
-    addMember(rows, DICTIONARIES, Configurations.UNACCENT.oid(), Extension.UNACCENT);
-    addMember(rows, TEMPLATES, DictionaryTemplate.UNACCENT.oid(), Extension.UNACCENT);
   }
 
-  private void addMember(RowSet rows, long catalog, long object, @Nullable Extension owner) {
-    if (owner != null && installed(owner) != null) {
-      rows.add()
-          .set("classid", catalog)
-          .set("objid", object)
-          .set("refclassid", OID)
-          .set("refobjid", oid(owner))
-          .set("deptype", "e");
+  /// A built-in object that belongs to an extension.
+  private record Member(long catalog, long object, Extension owner) {
+    static final List<Member> ALL = all();
+
+    private static List<Member> all() {
+      List<Member> members = new ArrayList<>();
+      for (TypeKind kind : TypeKind.values()) {
+        add(members, TYPES, kind.oid(), ownerOfType(kind.oid()));
+        add(members, TYPES, kind.arrayOid(), ownerOfType(kind.arrayOid()));
+      }
+      FunctionCatalog.functions()
+          .forEach(it -> add(members, FUNCTIONS, it.oid(), ExtensionCatalog.owner(it)));
+      FunctionCatalog.operators()
+          .forEach(it -> add(members, OPERATORS, it.oid(), ExtensionCatalog.owner(it)));
+      for (OperatorClass each : OperatorClasses.all()) {
+        Extension owner = Extension.named(each.extension());
+        add(members, OPERATOR_CLASSES, AccessMethods.oid(each), owner);
+        add(members, OPERATOR_FAMILIES, AccessMethods.oid(each), owner);
+      }
+      for (OrderedClass each : OrderedClass.OF_EXTENSIONS) {
+        add(members, OPERATOR_CLASSES, each.oid(), each.extension());
+        add(members, OPERATOR_FAMILIES, each.oid(), each.extension());
+      }
+      add(members, ACCESS_METHODS, AccessMethods.BLOOM, Extension.BLOOM);
+      add(members, DICTIONARIES, Configurations.UNACCENT.oid(), Extension.UNACCENT);
+      add(members, TEMPLATES, DictionaryTemplate.UNACCENT.oid(), Extension.UNACCENT);
+
+      return List.copyOf(members);
+    }
+
+    private static void add(
+        List<Member> members, long catalog, long object, @Nullable Extension owner) {
+      if (owner != null) {
+        members.add(new Member(catalog, object, owner));
+      }
     }
   }
 

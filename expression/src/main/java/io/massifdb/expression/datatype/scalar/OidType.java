@@ -32,7 +32,7 @@ public final class OidType implements DataType {
     if (name.equals("-") && type.kind() != TypeKind.REGOPER) {
       return 0L;
     }
-    if (!name.isEmpty() && name.chars().allMatch(c -> c >= '0' && c <= '9')) {
+    if (isNumber(name)) {
       return parseOid(name, SqlType.OID);
     }
     if (type.kind() == TypeKind.REGTYPE) {
@@ -50,6 +50,15 @@ public final class OidType implements DataType {
       throw undefined(type.kind(), name);
     }
     return oid;
+  }
+
+  private static boolean isNumber(String name) {
+    for (int i = 0; i < name.length(); i++) {
+      if (name.charAt(i) < '0' || name.charAt(i) > '9') {
+        return false;
+      }
+    }
+    return !name.isEmpty();
   }
 
   /// Splits a name that was not found. It serves only to choose the error.
