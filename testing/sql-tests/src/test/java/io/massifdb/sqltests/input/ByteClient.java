@@ -110,6 +110,18 @@ final class ByteClient implements AutoCloseable {
     return exchange(message('Q', sql + "\0"));
   }
 
+  /// Sends all queries before it reads an answer, so they must fit into the socket's buffers.
+  List<Answer> queries(List<String> texts) throws IOException {
+    StringBuilder all = new StringBuilder();
+    texts.forEach(sql -> all.append(message('Q', sql + "\0")));
+    socket.getOutputStream().write(all.toString().getBytes(ISO_8859_1));
+    List<Answer> answers = new ArrayList<>();
+    while (answers.size() < texts.size()) {
+      answers.add(read());
+    }
+    return answers;
+  }
+
   /// For a statement that must succeed.
   List<String> values(String sql) throws IOException {
     Answer answer = query(sql);

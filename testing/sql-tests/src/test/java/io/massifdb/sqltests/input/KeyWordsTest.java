@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,8 +35,10 @@ final class KeyWordsTest {
       Path.of("../../sql-frontend/src/main/java/io/massifdb/sqlfrontend");
   private static final Pattern LITERAL = Pattern.compile("\"([a-z_]{2,})\"");
 
-  /// What a tree holds besides its meaning: the quotes in its texts, and the lengths of its parts.
-  private static final Pattern SPELLING = Pattern.compile("[\" ]|position=\\d+");
+  private static final Pattern POSITION = Pattern.compile("position=\\d+");
+
+  /// The queries that go to PostgreSQL in one write.
+  private static final int QUERIES_AT_ONCE = 100;
 
   /// Without quotes, these mean something of their own as a function or a type.
   private static final Set<String> OWN_MEANING =
@@ -65,11 +69,10 @@ final class KeyWordsTest {
           continue;
         }
         String[] place = line.split(": ", 2);
+        Set<String> refused = refusedKeyWords(postgres, words, place[1]);
         for (Word word : words) {
           String sql = place[1].replace("@", word.text());
-          // PostgreSQL parses the whole string first, and then stops at the division.
-          boolean theirs =
-              !word.isKeyWord() || postgres.query("SELECT 1 / 0; " + sql).state().equals("22012");
+          boolean theirs = !refused.contains(word.text());
           Optional<String> ours = meaning(sql);
           if (theirs && ours.isEmpty()) {
             wrong.add("refused: " + sql);
@@ -86,6 +89,24 @@ final class KeyWordsTest {
     }
     assertThat(wrong).isEmpty();
     requireKnown(onlyHere);
+  }
+
+  private static Set<String> refusedKeyWords(ByteClient postgres, List<Word> words, String place)
+      throws IOException {
+    Set<String> refused = new HashSet<>();
+    Stream<String> keyWords = words.stream().filter(Word::isKeyWord).map(Word::text);
+    for (List<String> some : keyWords.gather(Gatherers.windowFixed(QUERIES_AT_ONCE)).toList()) {
+      // PostgreSQL parses the whole string first, and then stops at the division.
+      List<ByteClient.Answer> answers =
+          postgres.queries(
+              some.stream().map(word -> "SELECT 1 / 0; " + place.replace("@", word)).toList());
+      for (int i = 0; i < some.size(); i++) {
+        if (!answers.get(i).state().equals("22012")) {
+          refused.add(some.get(i));
+        }
+      }
+    }
+    return refused;
   }
 
   @Test
@@ -129,7 +150,8 @@ final class KeyWordsTest {
   private static Optional<String> meaning(String sql) {
     try {
       String tree = SqlParser.parseOne(sql).statement().toString();
-      return Optional.of(SPELLING.matcher(tree).replaceAll(""));
+      // The quotes in a tree's texts and the lengths of its parts are only spelling.
+      return Optional.of(POSITION.matcher(tree).replaceAll("").replace("\"", "").replace(" ", ""));
     } catch (SqlException e) {
       String state = e.state().code();
       return state.equals("42601") ? Optional.empty() : Optional.of(state);
