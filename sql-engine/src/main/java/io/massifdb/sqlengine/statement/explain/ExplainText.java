@@ -1,6 +1,7 @@
 package io.massifdb.sqlengine.statement.explain;
 
 import io.massifdb.expression.SqlException;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.Statement;
 
@@ -26,6 +27,8 @@ public final class ExplainText {
     try {
       return SqlParser.parseOne(text).statement() instanceof Statement.Planned;
     } catch (SqlException _) {
+      // The error may be a cancellation, which must end the search instead of failing every tail.
+      Work.checkpoint();
       return false;
     }
   }
