@@ -41,6 +41,10 @@ final class Timeline {
   private @Nullable Period period;
   private boolean ended;
 
+  /// Where the catalog's history began when last asked. That time never moves back, so a period
+  /// need not search for it from the start.
+  private Timestamp catalogFloor = Timestamp.ZERO;
+
   /// Chooses the spans to watch during a period.
   interface Keys {
     List<KeySpan> of(TablePast.Version version, Timeline timeline);
@@ -89,8 +93,9 @@ final class Timeline {
   }
 
   private @Nullable Period openPeriod() {
-    floor = Timestamp.ZERO;
+    floor = catalogFloor;
     keepToHistoryOf(List.of(History.CATALOG_VERSION));
+    catalogFloor = floor;
     TablePast.Version version = floor.isBefore(ceiling) ? table.at(ceiling) : null;
     if (version == null) {
       return null;

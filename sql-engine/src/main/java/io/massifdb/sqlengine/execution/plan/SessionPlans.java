@@ -380,7 +380,7 @@ public final class SessionPlans {
   /// policies apply.
   public PlannedStatement under(
       CatalogSnapshot catalog, String sql, List<@Nullable SqlType> types, Rights user) {
-    return plan(key(sql, types, Viewer.of(user, false)), catalog);
+    return plan(key(sql, types, Viewer.of(user)), catalog);
   }
 
   /// Plans an internal statement that enforces a constraint, and so must see all rows.
@@ -515,7 +515,8 @@ public final class SessionPlans {
   }
 
   private PlanCache.Key key(String sql, List<@Nullable SqlType> given) {
-    return key(sql, given, Viewer.of(session.user().rights(), kv.readsPast()));
+    Viewer viewer = Viewer.of(session.user().rights());
+    return key(sql, given, kv.readsPast() ? viewer.reading(catalogView.catalog()) : viewer);
   }
 
   private @Nullable Rights rightsOf(@Nullable Viewer viewer) {
