@@ -123,6 +123,8 @@ public final class Server implements AutoCloseable {
       statement = connection.createStatement();
       statement.execute("SET search_path = " + searchPath);
       statement.execute("SET statement_timeout = '10s'");
+      // PostgreSQL takes tables without statistics for large, and would compile their queries.
+      statement.execute("SET jit = off");
     }
     return statement;
   }
