@@ -11,6 +11,8 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -20,6 +22,19 @@ import org.junit.jupiter.api.Test;
 /// that are there already.
 @Tag("slow")
 class GeneratedStatementsTest {
+  /// The cases share it, since the fuzzer begins each batch with an empty schema.
+  private static Optional<ThrowawayPostgres> started = Optional.empty();
+
+  @BeforeAll
+  static void start() {
+    started = ThrowawayPostgres.start();
+  }
+
+  @AfterAll
+  static void stop() {
+    started.ifPresent(ThrowawayPostgres::close);
+  }
+
   @Test
   void areAnsweredAsByPostgresql() {
     compareWithPostgresql("300");
@@ -36,11 +51,10 @@ class GeneratedStatementsTest {
   }
 
   private static void compareWithPostgresql(String cases, String... options) {
-    Optional<ThrowawayPostgres> started = ThrowawayPostgres.start();
     assumeTrue(started.isPresent(), "PostgreSQL 15 is not installed");
+    ThrowawayPostgres postgres = started.orElseThrow();
     ByteArrayOutputStream report = new ByteArrayOutputStream();
-    try (ThrowawayPostgres postgres = started.orElseThrow();
-        EmbeddedCluster cluster = EmbeddedCluster.start(1, 0, 0, null);
+    try (EmbeddedCluster cluster = EmbeddedCluster.start(1, 0, 0, null);
         PrintStream out = new PrintStream(report, true, StandardCharsets.UTF_8)) {
       Stream<String> common =
           Stream.of(
