@@ -6,8 +6,8 @@ import java.util.SequencedMap;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/// Caches the last past catalog versions that were read for `AS OF SYSTEM TIME`. A version
-/// never changes. Thread-safe.
+/// Caches the last past catalog versions that were read for `AS OF SYSTEM TIME`. A version never
+/// changes. Thread-safe.
 final class PastCatalogs {
   /// So many versions are kept whatever their size.
   private static final int VERSIONS_MIN = 8;
