@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -54,9 +53,8 @@ class ScaleIT {
   @BeforeAll
   static void prepare() throws Exception {
     report = new Report("scale");
-    // The small run ends before the optimising JIT would pay off.
-    Map<String, String> environment = IS_FULL ? Program.javaOptions("-Xmx1g") : Map.of();
-    cluster = new Cluster(directory, environment, "--insecure");
+    cluster =
+        new Cluster(directory, Program.javaOptions(IS_FULL ? "-Xmx1g" : "-Xmx640m"), "--insecure");
   }
 
   /// A skip before all tests would show no test as skipped.
