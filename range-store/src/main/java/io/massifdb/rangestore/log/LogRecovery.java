@@ -6,6 +6,7 @@ import io.massifdb.raft.HardState;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,8 @@ import java.util.TreeMap;
 /// before its sync. Any other damage is corruption. A batch is written only after the previous one
 /// was synced, so damaged data was durable if a valid later batch or a later segment follows it.
 final class LogRecovery {
+  private static final byte[] ZEROS = new byte[4096];
+
   /// The state of one group during replay.
   static final class FoundGroup {
     final long replicaId;
@@ -126,7 +129,8 @@ final class LogRecovery {
   /// offset was durable.
   private boolean hasLaterSyncedData(byte[] bytes, int offset, long segment) {
     int from = LogRecordCodec.align(offset);
-    for (int at = from; at < bytes.length; at += LogRecordCodec.ALIGNMENT) {
+    int end = startOfUnusedRest(bytes);
+    for (int at = from; at < end; at += LogRecordCodec.ALIGNMENT) {
       if (LogRecordCodec.looksLikeBatch(bytes, at)
           && LogRecordCodec.decode(bytes, at, segment) instanceof LogRecord.BatchStart batch
           && batch.batch() > lastBatch) {
@@ -138,6 +142,17 @@ final class LogRecovery {
       }
     }
     return false;
+  }
+
+  /// Returns an offset from which on all bytes are zero, as most of a new segment is. No record
+  /// begins there, because a record begins with its length.
+  private static int startOfUnusedRest(byte[] bytes) {
+    int end = bytes.length;
+    while (end >= ZEROS.length
+        && Arrays.equals(bytes, end - ZEROS.length, end, ZEROS, 0, ZEROS.length)) {
+      end -= ZEROS.length;
+    }
+    return end;
   }
 
   private void apply(LogRecord record, Segment segment, int offset, int size) {
