@@ -15,6 +15,7 @@ import io.massifdb.testkit.Timeline;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -123,14 +124,12 @@ public final class TestCluster {
 
   /// Waits until these nodes hold the same, and answers what.
   Map<String, String> agreed(int... nodes) {
-    await(() -> {
-      for (int node : nodes) {
-        if (!store(node).isUp() || !store(node).content().equals(store(nodes[0]).content())) {
-          return false;
-        }
-      }
-      return true;
-    });
-    return store(nodes[0]).content();
+    List<TestStore> all = Arrays.stream(nodes).mapToObj(this::store).toList();
+    TestStore first = all.getFirst();
+    // The sizes show at little cost that a store is still behind.
+    await(() ->
+        all.stream().allMatch(it -> it.isUp() && it.content().size() == first.content().size())
+            && all.stream().allMatch(it -> it.content().equals(first.content())));
+    return first.content();
   }
 }

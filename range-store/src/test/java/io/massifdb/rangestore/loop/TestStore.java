@@ -3,6 +3,7 @@ package io.massifdb.rangestore.loop;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeId;
+import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.Scheduler;
@@ -20,6 +21,7 @@ import io.massifdb.testkit.VirtualClock;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,6 +48,11 @@ final class TestStore implements ReplicaFactory {
   private @Nullable RaftLoop loop;
   private @Nullable ObservedTransport transport;
   private int lives;
+
+  /// The content as last read, and the immutable image of the engine that it was read from.
+  private Map<String, String> content = Map.of();
+
+  private Engine.@Nullable Snapshot contentImage;
 
   TestStore(TestCluster cluster, NodeId id) {
     this.cluster = cluster;
@@ -173,10 +180,20 @@ final class TestStore implements ReplicaFactory {
     return loop().group(range).orElseThrow();
   }
 
-  /// The content of a range's map.
+  /// The content of a range's map. Conditions ask for it after every step of the timeline, so it is
+  /// read again only after the engine has changed.
   Map<String, String> content() {
+    Engine.Snapshot image = engine.snapshot();
+    if (!image.equals(contentImage)) {
+      content = Collections.unmodifiableMap(read(image));
+      contentImage = image;
+    }
+    return content;
+  }
+
+  private static Map<String, String> read(Engine.Snapshot image) {
     Map<String, String> found = new TreeMap<>();
-    try (EngineIterator it = engine.iterator(Family.DATA, new byte[0], new byte[] {(byte) 0xFF})) {
+    try (EngineIterator it = image.iterator(Family.DATA, new byte[0], new byte[] {(byte) 0xFF})) {
       for (it.seekToFirst(); it.isValid(); it.next()) {
         found.put(
             new String(it.key(), StandardCharsets.ISO_8859_1),
