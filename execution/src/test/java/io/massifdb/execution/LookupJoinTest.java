@@ -100,7 +100,7 @@ class LookupJoinTest {
         new PlannerSettings[] {LOOKUPS, HASHES, MERGES, PlannerSettings.DEFAULT}) {
       DATABASE.setSettings(settings);
       assertThat(QueryHarness.lines(DATABASE.run(query)))
-          .as("%s: %s", query, DATABASE.explain(query))
+          .as(() -> query + ": " + DATABASE.explain(query))
           .isEqualTo(expected);
     }
   }

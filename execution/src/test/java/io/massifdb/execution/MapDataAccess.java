@@ -1,5 +1,7 @@
 package io.massifdb.execution;
 
+import com.google.common.collect.Iterators;
+import com.google.common.collect.Lists;
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.expression.codec.SqlFailures;
 import io.massifdb.expression.program.ScanProgramEvaluator;
@@ -11,6 +13,7 @@ import io.massifdb.kvapi.port.ScanEvaluator;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.txnlayer.HeldWrites;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -31,7 +34,9 @@ public final class MapDataAccess implements DataAccess {
   private int insertedWithCheck;
 
   void beginStatement() {
-    statementStart = new TreeMap<>(map);
+    if (!written.isEmpty()) {
+      statementStart = new TreeMap<>(map);
+    }
     written.clear();
     requests = 0;
     entriesRead = 0;
@@ -124,25 +129,24 @@ public final class MapDataAccess implements DataAccess {
   public Chunks scan(
       KeySpans spans, boolean reverse, byte @Nullable [] program, long rowLimit, Locking locking) {
     requests++;
-    List<Map.Entry<Key, byte[]>> entries = new ArrayList<>();
+    List<Iterator<Map.Entry<Key, byte[]>>> ofSpans = new ArrayList<>();
     for (KeySpan span : spans.all()) {
       NavigableMap<Key, byte[]> rows = statementStart.subMap(span.start(), true, span.end(), false);
-      entries.addAll((reverse ? rows.descendingMap() : rows).entrySet());
+      ofSpans.add((reverse ? rows.descendingMap() : rows).entrySet().iterator());
     }
+    Iterator<Map.Entry<Key, byte[]>> entries = Iterators.concat(ofSpans.iterator());
     return new Chunks() {
-      private int next;
       private long delivered;
 
       @Override
       public @Nullable Chunk next(long rowsMax) {
-        if (next >= entries.size() || (rowLimit > 0 && delivered >= rowLimit)) {
+        if (!entries.hasNext() || (rowLimit > 0 && delivered >= rowLimit)) {
           return null;
         }
         long most = rowsMax > 0 ? rowsMax : rowLimit > 0 ? rowLimit - delivered : CHUNK_ROWS;
-        int end = Math.min(entries.size(), next + (int) Math.min(most, CHUNK_ROWS));
-        entriesRead += end - next;
-        List<Map.Entry<Key, byte[]>> part = entries.subList(next, end);
-        next = end;
+        List<Map.Entry<Key, byte[]>> part =
+            Lists.newArrayList(Iterators.limit(entries, (int) Math.min(most, CHUNK_ROWS)));
+        entriesRead += part.size();
         Chunk chunk =
             program == null
                 ? raw(part)

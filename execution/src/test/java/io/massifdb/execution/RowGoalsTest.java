@@ -85,7 +85,7 @@ class RowGoalsTest {
       INDEXED.setOperatorBytes(bytes);
       for (long[] size : new long[][] {{1, 0}, {7, 3}, {1024, 1}, {100_000, 0}}) {
         assertThat(INDEXED.run(page, size[0], size[1]).rows())
-            .as("%s", INDEXED.explain(page))
+            .as(() -> INDEXED.explain(page).toString())
             .isEqualTo(first(all, size[1], size[0]));
       }
     }
