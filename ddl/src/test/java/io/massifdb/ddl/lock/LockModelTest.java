@@ -1,5 +1,6 @@
 package io.massifdb.ddl.lock;
 
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
 import static io.massifdb.ddl.lock.LockMode.ACCESS_EXCLUSIVE;
 import static io.massifdb.ddl.lock.LockMode.ACCESS_SHARE;
 import static io.massifdb.ddl.lock.LockMode.ROW_EXCLUSIVE;
@@ -7,7 +8,9 @@ import static io.massifdb.ddl.lock.LockMode.SHARE;
 import static io.massifdb.ddl.lock.LockMode.SHARE_UPDATE_EXCLUSIVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.ImmutableSet;
 import io.massifdb.ddl.lease.NodeLease;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
 import java.util.ArrayDeque;
@@ -18,7 +21,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -82,7 +84,9 @@ class LockModelTest {
 
   private record Barrier(int node, Claim claim) {}
 
-  private record State(List<Owner> owners, LockQueue queue, Set<Barrier> barriers, Lease lease) {
+  /// @param barriers an [ImmutableSet] remembers its hash, which the search needs at every step
+  private record State(
+      List<Owner> owners, LockQueue queue, ImmutableSet<Barrier> barriers, Lease lease) {
     State with(int index, Owner owner) {
       List<Owner> all = new ArrayList<>(owners);
       all.set(index, owner);
@@ -99,7 +103,14 @@ class LockModelTest {
 
     State with(Stream<Barrier> more) {
       return new State(
-          owners, queue, Stream.concat(barriers.stream(), more).collect(Collectors.toSet()), lease);
+          owners, queue, Stream.concat(barriers.stream(), more).collect(toImmutableSet()), lease);
+    }
+
+    State withoutBarriersOf(int owner) {
+      List<Barrier> kept = Each.filter(barriers, it -> it.claim().owner() != owner);
+      return kept.size() == barriers.size()
+          ? this
+          : new State(owners, queue, ImmutableSet.copyOf(kept), lease);
     }
   }
 
@@ -128,7 +139,7 @@ class LockModelTest {
         new State(
             Collections.nCopies(3, new Owner(Phase.NEXT, Set.of(), List.of())),
             LockQueue.EMPTY,
-            Set.of(),
+            ImmutableSet.of(),
             Lease.FIRST);
     Set<State> seen = new HashSet<>(Set.of(first));
     for (Deque<State> open = new ArrayDeque<>(seen); !open.isEmpty(); ) {
@@ -137,21 +148,31 @@ class LockModelTest {
         return true;
       }
       List<State> next = new ArrayList<>(leaseSteps(state));
-      IntStream.range(0, 3).forEach(i -> next.addAll(steps(state, i)));
-      if (next.stream().allMatch(state::equals) && flaw == Flaw.NONE) {
+      for (int i = 0; i < 3; i++) {
+        next.addAll(steps(state, i));
+      }
+      next.removeIf(state::equals);
+      if (next.isEmpty() && flaw == Flaw.NONE) {
         assertThat(state.owners()).as("%s", state).allMatch(it -> it.phase() == Phase.DONE);
       }
-      next.stream().filter(seen::add).forEach(open::push);
+      for (State reached : next) {
+        if (seen.add(reached)) {
+          open.push(reached);
+        }
+      }
     }
     return false;
   }
 
   private boolean hasTwoHolders(State state) {
-    return IntStream.range(0, 3)
-        .anyMatch(i ->
-            usable(state, i).stream()
-                .anyMatch(
-                    mode -> usable(state, (i + 1) % 3).stream().anyMatch(mode::conflictsWith)));
+    for (int i = 0; i < 3; i++) {
+      for (LockMode mode : usable(state, i)) {
+        if (Each.any(usable(state, (i + 1) % 3), mode::conflictsWith)) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   /// The locks under which the owner can read or commit at a present timestamp.
@@ -221,17 +242,14 @@ class LockModelTest {
   private List<State> steps(State state, int index) {
     Owner owner = state.owners().get(index);
     if (owner.phase() == Phase.DONE) {
-      Stream<State> removals =
-          state.queue().claims().stream()
-              .filter(it -> it.owner() == index)
-              .map(it -> state.with(state.queue().without(it.id())));
-      Set<Barrier> lifted =
-          state.barriers().stream()
-              .filter(it -> it.claim().owner() != index)
-              .collect(Collectors.toSet());
-      return Stream.concat(
-              removals, Stream.of(new State(state.owners(), state.queue(), lifted, state.lease())))
-          .toList();
+      List<State> next = new ArrayList<>();
+      for (Claim claim : state.queue().claims()) {
+        if (claim.owner() == index) {
+          next.add(state.with(state.queue().without(claim.id())));
+        }
+      }
+      next.add(state.withoutBarriersOf(index));
+      return next;
     }
     if (nodeOf(index) == 2 && (state.lease() == Lease.ENDED || state.lease() == Lease.WRITTEN)) {
       return List.of();
