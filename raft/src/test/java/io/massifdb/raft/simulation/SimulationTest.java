@@ -100,10 +100,13 @@ class SimulationTest {
 
   @Test
   void oneSeedIsOneRun() {
+    Simulation next = run(1);
     for (long seed = 1; seed <= 10; seed++) {
-      assertThat(run(seed).oracle.fingerprint())
+      Simulation first = next;
+      next = run(seed + 1);
+      assertThat(first.oracle.fingerprint())
           .isEqualTo(run(seed).oracle.fingerprint())
-          .isNotEqualTo(run(seed + 1).oracle.fingerprint());
+          .isNotEqualTo(next.oracle.fingerprint());
     }
   }
 }
