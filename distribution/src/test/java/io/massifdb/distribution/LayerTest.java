@@ -7,12 +7,14 @@ import com.google.common.graph.GraphBuilder;
 import com.google.common.graph.Graphs;
 import com.google.common.graph.MutableGraph;
 import com.google.common.io.Resources;
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaFieldAccess;
 import io.massifdb.sqlengine.session.services.SqlServices;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -82,8 +84,7 @@ class LayerTest {
         .that()
         .resideOutsideOfPackages(tools)
         .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage(tools)
+        .dependOnClassesThat(resideIn(tools))
         .check(ProductionClasses.all());
   }
 
@@ -217,6 +218,15 @@ class LayerTest {
         || (name.startsWith("io.massifdb.") && (name.endsWith(".proto") || name.endsWith(".v1")));
   }
 
+  /// Matches the patterns once for each package, and not for each of its many dependencies.
+  private static DescribedPredicate<JavaClass> resideIn(String... patterns) {
+    DescribedPredicate<JavaClass> matches = JavaClass.Predicates.resideInAnyPackage(patterns);
+    Map<String, Boolean> byPackage = new HashMap<>();
+    return DescribedPredicate.describe(
+        matches.getDescription(),
+        type -> byPackage.computeIfAbsent(type.getPackageName(), _ -> matches.test(type)));
+  }
+
   private static JavaClass topLevel(JavaClass type) {
     JavaClass top = type;
     while (top.getEnclosingClass().isPresent()) {
@@ -236,8 +246,7 @@ class LayerTest {
                   .map(layer -> "io.massifdb.sqlengine." + layer + "..")
                   .toArray(String[]::new))
           .should()
-          .dependOnClassesThat()
-          .resideInAPackage("io.massifdb.sqlengine." + layers.get(i) + "..")
+          .dependOnClassesThat(resideIn("io.massifdb.sqlengine." + layers.get(i) + ".."))
           .check(ProductionClasses.all());
     }
   }
@@ -254,36 +263,31 @@ class LayerTest {
             "io.massifdb.backup..",
             "io.massifdb.sqlengine..")
         .should()
-        .dependOnClassesThat()
-        .resideInAPackage("org.apache.calcite..")
+        .dependOnClassesThat(resideIn("org.apache.calcite.."))
         .check(ProductionClasses.all());
     noClasses()
         .that()
         .resideOutsideOfPackages("io.massifdb.server..", "io.massifdb.cluster.rpc..")
         .should()
-        .dependOnClassesThat()
-        .resideInAPackage("io.netty..")
+        .dependOnClassesThat(resideIn("io.netty.."))
         .check(ProductionClasses.all());
     noClasses()
         .that()
         .resideOutsideOfPackages("io.massifdb.rangestore.engine..", "io.massifdb.benchmarks..")
         .should()
-        .dependOnClassesThat()
-        .resideInAPackage("org.rocksdb..")
+        .dependOnClassesThat(resideIn("org.rocksdb.."))
         .check(ProductionClasses.all());
     noClasses()
         .that()
         .haveNameNotMatching("io.massifdb.server.trace.OtlpTracer.*")
         .should()
-        .dependOnClassesThat()
-        .resideInAPackage("io.opentelemetry..")
+        .dependOnClassesThat(resideIn("io.opentelemetry.."))
         .check(ProductionClasses.all());
     noClasses()
         .that()
         .haveNameNotMatching("io.massifdb.server.seam.archive.S3(Clients|Destination|Failures).*")
         .should()
-        .dependOnClassesThat()
-        .resideInAPackage("software.amazon..")
+        .dependOnClassesThat(resideIn("software.amazon.."))
         .check(ProductionClasses.all());
   }
 
@@ -295,8 +299,7 @@ class LayerTest {
         .or()
         .resideInAPackage("io.massifdb.execution..")
         .should()
-        .dependOnClassesThat()
-        .resideInAPackage("org.apache.calcite..")
+        .dependOnClassesThat(resideIn("org.apache.calcite.."))
         .check(ProductionClasses.all());
   }
 

@@ -136,11 +136,7 @@ class SeamTest {
   }
 
   private static boolean entersMonitor(JavaClass type) {
-    String resource = "/" + type.getName().replace('.', '/') + ".class";
-    try (InputStream bytes = SeamTest.class.getResourceAsStream(resource)) {
-      if (bytes == null) {
-        throw new IllegalStateException("no class file " + resource);
-      }
+    try (InputStream bytes = type.getSource().orElseThrow().getUri().toURL().openStream()) {
       return ClassFile.of().parse(bytes.readAllBytes()).methods().stream()
           .flatMap(method -> method.code().stream())
           .flatMap(code -> code.elementStream())

@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 /// Rules that the text of a source file can break.
 class SourcesTest {
   /// Marks of work left over; spelled in two halves so that this file is none.
-  private static final Pattern LEFT_OVER = Pattern.compile("\\b(TO" + "DO|FIX" + "ME|XX" + "X)\\b");
+  private static final List<String> MARKS = List.of("TO" + "DO", "FIX" + "ME", "XX" + "X");
+
+  private static final Pattern LEFT_OVER =
+      Pattern.compile("\\b(" + String.join("|", MARKS) + ")\\b");
 
   private static final Pattern TITLE = Pattern.compile("(?m)^# ");
   private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^\\s*```.*?^\\s*```");
@@ -51,8 +54,11 @@ class SourcesTest {
     List<String> wrong = new ArrayList<>();
     for (String suffix : List.of(".java", ".proto", ".sh", ".xml", ".ftl", ".jj")) {
       for (Path file : Repository.files(suffix)) {
-        Repository.read(file)
-            .lines()
+        String text = Repository.read(file);
+        if (MARKS.stream().noneMatch(text::contains)) {
+          continue; // The pattern is far slower than this search.
+        }
+        text.lines()
             .filter(line -> LEFT_OVER.matcher(line).find())
             .forEach(line -> wrong.add(Repository.name(file) + ": " + line.strip()));
       }
