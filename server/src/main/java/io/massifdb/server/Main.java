@@ -22,18 +22,17 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /// The commands that run or administer nodes. Exit codes: 0 fine, 1 failed, 2 bad usage.
-@Command(
-    name = "massif",
-    mixinStandardHelpOptions = true,
-    subcommands = {
-      StartCommand.class,
-      InitCommand.class,
-      CertCommand.class,
-      NodeCommand.class,
-      RangeCommand.class,
-      DebugCommand.class
-    })
+@Command(name = "massif", mixinStandardHelpOptions = true)
 public final class Main implements Invocation {
+  private static final List<Class<?>> COMMANDS =
+      List.of(
+          StartCommand.class,
+          InitCommand.class,
+          CertCommand.class,
+          NodeCommand.class,
+          RangeCommand.class,
+          DebugCommand.class);
+
   private final Map<String, String> environment;
 
   private Main() {
@@ -51,11 +50,22 @@ public final class Main implements Invocation {
   }
 
   static int run(String... arguments) {
-    return commandLine(System.getenv()).execute(arguments);
+    return commandLine(System.getenv(), arguments).execute(arguments);
   }
 
-  public static CommandLine commandLine(Map<String, String> environment) {
-    return new CommandLine(new Main(environment))
+  /// Returns a parser for `arguments`. It knows all commands unless the first argument names one,
+  /// because picocli takes long to read the annotations of each.
+  public static CommandLine commandLine(Map<String, String> environment, String... arguments) {
+    List<Class<?>> named =
+        COMMANDS.stream()
+            .filter(it ->
+                arguments.length > 0 && it.getAnnotation(Command.class).name().equals(arguments[0]))
+            .toList();
+    CommandLine parser = new CommandLine(new Main(environment));
+    for (Class<?> command : named.isEmpty() ? COMMANDS : named) {
+      parser.addSubcommand(command);
+    }
+    return parser
         .setParameterExceptionHandler((mistake, _) -> explain(mistake))
         .setExecutionExceptionHandler((failure, commandLine, _) -> {
           commandLine.getErr().println("massif: " + reason(failure));

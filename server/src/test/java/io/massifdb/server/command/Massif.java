@@ -25,14 +25,14 @@ final class Massif {
   }
 
   Massif(Path folder, Map<String, String> environment, String line) {
-    this.commands =
-        Main.commandLine(environment)
-            .setOut(new PrintWriter(out, true))
-            .setErr(new PrintWriter(err, true));
     this.words =
         Stream.of(line.split(" +"))
             .map(word -> word.replace("@", folder + "/"))
             .toArray(String[]::new);
+    this.commands =
+        Main.commandLine(environment, words)
+            .setOut(new PrintWriter(out, true))
+            .setErr(new PrintWriter(err, true));
   }
 
   Massif writingTo(PrintWriter output) {

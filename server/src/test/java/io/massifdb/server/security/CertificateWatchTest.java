@@ -276,7 +276,7 @@ class CertificateWatchTest {
             .map(word -> word.replace("@", folder + "/"))
             .toArray(String[]::new);
     PrintWriter both = new PrintWriter(out, true);
-    assertThat(Main.commandLine(Map.of()).setOut(both).setErr(both).execute(words))
+    assertThat(Main.commandLine(Map.of(), words).setOut(both).setErr(both).execute(words))
         .as("%s", out)
         .isZero();
   }
