@@ -4,9 +4,14 @@ import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
+import javax.crypto.spec.IvParameterSpec;
+import javax.crypto.spec.PBEParameterSpec;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLException;
 
@@ -87,7 +92,7 @@ public final class Certificates {
   public SslContext rpcClient() {
     return build(
         SslContextBuilder.forClient()
-            .keyManager(own.key(), own.chain())
+            .keyManager(keys())
             .trustManager(new RevocationCheck(own.trust(), trust)));
   }
 
@@ -105,7 +110,7 @@ public final class Certificates {
   /// one, every handshake fails.
   private SslContextBuilder server() {
     if (!isRevoked()) {
-      return SslContextBuilder.forServer(own.key(), own.chain());
+      return SslContextBuilder.forServer(keys());
     }
     try {
       KeyManagerFactory none =
@@ -117,12 +122,37 @@ public final class Certificates {
     }
   }
 
+  /// The key passes through a key store that never leaves the memory and has no password. Netty's
+  /// own would still derive a key from that in 10,000 rounds, twice for each context.
+  private KeyManagerFactory keys() {
+    char[] password = new char[0];
+    var oneRound = new PBEParameterSpec(new byte[16], 1, new IvParameterSpec(new byte[16]));
+    try {
+      KeyStore store = KeyStore.getInstance("PKCS12");
+      store.load(null, null);
+      store.setEntry(
+          "key",
+          new KeyStore.PrivateKeyEntry(own.key(), own.chain().toArray(X509Certificate[]::new)),
+          new KeyStore.PasswordProtection(password, "PBEWithHmacSHA256AndAES_256", oneRound));
+      KeyManagerFactory keys =
+          KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+      keys.init(store, password);
+      return keys;
+    } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
+      throw unusable(e);
+    }
+  }
+
   private SslContext build(SslContextBuilder builder) {
     try {
       return builder.sslProvider(SslProvider.JDK).protocols("TLSv1.3", "TLSv1.2").build();
     } catch (SSLException | IllegalArgumentException e) {
-      throw new IllegalArgumentException(
-          "certificates in " + directory + " cannot be used: " + e.getMessage(), e);
+      throw unusable(e);
     }
+  }
+
+  private IllegalArgumentException unusable(Exception cause) {
+    return new IllegalArgumentException(
+        "certificates in " + directory + " cannot be used: " + cause.getMessage(), cause);
   }
 }
