@@ -95,6 +95,10 @@ final class CallGraph {
     return users.keySet();
   }
 
+  boolean isMissing(String name) {
+    return type(name).isEmpty();
+  }
+
   /// Returns the classes outside a package whose reachable code names a class in it.
   List<String> usersOf(String folder) {
     return usesOfClass.entrySet().stream()

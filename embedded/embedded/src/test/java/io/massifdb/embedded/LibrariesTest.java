@@ -101,7 +101,7 @@ class LibrariesTest {
 
     List<String> wrong = new ArrayList<>();
     for (String name : used) {
-      if (ClassLoader.getSystemResource(name + ".class") == null) {
+      if (graph.isMissing(name)) {
         if (!OPTIONAL.matcher(name).matches()) {
           wrong.add(graph.wayTo(name));
         }

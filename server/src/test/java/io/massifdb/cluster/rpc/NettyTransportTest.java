@@ -51,9 +51,12 @@ class NettyTransportTest {
     KeyStore keys = certificate(directory);
     KeyManagerFactory own = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     own.init(keys, "secret".toCharArray());
+    // Without the optimising JIT, AES-GCM would take most of the test's time.
+    List<String> ciphers = List.of("TLS_CHACHA20_POLY1305_SHA256");
     sendsKeepTheirOrder(
-        SslContextBuilder.forServer(own).build(),
+        SslContextBuilder.forServer(own).ciphers(ciphers).build(),
         SslContextBuilder.forClient()
+            .ciphers(ciphers)
             .trustManager((java.security.cert.X509Certificate) keys.getCertificate("node"))
             .build());
   }

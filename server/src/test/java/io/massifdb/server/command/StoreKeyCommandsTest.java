@@ -20,11 +20,11 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -185,15 +185,17 @@ class StoreKeyCommandsTest {
   private void refused(String line, int status, String reason) throws IOException {
     // A start would replace the number of this process by the same.
     Files.writeString(folder.resolve("data/node.lock"), "1\n");
-    Map<Path, Integer> before = image();
+    Map<Path, Long> before = image();
     assertThat(massif(line).fails(status)).contains(reason);
     assertThat(image()).isEqualTo(before);
   }
 
-  private Map<Path, Integer> image() throws IOException {
-    Map<Path, Integer> image = new TreeMap<>();
+  private Map<Path, Long> image() throws IOException {
+    Map<Path, Long> image = new TreeMap<>();
     for (Path file : files()) {
-      image.put(file, Arrays.hashCode(Files.readAllBytes(file)));
+      CRC32C checksum = new CRC32C();
+      checksum.update(Files.readAllBytes(file));
+      image.put(file, checksum.getValue());
     }
     return image;
   }
