@@ -128,6 +128,7 @@ public final class ThrowawayPostgres implements AutoCloseable {
         unix_socket_directories = '%s'
         listen_addresses = '127.0.0.1'
         fsync = off
+        jit = off
         shared_buffers = 16MB
         """
             .formatted(port, folder);
