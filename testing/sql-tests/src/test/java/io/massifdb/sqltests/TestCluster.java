@@ -3,11 +3,13 @@ package io.massifdb.sqltests;
 import static io.massifdb.testkit.Await.await;
 
 import io.massifdb.server.embedded.EmbeddedCluster;
+import io.massifdb.server.process.NodeProcess;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -19,7 +21,12 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /// A cluster for the tests of one class, and PgJDBC connections to its nodes.
 public final class TestCluster implements BeforeAllCallback, AfterAllCallback {
+  /// Idle nodes use some processor time, which after this long is more than a new start needs.
+  private static final Duration SHARED_IDLE_MAX = Duration.ofSeconds(30);
+
   private static @Nullable EmbeddedCluster sharedNodes;
+  private static int sharedUsers;
+  private static long sharedReleasedNanos;
   private static int sharedDatabases;
 
   static {
@@ -51,14 +58,29 @@ public final class TestCluster implements BeforeAllCallback, AfterAllCallback {
   /// Stops the shared nodes, for a test that measures the whole process.
   public static synchronized void stopShared() {
     if (sharedNodes != null) {
-      sharedNodes.close();
+      discard(sharedNodes);
       sharedNodes = null;
     }
+  }
+
+  private static synchronized void stopSharedIfIdle() {
+    if (sharedUsers == 0 && System.nanoTime() - sharedReleasedNanos > SHARED_IDLE_MAX.toNanos()) {
+      stopShared();
+    }
+  }
+
+  /// Nodes that drain together spend over a second on offering their leases to each other.
+  private static void discard(EmbeddedCluster cluster) {
+    if (cluster.nodes().size() > 1) {
+      cluster.nodes().forEach(NodeProcess::kill);
+    }
+    cluster.close();
   }
 
   @Override
   public void beforeAll(ExtensionContext context) throws SQLException {
     if (!shared) {
+      stopSharedIfIdle();
       running = EmbeddedCluster.start(nodes, 0, 0, null);
       return;
     }
@@ -67,6 +89,7 @@ public final class TestCluster implements BeforeAllCallback, AfterAllCallback {
         sharedNodes = EmbeddedCluster.start(nodes, 0, 0, null);
       }
       running = sharedNodes;
+      sharedUsers++;
       database = "shared" + ++sharedDatabases;
     }
     try (Connection connection = connect(0, "massif", "massif")) {
@@ -76,13 +99,26 @@ public final class TestCluster implements BeforeAllCallback, AfterAllCallback {
 
   @Override
   public void afterAll(ExtensionContext context) {
-    if (running != null && !shared) {
-      running.close();
+    if (running == null) {
+      return;
+    }
+    if (shared) {
+      synchronized (TestCluster.class) {
+        sharedUsers--;
+        sharedReleasedNanos = System.nanoTime();
+      }
+    } else {
+      discard(running);
     }
   }
 
   public EmbeddedCluster running() {
     return Objects.requireNonNull(running);
+  }
+
+  /// The database that [#connect(int)] opens.
+  public String database() {
+    return database;
   }
 
   public Connection connect(int node) throws SQLException {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// AS OF SYSTEM TIME through the protocol, and its reads on followers.
 class AsOfSystemTimeTest {
-  @RegisterExtension static final TestCluster CLUSTER = new TestCluster(3);
+  @RegisterExtension static final TestCluster CLUSTER = TestCluster.shared();
 
   private static String ask(Connection connection, String sql) throws SQLException {
     try (Statement statement = connection.createStatement();

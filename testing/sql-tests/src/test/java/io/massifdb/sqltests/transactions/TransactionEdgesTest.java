@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.sqltests.TestCluster;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -19,7 +18,7 @@ import org.postgresql.PGConnection;
 
 /// What a client meets at the edges of transactions: timeouts, modes, tokens, size.
 class TransactionEdgesTest {
-  @RegisterExtension static final TestCluster CLUSTER = new TestCluster(3);
+  @RegisterExtension static final TestCluster CLUSTER = TestCluster.shared();
 
   @BeforeAll
   static void fill() throws SQLException {
@@ -123,7 +122,9 @@ class TransactionEdgesTest {
   void theTokenIsToldAndSaysWhatBecameOfTheTransaction() throws SQLException {
     try (Connection connection =
             CLUSTER.connect(
-                1, "massif", "massif" + "?options=-c%20massif.report_transaction_token=on");
+                1,
+                "massif",
+                CLUSTER.database() + "?options=-c%20massif.report_transaction_token=on");
         Connection other = connect()) {
       PGConnection reports = connection.unwrap(PGConnection.class);
       connection.setAutoCommit(false);
@@ -203,11 +204,7 @@ class TransactionEdgesTest {
   @Test
   void f38AnIndexOnAnEmptyTableSeesRowsThatAnotherGatewayInserts() throws SQLException {
     try (Connection one = connect();
-        Connection other =
-            DriverManager.getConnection(
-                "jdbc:postgresql://127.0.0.1:" + CLUSTER.running().sqlPort(2) + "/massif",
-                "massif",
-                "")) {
+        Connection other = CLUSTER.connect(2)) {
       run(one, "CREATE TABLE empty (a int PRIMARY KEY, b int)");
       assertThat(ask(other, "SELECT count(*) FROM empty")).isEqualTo("0");
       run(one, "CREATE INDEX empty_b ON empty (b)");
