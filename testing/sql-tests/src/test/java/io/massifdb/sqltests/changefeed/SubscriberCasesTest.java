@@ -59,6 +59,7 @@ class SubscriberCasesTest {
     run(subscriber, "CREATE TABLE done (name text)");
     run(
         publisher,
+        "SET CLUSTER SETTING changes.lag = '50ms'",
         "CREATE TABLE done AS SELECT 'copy' AS name",
         "ALTER TABLE done ENABLE ROW LEVEL SECURITY",
         "CREATE PUBLICATION progress FOR TABLE done",

@@ -160,7 +160,7 @@ class NotificationsTest {
       for (int batch = 0; batch < 22; batch++) {
         run(
             sender,
-            "SELECT pg_notify('flood', rpad(g::text, 7895)) FROM generate_series(1, 400) g");
+            "SELECT pg_notify('flood', g || repeat(' ', 7892)) FROM generate_series(101, 500) g");
       }
       commit.execute("COMMIT");
       assertThat((Throwable) commit.getWarnings())

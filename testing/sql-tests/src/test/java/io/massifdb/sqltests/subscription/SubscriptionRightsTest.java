@@ -90,13 +90,17 @@ class SubscriptionRightsTest {
           assertThat(rows(user, "SELECT last_error FROM pg_stat_subscription"))
               .containsExactly(superuser ? error : "<insufficient privilege>");
           pair.alter("OWNER TO keeper");
+          pair.catchUp();
+        } else {
+          // The row arrives sooner than the slot's position, which is stored once a second.
+          pair.await(pair.target(), written);
         }
-        pair.catchUp();
         assertThat(rows(pair.target(), written))
             .as("%s", script)
             .isEqualTo(
                 rows(pair.target(), "SELECT tableowner FROM pg_tables WHERE tablename = 't'"));
       }
+      pair.catchUp();
       assertThat(seen).contains("allowed", "denied", "stopped");
     }
   }
