@@ -172,9 +172,7 @@ public final class NodeCommand {
     String old = new StoreKeyStatus(before).require(rotated);
     requireDone(
         connection.call(new ClusterRequest.RotateKey(rotated), ClusterRequest.RotateKey.TIME_MAX));
-    System.out.printf(
-        "node %d uses store key %s and does not need %s any more%n",
-        node, new StoreKeyStatus(report(connection)).require(rotated), old);
+    System.out.println(new StoreKeyStatus(report(connection)).afterRotation(rotated, old));
     return 0;
   }
 

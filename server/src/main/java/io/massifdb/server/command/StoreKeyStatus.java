@@ -49,6 +49,14 @@ record StoreKeyStatus(StatusReport report) {
     return notices;
   }
 
+  /// Says what a node uses after it has confirmed a rotation. A busy node may be missing from the
+  /// report, and its rotation has succeeded all the same.
+  String afterRotation(NodeId node, String oldKey) {
+    String key =
+        report.nodes().containsKey(node) ? "store key " + require(node) : "its first store key";
+    return "node %d uses %s and does not need %s any more".formatted(node.value(), key, oldKey);
+  }
+
   /// Returns the id of the node's key.
   String require(NodeId node) {
     NodeReport said = report.nodes().get(node);

@@ -177,6 +177,17 @@ class StoreKeyCommandsTest {
     assertThat(plain.notices()).isEmpty();
   }
 
+  @Test
+  void aConfirmedRotationIsReportedAlsoIfTheNodeThenAnswersLate() {
+    NodeReport encrypted =
+        new NodeReport(false, false, false, false, null, new NodeEncryption("00ff", 0));
+    StoreKeyStatus status = status(Map.of(new NodeId(1), encrypted));
+    assertThat(status.afterRotation(new NodeId(1), "00aa"))
+        .isEqualTo("node 1 uses store key 00ff and does not need 00aa any more");
+    assertThat(status.afterRotation(new NodeId(2), "00aa"))
+        .isEqualTo("node 2 uses its first store key and does not need 00aa any more");
+  }
+
   private static StoreKeyStatus status(Map<NodeId, NodeReport> nodes) {
     return new StoreKeyStatus(
         new StatusReport(List.of(), List.of(), List.of(), Map.of(), List.of(), nodes));
