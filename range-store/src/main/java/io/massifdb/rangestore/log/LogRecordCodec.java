@@ -140,16 +140,11 @@ final class LogRecordCodec {
   }
 
   static boolean looksLikeBatch(byte[] bytes, int offset) {
-    return hasKind(bytes, offset, BATCH) && bodyLength(bytes, offset) == BATCH_BODY_BYTES;
+    return bodyLength(bytes, offset) == BATCH_BODY_BYTES && bytes[offset + FRAME_BYTES] == BATCH;
   }
 
   static boolean looksLikeSeal(byte[] bytes, int offset) {
-    return hasKind(bytes, offset, SEAL) && bodyLength(bytes, offset) == BODY_HEADER_BYTES;
-  }
-
-  /// Recovery asks at every offset of a segment's unused rest, so this cheap test comes first.
-  private static boolean hasKind(byte[] bytes, int offset, byte kind) {
-    return offset + FRAME_BYTES < bytes.length && bytes[offset + FRAME_BYTES] == kind;
+    return bodyLength(bytes, offset) == BODY_HEADER_BYTES && bytes[offset + FRAME_BYTES] == SEAL;
   }
 
   private static @Nullable LogRecord body(ByteBuffer body) {
