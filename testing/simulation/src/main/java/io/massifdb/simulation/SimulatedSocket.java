@@ -3,7 +3,9 @@ package io.massifdb.simulation;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.SimulatedScheduler;
 import io.massifdb.testkit.Timeline;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Queue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,7 @@ final class SimulatedSocket {
   private final SeededRandom random;
   private final Receiver receiver;
   private final LinkedBlockingQueue<byte[]> serverInbox = new LinkedBlockingQueue<>();
+  private final Queue<byte[]> underway = new ArrayDeque<>();
   private long lastToServer;
   private long lastToClient;
   private boolean ended;
@@ -55,9 +58,10 @@ final class SimulatedSocket {
 
   private void toServer(byte[] bytes) {
     lastToServer = Math.max(lastToServer, timeline.nowNanos()) + delay();
-    var _ =
-        timeline.schedule(
-            lastToServer, "client link", () -> server.run(() -> serverInbox.add(bytes)));
+    underway.add(bytes);
+    // A node that was paused runs what has piled up in any order, but a stream keeps its own.
+    Runnable arrival = () -> serverInbox.add(underway.remove());
+    var _ = timeline.schedule(lastToServer, "client link", () -> server.run(arrival));
   }
 
   // ---- the server's side
