@@ -14,6 +14,9 @@ public enum FormatFeature {
   /// own copy.
   INTENT_RUNS(15),
 
+  /// An intent records that it stands for a FOR UPDATE lock.
+  EXCLUSIVE_INTENTS(15),
+
   /// Each replica moves old versions to the history from its own copy, so Raft carries no values.
   LOCAL_HISTORY_MOVES(15),
 

@@ -34,9 +34,9 @@ import org.jspecify.annotations.Nullable;
 /// overtakes an earlier conflicting waiter. A waiter of strength NONE is a reader, which waits only
 /// for intents and holds nothing when it is woken.
 ///
-/// KEY_SHARED conflicts only with EXCLUSIVE and with an intent that deletes. NO_KEY_EXCLUSIVE
-/// conflicts with everything except KEY_SHARED. As in PostgreSQL, these two and SHARED do not queue
-/// unless a holder blocks them.
+/// KEY_SHARED conflicts only with EXCLUSIVE and with an intent that deletes or is exclusive.
+/// NO_KEY_EXCLUSIVE conflicts with everything except KEY_SHARED. As in PostgreSQL, these two and
+/// SHARED do not queue unless a holder blocks them.
 ///
 /// A SPECULATIVE claim waits for every earlier waiter and every holder except those of KEY_SHARED.
 /// Only other speculative claims wait for it.
@@ -506,6 +506,12 @@ final class LockTable {
             .anyMatch(it -> it.transaction().equals(transaction) && it.holdsSince(since));
   }
 
+  boolean holdsExclusive(TransactionId transaction, Key key) {
+    Queue queue = queues.get(key);
+    Holder holder = queue == null ? null : queue.locks.get(transaction);
+    return holder != null && holder.strength() == LockStrength.EXCLUSIVE;
+  }
+
   /// Takes on locks from another leaseholder or range. If two conflict, the first wins.
   void inherit(List<HeldLock> locks) {
     for (HeldLock lock : locks) {
@@ -537,14 +543,14 @@ final class LockTable {
   private List<Holder> blockers(Queue queue, Claim claim, int position, List<Holder> overKey) {
     List<Holder> blockers = new ArrayList<>();
     if (queue.intent != null) {
-      boolean deletes = Objects.requireNonNull(queue.intent.intent()).deletes();
+      Intent intent = Objects.requireNonNull(queue.intent.intent());
       if (queue.intent.transaction().equals(claim.transaction())) {
         // All others here wait for this transaction, except the holders of KEY_SHARED.
-        return claim.strength() == LockStrength.EXCLUSIVE && !deletes
+        return claim.strength() == LockStrength.EXCLUSIVE && !intent.deletes()
             ? keySharers(queue, claim, overKey)
             : blockers;
       }
-      if (deletes || claim.strength() != LockStrength.KEY_SHARED) {
+      if (intent.blocksKeyShare() || claim.strength() != LockStrength.KEY_SHARED) {
         blockers.add(queue.intent);
       }
     }

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +56,7 @@ public final class BatchEvaluation {
 
   private final Supplier<RangeState> state;
   private final BiPredicate<Key, Timestamp> lockedSince;
+  private final Predicate<Key> lockedExclusively;
   private final LongRead longRead;
   private final Timestamp closed;
   private @Nullable Conflict conflict;
@@ -70,6 +72,7 @@ public final class BatchEvaluation {
       FreshTimestamp fresh,
       BiPredicate<Key, LockStrength> lockedByOthers,
       BiPredicate<Key, Timestamp> lockedSince,
+      Predicate<Key> lockedExclusively,
       LongRead longRead,
       Timestamp closed,
       List<LatchSpan> latches,
@@ -77,6 +80,7 @@ public final class BatchEvaluation {
     this.latches = latches;
     this.derivesWrites = derivesWrites;
     this.lockedSince = lockedSince;
+    this.lockedExclusively = lockedExclusively;
     this.longRead = longRead;
     this.closed = closed;
     this.batch = batch;
@@ -250,6 +254,13 @@ public final class BatchEvaluation {
     return since == null || lockedSince.test(request.span().start(), since)
         ? null
         : discard(Answer.Refused.LOCK_LOST);
+  }
+
+  /// Whether the intent of the write at this index replaces a FOR UPDATE lock. The gateway forgets
+  /// such a lock, so the intent must keep its strength.
+  boolean replacesExclusiveLock(int index) {
+    Request write = batch.requests().get(index);
+    return write.lockedSince() != null && lockedExclusively.test(write.span().start());
   }
 
   Answer refuseChanged(Contention change) {

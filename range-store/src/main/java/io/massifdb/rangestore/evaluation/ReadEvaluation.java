@@ -418,9 +418,9 @@ public final class ReadEvaluation {
         lock == LockStrength.NONE ? waitPolicy : WaitPolicy.WAIT);
   }
 
-  /// KEY_SHARED passes an intent that does not delete the row, as a plain read does.
+  /// KEY_SHARED passes the intent of an ordinary update, as a plain read does.
   private static boolean waitsFor(Intent intent, LockStrength lock) {
-    return lock == LockStrength.KEY_SHARED ? intent.deletes() : lock != LockStrength.NONE;
+    return lock == LockStrength.KEY_SHARED ? intent.blocksKeyShare() : lock != LockStrength.NONE;
   }
 
   private static boolean isLeftOut(BatchEvaluation evaluation, Key key, LockStrength strength) {

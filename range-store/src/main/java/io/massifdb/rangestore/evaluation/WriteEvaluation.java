@@ -85,7 +85,10 @@ public final class WriteEvaluation {
     }
     Placement placement;
     if (intent != null && intent.isPast(sequence)) {
-      placement = new Placement.There(intent.timestamp());
+      boolean strengthens =
+          sequence == NO_VALUE && !intent.exclusive() && evaluation.replacesExclusiveLock(index);
+      placement =
+          strengthens ? new Placement.Fits(intent) : new Placement.There(intent.timestamp());
     } else {
       Timestamp since = conflictsSince(evaluation, readAt);
       if (newest == null
@@ -214,15 +217,17 @@ public final class WriteEvaluation {
       BatchEvaluation evaluation, PlannedWrite write, Key anchor, Timestamp at) {
     Intent.Provisional value = new Intent.Provisional(write.sequence(), write.value());
     Intent own = write.ownIntent();
-    Intent intent =
-        own != null
-            ? own.with(value, at).pruned(evaluation.header().liveSequences())
-            : new Intent(
-                evaluation.own(),
-                anchor,
-                evaluation.header().gateway(),
-                at,
-                write.sequence() == NO_VALUE ? List.of() : List.of(value));
+    boolean onlyLocks = write.sequence() == NO_VALUE;
+    Intent intent;
+    if (own == null) {
+      List<Intent.Provisional> values = onlyLocks ? List.of() : List.of(value);
+      intent = new Intent(evaluation.own(), anchor, evaluation.header().gateway(), at, values);
+    } else {
+      intent = onlyLocks ? own : own.with(value, at).pruned(evaluation.header().liveSequences());
+    }
+    if (evaluation.replacesExclusiveLock(write.index())) {
+      intent = intent.asExclusive();
+    }
     evaluation.writer.foundIntent(write.key(), own);
     evaluation.writer.intent(write.key(), intent);
     return intent.timestamp();

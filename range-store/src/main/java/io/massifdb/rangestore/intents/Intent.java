@@ -14,22 +14,25 @@ import org.jspecify.annotations.Nullable;
 /// The uncommitted values of one transaction at one key. A key has at most one intent. Another
 /// transaction that finds it looks up the owner's record at `anchor`.
 ///
-/// It is stored in family INTENT under the row's key: format (1 byte, value 2), B (8), timestamp
-/// (8), gateway (4), floor (4, absent in format 1), anchor (varint length, bytes) and a varint
-/// count. Then each value follows in sequence order: sequence (4), kind (1; 0 is a deletion, 1 a
-/// value), and for a value its varint length and bytes.
+/// It is stored in family INTENT under the row's key: format (1 byte, 4 if it is exclusive and
+/// otherwise 2), B (8), timestamp (8), gateway (4), floor (4, absent in format 1), anchor (varint
+/// length, bytes) and a varint count. Then each value follows in sequence order: sequence (4), kind
+/// (1; 0 is a deletion, 1 a value), and for a value its varint length and bytes.
 ///
 /// @param floor puts at or below this sequence were rolled back and are ignored (scenario F30)
 /// @param values empty if the intent was written as a lock or all values were rolled back; it then
 ///   still blocks other writers
+/// @param exclusive whether it stands for a FOR UPDATE lock, which the lock table may have dropped
 public record Intent(
     TransactionId transaction,
     Key anchor,
     NodeId gateway,
     Timestamp timestamp,
     int floor,
-    List<Provisional> values) {
+    List<Provisional> values,
+    boolean exclusive) {
   private static final int FORMAT = 2;
+  private static final int FORMAT_EXCLUSIVE = 4;
   private static final int FORMAT_WITHOUT_FLOOR = 1;
 
   public Intent {
@@ -42,7 +45,7 @@ public record Intent(
       NodeId gateway,
       Timestamp timestamp,
       List<Provisional> values) {
-    this(transaction, anchor, gateway, timestamp, 0, values);
+    this(transaction, anchor, gateway, timestamp, 0, values, false);
   }
 
   /// The value of one write; null is a deletion.
@@ -76,7 +79,8 @@ public record Intent(
         values.stream()
             .filter(value -> value.sequence() <= above || value.sequence() > upTo)
             .toList();
-    return new Intent(transaction, anchor, gateway, timestamp, Math.max(floor, upTo), kept);
+    return new Intent(
+        transaction, anchor, gateway, timestamp, Math.max(floor, upTo), kept, exclusive);
   }
 
   public boolean holds(int sequence) {
@@ -91,7 +95,12 @@ public record Intent(
   public Intent with(Provisional value, Timestamp at) {
     List<Provisional> more = new ArrayList<>(values);
     more.add(value);
-    return new Intent(transaction, anchor, gateway, Timestamp.max(timestamp, at), floor, more);
+    return new Intent(
+        transaction, anchor, gateway, Timestamp.max(timestamp, at), floor, more, exclusive);
+  }
+
+  public Intent asExclusive() {
+    return new Intent(transaction, anchor, gateway, timestamp, floor, values, true);
   }
 
   /// Keeps the newest value and those visible at one of the ascending sequences. An empty list
@@ -110,7 +119,7 @@ public record Intent(
         kept.add(values.get(i));
       }
     }
-    return new Intent(transaction, anchor, gateway, timestamp, floor, kept);
+    return new Intent(transaction, anchor, gateway, timestamp, floor, kept, exclusive);
   }
 
   public long valueBytes() {
@@ -125,7 +134,7 @@ public record Intent(
   public byte[] encode() {
     ByteSink sink =
         new ByteSink(64)
-            .u8(FORMAT)
+            .u8(exclusive ? FORMAT_EXCLUSIVE : FORMAT)
             .i64(transaction.begin().value())
             .i64(timestamp.value())
             .i32(gateway.value())
@@ -145,13 +154,13 @@ public record Intent(
   static Intent decode(byte[] encoded) {
     ByteSource source = new ByteSource(encoded);
     int format = source.u8();
-    if (format != FORMAT && format != FORMAT_WITHOUT_FLOOR) {
+    if (format != FORMAT && format != FORMAT_EXCLUSIVE && format != FORMAT_WITHOUT_FLOOR) {
       throw new AssertionError("intent of unknown format " + format);
     }
     TransactionId transaction = new TransactionId(source.timestamp());
     Timestamp timestamp = source.timestamp();
     NodeId gateway = new NodeId(source.i32());
-    int floor = format == FORMAT ? source.i32() : 0;
+    int floor = format == FORMAT_WITHOUT_FLOOR ? 0 : source.i32();
     Key anchor = source.key();
     int count = source.varint();
     List<Provisional> values = new ArrayList<>(count);
@@ -159,7 +168,13 @@ public record Intent(
       int sequence = source.i32();
       values.add(new Provisional(sequence, source.u8() == 0 ? null : source.bytes()));
     }
-    return new Intent(transaction, anchor, gateway, timestamp, floor, values);
+    return new Intent(
+        transaction, anchor, gateway, timestamp, floor, values, format == FORMAT_EXCLUSIVE);
+  }
+
+  /// Whether a KEY_SHARED lock must wait for this intent.
+  public boolean blocksKeyShare() {
+    return exclusive || deletes();
   }
 
   /// Whether the row is gone if the transaction commits as it stands.

@@ -489,6 +489,9 @@ final class BatchExecution {
         (key, strength) -> header != null && isSurelyLocked(key, strength),
         (key, since) ->
             !mayHaveLostLocks && replica.concurrency().isHeldSince(header().id(), key, since),
+        key ->
+            replica.services().settings().isActive(FormatFeature.EXCLUSIVE_INTENTS)
+                && replica.concurrency().holdsExclusive(header().id(), key),
         new BatchEvaluation.LongRead() {
           @Override
           public Engine.Snapshot snapshot() {

@@ -10,6 +10,8 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.StagedWrite;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.seam.WriteBatch;
+import io.massifdb.rangestore.intents.IntentRun.Member;
 import io.massifdb.rangestore.mvcc.MvccReader;
 import io.massifdb.rangestore.mvcc.MvccScan;
 import io.massifdb.rangestore.mvcc.MvccWriter;
@@ -40,6 +42,27 @@ class IntentTest {
     assertThat(read.values().getLast().value()).isNull();
     assertThat(read.anchor()).isEqualTo(A);
     assertThat(read.gateway()).isEqualTo(new NodeId(3));
+  }
+
+  @Test
+  void anIntentStaysExclusiveThroughChangesAndInBothEncodings() {
+    Intent plain = intent(10, 20, "one");
+    Intent exclusive = plain.asExclusive();
+    Intent changed =
+        exclusive.with(new Intent.Provisional(7, null), at(25)).trimmed(1, 7).pruned(List.of(1));
+    assertThat(Intent.decode(plain.encode()).exclusive()).isFalse();
+    assertThat(Intent.decode(changed.encode()))
+        .extracting(Intent::exclusive, Intent::floor)
+        .containsExactly(true, 7);
+
+    WriteBatch batch = new WriteBatch();
+    KeySpan span =
+        IntentRun.write(
+            List.of(new Member(A, exclusive), new Member(B, plain), new Member(C, changed)), batch);
+    engine.write(batch);
+    assertThat(IntentRun.read(engine, span).members())
+        .extracting(it -> it.intent().exclusive() + " " + it.intent().floor())
+        .containsExactly("true 0", "false 0", "true 7");
   }
 
   @Test

@@ -228,6 +228,50 @@ class LostRowLockTest {
     });
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          true  | SELECT FROM parent FOR UPDATE
+          true  | SELECT FROM parent FOR UPDATE; UPDATE parent SET n = 1
+          true  | UPDATE parent SET n = 1; SELECT FROM parent FOR UPDATE
+          false | SELECT FROM parent FOR NO KEY UPDATE
+          false | UPDATE parent SET n = 1
+          """)
+  void locksThatBecomeIntentsKeepTheirStrength(boolean blocksKeyShare, String locking) {
+    // A buffer of this size holds 20 locks.
+    world = new ScriptedCluster(3, USUAL.withTransactions(USUAL.transactions().withBuffer(5_120)));
+    play((holder, other) -> {
+      holder.query("ALTER TABLE parent ADD n int");
+      holder.query("INSERT INTO parent SELECT generate_series(2, 200)");
+      holder.query("CREATE TABLE later AS SELECT 1");
+      holder.query("BEGIN; " + locking);
+      // The next locking read flushes the locks, and the read after it waits for that.
+      holder.query("SELECT FROM later FOR UPDATE; SELECT count(*) FROM parent");
+      other.query("SET lock_timeout = '100ms'");
+      for (boolean crash : List.of(false, true)) {
+        if (crash) {
+          machine(0).crash();
+          other.query("SELECT count(*) FROM parent");
+        }
+        for (int id : List.of(1, 50)) {
+          String share = "SELECT FROM parent WHERE id = " + id + " FOR KEY SHARE NOWAIT";
+          if (blocksKeyShare) {
+            fails(other, share, "55P03");
+            fails(other, "INSERT INTO child VALUES (" + id + ")", "55P03");
+          } else {
+            assertThat(other.query(share).rows()).hasSize(1);
+          }
+        }
+        assertThat(other.query("SELECT FROM parent WHERE id < 9 FOR KEY SHARE SKIP LOCKED").rows())
+            .hasSize(blocksKeyShare ? 0 : 8);
+      }
+      holder.query("COMMIT");
+      other.query("INSERT INTO child VALUES (50)");
+    });
+  }
+
   private void playWithManyRows(BiConsumer<SimulatedClient, SimulatedClient> script) {
     world = new ScriptedCluster(3, FEW_LOCKS);
     play((holder, other) -> {
