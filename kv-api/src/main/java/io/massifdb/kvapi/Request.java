@@ -11,8 +11,8 @@ public sealed interface Request {
   /// The keys that the request touches; a point for single-key requests. Routing uses its start.
   KeySpan span();
 
-  /// If not null, the request is refused unless the transaction has held the key's lock since then.
-  default @Nullable Timestamp lockedSince() {
+  /// The lock on the request's key that the transaction must still hold, if there is one.
+  default @Nullable ConfirmedLock confirms() {
     return null;
   }
 
@@ -158,8 +158,8 @@ public sealed interface Request {
     }
 
     @Override
-    public @Nullable Timestamp lockedSince() {
-      return ofLock ? from : null;
+    public @Nullable ConfirmedLock confirms() {
+      return ofLock ? new ConfirmedLock(from, false) : null;
     }
   }
 
@@ -208,7 +208,7 @@ public sealed interface Request {
       int sequence,
       @Nullable Timestamp readAt,
       @Nullable RowOutcome outcome,
-      @Nullable Timestamp lockedSince)
+      @Nullable ConfirmedLock confirms)
       implements Write {
     public Put(Key key, byte[] value, int sequence, @Nullable Timestamp readAt) {
       this(key, value, sequence, readAt, null, null);
@@ -233,7 +233,7 @@ public sealed interface Request {
       int sequence,
       @Nullable Timestamp readAt,
       @Nullable RowOutcome outcome,
-      @Nullable Timestamp lockedSince)
+      @Nullable ConfirmedLock confirms)
       implements Write {
     public Delete(Key key, int sequence, @Nullable Timestamp readAt) {
       this(key, sequence, readAt, null, null);
@@ -247,7 +247,7 @@ public sealed interface Request {
 
   /// Writes an intent without a value, which blocks other writers. It is refused when a put would
   /// be.
-  record Lock(Key key, @Nullable Timestamp readAt, @Nullable Timestamp lockedSince)
+  record Lock(Key key, @Nullable Timestamp readAt, @Nullable ConfirmedLock confirms)
       implements Write {
     @Override
     public KeySpan span() {

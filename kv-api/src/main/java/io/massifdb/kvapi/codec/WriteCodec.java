@@ -1,10 +1,12 @@
 package io.massifdb.kvapi.codec;
 
+import io.massifdb.kvapi.ConfirmedLock;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.proto.KvProto;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +21,7 @@ final class WriteCodec {
             .setValue(PartsCodec.bytes(put.value()))
             .setSequence(put.sequence());
     set(put.readAt(), builder::setReadAt);
-    set(put.lockedSince(), builder::setLockedSince);
+    setLock(put.confirms(), builder::setLockedSince, builder::setLockIsExclusive);
     return put.outcome() == null
         ? builder
         : builder.setFate(RowOutcomeCodec.outcome(put.outcome()));
@@ -32,7 +34,7 @@ final class WriteCodec {
         put.getSequence(),
         put.hasReadAt() ? new Timestamp(put.getReadAt()) : null,
         put.hasFate() ? RowOutcomeCodec.outcome(put.getFate()) : null,
-        put.hasLockedSince() ? new Timestamp(put.getLockedSince()) : null);
+        put.hasLockedSince() ? confirmed(put.getLockedSince(), put.getLockIsExclusive()) : null);
   }
 
   static KvProto.Delete.Builder delete(Request.Delete delete) {
@@ -41,7 +43,7 @@ final class WriteCodec {
             .setKey(PartsCodec.bytes(delete.key()))
             .setSequence(delete.sequence());
     set(delete.readAt(), builder::setReadAt);
-    set(delete.lockedSince(), builder::setLockedSince);
+    setLock(delete.confirms(), builder::setLockedSince, builder::setLockIsExclusive);
     return delete.outcome() == null
         ? builder
         : builder.setFate(RowOutcomeCodec.outcome(delete.outcome()));
@@ -53,13 +55,15 @@ final class WriteCodec {
         delete.getSequence(),
         delete.hasReadAt() ? new Timestamp(delete.getReadAt()) : null,
         delete.hasFate() ? RowOutcomeCodec.outcome(delete.getFate()) : null,
-        delete.hasLockedSince() ? new Timestamp(delete.getLockedSince()) : null);
+        delete.hasLockedSince()
+            ? confirmed(delete.getLockedSince(), delete.getLockIsExclusive())
+            : null);
   }
 
   static KvProto.Lock.Builder lock(Request.Lock lock) {
     KvProto.Lock.Builder builder = KvProto.Lock.newBuilder().setKey(PartsCodec.bytes(lock.key()));
     set(lock.readAt(), builder::setReadAt);
-    set(lock.lockedSince(), builder::setLockedSince);
+    setLock(lock.confirms(), builder::setLockedSince, builder::setLockIsExclusive);
     return builder;
   }
 
@@ -67,7 +71,19 @@ final class WriteCodec {
     return new Request.Lock(
         PartsCodec.key(lock.getKey()),
         lock.hasReadAt() ? new Timestamp(lock.getReadAt()) : null,
-        lock.hasLockedSince() ? new Timestamp(lock.getLockedSince()) : null);
+        lock.hasLockedSince() ? confirmed(lock.getLockedSince(), lock.getLockIsExclusive()) : null);
+  }
+
+  private static void setLock(
+      @Nullable ConfirmedLock lock, LongConsumer since, Consumer<Boolean> exclusive) {
+    if (lock != null) {
+      since.accept(lock.since().value());
+      exclusive.accept(lock.exclusive());
+    }
+  }
+
+  private static ConfirmedLock confirmed(long since, boolean exclusive) {
+    return new ConfirmedLock(new Timestamp(since), exclusive);
   }
 
   static KvProto.WriteRun.Builder run(Request.WriteRun run) {

@@ -9,6 +9,7 @@ import io.massifdb.kvapi.ChangePage;
 import io.massifdb.kvapi.ChangePosition;
 import io.massifdb.kvapi.ChangeQuery;
 import io.massifdb.kvapi.CommitForm;
+import io.massifdb.kvapi.ConfirmedLock;
 import io.massifdb.kvapi.CoordinatorStatus;
 import io.massifdb.kvapi.DepartedRow;
 import io.massifdb.kvapi.Key;
@@ -154,20 +155,20 @@ final class Samples {
               sequence,
               maybeTimestamp(),
               random.nextBoolean() ? null : outcome(),
-              maybeTimestamp());
+              maybeLock());
       case 4 ->
           random.nextBoolean()
               ? new Request.ConditionalPut(key(), bytes(), sequence)
               : run(sequence);
       case 5 ->
           random.nextBoolean()
-              ? new Request.Lock(key(), maybeTimestamp(), maybeTimestamp())
+              ? new Request.Lock(key(), maybeTimestamp(), maybeLock())
               : new Request.Delete(
                   key(),
                   sequence,
                   maybeTimestamp(),
                   random.nextBoolean() ? null : outcome(),
-                  maybeTimestamp());
+                  maybeLock());
       case 6 -> new Request.EndTransaction(key(), form());
       case 7 ->
           new Request.PushTransaction(
@@ -360,6 +361,10 @@ final class Samples {
     };
   }
 
+  private ConfirmedLock maybeLock() {
+    return random.nextBoolean() ? null : new ConfirmedLock(timestamp(), random.nextBoolean());
+  }
+
   private RowOutcome outcome() {
     return random.nextBoolean()
         ? new RowOutcome.Moved(key())
@@ -374,7 +379,6 @@ final class Samples {
             new Request.Put(
                 Keys.append(first, new byte[] {1}), bytes(), sequence, maybeTimestamp()),
             new Request.Delete(Keys.append(first, new byte[] {2}), sequence, maybeTimestamp()),
-            new Request.Lock(
-                Keys.append(first, new byte[] {3}), maybeTimestamp(), maybeTimestamp())));
+            new Request.Lock(Keys.append(first, new byte[] {3}), maybeTimestamp(), maybeLock())));
   }
 }

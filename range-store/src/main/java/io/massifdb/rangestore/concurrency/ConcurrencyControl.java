@@ -243,15 +243,6 @@ public final class ConcurrencyControl {
     }
   }
 
-  public boolean holdsExclusive(TransactionId transaction, Key key) {
-    mutex.lock();
-    try {
-      return locks.holdsExclusive(transaction, key);
-    } finally {
-      mutex.unlock();
-    }
-  }
-
   /// Locks the key if that needs no wait.
   public boolean tryLock(TransactionHeader header, Key key, LockStrength strength) {
     mutex.lock();

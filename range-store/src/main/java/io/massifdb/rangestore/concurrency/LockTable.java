@@ -506,12 +506,6 @@ final class LockTable {
             .anyMatch(it -> it.transaction().equals(transaction) && it.holdsSince(since));
   }
 
-  boolean holdsExclusive(TransactionId transaction, Key key) {
-    Queue queue = queues.get(key);
-    Holder holder = queue == null ? null : queue.locks.get(transaction);
-    return holder != null && holder.strength() == LockStrength.EXCLUSIVE;
-  }
-
   /// Takes on locks from another leaseholder or range. If two conflict, the first wins.
   void inherit(List<HeldLock> locks) {
     for (HeldLock lock : locks) {

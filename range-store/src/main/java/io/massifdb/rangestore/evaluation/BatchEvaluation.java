@@ -2,6 +2,7 @@ package io.massifdb.rangestore.evaluation;
 
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.BatchRequest;
+import io.massifdb.kvapi.ConfirmedLock;
 import io.massifdb.kvapi.Contention;
 import io.massifdb.kvapi.DepartedRow;
 import io.massifdb.kvapi.Key;
@@ -26,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +56,6 @@ public final class BatchEvaluation {
 
   private final Supplier<RangeState> state;
   private final BiPredicate<Key, Timestamp> lockedSince;
-  private final Predicate<Key> lockedExclusively;
   private final LongRead longRead;
   private final Timestamp closed;
   private @Nullable Conflict conflict;
@@ -72,7 +71,6 @@ public final class BatchEvaluation {
       FreshTimestamp fresh,
       BiPredicate<Key, LockStrength> lockedByOthers,
       BiPredicate<Key, Timestamp> lockedSince,
-      Predicate<Key> lockedExclusively,
       LongRead longRead,
       Timestamp closed,
       List<LatchSpan> latches,
@@ -80,7 +78,6 @@ public final class BatchEvaluation {
     this.latches = latches;
     this.derivesWrites = derivesWrites;
     this.lockedSince = lockedSince;
-    this.lockedExclusively = lockedExclusively;
     this.longRead = longRead;
     this.closed = closed;
     this.batch = batch;
@@ -250,17 +247,16 @@ public final class BatchEvaluation {
 
   /// Returns a refusal if the request relies on a lock that was lost, and otherwise null.
   @Nullable Answer refuseLostLock(Request request) {
-    Timestamp since = request.lockedSince();
-    return since == null || lockedSince.test(request.span().start(), since)
+    ConfirmedLock lock = request.confirms();
+    return lock == null || lockedSince.test(request.span().start(), lock.since())
         ? null
         : discard(Answer.Refused.LOCK_LOST);
   }
 
-  /// Whether the intent of the write at this index replaces a FOR UPDATE lock. The gateway forgets
-  /// such a lock, so the intent must keep its strength.
+  /// Whether the intent of the write at this index replaces a FOR UPDATE lock.
   boolean replacesExclusiveLock(int index) {
-    Request write = batch.requests().get(index);
-    return write.lockedSince() != null && lockedExclusively.test(write.span().start());
+    ConfirmedLock lock = batch.requests().get(index).confirms();
+    return lock != null && lock.exclusive();
   }
 
   Answer refuseChanged(Contention change) {

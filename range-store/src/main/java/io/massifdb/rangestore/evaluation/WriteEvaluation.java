@@ -83,12 +83,16 @@ public final class WriteEvaluation {
           BatchEvaluation.Conflict.ofWrite(blockingIntents(evaluation, index, key, intent)));
       return null;
     }
+    // An own intent has kept others out, except for the holders of KEY_SHARED.
+    boolean needsLock =
+        intent == null || (!intent.exclusive() && evaluation.replacesExclusiveLock(index));
+    Request request = evaluation.batch.requests().get(index);
     Placement placement;
-    if (intent != null && intent.isPast(sequence)) {
-      boolean strengthens =
-          sequence == NO_VALUE && !intent.exclusive() && evaluation.replacesExclusiveLock(index);
-      placement =
-          strengthens ? new Placement.Fits(intent) : new Placement.There(intent.timestamp());
+    if (intent != null && sequence == NO_VALUE && needsLock) {
+      Answer refusal = evaluation.refuseLostLock(request);
+      placement = refusal != null ? new Placement.Ended(refusal) : new Placement.Fits(intent);
+    } else if (intent != null && intent.isPast(sequence)) {
+      placement = new Placement.There(intent.timestamp());
     } else {
       Timestamp since = conflictsSince(evaluation, readAt);
       if (newest == null
@@ -97,8 +101,8 @@ public final class WriteEvaluation {
         evaluation.writer.foundNewest(key, newest);
       }
       Answer refusal = refusal(evaluation, key, newest, readAt);
-      if (refusal == null && intent == null) {
-        refusal = evaluation.refuseLostLock(evaluation.batch.requests().get(index));
+      if (refusal == null && needsLock) {
+        refusal = evaluation.refuseLostLock(request);
       }
       if (refusal == null && onlyIfAbsent) {
         refusal = failedCondition(evaluation, key, intent, newest);

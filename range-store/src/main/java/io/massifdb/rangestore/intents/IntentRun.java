@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 /// ```
 /// format (1 byte, value 3), B (8), varint count, last key, timestamp (8), gateway (4), anchor
 /// for each intent: key, varint length of the rest,
-///     varint (4 * values + 2 if a floor follows + 1 if a timestamp follows),
-///     [timestamp (8)], [[0 if the intent is exclusive], varint floor],
+///     varint (8 * values + 4 if exclusive + 2 if a floor follows + 1 if a timestamp follows),
+///     [timestamp (8)], [varint floor],
 ///     for each value: varint sequence, varint (0 for a deletion, else 1 + length), bytes
 /// ```
 ///
@@ -34,11 +34,8 @@ public final class IntentRun {
   private static final int FORMAT = 3;
   private static final int HAS_TIMESTAMP = 1;
   private static final int HAS_FLOOR = 2;
-  private static final int FLAG_BITS = 2;
-
-  /// It stands before the floor. No floor is mistaken for it, since a floor of 0 is otherwise left
-  /// out.
-  private static final int EXCLUSIVE_MARK = 0;
+  private static final int IS_EXCLUSIVE = 4;
+  private static final int FLAG_BITS = 3;
 
   /// The usual size of an intent in a run, without its key and values.
   private static final int OVERHEAD_BYTES = 8;
@@ -156,16 +153,14 @@ public final class IntentRun {
       throw new AssertionError("a run of " + first.transaction() + " and " + intent.transaction());
     }
     boolean hasTimestamp = !intent.timestamp().equals(first.timestamp());
-    boolean hasFloor = intent.floor() != 0 || intent.exclusive();
+    boolean hasFloor = intent.floor() != 0;
     into.varint(
         intent.values().size() << FLAG_BITS
+            | (intent.exclusive() ? IS_EXCLUSIVE : 0)
             | (hasTimestamp ? HAS_TIMESTAMP : 0)
             | (hasFloor ? HAS_FLOOR : 0));
     if (hasTimestamp) {
       into.i64(intent.timestamp().value());
-    }
-    if (intent.exclusive()) {
-      into.varint(EXCLUSIVE_MARK);
     }
     if (hasFloor) {
       into.varint(intent.floor());
@@ -193,10 +188,7 @@ public final class IntentRun {
     int head = source.varint();
     Timestamp at = (head & HAS_TIMESTAMP) != 0 ? source.timestamp() : timestamp;
     int floor = (head & HAS_FLOOR) != 0 ? source.varint() : 0;
-    boolean exclusive = (head & HAS_FLOOR) != 0 && floor == EXCLUSIVE_MARK;
-    if (exclusive) {
-      floor = source.varint();
-    }
+    boolean exclusive = (head & IS_EXCLUSIVE) != 0;
     int count = head >>> FLAG_BITS;
     if (count == 1) {
       return new Intent(transaction, anchor, gateway, at, floor, List.of(value(source)), exclusive);

@@ -105,7 +105,7 @@ final class BatchExecution {
     this.deadline = deadline;
     writtenKeys = new ArrayList<>();
     for (Request request : batch.requests()) {
-      confirmsLocks |= request.lockedSince() != null;
+      confirmsLocks |= request.confirms() != null;
       if (WriteEvaluation.isWrite(request)) {
         writtenKeys.add(request.span().start());
       }
@@ -489,9 +489,6 @@ final class BatchExecution {
         (key, strength) -> header != null && isSurelyLocked(key, strength),
         (key, since) ->
             !mayHaveLostLocks && replica.concurrency().isHeldSince(header().id(), key, since),
-        key ->
-            replica.services().settings().isActive(FormatFeature.EXCLUSIVE_INTENTS)
-                && replica.concurrency().holdsExclusive(header().id(), key),
         new BatchEvaluation.LongRead() {
           @Override
           public Engine.Snapshot snapshot() {

@@ -240,12 +240,7 @@ class LostRowLockTest {
           false | UPDATE parent SET n = 1
           """)
   void locksThatBecomeIntentsKeepTheirStrength(boolean blocksKeyShare, String locking) {
-    // A buffer of this size holds 20 locks.
-    world = new ScriptedCluster(3, USUAL.withTransactions(USUAL.transactions().withBuffer(5_120)));
-    play((holder, other) -> {
-      holder.query("ALTER TABLE parent ADD n int");
-      holder.query("INSERT INTO parent SELECT generate_series(2, 200)");
-      holder.query("CREATE TABLE later AS SELECT 1");
+    playWithSmallBuffer((holder, other) -> {
       holder.query("BEGIN; " + locking);
       // The next locking read flushes the locks, and the read after it waits for that.
       holder.query("SELECT FROM later FOR UPDATE; SELECT count(*) FROM parent");
@@ -269,6 +264,53 @@ class LostRowLockTest {
       }
       holder.query("COMMIT");
       other.query("INSERT INTO child VALUES (50)");
+    });
+  }
+
+  /// The intent of the update does not keep FOR KEY SHARE out while the lock is lost.
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          SERIALIZABLE   | SELECT 1
+          SERIALIZABLE   | UPDATE parent SET n = 2 WHERE id = 1
+          SERIALIZABLE   | UPDATE parent SET n = 2
+          SERIALIZABLE   | SELECT FROM parent WHERE id > 1 FOR UPDATE; SELECT FROM later FOR UPDATE
+          READ COMMITTED | UPDATE parent SET n = 2 WHERE id = 1
+          READ COMMITTED | DELETE FROM parent
+          """)
+  void aLockOverAnOwnIntentMustLastToo(String isolation, String next) {
+    String locking =
+        """
+        BEGIN ISOLATION LEVEL %s;
+        UPDATE parent SET n = 1 WHERE id = 1;
+        INSERT INTO later SELECT generate_series(1, 200);
+        SELECT FROM parent WHERE id = 1 FOR UPDATE
+        """
+            .formatted(isolation);
+    playWithSmallBuffer((holder, other) -> {
+      holder.query(locking);
+      // The next leaseholder cannot reclaim the lock, and nobody has a reason to abort its holder.
+      machine(1).pause();
+      machine(0).crash();
+      machine(0).start(false);
+      other.query("SELECT FROM parent WHERE id = 1 FOR KEY SHARE");
+      machine(1).resume();
+      fails(holder, next + "; COMMIT", "40001");
+      holder.query("ROLLBACK");
+      holder.query(locking + "; " + next + "; COMMIT");
+    });
+  }
+
+  private void playWithSmallBuffer(BiConsumer<SimulatedClient, SimulatedClient> script) {
+    // A buffer of this size holds 20 locks.
+    world = new ScriptedCluster(3, USUAL.withTransactions(USUAL.transactions().withBuffer(5_120)));
+    play((holder, other) -> {
+      holder.query("ALTER TABLE parent ADD n int");
+      holder.query("INSERT INTO parent SELECT generate_series(2, 200)");
+      holder.query("CREATE TABLE later AS SELECT 1");
+      script.accept(holder, other);
     });
   }
 

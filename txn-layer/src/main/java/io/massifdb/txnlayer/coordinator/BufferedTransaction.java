@@ -95,7 +95,16 @@ final class BufferedTransaction implements Transaction {
         new WriteSet(context, statements, timestamps, isActive.test(FormatFeature.INTENT_RUNS));
     reads = new ReadSet(context, statements, steps, timestamps, writes);
     known = new KnownRows(context, timestamps, writes);
-    locks = new HeldLocks(context, statements, steps, timestamps, writes, reads.guards(), known);
+    locks =
+        new HeldLocks(
+            context,
+            statements,
+            steps,
+            timestamps,
+            writes,
+            reads.guards(),
+            known,
+            isActive.test(FormatFeature.EXCLUSIVE_INTENTS));
 
     draws = new RangeDraws(context, timestamps, writes, locks);
     ahead = new ReadAhead(context, timestamps, writes, locks, known, draws);

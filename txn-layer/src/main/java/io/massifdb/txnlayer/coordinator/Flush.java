@@ -1,6 +1,7 @@
 package io.massifdb.txnlayer.coordinator;
 
 import io.massifdb.kvapi.CommitForm;
+import io.massifdb.kvapi.ConfirmedLock;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
@@ -23,13 +24,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param layers see [WriteBuffer#layers]
 /// @param locks lock-only intents, for keys that are not in the layers
-/// @param lockedSince see [HeldLocks#toConfirm]
+/// @param confirmed see [HeldLocks#toConfirm]
 /// @param creates the anchor, if this flush creates the transaction's record
 record Flush(
     TransactionHeader header,
     List<List<Write>> layers,
     List<Request.Lock> locks,
-    Map<Key, Timestamp> lockedSince,
+    Map<Key, ConfirmedLock> confirmed,
     @Nullable Key creates) {
   /// Returns the largest timestamp of the intents.
   Timestamp run(TransactionContext context, boolean asRuns, Cancellation cancellation) {
@@ -89,7 +90,7 @@ record Flush(
   private Request.Write request(Write write, boolean oldest) {
     byte[] value = write.value();
     if (oldest || value == null) {
-      return CommitPlan.request(write, null, lockedSince.get(write.key()));
+      return CommitPlan.request(write, null, confirmed.get(write.key()));
     }
     return new Request.Put(write.key(), value, write.sequence(), write.readAt());
   }

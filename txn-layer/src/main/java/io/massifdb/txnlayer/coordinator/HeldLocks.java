@@ -1,5 +1,6 @@
 package io.massifdb.txnlayer.coordinator;
 
+import io.massifdb.kvapi.ConfirmedLock;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.LockStrength;
@@ -41,6 +42,7 @@ final class HeldLocks implements WriteThrough.Locks {
   private final WriteSet writes;
   private final Guards guards;
   private final KnownRows known;
+  private final boolean intentsCanBeExclusive;
   private final LockedSpans spans = new LockedSpans();
   private final NavigableMap<Key, Grant> granted = new ConcurrentSkipListMap<>();
 
@@ -91,7 +93,8 @@ final class HeldLocks implements WriteThrough.Locks {
       Timestamps timestamps,
       WriteSet writes,
       Guards guards,
-      KnownRows known) {
+      KnownRows known,
+      boolean intentsCanBeExclusive) {
     this.context = context;
     this.statements = statements;
     this.steps = steps;
@@ -99,6 +102,7 @@ final class HeldLocks implements WriteThrough.Locks {
     this.writes = writes;
     this.guards = guards;
     this.known = known;
+    this.intentsCanBeExclusive = intentsCanBeExclusive;
   }
 
   /// Returns a step number that marks the locks held now.
@@ -282,17 +286,21 @@ final class HeldLocks implements WriteThrough.Locks {
                     it.getValue().since)));
   }
 
-  /// Returns the locks that the commit must confirm, each with the timestamp since which it is
-  /// held. These are the locks that were not taken merely to write their rows. The application may
-  /// use them to protect data that nothing else validates.
-  Map<Key, Timestamp> toConfirm() {
-    Map<Key, Timestamp> locks = new LinkedHashMap<>();
+  /// Returns the locks that the commit must confirm. These are the locks that were not taken merely
+  /// to write their rows. The application may use them to protect data that nothing else validates.
+  Map<Key, ConfirmedLock> toConfirm() {
+    Map<Key, ConfirmedLock> locks = new LinkedHashMap<>();
     granted.forEach((key, grant) -> {
       if (mustLast(key, grant)) {
-        locks.put(key, grant.since);
+        locks.put(key, confirmation(grant));
       }
     });
     return locks;
+  }
+
+  private ConfirmedLock confirmation(Grant grant) {
+    return new ConfirmedLock(
+        grant.since, intentsCanBeExclusive && grant.strength == LockStrength.EXCLUSIVE);
   }
 
   private boolean mustLast(Key key, Grant grant) {
@@ -309,8 +317,9 @@ final class HeldLocks implements WriteThrough.Locks {
   List<Request> confirmations() {
     List<Request> requests = new ArrayList<>();
     toConfirm()
-        .forEach((key, since) -> {
+        .forEach((key, lock) -> {
           if (!writes.isBuffered(key)) {
+            Timestamp since = lock.since();
             requests.add(
                 new Request.Refresh(KeySpan.of(key), since, since, /* ofLock= */ true, false));
           }
@@ -352,28 +361,30 @@ final class HeldLocks implements WriteThrough.Locks {
       if (grant.strength.isExclusive()
           && (grant.explicit || isGuardedAtPresent(key))
           && !writes.isBuffered(key)) {
-        locks.add(new Request.Lock(key, guards.validAt(key), grant.explicit ? grant.since : null));
+        locks.add(
+            new Request.Lock(
+                key, guards.validAt(key), grant.explicit ? confirmation(grant) : null));
       }
     });
     return locks;
   }
 
   @Override
-  public Map<Key, Timestamp> handToIntents(
+  public Map<Key, ConfirmedLock> handToIntents(
       List<WriteBuffer.Write> flushed, List<Request.Lock> locks) {
-    Map<Key, Timestamp> lockedSince = new HashMap<>();
+    Map<Key, ConfirmedLock> confirmed = new HashMap<>();
     for (WriteBuffer.Write write : flushed) {
       known.forgetLocked(write.key()); // The intent hides the row that was read.
       Grant grant = granted.get(write.key());
       if (grant != null) {
         if (mustLast(write.key(), grant)) {
-          lockedSince.put(write.key(), grant.since);
+          confirmed.put(write.key(), confirmation(grant));
         }
         handToIntent(write.key(), write.readAt());
       }
     }
     locks.forEach(lock -> handToIntent(lock.key(), lock.readAt()));
-    return lockedSince;
+    return confirmed;
   }
 
   private void handToIntent(Key key, @Nullable Timestamp readAt) {

@@ -1,5 +1,6 @@
 package io.massifdb.txnlayer.coordinator;
 
+import io.massifdb.kvapi.ConfirmedLock;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
@@ -200,9 +201,9 @@ final class WriteSet {
 
   /// Returns the plan of a commit that has not flushed.
   ///
-  /// @param lockedSince see [HeldLocks#toConfirm]
-  CommitPlan plan(Map<Key, Timestamp> lockedSince) {
-    return CommitPlan.of(buffer, vacated.outcomes(), lockedSince);
+  /// @param confirmed see [HeldLocks#toConfirm]
+  CommitPlan plan(Map<Key, ConfirmedLock> confirmed) {
+    return CommitPlan.of(buffer, vacated.outcomes(), confirmed);
   }
 
   /// Returns the intents and the record, for the commit of a transaction that has flushed.

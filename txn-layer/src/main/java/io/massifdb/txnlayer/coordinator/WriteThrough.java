@@ -1,6 +1,7 @@
 package io.massifdb.txnlayer.coordinator;
 
 import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.ConfirmedLock;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Request;
@@ -63,7 +64,7 @@ final class WriteThrough {
   interface Locks {
     /// Drops the locks and guards of keys that are about to get intents. Returns the locks that the
     /// writes must confirm.
-    Map<Key, Timestamp> handToIntents(List<Write> writes, List<Request.Lock> lockIntents);
+    Map<Key, ConfirmedLock> handToIntents(List<Write> writes, List<Request.Lock> lockIntents);
 
     /// Forgets the locks whose intents are now in place. Until now a new leaseholder had to be able
     /// to reclaim them.
@@ -179,10 +180,10 @@ final class WriteThrough {
       written.add(layers.getFirst(), buffer.firstSequence() - 1, buffer.position(), positions);
     }
     written.addLocks(locks.stream().map(Request.Lock::key).toList());
-    Map<Key, Timestamp> lockedSince = held.handToIntents(layers.getFirst(), locks);
+    Map<Key, ConfirmedLock> confirmed = held.handToIntents(layers.getFirst(), locks);
     buffer.forgetSent();
     List<Integer> live = positions.size() > LIVE_SEQUENCES_MAX ? List.of() : List.copyOf(positions);
-    return new Flush(header.withLiveSequences(live), layers, locks, lockedSince, creates);
+    return new Flush(header.withLiveSequences(live), layers, locks, confirmed, creates);
   }
 
   /// Like [#awaitFlush], unless a scan can run beside the flush.

@@ -1,12 +1,12 @@
 package io.massifdb.txnlayer.footprint;
 
 import io.massifdb.kvapi.CommitForm;
+import io.massifdb.kvapi.ConfirmedLock;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.RowOutcome;
 import io.massifdb.kvapi.StagedWrite;
-import io.massifdb.kvapi.Timestamp;
 import io.massifdb.txnlayer.footprint.WriteBuffer.Write;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ public record CommitPlan(
   }
 
   public static CommitPlan of(
-      WriteBuffer buffer, Map<Key, RowOutcome> outcomes, Map<Key, Timestamp> lockedSince) {
+      WriteBuffer buffer, Map<Key, RowOutcome> outcomes, Map<Key, ConfirmedLock> locks) {
     Key anchor = buffer.firstKey();
     if (anchor == null) {
       throw new AssertionError("a commit without writes");
@@ -39,7 +39,7 @@ public record CommitPlan(
     long valueBytes = 0;
     for (Write write : buffer.writes()) {
       byte[] value = write.value();
-      Request request = request(write, outcomes.get(write.key()), lockedSince.get(write.key()));
+      Request request = request(write, outcomes.get(write.key()), locks.get(write.key()));
       if (write.key().equals(anchor)) {
         last = request;
       } else {
@@ -57,16 +57,14 @@ public record CommitPlan(
   }
 
   public static Request.Write request(
-      Write write, @Nullable RowOutcome outcome, @Nullable Timestamp lockedSince) {
+      Write write, @Nullable RowOutcome outcome, @Nullable ConfirmedLock lock) {
     byte[] value = write.value();
     if (value == null) {
-      return new Request.Delete(
-          write.key(), write.sequence(), write.readAt(), outcome, lockedSince);
+      return new Request.Delete(write.key(), write.sequence(), write.readAt(), outcome, lock);
     }
     return write.onlyIfAbsent()
         ? new Request.ConditionalPut(write.key(), value, write.sequence())
-        : new Request.Put(
-            write.key(), value, write.sequence(), write.readAt(), outcome, lockedSince);
+        : new Request.Put(write.key(), value, write.sequence(), write.readAt(), outcome, lock);
   }
 
   public List<Request> with(CommitForm form) {

@@ -33,7 +33,8 @@ final class Owners {
     writes = new WriteSet(context, statements, timestamps, false);
     reads = new ReadSet(context, statements, steps, timestamps, writes);
     known = new KnownRows(context, timestamps, writes);
-    locks = new HeldLocks(context, statements, steps, timestamps, writes, reads.guards(), known);
+    locks =
+        new HeldLocks(context, statements, steps, timestamps, writes, reads.guards(), known, true);
     beginStatement();
   }
 
