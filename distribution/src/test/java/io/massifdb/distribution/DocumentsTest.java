@@ -27,8 +27,9 @@ class DocumentsTest {
 
   private static final Pattern LINK_TO_HEADING = Pattern.compile("\\]\\(([^):#\\s]*)#([^)]*)\\)");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
+  private static final List<String> TYPE_KINDS = List.of("class", "interface", "record", "enum");
   private static final Pattern DECLARATION =
-      Pattern.compile("\\b(?:class|interface|record|enum)\\s+([A-Z][A-Za-z0-9]*)");
+      Pattern.compile("\\b(?:" + String.join("|", TYPE_KINDS) + ")\\s+([A-Z][A-Za-z0-9]*)");
 
   private static final Pattern PAGE_FOR_USERS =
       Pattern.compile(
@@ -255,11 +256,12 @@ class DocumentsTest {
   private static Set<String> declaredTypes() {
     Set<String> known = new TreeSet<>(FOREIGN);
     for (Path file : Repository.files(".java")) {
-      DECLARATION
-          .matcher(Repository.read(file))
-          .results()
-          .map(match -> match.group(1))
-          .forEach(known::add);
+      Repository.read(file)
+          .lines()
+          // The pattern is too slow for half a million lines.
+          .filter(line -> TYPE_KINDS.stream().anyMatch(line::contains))
+          .flatMap(line -> DECLARATION.matcher(line).results())
+          .forEach(match -> known.add(match.group(1)));
     }
     return known;
   }
