@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 ///   majority of requests, if one does; null without load
 /// @param mostlyOneKey more than half of the sample is the median key
 /// @param splitKey divides the load; null if no key does, or the range is not hot
-/// @param gateways the commits and reads by key that each node sends; older nodes leave it empty
+/// @param gateways the commits and reads by key that each node sends
 /// @param scans what large reads cost beyond one request each ([BatchWeight]); 0 from older nodes
 /// @param largeWrites the same for large writes
 /// @param groups the weighted load of the tenant groups in the range, by their numbers. An entry
