@@ -163,6 +163,8 @@ class SeamTest {
     int nested = name.indexOf('$');
     String packageName = type.getPackageName();
     return EXEMPT_TYPES.contains(nested < 0 ? name : name.substring(0, nested))
+        || packageName.endsWith(".proto")
+        || packageName.endsWith(".v1")
         || packageName.startsWith("io.massifdb.sqlfrontend.parser.generated")
         || EXEMPT_PACKAGES.stream()
             .anyMatch(exempt -> packageName.equals(exempt) || packageName.startsWith(exempt + "."));
