@@ -58,7 +58,7 @@
     <!-- Tests run much code a few times: the optimising JIT would take a core and give little back. -->
     <massif.test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms512m</massif.test.jit>
     <massif.test.pages/>
-    <!-- The tests of server and sql-tests often wait for a cluster, so they run in two JVMs. -->
+    <!-- A module runs its tests in two JVMs if they often wait for a cluster, or if the rest of the build waits for them. -->
     <massif.test.forks>2</massif.test.forks>
     <!-- JUnit tags that "mvn verify" leaves out. The profiles of the same names run them. -->
     <massif.test.excluded>slow,long</massif.test.excluded>

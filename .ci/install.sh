@@ -3,6 +3,28 @@
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/massif-ci
 mkdir -p "$cache"
 
+# The tests of upgrades start earlier releases, which are built from the Git history.
+build_release() { # COMMIT
+  local release=$1 sources
+  if [ ! -x "$cache/$release/massif" ]; then
+    sources=$(mktemp -d -p "$cache")
+    git archive "$release" | tar -x -C "$sources" && MASSIF_NO_CACHE=1 "$sources/massif" build &&
+      mv "$sources/distribution/target/massif" "$cache/$release"
+    rm -rf "$sources"
+  fi
+  [ -x "$cache/$release/massif" ] || { echo "Release $release cannot be built; a shallow clone needs git fetch --unshallow" >&2; return 1; }
+}
+
+launcher_of() { # FILE with the commit of a release
+  local release
+  release=$(<"$1")
+  build_release "$release" && echo "$cache/$release/massif"
+}
+
+# The build computes while the packages are downloaded.
+build_release "$(<.ci/last-release)" >&2 &
+release_build=$!
+
 # PostgreSQL 15 is the oracle of comparisons; its Debian package is installed when apt can do it.
 if [ ! -x /usr/lib/postgresql/15/bin/postgres ] && command -v apt-get >/dev/null && [ "$(id -u)" = 0 ]; then
   (apt-get update && apt-get install -y postgresql-15) >/dev/null 2>&1 ||
@@ -69,21 +91,5 @@ if [ ! -x "$linters/bin/biome" ] && command -v micromamba >/dev/null; then
 fi
 export PATH=$linters/bin:$PATH
 
-# The tests of upgrades start earlier releases, which are built from the Git history.
-build_release() { # COMMIT
-  local release=$1 sources
-  if [ ! -x "$cache/$release/massif" ]; then
-    sources=$(mktemp -d -p "$cache")
-    git archive "$release" | tar -x -C "$sources" && MASSIF_NO_CACHE=1 "$sources/massif" build &&
-      mv "$sources/distribution/target/massif" "$cache/$release"
-    rm -rf "$sources"
-  fi
-  [ -x "$cache/$release/massif" ] || { echo "Release $release cannot be built; a shallow clone needs git fetch --unshallow" >&2; return 1; }
-}
-
-launcher_of() { # FILE with the commit of a release
-  local release
-  release=$(<"$1")
-  build_release "$release" && echo "$cache/$release/massif"
-}
-previous=$(launcher_of .ci/last-release) || exit 1
+wait "$release_build" || exit 1
+previous=$(launcher_of .ci/last-release)
