@@ -7,7 +7,6 @@ import io.massifdb.cluster.version.StoreFormat;
 import io.massifdb.distribution.harness.Cluster;
 import io.massifdb.distribution.harness.Ports;
 import io.massifdb.distribution.harness.Program;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -39,6 +38,8 @@ class MigrationIT {
   private static final String OLDER = System.getProperty("massif.older");
   private static final int OLDER_FORMAT = 6;
   private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final String CREATE_ROW = "CREATE TABLE t AS SELECT 42 AS n";
+  private static final String REQUIRE_ROW = "INSERT INTO t SELECT 1 / count(*) FROM t WHERE n = 42";
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path directory;
@@ -144,19 +145,24 @@ class MigrationIT {
   }
 
   @Test
-  void theDemoAndTheEmbeddedModeMigrateAndFinalizeWhenTheyOpen() throws Exception {
-    for (String name : List.of("demo", "embedded")) {
-      Path folder = directory.resolve(name);
-      inDemo(OLDER, folder, "CREATE TABLE t AS SELECT 42 AS n");
-      String check = "INSERT INTO t SELECT 1 / count(*) FROM t WHERE n = 42";
-      if (name.equals("demo")) {
-        inDemo(Program.MASSIF, folder, check);
-      } else {
-        execute("jdbc:massif:embedded:file:" + folder + "?nodes=3", check);
-      }
-      assertThat(Files.readString(folder.resolve("node1/format")).strip())
-          .isEqualTo("" + StoreFormat.CURRENT);
-    }
+  void theDemoMigratesAndFinalizesWhenItOpens() throws Exception {
+    Path folder = directory.resolve("demo");
+    inDemo(OLDER, folder, CREATE_ROW);
+    inDemo(Program.MASSIF, folder, REQUIRE_ROW);
+    assertFinalized(folder);
+  }
+
+  @Test
+  void theEmbeddedModeMigratesAndFinalizesWhenItOpens() throws Exception {
+    Path folder = directory.resolve("embedded");
+    String url = "jdbc:massif:embedded:file:" + folder + "?nodes=3";
+    Program.run(directory, Map.of(), OLDER, "sql", "--url", url, "-e", CREATE_ROW).succeeded();
+    execute(url, REQUIRE_ROW);
+    assertFinalized(folder);
+  }
+
+  private static void assertFinalized(Path folder) {
+    assertThat(folder.resolve("node1/format")).hasContent(Integer.toString(StoreFormat.CURRENT));
   }
 
   private void inDemo(String launcher, Path folder, String sql) throws Exception {
