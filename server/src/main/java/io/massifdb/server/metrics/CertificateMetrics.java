@@ -13,7 +13,7 @@ public record CertificateMetrics(
   /// Returns a source that follows renewals and revocations.
   public static MetricSource of(CertificateWatch watch) {
     return scrape -> {
-      Certificates now = watch.tls().inForce();
+      Certificates now = watch.enforced();
       new CertificateMetrics(
               now.node().expiry(),
               !watch.refusals().isEmpty(),

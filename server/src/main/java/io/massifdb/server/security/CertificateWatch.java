@@ -32,6 +32,7 @@ public final class CertificateWatch {
   private final Path directory;
   private final NodeTls tls;
   private final KnownRevocations known;
+  private volatile Certificates enforced;
   private volatile String rpcHost = "";
   private volatile List<String> refusals = List.of();
   private List<Object> seen = List.of();
@@ -44,11 +45,19 @@ public final class CertificateWatch {
     this.tls =
         new NodeTls(
             new Certificates(directory, first.node(), known.stored().and(first.revocations())));
+    this.enforced = tls.inForce();
     reportOwnRevocation();
   }
 
   public NodeTls tls() {
     return tls;
+  }
+
+  /// Returns the certificates by which the node has also reviewed its open connections and console
+  /// sessions. The metrics report these, so that an operator who waits for a revocation to show can
+  /// rely on it.
+  public Certificates enforced() {
+    return enforced;
   }
 
   /// Returns why the present files are not in force; empty if they are.
@@ -110,6 +119,7 @@ public final class CertificateWatch {
     }
     if (!own.equals(before.node()) || !revocations.equals(before.revocations())) {
       tls.replace(new Certificates(directory, own, revocations));
+      enforced = tls.inForce();
       LOG.info(
           "certificates reloaded: serial={} expires={} authorities={} revocations={}",
           Credentials.serial(own.certificate().getSerialNumber()),

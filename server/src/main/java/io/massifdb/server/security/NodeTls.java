@@ -43,7 +43,7 @@ public final class NodeTls {
     }
   }
 
-  private record Opened(Credentials own, Instant at) {}
+  private record Opened(Certificates with, Instant at) {}
 
   public NodeTls(Certificates first) {
     contexts = new Contexts(first);
@@ -85,7 +85,7 @@ public final class NodeTls {
   private Contexts admit(Channel channel) {
     while (true) {
       Contexts now = contexts;
-      var opened = new Opened(now.certificates().node(), Instant.now());
+      var opened = new Opened(now.certificates(), Instant.now());
       if (connections.put(channel, opened) == null) {
         channel.closeFuture().addListener(_ -> connections.remove(channel));
       }
@@ -113,7 +113,11 @@ public final class NodeTls {
       endLogins.run();
     }
     connections.forEach((channel, opened) -> {
-      if (revoked.contains(opened.own())) {
+      // A connection that began a moment ago is judged like any later one, and so is told the reason.
+      if (opened.with().equals(next)) {
+        return;
+      }
+      if (revoked.contains(opened.with().node())) {
         channel.close();
       } else {
         channel.eventLoop().execute(() -> reviewPeer(channel, opened.at()));

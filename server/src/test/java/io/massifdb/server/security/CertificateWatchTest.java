@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.cluster.rpc.NettyTransport;
+import io.massifdb.cluster.rpc.TlsSource;
 import io.massifdb.cluster.rpc.TransportConfiguration;
 import io.massifdb.kvapi.seam.Transport.Channel;
 import io.massifdb.server.Main;
 import io.massifdb.server.seam.SystemClock;
 import io.massifdb.server.seam.VirtualThreadScheduler;
 import io.massifdb.sqlengine.state.audit.AuditLog;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -112,6 +115,49 @@ class CertificateWatchTest {
         .hasMessageContaining("its certificate was revoked at");
     assertThatThrownBy(() -> call(transport(watch("b")), honest))
         .hasMessageContaining("the certificate of CN=127.0.0.1 was revoked at");
+  }
+
+  /// [RpcAccess] tells such a peer why it is refused, which needs a finished handshake.
+  @Test
+  void aRevokedPeerThatConnectsDuringTheReloadIsNotCutOff() throws Exception {
+    var server = new EmbeddedChannel();
+    var client = new EmbeddedChannel();
+    secure(client, watch("b").tls().rpcClient());
+    duringTheRevocationOfBoth(() -> secure(server, a.tls().rpcServer()));
+
+    while (!client.outboundMessages().isEmpty() && server.isOpen()) {
+      deliver(client, server);
+      deliver(server, client);
+    }
+    assertThat(server.pipeline().get(SslHandler.class)).isNotNull();
+    assertThat(server.pipeline().get(SslHandler.class).handshakeFuture().isSuccess()).isTrue();
+    assertThat(server.isOpen()).isTrue();
+  }
+
+  @Test
+  void aRevocationIsReportedOnlyAfterItsConnectionsHaveEnded() throws Exception {
+    List<Long> reported = new ArrayList<>();
+    duringTheRevocationOfBoth(() -> reported.add(a.enforced().revocations().count()));
+    reported.add(a.enforced().revocations().count());
+    assertThat(reported).containsExactly(0L, 2L);
+  }
+
+  /// Runs `action` when node `a` has its new contexts, but has not yet reviewed its connections.
+  private void duringTheRevocationOfBoth(Runnable action) throws IOException {
+    cert("revoke @a/node.crt --certs @ca");
+    cert("renew @a/node.crt --certs @ca");
+    a.tls().whenOwnIsRevoked(action);
+    revoke("b");
+  }
+
+  private static void secure(EmbeddedChannel channel, TlsSource source) {
+    channel.pipeline().addLast(source.contextFor(channel).newHandler(channel.alloc(), HOST, 1));
+  }
+
+  private static void deliver(EmbeddedChannel from, EmbeddedChannel to) {
+    while (to.isOpen() && !from.outboundMessages().isEmpty()) {
+      to.writeInbound(from.<Object>readOutbound());
+    }
   }
 
   @Test
