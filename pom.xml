@@ -60,6 +60,8 @@
     <massif.test.pages/>
     <!-- A module runs its tests in two JVMs if they often wait for a cluster, or if the rest of the build waits for them. -->
     <massif.test.forks>2</massif.test.forks>
+    <!-- The quick test classes of "server" run side by side in one JVM. The slow ones expect a JVM to themselves. -->
+    <massif.test.concurrent>true</massif.test.concurrent>
     <!-- JUnit tags that "mvn verify" leaves out. The profiles of the same names run them. -->
     <massif.test.excluded>slow,long</massif.test.excluded>
     <!-- True prints a line for each test class. -->
@@ -325,7 +327,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- Tests in many modules simulate from a seed, so they get the simulator's identity hash codes. Those named *IT start nodes without. -->
-          <argLine>${massif.test.jit} ${massif.test.pages} -XX:+UseCompactObjectHeaders @{argLine} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens java.base/java.lang=ALL-UNNAMED -XX:+UnlockExperimentalVMOptions -XX:hashCode=3 -Xss8m</argLine>
+          <argLine>${massif.test.jit} ${massif.test.pages} -XX:+UseCompactObjectHeaders @{argLine} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens java.base/java.lang=ALL-UNNAMED -XX:+UnlockExperimentalVMOptions -XX:hashCode=3 -XX:SymbolTableSize=262144 -Xss8m</argLine>
           <excludedGroups>${massif.test.excluded}</excludedGroups>
           <!-- The default, the order of the file system, differs between two clones. -->
           <runOrder>alphabetical</runOrder>
@@ -533,6 +535,7 @@
       <id>slow</id>
       <properties>
         <massif.test.excluded>long</massif.test.excluded>
+        <massif.test.concurrent>false</massif.test.concurrent>
       </properties>
       <build>
         <plugins>
@@ -573,6 +576,7 @@
       <id>coverage</id>
       <properties>
         <massif.test.excluded>long,redefines-classes</massif.test.excluded>
+        <massif.test.concurrent>false</massif.test.concurrent>
       </properties>
       <build>
         <plugins>
@@ -603,6 +607,7 @@
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
         <massif.test.progress>true</massif.test.progress>
         <massif.test.excluded>long</massif.test.excluded>
+        <massif.test.concurrent>false</massif.test.concurrent>
       </properties>
     </profile>
     <profile>
@@ -613,6 +618,7 @@
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
         <massif.test.jit/>
         <massif.test.excluded/>
+        <massif.test.concurrent>false</massif.test.concurrent>
         <massif.test.forks>1</massif.test.forks>
       </properties>
     </profile>

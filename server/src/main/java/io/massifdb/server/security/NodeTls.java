@@ -113,7 +113,8 @@ public final class NodeTls {
       endLogins.run();
     }
     connections.forEach((channel, opened) -> {
-      // A connection that began a moment ago is judged like any later one, and so is told the reason.
+      // A connection that began a moment ago is judged like any later one, and so is told the
+      // reason.
       if (opened.with().equals(next)) {
         return;
       }

@@ -24,9 +24,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyManager;
 
+@Isolated("it lists the listening sockets of the JVM")
 @Timeout(120)
 class EmbeddedUrlTest {
   @Test

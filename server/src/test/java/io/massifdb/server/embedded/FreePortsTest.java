@@ -12,7 +12,9 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("all clusters of the JVM draw from one sequence of ports")
 class FreePortsTest {
   @Test
   void takenPortsAreLeftOut() throws Exception {
