@@ -1,10 +1,12 @@
-package io.massifdb.server.embedded;
+package io.massifdb.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.massifdb.cluster.rpc.HostAndPort;
+import io.massifdb.server.embedded.EmbeddedCluster;
+import io.massifdb.server.embedded.FreePorts;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -24,11 +26,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyManager;
 
-@Isolated("it lists the listening sockets of the JVM")
 @Timeout(120)
 class EmbeddedUrlTest {
   @Test
