@@ -35,7 +35,9 @@
     <module>changefeed</module>
     <module>jdbc-driver</module>
     <module>server</module>
+    <!-- The tests of these two take longest, so they begin first. -->
     <module>testing/sql-tests</module>
+    <module>testing/simulation</module>
     <module>embedded/embedded</module>
     <module>embedded/embedded-junit</module>
     <module>embedded/embedded-light</module>
@@ -43,7 +45,6 @@
     <module>importer</module>
     <module>sqllogictest</module>
     <module>testing/fuzzer</module>
-    <module>testing/simulation</module>
     <module>benchmarks</module>
     <module>distribution</module>
   </modules>
@@ -60,8 +61,17 @@
     <massif.test.pages/>
     <!-- A module runs its tests in two JVMs if they often wait for a cluster, or if the rest of the build waits for them. -->
     <massif.test.forks>2</massif.test.forks>
-    <!-- The quick test classes of "server" run side by side in one JVM. The slow ones expect a JVM to themselves. -->
+    <!-- The quick test classes of "server" and "sql-tests" run side by side in one JVM. The slow ones expect a JVM to themselves. -->
     <massif.test.concurrent>true</massif.test.concurrent>
+    <massif.test.concurrent.junit>
+      junit.jupiter.execution.parallel.enabled = ${massif.test.concurrent}
+      junit.jupiter.execution.parallel.mode.classes.default = concurrent
+      junit.jupiter.execution.parallel.config.strategy = fixed
+      junit.jupiter.execution.parallel.config.fixed.parallelism = 3
+      junit.jupiter.execution.parallel.config.fixed.max-pool-size = 3
+      junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
+    </massif.test.concurrent.junit>
+    <massif.test.sql.forks>1</massif.test.sql.forks>
     <!-- JUnit tags that "mvn verify" leaves out. The profiles of the same names run them. -->
     <massif.test.excluded>slow,long</massif.test.excluded>
     <!-- True prints a line for each test class. -->
@@ -536,6 +546,7 @@
       <properties>
         <massif.test.excluded>long</massif.test.excluded>
         <massif.test.concurrent>false</massif.test.concurrent>
+        <massif.test.sql.forks>${massif.test.forks}</massif.test.sql.forks>
       </properties>
       <build>
         <plugins>
@@ -577,6 +588,7 @@
       <properties>
         <massif.test.excluded>long,redefines-classes</massif.test.excluded>
         <massif.test.concurrent>false</massif.test.concurrent>
+        <massif.test.sql.forks>${massif.test.forks}</massif.test.sql.forks>
       </properties>
       <build>
         <plugins>

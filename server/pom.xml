@@ -64,16 +64,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- The rest of the build waits for these tests, and they wait for clusters. One that needs the JVM alone is @Isolated. -->
-          <properties>
-            <configurationParameters>
-              junit.jupiter.execution.parallel.enabled = ${massif.test.concurrent}
-              junit.jupiter.execution.parallel.mode.classes.default = concurrent
-              junit.jupiter.execution.parallel.config.strategy = fixed
-              junit.jupiter.execution.parallel.config.fixed.parallelism = 3
-              junit.jupiter.execution.parallel.config.fixed.max-pool-size = 3
-            </configurationParameters>
-          </properties>
+          <!-- The rest of the build waits for these tests, and they wait for clusters. -->
+          <properties><configurationParameters>${massif.test.concurrent.junit}</configurationParameters></properties>
         </configuration>
       </plugin>
     </plugins>

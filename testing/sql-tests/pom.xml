@@ -20,7 +20,11 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <configuration><forkCount>${massif.test.forks}</forkCount></configuration>
+        <configuration>
+          <!-- The quick tests share one JVM, so that only one has to load and compile the database. -->
+          <forkCount>${massif.test.sql.forks}</forkCount>
+          <properties><configurationParameters>${massif.test.concurrent.junit}</configurationParameters></properties>
+        </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

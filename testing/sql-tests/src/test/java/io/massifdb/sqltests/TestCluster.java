@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -24,8 +25,10 @@ public final class TestCluster implements BeforeAllCallback, AfterAllCallback {
   /// Idle nodes use some processor time, which after this long is more than a new start needs.
   private static final Duration SHARED_IDLE_MAX = Duration.ofSeconds(30);
 
+  /// Classes take turns on the shared nodes, because views such as `pg_locks` show all databases.
+  private static final Semaphore SHARED_TURN = new Semaphore(1);
+
   private static @Nullable EmbeddedCluster sharedNodes;
-  private static int sharedUsers;
   private static long sharedReleasedNanos;
   private static int sharedDatabases;
 
@@ -36,6 +39,7 @@ public final class TestCluster implements BeforeAllCallback, AfterAllCallback {
   private final int nodes;
   private final boolean shared;
   private String database = "massif";
+  private boolean hasTurn;
   private @Nullable EmbeddedCluster running;
 
   /// Starts a cluster that only this class uses.
@@ -64,7 +68,8 @@ public final class TestCluster implements BeforeAllCallback, AfterAllCallback {
   }
 
   private static synchronized void stopSharedIfIdle() {
-    if (sharedUsers == 0 && System.nanoTime() - sharedReleasedNanos > SHARED_IDLE_MAX.toNanos()) {
+    if (SHARED_TURN.availablePermits() > 0
+        && System.nanoTime() - sharedReleasedNanos > SHARED_IDLE_MAX.toNanos()) {
       stopShared();
     }
   }
@@ -78,18 +83,19 @@ public final class TestCluster implements BeforeAllCallback, AfterAllCallback {
   }
 
   @Override
-  public void beforeAll(ExtensionContext context) throws SQLException {
+  public void beforeAll(ExtensionContext context) throws SQLException, InterruptedException {
     if (!shared) {
       stopSharedIfIdle();
       running = EmbeddedCluster.start(nodes, 0, 0, null);
       return;
     }
+    SHARED_TURN.acquire();
+    hasTurn = true;
     synchronized (TestCluster.class) {
       if (sharedNodes == null) {
         sharedNodes = EmbeddedCluster.start(nodes, 0, 0, null);
       }
       running = sharedNodes;
-      sharedUsers++;
       database = "shared" + ++sharedDatabases;
     }
     try (Connection connection = connect(0, "massif", "massif")) {
@@ -99,15 +105,13 @@ public final class TestCluster implements BeforeAllCallback, AfterAllCallback {
 
   @Override
   public void afterAll(ExtensionContext context) {
-    if (running == null) {
-      return;
-    }
-    if (shared) {
+    if (hasTurn) {
       synchronized (TestCluster.class) {
-        sharedUsers--;
         sharedReleasedNanos = System.nanoTime();
       }
-    } else {
+      hasTurn = false;
+      SHARED_TURN.release();
+    } else if (running != null) {
       discard(running);
     }
   }

@@ -29,6 +29,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// counts checkpoints and the processor time of its own thread, so a busy machine does not disturb
 /// it.
 @Timeout(60)
+@Isolated("collecting its huge values pauses all nodes of the JVM")
 class LargeInputTest {
   private static final Map<String, String> HUGE = LargeValues.texts(1_000_000);
   private static final Map<String, String> LARGE = LargeValues.texts(100_000);

@@ -18,11 +18,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Statements that would compute for hours leave an embedded node responsive.
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Isolated("it occupies the carrier threads that all nodes of the JVM share")
 class BusyNodeTest {
   private static final String ENDLESS =
       "SELECT count(*) FROM generate_series(1, 100000000) a, generate_series(1, 100000) b"

@@ -13,12 +13,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// One call of a function on huge values is refused by their size, or ends at the timeout.
 @Timeout(15)
+@Isolated("collecting its huge values pauses all nodes of the JVM")
 class LongFunctionsTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
 

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 /// `-Dmassif.corpus=NAME[,NAME…]` runs some scripts. A run of all scripts must also match
 /// `postgresql-counts.txt`, so that no statement is lost or marked as differing unnoticed.
 /// `-Dmassif.corpus.accept=true` writes that file.
+@Order(1) // It takes longest, so the other classes run beside it.
 final class RecordedCorpusTest {
   private static final Path FOLDER = Path.of("src/test/resources/postgresql");
   private static final Path COUNTS = Path.of("src/test/resources/postgresql-counts.txt");

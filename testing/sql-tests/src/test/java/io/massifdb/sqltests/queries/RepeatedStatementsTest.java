@@ -19,8 +19,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /// What the runs of one plan share saves work, and carries nothing from one run to another.
+@Isolated("it counts the allocations of the whole JVM")
 class RepeatedStatementsTest {
   @AutoClose private static final EmbeddedCluster CLUSTER = EmbeddedCluster.start(1, 0, 0, null);
 

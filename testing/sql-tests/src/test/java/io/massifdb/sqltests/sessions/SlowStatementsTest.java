@@ -17,8 +17,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /// `log_min_duration_statement`, under a binding of SLF4J that escapes nothing.
+@Isolated("it listens to the log of all nodes of the JVM")
 class SlowStatementsTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
 
