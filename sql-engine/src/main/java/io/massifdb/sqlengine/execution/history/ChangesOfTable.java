@@ -9,6 +9,7 @@ import io.massifdb.expression.value.RecordValue;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlfrontend.bind.result.Access;
+import io.massifdb.txnlayer.SnapshotTooOldException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +71,15 @@ final class ChangesOfTable extends ComputedRows {
     if (!commit.isDdl) {
       return row(commit, "WRITE", true);
     }
+    try {
+      return definitionChange(commit);
+    } catch (SnapshotTooOldException _) {
+      // Garbage collection has passed this commit since the timeline found it.
+      return null;
+    }
+  }
+
+  private RecordValue definitionChange(Timeline.Commit commit) {
     TablePast.Version after = table.at(commit.at);
     if (after == null) {
       return row(commit, "DROP", false);

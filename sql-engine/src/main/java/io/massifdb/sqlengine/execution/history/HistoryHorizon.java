@@ -9,6 +9,7 @@ import io.massifdb.txnlayer.SnapshotTooOldException;
 import io.massifdb.txnlayer.changes.ChangeReader;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 
 /// Finds how far back changes can be read. No request tells a range's garbage collection threshold,
 /// so this searches for it.
@@ -28,6 +29,25 @@ record HistoryHorizon(ChangeReader changes) {
       }
     }
     return begin;
+  }
+
+  /// Runs a read that needs the history of the spans from a given time on, at first from `floor`.
+  /// Garbage collection may pass that time at any moment, also just after [#begin] has returned it.
+  /// The read then runs again from where the history begins by now, which is `ceiling` at most.
+  <T> T read(
+      List<KeySpan> spans, Timestamp floor, Timestamp ceiling, Function<Timestamp, T> readFrom) {
+    Timestamp from = floor;
+    while (true) {
+      try {
+        return readFrom.apply(from);
+      } catch (SnapshotTooOldException e) {
+        Timestamp later = begin(spans, from, ceiling);
+        if (!later.isAfter(from)) {
+          throw e;
+        }
+        from = later;
+      }
+    }
   }
 
   private Timestamp search(KeySpan probe, long goneMillis, long lastMillis) {

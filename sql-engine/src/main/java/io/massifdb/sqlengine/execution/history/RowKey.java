@@ -11,6 +11,7 @@ import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.Change;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.sqlengine.execution.PlanExecutor;
@@ -127,16 +128,14 @@ final class RowKey {
   private static List<KeySpan> storedRows(
       TableLayout layout, IndexLayout index, KeySpan entries, Timeline timeline) {
     Set<Key> keys = new TreeSet<>();
-    timeline.forEachValue(
-        entries,
-        entry -> {
-          byte[] value = entry.value();
-          if (value != null) {
-            @Nullable Object[] row = new @Nullable Object[layout.columns().size()];
-            index.decode(entry.key().bytes(), value, row);
-            keys.add(layout.primary().key(row));
-          }
-        });
+    for (Change entry : timeline.values(entries)) {
+      byte[] value = entry.value();
+      if (value != null) {
+        @Nullable Object[] row = new @Nullable Object[layout.columns().size()];
+        index.decode(entry.key().bytes(), value, row);
+        keys.add(layout.primary().key(row));
+      }
+    }
     return Each.map(keys, KeySpan::of);
   }
 }

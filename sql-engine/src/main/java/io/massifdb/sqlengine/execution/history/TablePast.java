@@ -58,9 +58,18 @@ final class TablePast {
   /// When the relation's descriptor was last written or deleted, if that is still known.
   private static @Nullable Timestamp lastDefinition(long id, Timestamp now, ChangeReader changes) {
     KeySpan key = KeySpan.of(CatalogKeys.relation(id));
-    Timestamp from = new HistoryHorizon(changes).begin(List.of(key), Timestamp.ZERO, now);
-    List<Change> newest = new ArrayList<>();
-    changes.forEach(ChangeQuery.newest(key, from, now), HistoryHorizon.PAGE_BUDGET, newest::add);
+    List<Change> newest =
+        new HistoryHorizon(changes)
+            .read(
+                List.of(key),
+                Timestamp.ZERO,
+                now,
+                from -> {
+                  List<Change> found = new ArrayList<>();
+                  changes.forEach(
+                      ChangeQuery.newest(key, from, now), HistoryHorizon.PAGE_BUDGET, found::add);
+                  return found;
+                });
     return newest.isEmpty() ? null : newest.getFirst().at();
   }
 

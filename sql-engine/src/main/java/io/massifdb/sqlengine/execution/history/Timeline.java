@@ -13,13 +13,15 @@ import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlengine.state.history.History;
+import io.massifdb.txnlayer.SnapshotTooOldException;
 import io.massifdb.txnlayer.changes.ChangeReader;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The commits that changed a table's definition or some of its keys, newest first, as far back as
@@ -31,10 +33,12 @@ final class Timeline {
 
   private final TablePast table;
   private final ChangeReader changes;
+  private final HistoryHorizon horizon;
   private final Keys keys;
   private final Deque<Commit> ready = new ArrayDeque<>();
 
-  /// What is left of the period: the commits after `floor`, up to and including `ceiling`.
+  /// What is left of the period: the commits after `floor`, up to and including `ceiling`. The
+  /// floor rises when garbage collection passes it.
   private Timestamp floor = Timestamp.ZERO;
 
   private Timestamp ceiling;
@@ -69,6 +73,7 @@ final class Timeline {
   Timeline(TablePast table, Keys keys) {
     this.table = table;
     this.changes = table.changes();
+    this.horizon = new HistoryHorizon(changes);
     this.keys = keys;
     this.ceiling = table.end();
     Timestamp dropped = table.dropped();
@@ -93,10 +98,9 @@ final class Timeline {
   }
 
   private @Nullable Period openPeriod() {
+    catalogFloor = horizon.begin(List.of(History.CATALOG_VERSION), catalogFloor, ceiling);
     floor = catalogFloor;
-    keepToHistoryOf(List.of(History.CATALOG_VERSION));
-    catalogFloor = floor;
-    TablePast.Version version = floor.isBefore(ceiling) ? table.at(ceiling) : null;
+    TablePast.Version version = versionAtCeiling();
     if (version == null) {
       return null;
     }
@@ -104,24 +108,36 @@ final class Timeline {
         Each.map(
             PartitionTree.subtree(version.view().catalog(), version.table()),
             it -> KeySpan.of(CatalogKeys.of(it)));
-    keepToHistoryOf(descriptors);
     NavigableMap<Timestamp, Commit> definitions = newest(descriptors, 1);
     Timestamp began = definitions.isEmpty() ? null : definitions.firstKey();
     if (began != null) {
       floor = TablePast.before(began);
     }
-    List<KeySpan> spans = keys.of(version, this);
-    keepToHistoryOf(spans);
-    return new Period(began != null && began.isAfter(floor) ? began : null, spans);
+    return new Period(began, keys.of(version, this));
   }
 
-  /// Visits each value that the span has held during the period.
-  void forEachValue(KeySpan span, Consumer<Change> visitor) {
-    keepToHistoryOf(List.of(span));
-    if (floor.isBefore(ceiling)) {
-      changes.forEach(ChangeQuery.live(span, floor), HistoryHorizon.PAGE_BUDGET, visitor);
-      changes.forEach(ChangeQuery.all(span, floor, ceiling), HistoryHorizon.PAGE_BUDGET, visitor);
+  private TablePast.@Nullable Version versionAtCeiling() {
+    try {
+      return floor.isBefore(ceiling) ? table.at(ceiling) : null;
+    } catch (SnapshotTooOldException _) {
+      // Garbage collection has passed the whole period meanwhile.
+      return null;
     }
+  }
+
+  /// Returns each value that the span has held during the period.
+  List<Change> values(KeySpan span) {
+    return aboveFloor(
+        List.of(span),
+        List.of(),
+        () -> {
+          List<Change> values = new ArrayList<>();
+          for (ChangeQuery query :
+              List.of(ChangeQuery.live(span, floor), ChangeQuery.all(span, floor, ceiling))) {
+            changes.forEach(query, HistoryHorizon.PAGE_BUDGET, values::add);
+          }
+          return values;
+        });
   }
 
   private void pass(Period open) {
@@ -129,7 +145,7 @@ final class Timeline {
     Timestamp began = open.began();
     if (commits.size() == COMMITS_PER_PASS && !commits.firstKey().equals(began)) {
       ceiling = TablePast.before(commits.firstKey());
-    } else if (began == null) {
+    } else if (began == null || !began.isAfter(floor)) {
       ended = true;
     } else {
       commits.computeIfAbsent(began, Commit::new).isDdl = true;
@@ -141,15 +157,14 @@ final class Timeline {
 
   private NavigableMap<Timestamp, Commit> newest(List<KeySpan> spans, int limit) {
     NavigableMap<Timestamp, Commit> commits = new TreeMap<>();
-    if (spans.isEmpty() || !floor.isBefore(ceiling)) {
+    if (spans.isEmpty()) {
       return commits;
     }
-    ChangeQuery query =
-        new ChangeQuery(KeySpans.union(spans), floor, ceiling, ChangeMode.ALL, true, false);
+    KeySpans union = KeySpans.union(spans);
     ChangePosition resume = null;
     do {
       Work.checkpoint();
-      ChangePage page = changes.page(query, resume, HistoryHorizon.PAGE_BUDGET);
+      ChangePage page = page(union, resume);
       for (Change change : page.changes()) {
         count(change, commits.computeIfAbsent(change.at(), Commit::new));
         if (commits.size() > limit) {
@@ -164,7 +179,34 @@ final class Timeline {
         resume = new ChangePosition(resume.key().next(), ceiling);
       }
     } while (resume != null);
+    // If the floor has risen meanwhile, only the first pages have counted the commits below it.
+    commits.headMap(floor, true).clear();
     return commits;
+  }
+
+  private ChangePage page(KeySpans spans, @Nullable ChangePosition resume) {
+    return aboveFloor(
+        spans.all(),
+        new ChangePage(List.of(), null),
+        () ->
+            changes.page(
+                new ChangeQuery(spans, floor, ceiling, ChangeMode.ALL, true, false),
+                resume,
+                HistoryHorizon.PAGE_BUDGET));
+  }
+
+  /// Runs a read that begins at the floor, and raises the floor if it finds that history gone.
+  ///
+  /// @param nothing the result if nothing is left of the period
+  private <T> T aboveFloor(List<KeySpan> spans, T nothing, Supplier<T> read) {
+    return horizon.read(
+        spans,
+        floor,
+        ceiling,
+        from -> {
+          floor = from;
+          return floor.isBefore(ceiling) ? read.get() : nothing;
+        });
   }
 
   private static void count(Change change, Commit commit) {
@@ -175,9 +217,5 @@ final class Timeline {
     } else {
       commit.updated++;
     }
-  }
-
-  private void keepToHistoryOf(List<KeySpan> spans) {
-    floor = new HistoryHorizon(changes).begin(spans, floor, ceiling);
   }
 }
