@@ -1,5 +1,6 @@
 package io.massifdb.fuzzer.compare;
 
+import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,6 +19,13 @@ public final class CrossDifference extends Exception {
 
   public String kind() {
     return kind;
+  }
+
+  /// Prints a script for psql. The difference comes first, since a log may cut a long script short.
+  public void report(PrintStream out, String caseName, String script) {
+    out.printf("---- %s: %s%n", caseName, kind);
+    String.valueOf(getMessage()).lines().forEach(line -> out.println("-- " + line));
+    out.print(script);
   }
 
   /// Runs a statement that must succeed, and returns its first column.

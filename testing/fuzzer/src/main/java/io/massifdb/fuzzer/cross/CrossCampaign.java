@@ -122,10 +122,7 @@ public final class CrossCampaign {
                   found.get(),
                   shrinks ? options.attempts : 0)
               .shrink();
-      out.printf("---- seed %d batch %d: %s%n%s", seed, batch, kind, small.script());
-      String.valueOf(small.difference().getMessage())
-          .lines()
-          .forEach(line -> out.println("-- " + line));
+      small.difference().report(out, "seed %d batch %d".formatted(seed, batch), small.script());
     }
     return false;
   }

@@ -76,8 +76,7 @@ public final class UndoCampaign {
     count("DIFFERENT: " + difference.kind());
     // A script is long, and the seed and the number give it again.
     String script = shown.add(difference.kind()) ? run.script() : "";
-    out.printf("---- seed %d case %d: %s%n%s", seed, number, difference.kind(), script);
-    String.valueOf(difference.getMessage()).lines().forEach(line -> out.println("-- " + line));
+    difference.report(out, "seed %d case %d".formatted(seed, number), script);
   }
 
   private static void clear(CrossServers.Site site) throws CrossDifference {

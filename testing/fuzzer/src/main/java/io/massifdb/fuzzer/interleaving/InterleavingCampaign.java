@@ -101,10 +101,7 @@ public final class InterleavingCampaign {
   private void report(String name, Finding found) {
     String kind = found.difference().kind();
     Finding small = shrinkAttempts > 0 && shrunk.add(kind) ? shrink(found) : found;
-    out.printf("---- %s: %s%n%s", name, kind, small.comparison().script());
-    String.valueOf(small.difference().getMessage())
-        .lines()
-        .forEach(line -> out.println("-- " + line));
+    small.difference().report(out, name, small.comparison().script());
   }
 
   private Finding shrink(Finding found) {
