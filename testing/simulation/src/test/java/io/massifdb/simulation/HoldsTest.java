@@ -176,6 +176,7 @@ class HoldsTest {
         Timestamp at = justNow();
         // The hold keeps the catalog, so that it is the rows' history that is missing.
         holds(0).create(new Hold("h", "me", List.of(spans.getLast()), at, HOUR));
+        String oid = client.query("SELECT 'dropped'::regclass::oid").rows().getFirst().getFirst();
         client.query("DELETE FROM deleted");
         client.query("TRUNCATE truncated");
         client.query("DROP TABLE dropped");
@@ -194,6 +195,12 @@ class HoldsTest {
         assertThat(client.query(versions.formatted("truncated")).rows()).isEmpty();
         assertThat(client.query("SELECT updated FROM massif_table_changes('deleted')").rows())
             .containsExactly(List.of("1"));
+
+        String ofDropped = "SELECT * FROM massif_row_versions(" + oid + ", 1)";
+        assertRefused("72000", () -> client.query(ofDropped));
+        holds(0).release("h", "me");
+        world.sleep(SWEPT);
+        assertRefused("42809", () -> client.query(ofDropped));
       }
     });
   }

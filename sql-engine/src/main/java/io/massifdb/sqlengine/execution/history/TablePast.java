@@ -50,7 +50,11 @@ final class TablePast {
     Version found = dropped == null ? present : at(end);
     if (found == null || found.table().isView() || found.table().databaseId() != databaseId) {
       throw new SqlException(
-          SqlState.WRONG_OBJECT_TYPE, "relation with OID " + id + " has no history of rows");
+          SqlState.WRONG_OBJECT_TYPE,
+          "relation with OID " + id + " has no history of rows",
+          null,
+          "Name a table of this database. A dropped table keeps its history for the time in"
+              + " gc.ttl.");
     }
     this.last = found;
   }

@@ -168,5 +168,7 @@ class RowVersionsTest {
             assertThatThrownBy(() -> run(one, "SELECT massif_row_versions(" + arguments + ")"))
                 .as(arguments)
                 .hasFieldOrPropertyWithValue("SQLState", state));
+    assertThatThrownBy(() -> run(one, "SELECT massif_table_changes(999999)"))
+        .hasMessageContaining("A dropped table keeps its history for the time in gc.ttl");
   }
 }
