@@ -9,10 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The functions that list commits, while garbage collection moves the end of the history that they
 /// are reading. Their list gets shorter, but it has no gap and the call does not fail.
+@Tag("slow")
 class MovingHorizonTest {
   private static final int WRITES = 24;
   private static final Duration BETWEEN_WRITES = Duration.ofMillis(400);
