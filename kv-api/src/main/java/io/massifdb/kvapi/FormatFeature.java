@@ -39,7 +39,10 @@ public enum FormatFeature {
   /// Gateways read small tables from their own copies, which a writer must revoke.
   LOCAL_READS(15),
   /// A node draws timestamps from the oracle for other nodes.
-  COMBINED_DRAWS(15);
+  COMBINED_DRAWS(15),
+
+  /// Definitions, values and privileges of the SQL that PostgreSQL 16 to 18 added.
+  POSTGRESQL_18(15);
 
   private final int version;
 

@@ -45,6 +45,9 @@ public final class DescriptorFormatCodec {
     if (number == CatalogProto.Table.LOCAL_READS_FIELD_NUMBER) {
       return FormatFeature.LOCAL_READS;
     }
+    if (number >= 6100) {
+      return FormatFeature.POSTGRESQL_18;
+    }
     return number >= 6000 ? FormatFeature.TENANT_GROUPS : FormatFeature.BASE;
   }
 }
