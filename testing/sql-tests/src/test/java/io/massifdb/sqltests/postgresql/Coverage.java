@@ -61,7 +61,7 @@ final class Coverage {
 
   String table() {
     StringBuilder text = new StringBuilder();
-    text.append("# Statements compared with PostgreSQL 15\n\n");
+    text.append("# Statements compared with PostgreSQL\n\n");
     text.append(
         "Made by `RecordedCorpusTest` from its run; not to be edited. A statement counts as\n");
     text.append(

@@ -12,51 +12,87 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Replays PostgreSQL's recorded answers on an embedded cluster of one node, and writes the table
-/// of what is covered to `target/postgresql-coverage.md`.
+/// Replays PostgreSQL's recorded answers on an embedded cluster of one node, and writes the tables
+/// of what is covered to `target`. The answers of PostgreSQL 18 must hold whichever version the
+/// cluster reports, unless their script says otherwise.
 ///
-/// `-Dmassif.corpus=NAME[,NAME…]` runs some scripts. A run of all scripts must also match
-/// `postgresql-counts.txt`, so that no statement is lost or marked as differing unnoticed.
+/// `-Dmassif.corpus=NAME[,NAME…]` runs some scripts. A run of all scripts must also match the
+/// folder's file of counts, so that no statement is lost or marked as differing unnoticed.
 /// `-Dmassif.corpus.accept=true` writes that file.
 @Order(1) // It takes longest, so the other classes run beside it.
 final class RecordedCorpusTest {
-  private static final Path FOLDER = Path.of("src/test/resources/postgresql");
-  private static final Path COUNTS = Path.of("src/test/resources/postgresql-counts.txt");
+  private static final Path OF_15 = Path.of("src/test/resources/postgresql");
+  private static final Path OF_18 = Path.of("src/test/resources/postgresql-18");
+  private static final String ONLY = System.getProperty("massif.corpus", "");
 
   @Test
   void simpleQueriesGetTheAnswersOfPostgresql() throws IOException {
-    replayAll(Answers.Protocol.SIMPLE);
+    replayAll(OF_15, 15, Answers.Protocol.SIMPLE);
   }
 
   @Test
   @Tag("slow")
   void extendedQueriesGetTheAnswersOfPostgresql() throws IOException {
-    replayAll(Answers.Protocol.EXTENDED);
+    replayAll(OF_15, 15, Answers.Protocol.EXTENDED);
   }
 
-  private static void replayAll(Answers.Protocol protocol) throws IOException {
-    String only = System.getProperty("massif.corpus", "");
+  @Test
+  void aClusterAtVersion18GivesTheAnswersOfPostgresql18() throws IOException {
+    replayAll(OF_18, 18, Answers.Protocol.SIMPLE);
+  }
+
+  @Test
+  @Tag("slow")
+  void theSqlOfPostgresql18WorksAtTheDefaultVersion() throws IOException {
+    replayAll(OF_18, 15, Answers.Protocol.EXTENDED);
+  }
+
+  private static void replayAll(Path folder, int version, Answers.Protocol protocol)
+      throws IOException {
+    List<Script> all = Script.all(folder);
+    List<Script> chosen =
+        all.stream()
+            .filter(it -> version == 18 || !it.needsVersion18())
+            .filter(it -> ONLY.isEmpty() || List.of(ONLY.split(",", -1)).contains(it.name()))
+            .toList();
+    if (chosen.isEmpty()) {
+      return;
+    }
     List<String> wrong = new ArrayList<>();
     Coverage coverage = new Coverage();
     try (EmbeddedCluster cluster = EmbeddedCluster.start(1, 0, 0, null)) {
-      for (Script script : Script.all(FOLDER)) {
-        if (only.isEmpty() || List.of(only.split(",", -1)).contains(script.name())) {
-          replay(script, protocol, cluster.sqlPort(0), coverage, wrong);
-        }
+      if (version == 18) {
+        moveToVersion18(cluster.sqlPort(0));
+      }
+      for (Script script : chosen) {
+        replay(folder, script, protocol, cluster.sqlPort(0), coverage, wrong);
       }
     }
-    if (only.isEmpty()) {
-      Path report = Files.createDirectories(Path.of("target")).resolve("postgresql-coverage.md");
-      Files.writeString(report, coverage.table());
-      checkCounts(coverage.counts(), wrong);
+    if (ONLY.isEmpty() && chosen.equals(all)) {
+      Path reports = Files.createDirectories(Path.of("target"));
+      Files.writeString(reports.resolve(folder.getFileName() + "-coverage.md"), coverage.table());
+      checkCounts(Path.of(folder + "-counts.txt"), coverage.counts(), wrong);
     }
     assertTrue(wrong.isEmpty(), () -> wrong.size() + " differences\n" + String.join("\n\n", wrong));
   }
 
+  private static void moveToVersion18(int port) throws IOException {
+    try (WireClient client = new WireClient("127.0.0.1", port, "massif", "massif")) {
+      String answer =
+          client.query("SET CLUSTER SETTING sql.postgresql_version = '18'", List.of()).text();
+      assertTrue(!answer.contains("ERROR") || !ONLY.isEmpty(), answer);
+    }
+  }
+
   private static void replay(
-      Script script, Answers.Protocol protocol, int port, Coverage coverage, List<String> wrong)
+      Path folder,
+      Script script,
+      Answers.Protocol protocol,
+      int port,
+      Coverage coverage,
+      List<String> wrong)
       throws IOException {
-    List<String> recorded = Answers.read(FOLDER.resolve(script.name() + ".answers"), script);
+    List<String> recorded = Answers.read(folder.resolve(script.name() + ".answers"), script);
     List<String> given = Answers.run(script, protocol, "127.0.0.1", port, "massif", "massif");
     for (int i = 0; i < given.size(); i++) {
       Script.Step step = script.steps().get(i);
@@ -74,15 +110,16 @@ final class RecordedCorpusTest {
     }
   }
 
-  private static void checkCounts(List<String> counts, List<String> wrong) throws IOException {
+  private static void checkCounts(Path file, List<String> counts, List<String> wrong)
+      throws IOException {
     if (Boolean.getBoolean("massif.corpus.accept")) {
-      Files.write(COUNTS, counts);
+      Files.write(file, counts);
       return;
     }
-    List<String> accepted = Files.readAllLines(COUNTS);
+    List<String> accepted = Files.readAllLines(file);
     if (!accepted.equals(counts)) {
       List<String> lines = new ArrayList<>();
-      lines.add(COUNTS + " is not what this run gives: -Dmassif.corpus.accept=true writes it");
+      lines.add(file + " is not what this run gives: -Dmassif.corpus.accept=true writes it");
       accepted.stream().filter(it -> !counts.contains(it)).forEach(it -> lines.add("- " + it));
       counts.stream().filter(it -> !accepted.contains(it)).forEach(it -> lines.add("+ " + it));
       wrong.add(String.join("\n", lines));

@@ -13,7 +13,10 @@ import java.util.stream.Stream;
 /// STDIN follows it, up to a line `\.`. `-- section: words` starts a row of the coverage table; `--
 /// differs: why` says that the next statement is known to be answered otherwise than by PostgreSQL,
 /// and the test fails when it is not; `-- unordered` compares rows as a set.
-record Script(String name, List<Step> steps) {
+///
+/// @param needsVersion18 whether the first line is `-- only at version 18`, so that only a cluster
+///   that reports that version must give the recorded answers
+record Script(String name, boolean needsVersion18, List<Step> steps) {
   /// @param differs empty for a statement whose answer must be PostgreSQL's
   record Step(
       String section, String sql, List<String> copyLines, boolean unordered, String differs) {}
@@ -61,7 +64,10 @@ record Script(String name, List<Step> steps) {
       }
     }
     String fileName = file.getFileName().toString();
-    return new Script(fileName.substring(0, fileName.length() - 4), List.copyOf(steps));
+    return new Script(
+        fileName.substring(0, fileName.length() - 4),
+        lines.getFirst().equals("-- only at version 18"),
+        List.copyOf(steps));
   }
 
   private static boolean endsInBody(String sql) {
