@@ -166,6 +166,11 @@ public record Function(
     return flags.contains(Flag.YIELDS_TO_ROUTINES);
   }
 
+  /// Whether it came with the SQL of PostgreSQL 16 to 18. The catalog of 15 does not list it.
+  public boolean isNewerThan15() {
+    return feature == FormatFeature.POSTGRESQL_18;
+  }
+
   public boolean isOperator() {
     return isOperator(name);
   }

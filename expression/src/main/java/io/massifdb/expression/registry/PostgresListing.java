@@ -1,16 +1,19 @@
 package io.massifdb.expression.registry;
 
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.registry.PostgresSignature.Parameter;
 import io.massifdb.expression.text.ResourceText;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// The functions and operators of PostgreSQL 15, whether MassifDB has them or not. `SignaturesTest`
-/// records the two files. Thread-safe.
+/// The functions and operators of PostgreSQL 15 and 18, whether MassifDB has them or not. Both
+/// versions have the same operators. `SignaturesTest` records the files. Thread-safe.
 public final class PostgresListing {
   /// A row of `pg_operator`; the left type is 0 for a prefix operator.
   public record Operator(
@@ -29,10 +32,39 @@ public final class PostgresListing {
     }
   }
 
-  /// Ordinary statements ask for a few names only, so a line is parsed when it is first needed.
-  private static final Map<String, List<String>> LINES = linesByName();
+  /// The functions of one version. Ordinary statements ask for a few names only, so a line is
+  /// parsed when it is first needed.
+  private static final class Functions {
+    private final Map<String, List<String>> lines = new HashMap<>();
+    private final Map<String, List<PostgresSignature>> parsed = new ConcurrentHashMap<>();
 
-  private static final Map<String, List<PostgresSignature>> PARSED = new ConcurrentHashMap<>();
+    Functions(Collection<String> all) {
+      for (String line : all) {
+        int start = line.indexOf('\t') + 1;
+        String name = line.substring(start, line.indexOf('\t', start));
+        lines.computeIfAbsent(name, _ -> new ArrayList<>()).add(line);
+      }
+    }
+
+    List<PostgresSignature> named(String name) {
+      List<String> found = lines.get(name);
+      return found == null
+          ? List.of()
+          : parsed.computeIfAbsent(name, _ -> Each.map(found, PostgresListing::parse));
+    }
+
+    List<PostgresSignature> all() {
+      return lines.keySet().stream()
+          .flatMap(name -> named(name).stream())
+          .sorted(Comparator.comparingLong(PostgresSignature::oid))
+          .toList();
+    }
+  }
+
+  private static final List<String> LINES = lines("postgres-functions.txt");
+  private static final Functions OF_15 = new Functions(LINES);
+  private static final Functions OF_18 =
+      new Functions(changed(LINES, lines("postgres-18-functions.txt")));
 
   private static final class Operators {
     static final List<Operator> ALL =
@@ -41,19 +73,30 @@ public final class PostgresListing {
 
   private PostgresListing() {}
 
+  /// The functions of a name that a call may mean on any cluster: those of 15, and then those of 18
+  /// that take other types.
   public static List<PostgresSignature> functions(String name) {
-    List<String> lines = LINES.get(name);
-    return lines == null
-        ? List.of()
-        : PARSED.computeIfAbsent(name, _ -> lines.stream().map(PostgresListing::parse).toList());
+    List<PostgresSignature> all = new ArrayList<>(OF_15.named(name));
+    all.addAll(Each.filter(OF_18.named(name), PostgresListing::isNewerThan15));
+    return all;
   }
 
-  /// All functions, in the order of their oids.
-  public static List<PostgresSignature> functions() {
-    return LINES.keySet().stream()
-        .flatMap(name -> functions(name).stream())
-        .sorted(Comparator.comparingLong(PostgresSignature::oid))
-        .toList();
+  /// @param major 15 or 18
+  public static List<PostgresSignature> functions(String name, int major) {
+    return (major == 15 ? OF_15 : OF_18).named(name);
+  }
+
+  /// All functions of a version, in the order of their oids.
+  ///
+  /// @param major 15 or 18
+  public static List<PostgresSignature> functions(int major) {
+    return (major == 15 ? OF_15 : OF_18).all();
+  }
+
+  /// Whether PostgreSQL 15 has no function of this name and these argument types.
+  public static boolean isNewerThan15(PostgresSignature signature) {
+    return !Each.any(
+        OF_15.named(signature.name()), it -> it.arguments().equals(signature.arguments()));
   }
 
   public static List<Operator> operators() {
@@ -64,14 +107,20 @@ public final class PostgresListing {
     return ResourceText.lines(PostgresListing.class, file);
   }
 
-  private static Map<String, List<String>> linesByName() {
-    Map<String, List<String>> lines = new HashMap<>();
-    for (String line : lines("postgres-functions.txt")) {
-      int start = line.indexOf('\t') + 1;
-      String name = line.substring(start, line.indexOf('\t', start));
-      lines.computeIfAbsent(name, _ -> new ArrayList<>()).add(line);
+  /// A change replaces the line of its oid, or removes that line if it has nothing but the oid.
+  private static Collection<String> changed(List<String> lines, List<String> changes) {
+    Map<String, String> byOid = new LinkedHashMap<>();
+    for (List<String> file : List.of(lines, changes)) {
+      for (String line : file) {
+        int tab = line.indexOf('\t');
+        if (tab < 0) {
+          byOid.remove(line);
+        } else {
+          byOid.put(line.substring(0, tab), line);
+        }
+      }
     }
-    return lines;
+    return byOid.values();
   }
 
   /// Reads one line in the format of `postgres-functions.txt`.

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A row of PostgreSQL 15's `pg_proc`. Types are oids, since MassifDB lacks some of them.
+/// A row of PostgreSQL's `pg_proc`. Types are oids, since MassifDB lacks some of them.
 ///
 /// @param volatility the letter of `provolatile`
 /// @param kind the letter of `prokind`

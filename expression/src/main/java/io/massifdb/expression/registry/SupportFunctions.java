@@ -15,6 +15,7 @@ import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.kvapi.FormatFeature;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -79,7 +80,18 @@ final class SupportFunctions {
       flags.add(Flag.STABLE);
     }
     return new Function(
-        signature.name(), types, 0, result, Function.Kind.SCALAR, false, flags, code.scalar());
+        signature.name(),
+        types,
+        0,
+        result,
+        Function.Kind.SCALAR,
+        false,
+        flags,
+        code.scalar(),
+        Function.Origin.BUILT_IN,
+        PostgresListing.isNewerThan15(signature)
+            ? FormatFeature.POSTGRESQL_18
+            : FormatFeature.BASE);
   }
 
   private static @Nullable Code code(

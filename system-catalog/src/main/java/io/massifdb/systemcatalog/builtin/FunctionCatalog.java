@@ -122,7 +122,7 @@ public final class FunctionCatalog {
   private static Map<Long, Entry> postgresFunctions() {
     Map<Long, Entry> functions = new LinkedHashMap<>();
     Stream.concat(
-            PostgresListing.functions().stream(),
+            PostgresListing.functions(15).stream(),
             ResourceLines.of("extension-functions.txt").stream().map(PostgresListing::parse))
         .forEach(it -> functions.put(it.oid(), entry(it, null)));
     return functions;
@@ -131,7 +131,7 @@ public final class FunctionCatalog {
   private static Map<Long, Entry> entries() {
     Map<Long, Entry> entries = new LinkedHashMap<>();
     Set<Function> shown = new HashSet<>();
-    for (PostgresSignature signature : PostgresListing.functions()) {
+    for (PostgresSignature signature : PostgresListing.functions(15)) {
       List<SqlType> types = signature.types();
       if (types == null) {
         continue;
@@ -149,6 +149,7 @@ public final class FunctionCatalog {
     OwnOids own = new OwnOids("own-functions.txt");
     for (Function function : FunctionLibrary.functions()) {
       if (!function.isOperator()
+          && !function.isNewerThan15()
           && !FunctionLibrary.isInternal(function)
           && !shown.contains(function)) {
         long oid = own.of(function);
@@ -163,7 +164,7 @@ public final class FunctionCatalog {
 
   /// The library's entry for a call with these declared types; null if there is none.
   private static @Nullable Function resolve(String name, List<SqlType> types) {
-    List<Function> all = FunctionLibrary.functions(name);
+    List<Function> all = Each.filter(FunctionLibrary.functions(name), it -> !it.isNewerThan15());
     for (Function function : all) {
       if (function.arguments().equals(types)) {
         return function;

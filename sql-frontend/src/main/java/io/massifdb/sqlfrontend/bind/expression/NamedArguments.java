@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Puts the named arguments of a built-in function, as in `make_interval(days => 10)`, into
@@ -38,7 +39,10 @@ final class NamedArguments {
     List<List<Parameter>> overloads =
         own != null
             ? List.of(own)
-            : Each.map(PostgresListing.functions(call.simpleName()), PostgresSignature::inputs);
+            : Stream.of(15, 18)
+                .flatMap(it -> PostgresListing.functions(call.simpleName(), it).stream())
+                .map(PostgresSignature::inputs)
+                .toList();
     for (List<Parameter> parameters : overloads) {
       List<Expr> ordered = ordered(call.arguments(), parameters);
       if (ordered != null) {

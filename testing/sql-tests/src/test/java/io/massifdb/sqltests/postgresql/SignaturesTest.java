@@ -121,7 +121,7 @@ final class SignaturesTest {
       List<String> fields = List.of(row.split("\\|", -1));
       shown.put(fields.get(0) + "(" + fields.get(1), fields);
     }
-    for (PostgresSignature function : PostgresListing.functions()) {
+    for (PostgresSignature function : PostgresListing.functions(15)) {
       List<String> row = shown.remove(function.name() + "(" + joined(function.arguments()));
       if (!UNCALLABLE.contains(function.result())
           && function.arguments().stream().noneMatch(UNCALLABLE::contains)
