@@ -49,6 +49,13 @@ public final class CatalogDependencies {
       }
     }
 
+    record VersionOfPostgres() implements Question {
+      @Override
+      public Optional<?> ask(CatalogSnapshot catalog) {
+        return Optional.of(catalog.postgresVersion());
+      }
+    }
+
     record SchemaNamed(long databaseId, String name) implements Question {
       @Override
       public Optional<?> ask(CatalogSnapshot catalog) {

@@ -16,6 +16,7 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.collect.PersistentMap;
 import java.util.ArrayList;
@@ -156,6 +157,7 @@ public final class CatalogSnapshot implements Owner.Roles {
 
   /// Returns the same catalog, recording the lookups that a plan depends on.
   public CatalogSnapshot trackingDependencies(CatalogDependencies dependencies) {
+    var _ = dependencies.note(new Question.VersionOfPostgres(), Optional.of(postgresVersion()));
     return new CatalogSnapshot(version, contents, dependencies, reads, derivations);
   }
 
@@ -398,6 +400,13 @@ public final class CatalogSnapshot implements Owner.Roles {
         contents.cluster.get(ClusterDescriptor.ID), ClusterDescriptor.UNSET);
   }
 
+  /// The version of PostgreSQL that the cluster presents itself as. Asking records nothing, since a
+  /// change of it ends every plan and conflicts with all DDL.
+  public PostgresVersion postgresVersion() {
+    ClusterDescriptor cluster = contents.cluster.get(ClusterDescriptor.ID);
+    return cluster == null ? PostgresVersion.DEFAULT : cluster.postgresVersion();
+  }
+
   public Optional<DatabaseDescriptor> database(String name) {
     Optional<DatabaseDescriptor> found = named(contents.databases, Kind.DATABASE_NAME, 0, name);
     return asked == null ? found : asked.note(new Question.DatabaseNamed(name), found);
@@ -596,6 +605,11 @@ public final class CatalogSnapshot implements Owner.Roles {
 
   public CatalogSnapshot with(ClusterDescriptor cluster) {
     return changed(cluster, true);
+  }
+
+  /// Returns the catalog of a cluster that presents itself as this version of PostgreSQL.
+  public CatalogSnapshot at(PostgresVersion wanted) {
+    return wanted == postgresVersion() ? this : with(cluster().withPostgresVersion(wanted));
   }
 
   public CatalogSnapshot with(SchemaDescriptor schema) {

@@ -11,8 +11,10 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.proto.CatalogProto.Cluster;
 import io.massifdb.catalog.proto.CatalogProto.Sequence;
 import io.massifdb.catalog.proto.CatalogProto.Stored;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import java.io.IOException;
@@ -41,8 +43,7 @@ public final class DescriptorCodec {
     switch (descriptor) {
       case DatabaseDescriptor database -> stored.setDatabase(AccessCodec.encode(database));
       case SchemaDescriptor schema -> stored.setSchema(AccessCodec.encode(schema));
-      case ClusterDescriptor cluster ->
-          stored.getClusterBuilder().setZone(ZoneCodec.encode(cluster.zone()));
+      case ClusterDescriptor cluster -> stored.setCluster(encodeCluster(cluster));
       case RoleDescriptor role -> stored.setRole(AccessCodec.encode(role));
       case TableDescriptor table -> stored.setTable(TableCodec.encode(table));
       case SequenceDescriptor sequence -> stored.setSequence(encodeSequence(sequence));
@@ -85,11 +86,25 @@ public final class DescriptorCodec {
       case SEQUENCE -> decodeSequence(stored);
       case ROUTINE -> RoutineCodec.decode(stored);
       case TYPE -> TypeCodec.decode(stored);
-      case CLUSTER ->
-          new ClusterDescriptor(
-              ZoneCodec.decode(stored.getCluster().getZone()), stored.getVersion());
+      case CLUSTER -> decodeCluster(stored);
       case KIND_NOT_SET -> throw new IllegalArgumentException("unknown kind of descriptor");
     };
+  }
+
+  private static Cluster encodeCluster(ClusterDescriptor cluster) {
+    PostgresVersion version = cluster.postgresVersion();
+    return Cluster.newBuilder()
+        .setZone(ZoneCodec.encode(cluster.zone()))
+        .setPostgresqlVersion(version == PostgresVersion.V15 ? 0 : version.major())
+        .build();
+  }
+
+  private static ClusterDescriptor decodeCluster(Stored stored) {
+    int major = stored.getCluster().getPostgresqlVersion();
+    return new ClusterDescriptor(
+        ZoneCodec.decode(stored.getCluster().getZone()),
+        major == 0 ? PostgresVersion.V15 : PostgresVersion.parse(Integer.toString(major)),
+        stored.getVersion());
   }
 
   private static Sequence encodeSequence(SequenceDescriptor sequence) {

@@ -1,12 +1,16 @@
 package io.massifdb.catalog.descriptor;
 
+import io.massifdb.expression.PostgresVersion;
+
 /// Cluster-wide catalog state. There is at most one, stored only once something is set.
 ///
 /// @param zone the default zone configuration
-public record ClusterDescriptor(ZoneConfiguration zone, long version) implements Descriptor {
+/// @param postgresVersion the value of the cluster setting `sql.postgresql_version`
+public record ClusterDescriptor(
+    ZoneConfiguration zone, PostgresVersion postgresVersion, long version) implements Descriptor {
   public static final long ID = 3;
   public static final ClusterDescriptor UNSET =
-      new ClusterDescriptor(ZoneConfiguration.INHERITED, 0);
+      new ClusterDescriptor(ZoneConfiguration.INHERITED, PostgresVersion.DEFAULT, 0);
 
   @Override
   public long id() {
@@ -19,11 +23,15 @@ public record ClusterDescriptor(ZoneConfiguration zone, long version) implements
   }
 
   public ClusterDescriptor withZone(ZoneConfiguration newZone) {
-    return new ClusterDescriptor(newZone, version + 1);
+    return new ClusterDescriptor(newZone, postgresVersion, version + 1);
+  }
+
+  public ClusterDescriptor withPostgresVersion(PostgresVersion newPostgresVersion) {
+    return new ClusterDescriptor(zone, newPostgresVersion, version + 1);
   }
 
   @Override
   public ClusterDescriptor withVersion(long newVersion) {
-    return new ClusterDescriptor(zone, newVersion);
+    return new ClusterDescriptor(zone, postgresVersion, newVersion);
   }
 }

@@ -167,6 +167,15 @@ public final class CatalogDraft {
       CatalogSnapshot newer,
       Predicate<DescriptorChange> invalidates,
       LongPredicate needsDependents) {
+    // The version decides what a definition means, and its change has checked all definitions.
+    if (newer.postgresVersion() != base.postgresVersion()
+        || (catalog().postgresVersion() != base.postgresVersion()
+            && newer.version() != base.version())) {
+      return Optional.of(
+          new StaleCatalogException(
+              "the cluster's version of PostgreSQL was changed beside other DDL",
+              ClusterDescriptor.ID));
+    }
     for (DescriptorChange change : newer.changesSince(base)) {
       if (invalidates.test(change)) {
         String verb =

@@ -1,5 +1,6 @@
 package io.massifdb.execution.operator;
 
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.call.AdvisoryLocks;
 import io.massifdb.expression.call.Backends;
 import io.massifdb.expression.call.CatalogFunctionPort;
@@ -242,6 +243,11 @@ public class ScopedEvaluation implements EvaluationContext {
   @Override
   public CatalogFunctionPort catalog() {
     return session.catalog();
+  }
+
+  @Override
+  public PostgresVersion postgresVersion() {
+    return session.postgresVersion();
   }
 
   @Override

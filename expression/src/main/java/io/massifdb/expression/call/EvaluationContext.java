@@ -1,5 +1,6 @@
 package io.massifdb.expression.call;
 
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.zone.Zone;
@@ -188,6 +189,11 @@ public interface EvaluationContext {
   /// Whether a user's type comes before the built-in type of this name on the search path.
   default boolean hidesType(String name) {
     return false;
+  }
+
+  /// The version that the cluster presents itself as. A function that asks depends on the session.
+  default PostgresVersion postgresVersion() {
+    throw gatewayOnly("server_version");
   }
 
   default String version() {

@@ -8,6 +8,7 @@ import io.massifdb.changefeed.slot.ReplicationSettings;
 import io.massifdb.cluster.allocator.Thresholds;
 import io.massifdb.cluster.repair.RepairSettings;
 import io.massifdb.cluster.settings.MemberSettings;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.kvapi.settings.ClusterSetting;
 import io.massifdb.rangestore.StoreSettings;
 import io.massifdb.rangestore.changes.StoreHistory;
@@ -38,6 +39,7 @@ public final class KnownSettings {
     all.addAll(Thresholds.SETTINGS);
     all.addAll(ReplicationSettings.ALL);
     all.add(DefaultIsolation.SETTING);
+    all.add(PostgresVersion.SETTING);
     return all;
   }
 }

@@ -107,7 +107,8 @@ final class NodeSystemState implements SystemState {
 
   @Override
   public List<ClusterSettingRow> clusterSettings() {
-    return ClusterSettingCommands.rows(node.version(), node.settings());
+    return ClusterSettingCommands.rows(
+        node.version(), node.settings(), node.catalog().latest().postgresVersion());
   }
 
   @Override

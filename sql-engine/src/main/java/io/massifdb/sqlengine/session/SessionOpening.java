@@ -89,6 +89,7 @@ final class SessionOpening {
             settings,
             new ShownTransaction(
                 services.backends().contention().recent(), processId, login, activity));
+    settings.askForPostgresVersion(() -> catalogOfRights().postgresVersion());
     SessionUser user =
         new SessionUser(
             identity,

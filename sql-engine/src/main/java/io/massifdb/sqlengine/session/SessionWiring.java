@@ -276,6 +276,7 @@ final class SessionWiring {
                 services.version(),
                 services.settings(),
                 services.storedSettings(),
+                session.settings()::postgresVersion,
                 writer,
                 rows,
                 status),

@@ -5,10 +5,13 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.DO
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.EQ;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.TO;
 
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
 
 /// SET, RESET and SHOW CLUSTER SETTING, as in CockroachDB. The verb has been read.
 final class ClusterSettingParser {
@@ -38,13 +41,18 @@ final class ClusterSettingParser {
       return new Utility.ClusterSettingStatement.Show(name);
     }
     if (verb.equals("reset")) {
-      return new Utility.ClusterSettingStatement.Set(name, null);
+      return set(name, null);
     }
     if (!in.accept(TO)) {
       in.expect(EQ);
     }
-    return new Utility.ClusterSettingStatement.Set(
-        name, in.accept(DEFAULT_) ? null : statements.optionValue());
+    return set(name, in.accept(DEFAULT_) ? null : statements.optionValue());
+  }
+
+  private static Statement set(String name, @Nullable String value) {
+    return name.equals(PostgresVersion.SETTING.name())
+        ? new Ddl.SetPostgresVersion(value)
+        : new Utility.ClusterSettingStatement.Set(name, value);
   }
 
   /// Reads a setting's name, whose parts may be reserved words.

@@ -44,6 +44,7 @@ public sealed interface Ddl extends Statement {
       case Truncate _ -> "TRUNCATE TABLE";
       case Reindex _ -> "REINDEX";
       case ConfigureZone _ -> "CONFIGURE ZONE";
+      case SetPostgresVersion set -> (set.value() == null ? "RESET" : "SET") + " CLUSTER SETTING";
       case Comment _ -> "COMMENT";
       case Grant grant -> grant.revoke() ? "REVOKE" : "GRANT";
       case GrantRole grant ->
@@ -497,6 +498,11 @@ public sealed interface Ddl extends Statement {
   /// @param types the source and the target of a cast; otherwise empty
   record Comment(String objectKind, SqlIdentifier name, List<SqlType> types, @Nullable String text)
       implements Ddl {}
+
+  /// SET CLUSTER SETTING of `sql.postgresql_version`, which the catalog stores.
+  ///
+  /// @param value null for RESET and DEFAULT
+  record SetPostgresVersion(@Nullable String value) implements Ddl {}
 
   /// ALTER ... CONFIGURE ZONE.
   ///

@@ -1,6 +1,7 @@
 package io.massifdb.sqlengine.session.resources;
 
 import io.massifdb.catalog.name.CatalogNames;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.CatalogFunctionPort;
@@ -298,8 +299,13 @@ public final class SessionEvaluation implements EvaluationContext {
   }
 
   @Override
+  public PostgresVersion postgresVersion() {
+    return session.settings().postgresVersion();
+  }
+
+  @Override
   public String version() {
-    return "PostgreSQL 15.20 (MassifDB " + Version.NUMBER + ")";
+    return "PostgreSQL " + postgresVersion().release() + " (MassifDB " + Version.NUMBER + ")";
   }
 
   @Override

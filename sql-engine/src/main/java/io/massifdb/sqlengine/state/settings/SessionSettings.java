@@ -1,6 +1,7 @@
 package io.massifdb.sqlengine.state.settings;
 
 import io.massifdb.catalog.descriptor.DefaultSetting;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.TextStyle;
@@ -30,6 +31,7 @@ public final class SessionSettings {
   private final Map<String, String> values = new HashMap<>();
   private BooleanSupplier superuser = () -> get("is_superuser").equals("on");
   private UnaryOperator<String> searchConfigurations = UnaryOperator.identity();
+  private Supplier<PostgresVersion> postgresVersion = () -> PostgresVersion.DEFAULT;
   private long version;
   private TextStyle textStyle = TextStyle.DEFAULT;
   private long textStyleVersion;
@@ -76,7 +78,27 @@ public final class SessionSettings {
       return values.get(key(name));
     }
     String value = values.get(definition.key());
-    return value != null ? value : definition.defaultValue();
+    return value != null ? value : defaultValue(definition);
+  }
+
+  String defaultValue(SettingDefinition definition) {
+    if (definition.kind() != SettingDefinition.Kind.FIXED) {
+      return definition.defaultValue();
+    }
+    return switch (definition.key()) {
+      case "server_version" -> postgresVersion().release();
+      case "server_version_num" -> Integer.toString(postgresVersion().number());
+      default -> definition.defaultValue();
+    };
+  }
+
+  /// Sets how to tell the cluster's version of PostgreSQL, which may rise during the session.
+  public void askForPostgresVersion(Supplier<PostgresVersion> current) {
+    postgresVersion = current;
+  }
+
+  public PostgresVersion postgresVersion() {
+    return postgresVersion.get();
   }
 
   /// The value with its unit, as SHOW prints it.

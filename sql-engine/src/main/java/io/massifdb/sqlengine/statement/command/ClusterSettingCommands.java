@@ -3,10 +3,12 @@ package io.massifdb.sqlengine.statement.command;
 import io.massifdb.cluster.settings.StoredSettings;
 import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.cluster.version.VersionRange;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.settings.ClusterSetting;
 import io.massifdb.kvapi.settings.ClusterSettings;
+import io.massifdb.kvapi.settings.ClusterSettings.Source;
 import io.massifdb.pgwire.ResultSink;
 import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlengine.execution.portal.TextRows;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +32,7 @@ public final class ClusterSettingCommands {
   private final ClusterVersion clusterVersion;
   private final ClusterSettings settings;
   private final StoredSettings storedSettings;
+  private final Supplier<PostgresVersion> postgresVersion;
   private final ResultSink results;
   private final TextRows rows;
   private final BlockStatus status;
@@ -37,12 +41,14 @@ public final class ClusterSettingCommands {
       ClusterVersion clusterVersion,
       ClusterSettings settings,
       StoredSettings storedSettings,
+      Supplier<PostgresVersion> postgresVersion,
       ResultSink results,
       TextRows rows,
       BlockStatus status) {
     this.clusterVersion = clusterVersion;
     this.settings = settings;
     this.storedSettings = storedSettings;
+    this.postgresVersion = postgresVersion;
     this.results = results;
     this.rows = rows;
     this.status = status;
@@ -60,9 +66,12 @@ public final class ClusterSettingCommands {
 
   /// Returns the settings in effect on this node, ordered by name.
   public static List<ClusterSettingRow> rows(
-      ClusterVersion clusterVersion, ClusterSettings settings) {
+      ClusterVersion clusterVersion, ClusterSettings settings, PostgresVersion postgresVersion) {
     List<ClusterSettingRow> all = new ArrayList<>();
-    settings.all().forEach(setting -> all.add(row(setting, settings)));
+    for (ClusterSetting<?> setting : settings.all()) {
+      all.add(
+          setting.equals(PostgresVersion.SETTING) ? row(postgresVersion) : row(setting, settings));
+    }
     all.add(
         new ClusterSettingRow(
             VERSION,
@@ -79,13 +88,25 @@ public final class ClusterSettingCommands {
 
   private static <T extends Comparable<T>> ClusterSettingRow row(
       ClusterSetting<T> setting, ClusterSettings settings) {
+    return row(setting, settings.get(setting), settings.source(setting));
+  }
+
+  private static ClusterSettingRow row(PostgresVersion version) {
+    return row(
+        PostgresVersion.SETTING,
+        version.toString(),
+        version == PostgresVersion.DEFAULT ? Source.DEFAULT : Source.CLUSTER);
+  }
+
+  private static <T extends Comparable<T>> ClusterSettingRow row(
+      ClusterSetting<T> setting, T value, Source source) {
     T min = setting.min();
     T max = setting.max();
     return new ClusterSettingRow(
         setting.name(),
-        setting.format(settings.get(setting)),
+        setting.format(value),
         setting.typeName(),
-        settings.source(setting).name().toLowerCase(Locale.ROOT),
+        source.name().toLowerCase(Locale.ROOT),
         setting.format(setting.defaultValue()),
         min == null ? null : setting.format(min),
         max == null ? null : setting.format(max),
@@ -140,7 +161,7 @@ public final class ClusterSettingCommands {
       var _ = storedSettings.named(name);
     }
     rows.describe(columns(show), describeRows);
-    for (ClusterSettingRow row : rows(clusterVersion, settings)) {
+    for (ClusterSettingRow row : rows(clusterVersion, settings, postgresVersion.get())) {
       if (name == null) {
         rows.row(
             row.name(),

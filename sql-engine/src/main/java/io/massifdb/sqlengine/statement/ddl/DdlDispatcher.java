@@ -11,6 +11,7 @@ import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.column.ColumnTypes;
 import io.massifdb.ddl.database.Databases;
+import io.massifdb.ddl.database.PostgresVersionChange;
 import io.massifdb.ddl.database.Schemas;
 import io.massifdb.ddl.declaration.StatisticsDeclarations;
 import io.massifdb.ddl.extension.Extensions;
@@ -163,6 +164,13 @@ public final class DdlDispatcher {
       case Ddl.ConfigureZone it ->
           new DdlHandler(role -> role.configureZone(it), context -> configureZone(it, context))
               .locking(null);
+      case Ddl.SetPostgresVersion it ->
+          new DdlHandler(
+                  role -> role.superuser("show or change cluster settings"),
+                  context -> PostgresVersionChange.set(it, context))
+              .locking(null)
+              .standalone(true)
+              .audited(Kind.ADMIN);
       case Ddl.AlterSettings it ->
           new DdlHandler(
                   role -> role.alterSettings(it),

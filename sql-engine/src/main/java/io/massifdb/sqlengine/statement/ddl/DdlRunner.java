@@ -125,6 +125,10 @@ public final class DdlRunner {
           "cannot execute " + statement.tag() + " in a read-only transaction");
     }
     switch (statement) {
+      case Ddl.SetPostgresVersion _ when transaction.status().inBlock() ->
+          throw new SqlException(
+              SqlState.ACTIVE_SQL_TRANSACTION,
+              statement.tag() + " cannot run inside a transaction block");
       case Ddl.Truncate truncate -> truncateWithTriggers(truncate);
       case Ddl.Alter alter when alter.splits() -> split(alter);
       case Ddl.CreateSchema create when !create.elements().isEmpty() ->

@@ -1,0 +1,44 @@
+package io.massifdb.ddl.database;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.expression.PostgresVersion;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import org.jspecify.annotations.Nullable;
+
+/// Moves the cluster up to a later version of PostgreSQL.
+public final class PostgresVersionChange {
+  private static final String SETTING = PostgresVersion.SETTING.name();
+
+  private PostgresVersionChange() {}
+
+  public static SchemaChange set(Ddl.SetPostgresVersion statement, DdlContext context) {
+    CatalogSnapshot catalog = context.catalog();
+    PostgresVersion present = catalog.postgresVersion();
+    PostgresVersion wanted = parse(statement.value());
+    if (wanted == present) {
+      return SchemaChange.of(catalog);
+    }
+    if (present.isAtLeast(wanted)) {
+      throw new SqlException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "cluster setting \"%s\" cannot go back from %s to %s".formatted(SETTING, present, wanted),
+          "Every role with CREATEROLE would gain control of the other roles.",
+          null);
+    }
+    return SchemaChange.of(catalog.at(wanted));
+  }
+
+  private static PostgresVersion parse(@Nullable String value) {
+    try {
+      return value == null ? PostgresVersion.DEFAULT : PostgresVersion.parse(value);
+    } catch (IllegalArgumentException e) {
+      throw new SqlException(
+          SqlState.INVALID_PARAMETER_VALUE,
+          "invalid value for cluster setting \"%s\": %s".formatted(SETTING, e.getMessage()));
+    }
+  }
+}
