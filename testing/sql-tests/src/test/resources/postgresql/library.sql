@@ -16,6 +16,7 @@ SET TIME ZONE 'America/Lima';
 SELECT date 'epoch';
 -- section: numbers, strings and JSON
 SELECT acosd(0.5), asind(0.5), atand(1), atan2d(1, 0), tand(45), cotd(135), cosh(0), booleq(true, false), texteq('a', 'a');
+-- differs: PostgreSQL 16 added hexadecimal numbers
 SELECT 0x1F;
 SELECT U&'\+2FFFFF';
 SELECT character_length('äb'), like_escape('a#%', '#'), similar_to_escape('a%'), format('%2$*1$s', 4, 'a'), concat(VARIADIC NULL::text[]), substring('abc' SIMILAR 'a#"%' ESCAPE '#');

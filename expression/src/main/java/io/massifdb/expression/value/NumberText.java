@@ -34,7 +34,7 @@ public final class NumberText {
     if (small != null) {
       return small;
     }
-    String plain = Texts.trim(text);
+    String plain = NumberSpelling.plain(Texts.trim(text));
     if (DECIMAL.matcher(SearchedText.of(plain)).matches()) {
       int exponent = Math.max(plain.indexOf('e'), plain.indexOf('E'));
       if ((exponent >= 0 && plain.length() - exponent > 7)

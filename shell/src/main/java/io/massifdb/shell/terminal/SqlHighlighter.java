@@ -15,7 +15,7 @@ final class SqlHighlighter implements Highlighter {
           "(?<comment>--[^\\n]*|/\\*(?s:.*?)(?:\\*/|$))"
               + "|(?<literal>'(?:[^']|'')*(?:'|$)|\\$(?<tag>\\w*)\\$(?s:.*?)(?:\\$\\k<tag>\\$|$))"
               + "|(?<identifier>\"(?:[^\"]|\"\")*(?:\"|$))"
-              + "|(?<number>\\b\\d+(?:\\.\\d+)?\\b)"
+              + "|(?<number>\\b(?:0[xXoObB][\\p{XDigit}_]+|\\d[\\d_]*(?:\\.[\\d_]+)?)\\b)"
               + "|(?<word>\\b[A-Za-z_]\\w*)"
               + "|(?<command>\\\\[A-Za-z?!]+\\+?)");
 

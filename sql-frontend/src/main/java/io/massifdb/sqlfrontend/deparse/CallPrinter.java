@@ -138,7 +138,10 @@ final class CallPrinter {
     IntFunction<String> operand = i -> printer.operand(printer.expressions.print(arguments.get(i)));
     IntFunction<String> word = i -> ((Expr.Literal) arguments.get(i)).text();
     return switch (name) {
-      case "timezone" -> "(" + operand.apply(1) + " AT TIME ZONE " + operand.apply(0) + ")";
+      case "timezone" ->
+          count == 1
+              ? "(" + operand.apply(0) + " AT LOCAL)"
+              : "(" + operand.apply(1) + " AT TIME ZONE " + operand.apply(0) + ")";
       case "overlaps" ->
           "((%s, %s) OVERLAPS (%s, %s))"
               .formatted(at.apply(0), at.apply(1), at.apply(2), at.apply(3));

@@ -207,7 +207,7 @@ final class FromPrinter {
       boolean locked =
           clause.tables().isEmpty()
               ? entry.relation() != null || item instanceof FromItem.Derived
-              : clause.tables().stream().anyMatch(it -> it.names.getLast().equals(entry.name()));
+              : clause.tables().stream().anyMatch(it -> entry.answersTo(it.names.getLast()));
       if (locked) {
         text.append(printer.layout.clause(words, 0))
             .append(" OF ")

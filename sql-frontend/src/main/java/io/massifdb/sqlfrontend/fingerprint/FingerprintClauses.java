@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.fingerprint;
 
+import io.massifdb.expression.value.NumberSpelling;
 import io.massifdb.sqlfrontend.fingerprint.Fingerprint.Kind;
 import io.massifdb.sqlfrontend.fingerprint.Fingerprint.Literal;
 import io.massifdb.sqlfrontend.fingerprint.FingerprintLexer.TokenList;
@@ -268,7 +269,7 @@ final class FingerprintClauses {
     if (!possible || !isFree(i)) {
       return null;
     }
-    String text = sql.substring(tokens.starts[i], tokens.ends[i]);
+    String text = NumberSpelling.plain(sql.substring(tokens.starts[i], tokens.ends[i]));
     if (tokens.kinds[i] == SqlScanner.Kind.DECIMAL) {
       return new Literal(Kind.NUMERIC, text);
     }

@@ -61,7 +61,7 @@ public final class FingerprintLexer {
                 sql.charAt(start) == '"' && end > start + 2 && !mayBeCut(sql, start + 1, end - 1);
             case PLAIN_STRING -> ++literals <= LITERALS_MAX && !tokens.endsInWordAt(start);
             case INTEGER, DECIMAL ->
-                ++literals <= LITERALS_MAX && !tokens.endsInWordAt(start) && !isJunkAt(sql, end);
+                ++literals <= LITERALS_MAX && !tokens.endsInWordAt(start) && !hasJunk(sql, scanner);
             case OPERATOR -> true;
             case PUNCTUATION -> sql.charAt(start) != ':' || sql.startsWith("::", start);
             case SPECIAL_STRING, DOLLAR_STRING, PARAMETER, COMMENT, OTHER, END -> false;
@@ -74,9 +74,8 @@ public final class FingerprintLexer {
     return literals > 0 ? tokens : null;
   }
 
-  private static boolean isJunkAt(String sql, int position) {
-    return position < sql.length()
-        && (SqlScanner.isWordStart(sql.charAt(position)) || sql.charAt(position) == '.');
+  private static boolean hasJunk(String sql, SqlScanner number) {
+    return number.junkEnd() > number.end() || sql.startsWith(".", number.end());
   }
 
   /// Whether the name may be truncated. That needs a notice, which only [Lexer] produces.

@@ -6,6 +6,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.text.Texts;
+import io.massifdb.expression.value.NumberSpelling;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlfrontend.lexer.SqlScanner.Kind;
 import io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants;
@@ -399,11 +400,21 @@ public final class Lexer {
   }
 
   private void number(int kind, String image) {
-    int end = scanner.end();
-    if (end < sql.length() && (Character.isLetter(sql.charAt(end)) || sql.charAt(end) == '_')) {
-      throw lexicalError("trailing junk after numeric literal", scanner.start(), end + 1);
+    int end = scanner.junkEnd();
+    if (end > scanner.end()) {
+      throw lexicalError(faultOfNumber(sql.substring(scanner.start(), end)), scanner.start(), end);
     }
-    add(kind, image, image, false);
+    // The value is plain, so that stored definitions hold only what every release can read.
+    add(kind, image, NumberSpelling.plain(image), false);
+  }
+
+  private static String faultOfNumber(String text) {
+    return switch (lowerCase(text)) {
+      case "0x", "0x_" -> "invalid hexadecimal integer";
+      case "0o", "0o_" -> "invalid octal integer";
+      case "0b", "0b_" -> "invalid binary integer";
+      default -> "trailing junk after numeric literal";
+    };
   }
 
   private static int symbol(String text) {

@@ -1,5 +1,7 @@
 package io.massifdb.sqlfrontend.lexer;
 
+import io.massifdb.expression.value.NumberSpelling;
+
 /// Finds where the tokens and comments of SQL text begin and end, by PostgreSQL's lexical rules.
 ///
 /// It is a cursor that allocates nothing, takes linear time and accepts any text. Callers decode
@@ -17,6 +19,7 @@ public final class SqlScanner {
     /// A string with the prefix `E`, `N`, `B`, `X` or `U&`, or one that a later line continues.
     SPECIAL_STRING,
     DOLLAR_STRING,
+    /// Also `1_000` and `0xFF`; see [NumberSpelling].
     INTEGER,
     DECIMAL,
     PARAMETER,
@@ -98,12 +101,16 @@ public final class SqlScanner {
     }
     return switch (c) {
       case '0', '1', '2', '3', '4', '5', '6', '7', '8', '9' -> number();
-      case '.' -> isDigit(next) ? number() : until(from + 1, Kind.PUNCTUATION);
+      case '.' ->
+          // `1..0xF` is a range of PL/pgSQL.
+          isDigit(next) && NumberSpelling.radix(sql, from + 1) == 10
+              ? number()
+              : until(from + 1, Kind.PUNCTUATION);
       case '(', ')', '[', ']', ',', ';' -> until(from + 1, Kind.PUNCTUATION);
       case ':' -> until(from + (next == ':' || next == '=' ? 2 : 1), Kind.PUNCTUATION);
       case '\'' -> string(from, alwaysEscapes);
       case '"' -> until(quoteEnd(from, false), Kind.QUOTED_NAME);
-      case '$' -> isDigit(next) ? until(digitsEnd(from + 1), Kind.PARAMETER) : dollarString();
+      case '$' -> isDigit(next) ? parameter() : dollarString();
       case '-' -> next == '-' ? until(lineEnd(from), Kind.COMMENT) : operator();
       case '/' -> next == '*' ? blockComment() : operator();
       default -> isOperatorPart(c) ? operator() : until(from + 1, Kind.OTHER);
@@ -239,6 +246,11 @@ public final class SqlScanner {
   }
 
   private Kind number() {
+    int radix = NumberSpelling.radix(sql, start);
+    if (radix != 10) {
+      int last = NumberSpelling.digitsEnd(sql, start + 2, radix);
+      return until(last > start + 2 ? last : start + 1, Kind.INTEGER);
+    }
     int whole = digitsEnd(start);
     // `1..2` is a range of PL/pgSQL.
     int i = at(whole) == '.' && at(whole + 1) != '.' ? digitsEnd(whole + 1) : whole;
@@ -250,8 +262,22 @@ public final class SqlScanner {
   }
 
   private int digitsEnd(int from) {
-    int i = from;
+    return NumberSpelling.digitsEnd(sql, from, 10);
+  }
+
+  private Kind parameter() {
+    int i = start + 1;
     while (isDigit(at(i))) {
+      i++;
+    }
+    return until(i, Kind.PARAMETER);
+  }
+
+  /// The end of the letters and digits that touch the current number, which make it an error.
+  /// Without any, it is the number's own end.
+  public int junkEnd() {
+    int i = end;
+    while (isWordStart(at(i)) || isDigit(at(i))) {
       i++;
     }
     return i;

@@ -5,7 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /// A token with its place in the text. Words that are not reserved are identifiers.
 public final class SqlToken extends Token {
-  /// The text without quotes and escapes; of an unquoted word its lower case.
+  /// The text without quotes and escapes; of an unquoted word its lower case, and of a number its
+  /// plain decimal digits.
   public final String value;
 
   /// Whether the text stands in quotes, so that it is no keyword.

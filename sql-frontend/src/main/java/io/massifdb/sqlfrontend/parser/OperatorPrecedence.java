@@ -168,7 +168,10 @@ final class OperatorPrecedence {
     if (isQualifiedOperator(ahead)) {
       return Level.OTHER;
     }
-    boolean zone = in.word(ahead, "at") && in.word(ahead + 1, "time") && in.word(ahead + 2, "zone");
+    boolean zone =
+        in.word(ahead, "at")
+            && (in.word(ahead + 1, "local")
+                || (in.word(ahead + 1, "time") && in.word(ahead + 2, "zone")));
     return zone ? Level.TIME_ZONE : null;
   }
 
@@ -201,8 +204,12 @@ final class OperatorPrecedence {
             : in.binary(operator, left, rightOperand(level, place));
       }
       case TIME_ZONE -> {
-        List.of("at", "time", "zone").forEach(in::expect);
-        List<Expr> arguments = List.of(rightOperand(level, place), left);
+        in.expect("at");
+        List<Expr> arguments = List.of(left);
+        if (!in.accept("local")) {
+          List.of("time", "zone").forEach(in::expect);
+          arguments = List.of(rightOperand(level, place), left);
+        }
         yield Expr.Call.of("timezone", arguments, position, Expr.Call.Flag.SQL_SYNTAX);
       }
       case COLLATE -> {

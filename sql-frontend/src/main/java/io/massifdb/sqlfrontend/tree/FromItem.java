@@ -29,7 +29,9 @@ public sealed interface FromItem extends Node {
     }
   }
 
-  record Derived(QueryExpr query, boolean lateral, Alias alias, int position) implements FromItem {}
+  /// A sub-query or VALUES.
+  record Derived(QueryExpr query, boolean lateral, @Nullable Alias alias, int position)
+      implements FromItem {}
 
   /// One function, or those of ROWS FROM.
   ///

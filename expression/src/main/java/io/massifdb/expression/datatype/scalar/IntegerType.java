@@ -12,6 +12,7 @@ import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.CheckedArithmetic;
+import io.massifdb.expression.value.NumberSpelling;
 import io.massifdb.expression.value.Numeric;
 import java.math.BigInteger;
 import java.math.RoundingMode;
@@ -27,7 +28,11 @@ public final class IntegerType implements DataType {
   static long parse(String text, SqlType type, long minimum, long maximum) {
     String digits = Texts.trim(text);
     if (!isInteger(digits)) {
-      throw type.invalidInput(text);
+      digits = NumberSpelling.plain(digits);
+      // The object identifiers have only plain digits.
+      if (!isInteger(digits) || maximum != ~minimum) {
+        throw type.invalidInput(text);
+      }
     }
     try {
       long value = Long.parseLong(digits);

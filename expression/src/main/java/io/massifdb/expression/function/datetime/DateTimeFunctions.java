@@ -18,6 +18,7 @@ import io.massifdb.expression.value.DateTimes;
 import io.massifdb.expression.value.Interval;
 import io.massifdb.expression.value.NumberText;
 import io.massifdb.expression.zone.Zone;
+import io.massifdb.kvapi.FormatFeature;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -367,6 +368,18 @@ public final class DateTimeFunctions {
   }
 
   private static void registerZones(FunctionRegistry registry) {
+    registry
+        .strict(
+            "timezone(timestamp) timestamptz",
+            (a, site) -> DateTimes.fromLocal(integer(a, 0), site.context().timeZone()))
+        .with(Flag.STABLE)
+        .since(FormatFeature.POSTGRESQL_18);
+    registry
+        .strict(
+            "timezone(timestamptz) timestamp",
+            (a, site) -> DateTimes.toTimestamp(integer(a, 0), site.context().timeZone()))
+        .with(Flag.STABLE)
+        .since(FormatFeature.POSTGRESQL_18);
     registry.strict(
         "timezone(text,timestamp) timestamptz",
         (a, _) -> DateTimes.fromLocal(integer(a, 1), Zones.parse(text(a, 0))));

@@ -9,6 +9,7 @@ import io.massifdb.expression.datetime.Zones;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.value.DateTimes;
 import io.massifdb.expression.value.ZonedTimes;
+import io.massifdb.kvapi.FormatFeature;
 
 /// Operators and functions on `timetz` ([ZonedTimes]).
 public final class ZonedTimeFunctions {
@@ -31,6 +32,16 @@ public final class ZonedTimeFunctions {
                     integer(a, 1),
                     DateTimes.offset(site.context().transactionMicros(), Zones.parse(text(a, 0)))))
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
+    registry
+        .strict(
+            "timezone(timetz) timetz",
+            (a, site) ->
+                ZonedTimes.atOffset(
+                    integer(a, 0),
+                    DateTimes.offset(
+                        site.context().transactionMicros(), site.context().timeZone())))
+        .with(Flag.STABLE, Flag.GATEWAY_ONLY)
+        .since(FormatFeature.POSTGRESQL_18);
     registry.strict(
         "timezone(interval,timetz) timetz",
         (a, _) -> ZonedTimes.atOffset(integer(a, 1), Zones.offset(interval(a, 0))));

@@ -332,7 +332,7 @@ public final class ColumnNames {
       return entry.relation() != null;
     }
     RangeEntry.Stored relation = entry.relation();
-    return entry.name().equals(name.getLast())
+    return entry.answersTo(name.getLast())
         && (name.size() == 1
             || (relation != null
                 && relation

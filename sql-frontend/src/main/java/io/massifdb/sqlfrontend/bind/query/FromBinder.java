@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /// Binds a FROM clause. A LATERAL item or a function sees the items to its left; any other item
 /// sees nothing of this query.
 public final class FromBinder {
+  /// Messages and printed definitions call a sub-query without an alias by this name.
+  private static final String UNNAMED = "unnamed_subquery";
+
   private final Scope scope;
   private final RowLocks locks;
 
@@ -58,11 +61,11 @@ public final class FromBinder {
   private Source derived(FromItem.Derived derived, Namespace left, RowLocks around) {
     FromItem.Alias alias = derived.alias();
     Scope outer = derived.lateral() ? scope.seeing(left) : scope;
-    BoundQuery query =
-        QueryBinder.bind(derived.query(), outer, around.below(alias.name()), Ctes.Steps.NONE)
-            .finish();
+    String name = alias == null ? UNNAMED : alias.name();
+    RowLocks inside = alias == null ? around.belowUnnamed() : around.below(name);
+    BoundQuery query = QueryBinder.bind(derived.query(), outer, inside, Ctes.Steps.NONE).finish();
     Rows rows = scope.rows(query.rows());
-    RangeEntry entry = RangeEntry.of(alias.name(), derived, query.columns(), rows.columns());
+    RangeEntry entry = RangeEntry.of(name, derived, query.columns(), rows.columns());
     return Source.of(rows, entry.renamed(withoutTypes(derived)), scope);
   }
 

@@ -49,6 +49,11 @@ record RowLocks(@Nullable RowLock all, List<LockingClause> named) {
     return new RowLocks(of(name), List.of());
   }
 
+  /// Returns the locks inside a sub-query without an alias, which no clause can name.
+  RowLocks belowUnnamed() {
+    return new RowLocks(all, List.of());
+  }
+
   void refuse(boolean present, String what) {
     RowLock lock = all != null || named.isEmpty() ? all : named.getFirst().lock();
     if (present && lock != null) {
@@ -60,7 +65,7 @@ record RowLocks(@Nullable RowLock all, List<LockingClause> named) {
   void requireNamesIn(QueryLevel level) {
     for (LockingClause clause : named) {
       for (SqlIdentifier table : clause.tables()) {
-        if (level.entries().stream().noneMatch(it -> it.name().equals(table.names.getLast()))) {
+        if (level.entries().stream().noneMatch(it -> it.answersTo(table.names.getLast()))) {
           throw Errors.at(
               table,
               SqlState.UNDEFINED_TABLE,

@@ -62,7 +62,9 @@ public final class Namespace {
   public Namespace plus(Namespace right) {
     for (RangeEntry entry : right.entries) {
       for (RangeEntry other : entries) {
-        if (other.name().equals(entry.name()) && !areDifferentTables(entry, other)) {
+        if (other.answersTo(entry.name())
+            && entry.answersTo(other.name())
+            && !areDifferentTables(entry, other)) {
           throw new SqlException(
               SqlState.DUPLICATE_ALIAS,
               "table name \"" + entry.name() + "\" specified more than once");

@@ -103,6 +103,11 @@ public record RangeEntry(
     return of(name, item, attributes, columns, null);
   }
 
+  /// Whether a query can mean the entry by this name. A sub-query without an alias answers to none.
+  public boolean answersTo(String written) {
+    return name.equals(written) && !(item instanceof FromItem.Derived && item.alias() == null);
+  }
+
   public RangeEntry with(List<Attribute> others) {
     return new RangeEntry(name, item, others, columns, relation, scalar, marker);
   }
