@@ -25,6 +25,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -259,9 +260,16 @@ public final class CatalogSnapshot implements Owner.Roles {
 
   /// The stored roles and the predefined ones.
   public List<RoleDescriptor> allRoles() {
-    return Stream.concat(roles().stream(), unstoredRoles())
+    return Stream.concat(roles().stream(), unstoredRoles().filter(this::isListed))
         .sorted(Comparator.comparingLong(RoleDescriptor::id))
         .toList();
+  }
+
+  /// False for a predefined role that the cluster's version of PostgreSQL lacks, until it is used.
+  public boolean isListed(RoleDescriptor role) {
+    return !PredefinedRole.isNewer(role.id())
+        || contents.roles.get(role.id()) != null
+        || postgresVersion() != PostgresVersion.V15;
   }
 
   /// The predefined roles whose id and name no stored role has.
@@ -628,11 +636,13 @@ public final class CatalogSnapshot implements Owner.Roles {
     return changed(descriptor, true);
   }
 
-  /// Adds the predefined roles to the stored ones.
-  public CatalogSnapshot withPredefinedRoles() {
+  /// Stores the predefined roles of PostgreSQL 15, and those newer ones whose ids are given.
+  public CatalogSnapshot withPredefinedRoles(Set<Long> used) {
     CatalogSnapshot catalog = this;
     for (RoleDescriptor role : unstoredRoles().toList()) {
-      catalog = catalog.with(role);
+      if (!PredefinedRole.isNewer(role.id()) || used.contains(role.id())) {
+        catalog = catalog.with(role);
+      }
     }
     return catalog;
   }

@@ -11,11 +11,13 @@ import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.grant.Privilege;
 import io.massifdb.catalog.name.CatalogCollations;
 import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.catalog.name.SearchOrder;
 import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collation.Collation;
@@ -72,6 +74,11 @@ public record DdlContext(
 
     /// The setting `default_tenant_group`, which is empty for none.
     String defaultTenantGroup();
+
+    /// The words of the setting `createrole_self_grant`, in lower case.
+    default List<String> selfGrant() {
+      return List.of();
+    }
   }
 
   public DdlContext with(CatalogSnapshot changed) {
@@ -168,13 +175,26 @@ public record DdlContext(
     }
   }
 
-  /// Requires that the user is the role or a member of it, as it must be to make that role an
-  /// owner.
+  /// Requires that the user may SET ROLE to the role, as it must to make that role an owner.
   public void requireMember(String role) {
-    if (!role.equals(user()) && !rights().isMember(role(role))) {
-      throw new SqlException(
-          SqlState.INSUFFICIENT_PRIVILEGE, "must be member of role \"" + role + "\"");
+    if (!role.equals(user())) {
+      rights().requireToBecome(role(role));
     }
+  }
+
+  /// Requires MAINTAIN on a table, for work on it or on one of its indexes.
+  public void requireMaintenance(String kind, String name, TableDescriptor table) {
+    requireNotForeignTemporary(table);
+    if (!rights().may(Privilege.MAINTAIN, table)) {
+      if (catalog.postgresVersion() == PostgresVersion.V15) {
+        requireOwner(kind, name, table.owner());
+      }
+      throw Rights.denied(kind, name);
+    }
+  }
+
+  public void requireMaintenance(TableDescriptor table) {
+    requireMaintenance(table.kindName(), table.name(), table);
   }
 
   public void requireOwner(Relation relation) {

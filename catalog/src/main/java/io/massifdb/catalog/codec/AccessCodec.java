@@ -167,13 +167,7 @@ final class AccessCodec {
             .setBypassRowSecurity(role.bypassRowSecurity())
             .setConnectionLimit(role.connectionLimit())
             .addAllSettings(encodeSettings(role.settings()));
-    for (Membership membership : role.memberOf()) {
-      message
-          .addMemberOfBuilder()
-          .setRoleId(membership.roleId())
-          .setAdmin(membership.admin())
-          .setGrantorId(membership.grantorId());
-    }
+    message.addAllMemberOf(map(role.memberOf(), AccessCodec::encodeMembership));
     Optional.ofNullable(role.scramVerifier()).ifPresent(message::setScramVerifier);
     Optional.ofNullable(role.validUntil()).ifPresent(message::setValidUntil);
     return message.build();
@@ -191,15 +185,35 @@ final class AccessCodec {
         role.getInherit(),
         role.getConnectionLimit(),
         role.hasScramVerifier() ? role.getScramVerifier() : null,
-        map(
-            role.getMemberOfList(),
-            it -> new Membership(it.getRoleId(), it.getAdmin(), it.getGrantorId())),
+        map(role.getMemberOfList(), AccessCodec::decodeMembership),
         stored.getVersion(),
         decodeSettings(role.getSettingsList()),
         role.hasValidUntil() ? Long.valueOf(role.getValidUntil()) : null,
         role.getReplication(),
         role.getBypassRowSecurity(),
         DeclarationCodec.comments(stored.getCommentsList()));
+  }
+
+  private static Role.MemberOf encodeMembership(Membership membership) {
+    Role.MemberOf.Builder message =
+        Role.MemberOf.newBuilder()
+            .setRoleId(membership.roleId())
+            .setAdmin(membership.admin())
+            .setGrantorId(membership.grantorId())
+            .setWithoutSet(!membership.set())
+            .setTiedToGrantor(membership.tiedToGrantor());
+    Optional.ofNullable(membership.inherit()).ifPresent(message::setInherit);
+    return message.build();
+  }
+
+  private static Membership decodeMembership(Role.MemberOf stored) {
+    return new Membership(
+        stored.getRoleId(),
+        stored.getAdmin(),
+        stored.getGrantorId(),
+        stored.hasInherit() ? Boolean.valueOf(stored.getInherit()) : null,
+        !stored.getWithoutSet(),
+        stored.getTiedToGrantor());
   }
 
   static List<Grant> encodeGrants(List<Privilege> privileges) {
@@ -212,6 +226,7 @@ final class AccessCodec {
                 .setColumnId(it.columnId())
                 .setGrantable(it.grantable())
                 .setRevokedFromOwner(it.roleId() == Privilege.REVOKED_FROM_OWNER)
+                .setMaintain(it.name().equals(Privilege.MAINTAIN))
                 .setGrantorId(it.grantorId())
                 .build());
   }

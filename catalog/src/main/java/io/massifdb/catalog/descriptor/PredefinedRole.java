@@ -13,7 +13,11 @@ public enum PredefinedRole {
   STAT_SCAN_TABLES(3377, "pg_stat_scan_tables"),
   SIGNAL_BACKEND(4200, "pg_signal_backend"),
   READ_ALL_DATA(6181, "pg_read_all_data"),
-  WRITE_ALL_DATA(6182, "pg_write_all_data");
+  WRITE_ALL_DATA(6182, "pg_write_all_data"),
+  USE_RESERVED_CONNECTIONS(4550, "pg_use_reserved_connections"),
+  CREATE_SUBSCRIPTION(6304, "pg_create_subscription"),
+  MAINTAIN(6337, "pg_maintain"),
+  SIGNAL_AUTOVACUUM_WORKER(6392, "pg_signal_autovacuum_worker");
 
   private final long id;
   private final String roleName;
@@ -34,6 +38,14 @@ public enum PredefinedRole {
   /// By id, because an earlier release let users give these names to roles of their own.
   public static boolean hasId(long roleId) {
     return Stream.of(values()).anyMatch(it -> it.id == roleId);
+  }
+
+  /// Whether the role came after PostgreSQL 15. A cluster at that version lists such a role, and
+  /// reserves its name, only once a statement has used it.
+  public static boolean isNewer(long roleId) {
+    return Stream.of(
+            USE_RESERVED_CONNECTIONS, CREATE_SUBSCRIPTION, MAINTAIN, SIGNAL_AUTOVACUUM_WORKER)
+        .anyMatch(it -> it.id == roleId);
   }
 
   /// As a new cluster has it.

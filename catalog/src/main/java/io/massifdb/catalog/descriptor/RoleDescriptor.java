@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 ///   (`SCRAM-SHA-256$iterations:salt$StoredKey:ServerKey`) or an MD5 hash, null if no password was
 ///   set
 /// @param connectionLimit -1 for none
-/// @param memberOf the roles whose rights this one has
+/// @param memberOf the grants of roles to this one
 /// @param settings what its sessions begin with
 /// @param validUntil when its password expires, in microseconds since 1970; null if not set
 /// @param replication whether it was given the attribute REPLICATION
@@ -119,6 +119,10 @@ public record RoleDescriptor(
 
   public boolean isDirectMemberOf(long roleId) {
     return memberOf.stream().anyMatch(membership -> membership.roleId() == roleId);
+  }
+
+  public boolean hasAdminOption(long roleId) {
+    return memberOf.stream().anyMatch(it -> it.admin() && it.roleId() == roleId);
   }
 
   public RoleDescriptor withMemberOf(List<Membership> memberships) {

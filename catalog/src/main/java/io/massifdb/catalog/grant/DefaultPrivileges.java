@@ -17,7 +17,15 @@ public record DefaultPrivileges(
   public enum Kind {
     TABLE(
         "r",
-        List.of("insert", "select", "update", "delete", "truncate", "references", "trigger"),
+        List.of(
+            "insert",
+            "select",
+            "update",
+            "delete",
+            "truncate",
+            "references",
+            "trigger",
+            Privilege.MAINTAIN),
         List.of()),
     SEQUENCE("S", List.of("select", "update", "usage"), List.of()),
     FUNCTION("f", List.of("execute"), List.of("execute")),

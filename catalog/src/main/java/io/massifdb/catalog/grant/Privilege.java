@@ -20,6 +20,9 @@ public record Privilege(long roleId, String name, int columnId, boolean grantabl
   /// privilege. It carries over to the next owner, as in PostgreSQL.
   public static final long REVOKED_FROM_OWNER = -1;
 
+  /// The privilege of PostgreSQL 17 to analyze, reindex, cluster, refresh and lock a table.
+  public static final String MAINTAIN = "maintain";
+
   /// PUBLIC's default privileges on a type or a language.
   public static final List<Privilege> USAGE_FOR_ALL = List.of(ofEverybody("usage"));
 

@@ -15,12 +15,10 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
-import io.massifdb.catalog.grant.Membership;
 import io.massifdb.catalog.grant.Privilege;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -33,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 /// session on a server that trusts every user.
 ///
 /// A role has the privileges of PUBLIC and, transitively, of the roles that it is a member of, as
-/// long as each role on the way inherits. An owner has all privileges on its objects. Within a
-/// database, its owner is a member of `pg_database_owner`. Immutable.
+/// long as each membership on the way inherits. An owner has all privileges on its objects. Within
+/// a database, its owner is a member of `pg_database_owner`. Immutable.
 public final class Rights {
   private static final long NO_DATABASE = -1;
 
@@ -75,7 +73,7 @@ public final class Rights {
     Set<Long> roles = new LinkedHashSet<>();
     roles.add(Privilege.PUBLIC);
     if (role != null) {
-      roles.addAll(reached(catalog, role, true));
+      roles.addAll(Reach.INHERIT.from(role, catalog));
     }
     return roles;
   }
@@ -150,27 +148,6 @@ public final class Rights {
 
   public boolean ownsRelation(Relation relation) {
     return unrestricted || in(relation.databaseId()).owns(governing(relation).owner());
-  }
-
-  /// The role and those that it is a member of, directly or not.
-  ///
-  /// @param byInheritance go on only from roles that inherit
-  private static Set<Long> reached(
-      CatalogSnapshot catalog, RoleDescriptor from, boolean byInheritance) {
-    Set<Long> reached = new LinkedHashSet<>();
-    Deque<RoleDescriptor> open = new ArrayDeque<>(List.of(from));
-    while (!open.isEmpty()) {
-      RoleDescriptor role = open.poll();
-      // An earlier release let pg_database_owner join roles, which no database's owner may gain.
-      if (reached.add(role.id())
-          && (role.inherit() || !byInheritance)
-          && role.id() != DATABASE_OWNER_ID) {
-        for (Membership membership : role.memberOf()) {
-          catalog.role(membership.roleId()).ifPresent(open::add);
-        }
-      }
-    }
-    return reached;
   }
 
   public CatalogSnapshot catalog() {
@@ -248,29 +225,53 @@ public final class Rights {
     return has(predefined.id());
   }
 
-  /// Whether the user may become the role, with or without inheriting from it.
+  /// Whether the user is a member of the role, whatever the membership allows.
   public boolean isMember(RoleDescriptor other) {
+    return reaches(other, Reach.MEMBER);
+  }
+
+  /// Whether the user may SET ROLE to the role, and give objects to it.
+  public boolean mayBecome(RoleDescriptor other) {
+    return reaches(other, Reach.SET);
+  }
+
+  public void requireToBecome(RoleDescriptor other) {
+    if (!mayBecome(other)) {
+      boolean saysMember = catalog.postgresVersion() == PostgresVersion.V15 && !isMember(other);
+      throw new SqlException(
+          SqlState.INSUFFICIENT_PRIVILEGE,
+          (saysMember ? "must be member of role \"" : "must be able to SET ROLE \"")
+              + other.name()
+              + "\"");
+    }
+  }
+
+  private boolean reaches(RoleDescriptor other, Reach reach) {
     if (unrestricted || role == null) {
       return unrestricted;
     }
-    Set<Long> groups = reached(catalog, role, false);
+    Set<Long> groups = reach.from(role, catalog);
     return groups.contains(other.id())
         || (other.id() == DATABASE_OWNER_ID
             && ownerOf(databaseId).filter(it -> groups.contains(it.id())).isPresent());
   }
 
-  /// Whether the user may make others members of the role.
+  /// Whether the user, or a role that it is a member of, has the admin option on the role.
   public boolean administers(RoleDescriptor other) {
-    if (unrestricted) {
-      return true;
-    }
-    RoleDescriptor own = role;
-    return own != null
-        && reached(catalog, own, false).stream()
-            .map(catalog::role)
-            .flatMap(Optional::stream)
-            .flatMap(member -> member.memberOf().stream())
-            .anyMatch(membership -> membership.admin() && membership.roleId() == other.id());
+    return unrestricted || roles(Reach.MEMBER).anyMatch(it -> it.hasAdminOption(other.id()));
+  }
+
+  /// Returns the nearest role that has the admin option on the role and whose privileges the user
+  /// has.
+  public Optional<RoleDescriptor> administrator(RoleDescriptor other) {
+    return roles(Reach.INHERIT).filter(it -> it.hasAdminOption(other.id())).findFirst();
+  }
+
+  /// The user's role and those that it reaches, the nearest first.
+  public Stream<RoleDescriptor> roles(Reach reach) {
+    return role == null
+        ? Stream.empty()
+        : reach.from(role, catalog).stream().map(catalog::role).flatMap(Optional::stream);
   }
 
   /// Whether the user has a privilege on a whole object.
@@ -305,8 +306,16 @@ public final class Rights {
     return switch (privilege) {
       case "select" -> has(PredefinedRole.READ_ALL_DATA);
       case "insert", "update", "delete" -> has(PredefinedRole.WRITE_ALL_DATA);
+      case Privilege.MAINTAIN -> has(PredefinedRole.MAINTAIN);
       default -> false;
     };
+  }
+
+  /// Whether the user has MAINTAIN on the table by a grant or by `pg_maintain`, and not merely as
+  /// its owner.
+  public boolean isMaintainer(TableDescriptor table) {
+    return (isOpen(table) && has(PredefinedRole.MAINTAIN))
+        || granted(Privilege.MAINTAIN, table).findAny().isPresent();
   }
 
   /// Whether the user has the privilege on the table or on this column of it.

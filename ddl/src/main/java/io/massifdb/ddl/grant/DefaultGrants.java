@@ -51,7 +51,6 @@ public final class DefaultGrants {
     if (owners.isEmpty()) {
       owners.add(context.role(context.user()).name());
     }
-    owners.forEach(context::requireMember);
     DatabaseDescriptor database = context.database();
     List<DefaultPrivileges> all = database.defaultPrivileges();
     for (String owner : owners) {

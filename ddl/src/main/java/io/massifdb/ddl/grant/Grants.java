@@ -12,6 +12,7 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.grant.DefaultPrivileges;
 import io.massifdb.catalog.grant.Privilege;
 import io.massifdb.catalog.routine.RoutineBody;
 import io.massifdb.ddl.DdlContext;
@@ -19,8 +20,10 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.grant.GrantAuthority.Permit;
 import io.massifdb.ddl.grant.GrantAuthority.Target;
 import io.massifdb.ddl.grant.GrantAuthority.Wanted;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Ddl.GrantedPrivilege;
 import java.util.ArrayList;
@@ -28,13 +31,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.jspecify.annotations.Nullable;
 
 /// Implements GRANT and REVOKE on objects. A grant by the owner or a superuser counts as made by
 /// the current owner, even after the owner changes. [UnenforcedGrants] handles the objects that
 /// have no privileges.
 public final class Grants {
-  private static final List<String> OF_TABLES =
-      List.of("insert", "select", "update", "delete", "truncate", "references", "trigger");
+  private static final List<String> OF_TABLES = DefaultPrivileges.Kind.TABLE.names();
   private static final List<String> OF_COLUMNS =
       List.of("insert", "select", "update", "references");
   private static final List<String> OF_SEQUENCES = List.of("select", "update", "usage");
@@ -49,6 +52,7 @@ public final class Grants {
           "truncate",
           "references",
           "trigger",
+          Privilege.MAINTAIN,
           "usage",
           "create",
           "temporary",
@@ -97,7 +101,7 @@ public final class Grants {
                 everywhere ? Owner.named(owner) : Owner.NOBODY,
                 held,
                 List.of()),
-            grants.wanted(known, null))
+            grants.wanted(known, null, held))
         .privileges();
   }
 
@@ -105,7 +109,7 @@ public final class Grants {
   public static SchemaChange onRoutine(
       Ddl.Grant statement,
       SqlIdentifier name,
-      @org.jspecify.annotations.Nullable RoutineDescriptor routine,
+      @Nullable RoutineDescriptor routine,
       DdlContext context,
       GrantAuthority authority) {
     Grants grants = new Grants(statement, context, authority);
@@ -181,7 +185,7 @@ public final class Grants {
     Held held =
         held(
             new Held("type", type.name(), type.owner(), type.privileges()),
-            wanted(List.of("usage"), null));
+            wanted(List.of("usage")));
     return held.change(now.catalog().with(type.withPrivileges(held.privileges())));
   }
 
@@ -198,7 +202,7 @@ public final class Grants {
                 language,
                 LanguagePrivileges.owner(),
                 database.languages().of(language)),
-            wanted(List.of("usage"), null));
+            wanted(List.of("usage")));
     return held.change(
         now.catalog()
             .with(database.withLanguages(database.languages().with(language, held.privileges()))));
@@ -236,7 +240,7 @@ public final class Grants {
     Held held =
         held(
             new Held(routine.kindName(), routine.name(), routine.owner(), routine.privileges()),
-            wanted(List.of("execute"), null));
+            wanted(List.of("execute")));
     return held.change(catalog.with(routine.withPrivileges(held.privileges())));
   }
 
@@ -251,7 +255,7 @@ public final class Grants {
         held(
             new Held(
                 table.kindName(), table.name(), table.owner(), table.properties().privileges()),
-            wanted(OF_TABLES, table));
+            wanted(OF_TABLES, table, table.properties().privileges()));
     return held.change(
         catalog.with(
             table
@@ -263,7 +267,7 @@ public final class Grants {
     Held held =
         held(
             new Held("sequence", sequence.name(), sequence.owner(), sequence.privileges()),
-            wanted(OF_SEQUENCES, null));
+            wanted(OF_SEQUENCES));
     return held.change(catalog.with(sequence.withPrivileges(held.privileges())));
   }
 
@@ -277,7 +281,7 @@ public final class Grants {
                 schema.owner(),
                 schema.privileges(),
                 List.of()),
-            wanted(OF_SCHEMAS, null));
+            wanted(OF_SCHEMAS));
     return held.change(catalog.with(schema.withPrivileges(held.privileges())));
   }
 
@@ -285,7 +289,7 @@ public final class Grants {
     Held held =
         held(
             new Held("database", database.name(), database.owner(), database.privileges()),
-            wanted(OF_DATABASES, null));
+            wanted(OF_DATABASES));
     return held.change(catalog.with(database.withPrivileges(held.privileges())));
   }
 
@@ -314,8 +318,12 @@ public final class Grants {
     }
   }
 
+  private Set<Wanted> wanted(List<String> known) {
+    return wanted(known, null, List.of());
+  }
+
   private Set<Wanted> wanted(
-      List<String> known, @org.jspecify.annotations.Nullable TableDescriptor table) {
+      List<String> known, @Nullable TableDescriptor table, List<Privilege> held) {
     Set<Wanted> wanted = new LinkedHashSet<>();
     for (GrantedPrivilege privilege : statement.privileges()) {
       String name = privilege.name().equals("temp") ? "temporary" : privilege.name();
@@ -325,7 +333,9 @@ public final class Grants {
       }
       if (privilege.columns().isEmpty()) {
         if (name.equals("all")) {
-          known.forEach(each -> wanted.add(new Wanted(each, 0)));
+          known.stream()
+              .filter(each -> !each.equals(Privilege.MAINTAIN) || allIncludesMaintain(held))
+              .forEach(each -> wanted.add(new Wanted(each, 0)));
         } else {
           requireKnown(name, known, statement.objectKind());
           wanted.add(new Wanted(name, 0));
@@ -342,6 +352,19 @@ public final class Grants {
       }
     }
     return wanted;
+  }
+
+  /// At version 15 ALL keeps its meaning, except that REVOKE ALL must leave a role nothing.
+  private boolean allIncludesMaintain(List<Privilege> held) {
+    if (context.catalog().postgresVersion() != PostgresVersion.V15) {
+      return true;
+    }
+    return statement.revoke()
+        && Each.any(
+            held,
+            it ->
+                it.name().equals(Privilege.MAINTAIN)
+                    && Each.any(statement.grantees(), name -> grantee(name) == it.roleId()));
   }
 
   private static void requireKnown(String name, List<String> known, String kind) {

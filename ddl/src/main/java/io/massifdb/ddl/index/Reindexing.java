@@ -7,6 +7,7 @@ import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.PredefinedRole;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.name.CatalogNames;
@@ -74,7 +75,7 @@ public final class Reindexing {
     DdlContext.FoundIndex found =
         context.findIndex(name).orElseThrow(() -> DdlContext.undefinedTable(name));
     IndexDescriptor index = found.index();
-    context.requireOwner("index", index.name(), found.table().owner());
+    context.requireMaintenance("index", index.name(), found.table());
     if (found.table().isPartitioned()) {
       rebuildParts(found.table(), index);
     } else if (index.id() == found.table().primary().id()) {
@@ -93,7 +94,7 @@ public final class Reindexing {
       return;
     }
     TableDescriptor table = context.table(name);
-    context.requireOwner(table);
+    context.requireMaintenance(table);
     PartitionTree.leaves(context.catalog(), table).forEach(this::rebuildAll);
   }
 
@@ -103,7 +104,9 @@ public final class Reindexing {
       return;
     }
     SchemaDescriptor schema = context.schemaNamed(CatalogNames.schema(name, context.searchPath()));
-    context.requireOwner(schema);
+    if (schema.isTemporary() || !maintainsAll()) {
+      context.requireOwner(schema);
+    }
     tables().stream().filter(table -> table.schemaId() == schema.id()).forEach(this::rebuildAll);
   }
 
@@ -113,7 +116,13 @@ public final class Reindexing {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED, "can only reindex the currently open database");
     }
-    context.requireOwner("database", database.name(), database.owner());
+    if (!maintainsAll()) {
+      context.requireOwner("database", database.name(), database.owner());
+    }
+  }
+
+  private boolean maintainsAll() {
+    return context.rights().has(PredefinedRole.MAINTAIN);
   }
 
   private List<TableDescriptor> tables() {

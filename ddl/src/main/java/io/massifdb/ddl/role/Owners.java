@@ -93,11 +93,11 @@ public final class Owners {
     return Ownership.replaced(catalog, it -> it.isNamed(oldName) ? Owner.named(newName) : it);
   }
 
-  /// Removes all grants to and by the role, in every database.
+  /// Removes all grants to and by the role, in every database, and the memberships that it granted.
   public static CatalogSnapshot withoutPrivileges(
       CatalogSnapshot catalog, RoleDescriptor role, Rights rights) {
     GrantChains chains = new GrantChains(rights, Owner.NOBODY);
-    CatalogSnapshot result = catalog;
+    CatalogSnapshot result = AdminChains.withoutGrantsBy(role, catalog);
     for (DatabaseDescriptor database : catalog.databases()) {
       DatabaseDescriptor rest = DefaultGrants.withoutRole(database, role);
       if (mentions(rest.privileges(), role)) {
@@ -153,7 +153,6 @@ public final class Owners {
 
   /// Throws if the role owns any object or appears in any grant.
   static void requireNothing(RoleDescriptor role, CatalogSnapshot catalog) {
-    String name = role.name();
     boolean used =
         Ownership.any(catalog, it -> it.is(role))
             || catalog.databases().stream()
@@ -173,10 +172,14 @@ public final class Owners {
                         || (it instanceof TableDescriptor table
                             && table.properties().security().mentions(role.id())));
     if (used) {
-      throw new SqlException(
-          SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
-          "role \"" + name + "\" cannot be dropped because some objects depend on it");
+      throw stillNeeded(role);
     }
+  }
+
+  static SqlException stillNeeded(RoleDescriptor role) {
+    return new SqlException(
+        SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+        "role \"" + role.name() + "\" cannot be dropped because some objects depend on it");
   }
 
   private static List<Privilege> privileges(Relation relation) {

@@ -6,21 +6,22 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.PredefinedRole;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.grant.Membership;
-import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.pgwire.auth.Passwords;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Ddl.RoleOptions;
-import java.util.ArrayList;
+import io.massifdb.sqlfrontend.tree.MembershipOptions;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/// Creates, changes and drops roles and their memberships.
+/// Creates, changes and drops roles.
 public final class Roles {
   private Roles() {}
 
@@ -31,14 +32,58 @@ public final class Roles {
     requireFree(name, context);
     RoleDescriptor fresh = RoleDescriptor.plain(context.newId().getAsLong(), name);
     RoleOptions options = statement.options();
-    CatalogSnapshot catalog = context.catalog().with(changed(fresh, options, context, verifier));
+    RoleDescriptor role = changed(fresh, options, context, verifier);
+    CatalogSnapshot catalog = withCreator(role, context.with(context.catalog().with(role)));
+    return withPasswordNotice(withMemberships(name, options, context.with(catalog)), options, name);
+  }
+
+  /// At version 18 a role manages only the roles that it administers, so it gets that option on
+  /// those that it creates. Only a superuser can revoke it.
+  private static CatalogSnapshot withCreator(RoleDescriptor role, DdlContext context) {
+    CatalogSnapshot catalog = context.catalog();
+    if (context.rights().isUnrestricted()) {
+      return catalog;
+    }
+    if (catalog.postgresVersion() != PostgresVersion.V15) {
+      catalog =
+          new Memberships(role, Grantor.BOOTSTRAP)
+              .grant(
+                  context.role(context.user()), new MembershipOptions(true, false, false), catalog)
+              .catalog();
+    }
+    List<String> words = context.values().selfGrant();
+    if (words.isEmpty()) {
+      return catalog;
+    }
+    var options = new MembershipOptions(null, words.contains("inherit"), words.contains("set"));
+    return joined(role.name(), context.user(), options, context.with(catalog));
+  }
+
+  /// Applies the clauses IN ROLE, ROLE and ADMIN.
+  private static CatalogSnapshot withMemberships(
+      String name, RoleOptions options, DdlContext context) {
+    CatalogSnapshot catalog = context.catalog();
+    for (SqlIdentifier group : options.memberOf()) {
+      catalog =
+          joined(context.roleName(group), name, MembershipOptions.NONE, context.with(catalog));
+    }
     for (SqlIdentifier member : options.members()) {
-      catalog = joined(fresh, false, member, context.with(catalog));
+      catalog =
+          joined(name, context.roleName(member), MembershipOptions.NONE, context.with(catalog));
     }
     for (SqlIdentifier member : options.administrators()) {
-      catalog = joined(fresh, true, member, context.with(catalog));
+      catalog =
+          joined(name, context.roleName(member), MembershipOptions.ADMIN, context.with(catalog));
     }
-    return withPasswordNotice(catalog, options, name);
+    return catalog;
+  }
+
+  private static CatalogSnapshot joined(
+      String group, String member, MembershipOptions options, DdlContext context) {
+    RoleDescriptor role = context.role(group);
+    return new Memberships(role, Grantor.current(role, context))
+        .grant(context.role(member), options, context.catalog())
+        .catalog();
   }
 
   /// A GRANT to a role named "public" would reach everybody, and SET ROLE "none" sets no role.
@@ -46,7 +91,7 @@ public final class Roles {
     if (name.equals("public") || name.equals("none")) {
       throw new SqlException(SqlState.RESERVED_NAME, "role name \"" + name + "\" is reserved");
     }
-    if (context.catalog().role(name).isPresent()) {
+    if (context.catalog().role(name).filter(context.catalog()::isListed).isPresent()) {
       throw new SqlException(SqlState.DUPLICATE_OBJECT, "role \"" + name + "\" already exists");
     }
   }
@@ -58,84 +103,6 @@ public final class Roles {
         ? SchemaChange.nothing(
             catalog, "00000", "empty string is not a valid password, clearing password")
         : SchemaChange.of(catalog);
-  }
-
-  private static CatalogSnapshot joined(
-      RoleDescriptor role, boolean admin, SqlIdentifier member, DdlContext context) {
-    return joined(role, context.role(context.roleName(member)), admin, context);
-  }
-
-  public static SchemaChange grant(Ddl.GrantRole statement, DdlContext context) {
-    SchemaChange change = SchemaChange.of(context.catalog());
-    for (SqlIdentifier name : statement.roles()) {
-      RoleDescriptor role = context.role(last(name));
-      for (SqlIdentifier grantee : statement.grantees()) {
-        DdlContext now = context.with(change.catalog());
-        RoleDescriptor member = now.role(now.roleName(grantee));
-        change = change.then(membership(statement, role, member, now));
-      }
-    }
-    return change;
-  }
-
-  private static SchemaChange membership(
-      Ddl.GrantRole statement, RoleDescriptor role, RoleDescriptor member, DdlContext context) {
-    if (!statement.revoke()) {
-      return SchemaChange.of(joined(role, member, statement.withOption(), context));
-    }
-    if (!member.isDirectMemberOf(role.id())) {
-      return SchemaChange.nothing(
-          context.catalog(),
-          "01000",
-          "role \"" + member.name() + "\" is not a member of role \"" + role.name() + "\"");
-    }
-    List<Membership> rest = new ArrayList<>();
-    for (Membership each : member.memberOf()) {
-      if (each.roleId() != role.id()) {
-        rest.add(each);
-      } else if (statement.optionOnly()) {
-        rest.add(new Membership(role.id(), false, each.grantorId()));
-      }
-    }
-    return SchemaChange.of(context.catalog().with(member.withMemberOf(rest)));
-  }
-
-  private static CatalogSnapshot joined(
-      RoleDescriptor role, RoleDescriptor member, boolean admin, DdlContext context) {
-    requireNoDatabaseOwner(role, member);
-    boolean isMember =
-        !role.superuser() && Rights.of(context.catalog(), role.name(), false).isMember(member);
-    boolean circle = role.id() == member.id() || isMember;
-    if (circle) {
-      throw new SqlException(
-          SqlState.INVALID_GRANT_OPERATION,
-          "role \"" + role.name() + "\" is a member of role \"" + member.name() + "\"");
-    }
-    List<Membership> memberships = new ArrayList<>();
-    boolean administers = admin;
-    for (Membership each : member.memberOf()) {
-      if (each.roleId() == role.id()) {
-        administers |= each.admin();
-      } else {
-        memberships.add(each);
-      }
-    }
-    memberships.add(new Membership(role.id(), administers, context.rights().id()));
-    return context.catalog().with(member.withMemberOf(memberships));
-  }
-
-  /// A membership holds in all databases, but this role stands for the owner of one.
-  private static void requireNoDatabaseOwner(RoleDescriptor group, RoleDescriptor member) {
-    if (group.id() == RoleDescriptor.DATABASE_OWNER_ID) {
-      throw new SqlException(
-          SqlState.INVALID_GRANT_OPERATION,
-          "role \"" + group.name() + "\" cannot have explicit members");
-    }
-    if (member.id() == RoleDescriptor.DATABASE_OWNER_ID) {
-      throw new SqlException(
-          SqlState.INVALID_GRANT_OPERATION,
-          "role \"" + member.name() + "\" cannot be a member of any role");
-    }
   }
 
   public static SchemaChange rename(String name, String newName, DdlContext context) {
@@ -167,12 +134,13 @@ public final class Roles {
     CatalogSnapshot catalog = context.catalog().withoutRole(role.id());
     requireAdministrator(role, catalog);
     for (RoleDescriptor other : context.catalog().roles()) {
-      if (other.isDirectMemberOf(role.id())) {
-        catalog =
-            catalog.with(
-                other.withMemberOf(
-                    other.memberOf().stream().filter(it -> it.roleId() != role.id()).toList()));
+      if (other.id() != role.id()) {
+        catalog = AdminChains.without(other, it -> it.roleId() == role.id(), catalog);
       }
+    }
+    if (AdminChains.isGrantor(role, catalog)) {
+      throw Owners.stillNeeded(role)
+          .withDetail("It is the grantor of a membership in another role.");
     }
     return SchemaChange.of(catalog);
   }
@@ -184,6 +152,7 @@ public final class Roles {
     CatalogSnapshot catalog =
         context.catalog().with(changed(role, statement.options(), context, verifier));
     requireAdministrator(role, catalog);
+    catalog = withMemberships(role.name(), statement.options(), context.with(catalog));
     return withPasswordNotice(catalog, statement.options(), role.name());
   }
 
@@ -239,12 +208,10 @@ public final class Roles {
               ? null
               : verifier.apply(password);
     }
-    List<Membership> memberOf = new ArrayList<>(role.memberOf());
-    for (SqlIdentifier group : options.memberOf()) {
-      RoleDescriptor found = context.role(last(group));
-      requireNoDatabaseOwner(found, role);
-      memberOf.removeIf(it -> it.roleId() == found.id());
-      memberOf.add(new Membership(found.id(), false, context.rights().id()));
+    List<Membership> memberOf = role.memberOf();
+    if (options.inherit() != null && context.catalog().postgresVersion() != PostgresVersion.V15) {
+      // The attribute is now only a default, also for the memberships from before the move to 18.
+      memberOf = Each.map(memberOf, it -> it.withOptions(null, it.inherits(role.inherit()), null));
     }
     Integer limit = options.connectionLimit();
     String until = options.validUntil();

@@ -45,7 +45,7 @@ final class CatalogWriter {
     CatalogSnapshot after =
         withOwnerIds(
             before,
-            versioned(before, usesPredefinedRole ? changed.withPredefinedRoles() : changed));
+            versioned(before, usesPredefinedRole ? changed.withPredefinedRoles(read) : changed));
     transaction.put(CatalogKeys.VERSION, CatalogKeys.longBytes(after.version()), lockedAt);
     List<KeyValue> writes = new ArrayList<>();
     SortedSet<Long> onlyRead = new TreeSet<>(read);

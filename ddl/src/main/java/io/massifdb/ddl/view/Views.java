@@ -142,7 +142,7 @@ public final class Views {
   /// Changes the descriptor for REFRESH MATERIALIZED VIEW. The session writes the rows.
   public static SchemaChange refresh(Ddl.RefreshMaterializedView statement, DdlContext context) {
     TableDescriptor view = materializedView(statement, context);
-    context.requireOwner(view);
+    context.requireMaintenance(view);
     // Rows can be ingested into fresh indexes, but that blocks the view's readers.
     if (!statement.concurrently() && Truncation.mayMove(view)) {
       view = Truncation.emptied(view);

@@ -8,6 +8,7 @@ import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlengine.state.authorization.RunAs;
 import io.massifdb.sqlengine.transaction.DeferredReferences;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
@@ -32,9 +33,25 @@ public record OwnerWork(SessionContext session, DeferredReferences deferredRefer
               return work.get();
             });
       }
-      case RunAs.OwningRole(Owner owner, boolean restricted) ->
-          restricted ? restrictedAs(owner, work) : session.user().as(owner, work);
+      case RunAs.OwningRole it when it.restricted() -> maintaining(it, work);
+      case RunAs.OwningRole it -> session.user().as(it.role(), work);
     };
+  }
+
+  /// A role with MAINTAIN could make the owner's routines call its own by choosing the search path,
+  /// so they get the safe one of PostgreSQL 17.
+  private <T extends @Nullable Object> T maintaining(RunAs.OwningRole owner, Supplier<T> work) {
+    Rights caller = session.user().rights();
+    boolean byGrant =
+        !caller.owns(owner.role()) && Each.any(owner.maintained(), caller::isMaintainer);
+    return restrictedAs(
+        owner.role(),
+        () -> {
+          if (byGrant) {
+            session.settings().set("search_path", "pg_catalog, pg_temp", /* local= */ false);
+          }
+          return work.get();
+        });
   }
 
   private <T extends @Nullable Object> T restrictedAs(Owner owner, Supplier<T> work) {

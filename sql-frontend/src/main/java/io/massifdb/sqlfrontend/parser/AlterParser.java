@@ -70,7 +70,7 @@ final class AlterParser {
         in.expect(TO);
         yield new Utility.AlterLargeObject(oid, new RoleParser(statements).role());
       }
-      case "default" -> new UtilityParser(statements).grantByDefault();
+      case "default" -> new GrantParser(statements).grantByDefault();
       case "system", "language" ->
           throw in.unsupported("ALTER " + word.value.toUpperCase(java.util.Locale.ROOT), word);
       default -> throw in.syntaxError(word);

@@ -310,7 +310,7 @@ final class DdlParser {
   Statement drop() throws ParseException {
     in.expect("drop");
     if (in.word(1, "owned")) {
-      return new UtilityParser(statements).owned(false);
+      return new GrantParser(statements).owned(false);
     }
     SqlToken word = in.next();
     if (word.is("type") || word.is("domain")) {

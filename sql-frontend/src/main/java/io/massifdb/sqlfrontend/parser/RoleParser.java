@@ -7,6 +7,7 @@ import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Ddl.RoleOptions;
+import io.massifdb.sqlfrontend.tree.MembershipOptions;
 import io.massifdb.sqlfrontend.tree.RoleKeyword;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
@@ -73,7 +74,8 @@ final class RoleParser {
       boolean drops = in.next().is("drop");
       in.next();
       roles(members);
-      return new Ddl.GrantRole(drops, false, List.of(name), List.copyOf(members), false, true);
+      return new Ddl.GrantRole(
+          drops, List.of(name), List.copyOf(members), MembershipOptions.NONE, null, false, true);
     }
     if (in.accept("rename")) {
       in.expect(TO);

@@ -188,7 +188,7 @@ final class StatementParser {
       case "merge" -> new MergeParser(this).merge(null);
       case "reassign" -> {
         in.next();
-        yield new UtilityParser(this).owned(true);
+        yield new GrantParser(this).owned(true);
       }
       case "import" -> throw in.unsupported("IMPORT FOREIGN SCHEMA", first);
       case "security" -> throw in.unsupported("SECURITY LABEL", first);

@@ -2,13 +2,11 @@ package io.massifdb.sqlfrontend.parser;
 
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
-import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.tree.AsOf;
 import io.massifdb.sqlfrontend.tree.Ddl;
-import io.massifdb.sqlfrontend.tree.Ddl.GrantedPrivilege;
 import io.massifdb.sqlfrontend.tree.RoutineChange;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Utility;
@@ -19,7 +17,7 @@ import java.util.Map;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
-/// TRUNCATE, COPY, LOCK, COMMENT, GRANT, ANALYZE and other upkeep, LISTEN and NOTIFY.
+/// TRUNCATE, COPY, LOCK, COMMENT, ANALYZE and other upkeep, LISTEN and NOTIFY.
 final class UtilityParser {
   private final StatementParser statements;
   private final QueryParser in;
@@ -36,8 +34,8 @@ final class UtilityParser {
       case "copy" -> copy();
       case "lock" -> lock();
       case "comment" -> comment();
-      case "grant" -> grant(false, false);
-      case "revoke" -> grant(true, false);
+      case "grant" -> new GrantParser(statements).grant(false, false);
+      case "revoke" -> new GrantParser(statements).grant(true, false);
       case "analyze", "analyse" -> new MaintenanceParser(statements).analyze();
       case "vacuum" -> new MaintenanceParser(statements).vacuum();
       case "cluster" -> new MaintenanceParser(statements).cluster();
@@ -233,169 +231,5 @@ final class UtilityParser {
     in.expect(IS);
     String text = in.accept(NULL) ? "" : statements.string();
     return new Ddl.Comment(kind, name, types, text.isEmpty() ? null : text);
-  }
-
-  /// Reads the rest of ALTER DEFAULT PRIVILEGES.
-  Statement grantByDefault() throws ParseException {
-    in.expect("privileges");
-    List<SqlIdentifier> roles = new ArrayList<>();
-    List<SqlIdentifier> schemas = new ArrayList<>();
-    while (!in.at(GRANT) && !in.word(1, "revoke")) {
-      if (in.accept(FOR)) {
-        if (!in.accept("role") && !in.accept(USER)) {
-          throw in.syntaxError(in.peek(1));
-        }
-        roles.addAll(roles());
-      } else {
-        in.expect(IN);
-        in.expect("schema");
-        schemas.addAll(statements.names());
-      }
-    }
-    boolean revoke = in.next().value.equals("revoke");
-    return new Ddl.GrantByDefault(roles, schemas, (Ddl.Grant) grant(revoke, true));
-  }
-
-  /// @param byDefault whether this is part of ALTER DEFAULT PRIVILEGES
-  private Statement grant(boolean revoke, boolean byDefault) throws ParseException {
-    boolean adminOnly = revoke && in.word(1, "admin") && in.word(2, "option");
-    boolean grantOnly = revoke && !adminOnly && in.accept(GRANT);
-    if (adminOnly) {
-      in.next();
-    }
-    if (adminOnly || grantOnly) {
-      in.expect("option");
-      in.expect(FOR);
-    }
-    List<GrantedPrivilege> privileges = new ArrayList<>();
-    List<SqlIdentifier> roles = new ArrayList<>();
-    do {
-      SqlToken first = in.next();
-      if (first.is("alter") && in.word(1, "system")) {
-        throw in.unsupported("the privilege ALTER SYSTEM", first);
-      }
-      if (first.value.equals("all")) {
-        in.accept("privileges");
-      }
-      List<SqlIdentifier> columns = statements.optionalColumnList();
-      privileges.add(new GrantedPrivilege(first.value, columns));
-      roles.add(new SqlIdentifier(first.value, SqlParserPos.ZERO));
-    } while (in.accept(COMMA));
-    String kind = null;
-    List<SqlIdentifier> objects = List.of();
-    List<RoutineChange.Name> routines = List.of();
-    if (byDefault) {
-      in.expect(ON);
-      kind = futureKind();
-    } else if (in.accept(ON)) {
-      RoutineChange.Word word = SignatureParser.word(in.peek(1));
-      kind = objectKind();
-      if (kind.startsWith("all ")) {
-        in.expect(IN);
-        in.expect("schema");
-      }
-      if (word != null && kind.equals("function")) {
-        routines = new SignatureParser(statements).names(word);
-      } else {
-        objects = statements.names();
-      }
-    }
-    in.expect(revoke ? FROM : TO);
-    List<SqlIdentifier> grantees = roles();
-    boolean withOption = in.accept(WITH);
-    if (withOption) {
-      if (kind == null) {
-        in.expect("admin");
-      } else {
-        in.expect(GRANT);
-      }
-      in.expect("option");
-    }
-    if (in.accept("granted")) {
-      in.expect("by");
-      new RoleParser(statements).role();
-      statements.ignored.add(Ignored.GRANTOR.of("GRANTED BY"));
-    }
-    boolean cascade = statements.cascade();
-    if (kind == null) {
-      return new Ddl.GrantRole(revoke, adminOnly, roles, grantees, withOption, false);
-    }
-    var grant =
-        new Ddl.Grant(revoke, grantOnly, privileges, kind, objects, grantees, withOption, cascade);
-    return routines.isEmpty()
-        ? grant
-        : new Ddl.DefineRoutine(new RoutineChange.Grant(grant, routines));
-  }
-
-  private List<SqlIdentifier> roles() throws ParseException {
-    List<SqlIdentifier> roles = new ArrayList<>();
-    do {
-      in.accept(GROUP);
-      roles.add(new RoleParser(statements).role());
-    } while (in.accept(COMMA));
-    return roles;
-  }
-
-  /// REASSIGN OWNED, or DROP OWNED, whose first word is read.
-  Statement owned(boolean reassign) throws ParseException {
-    in.expect("owned");
-    in.expect("by");
-    List<SqlIdentifier> roles = roles();
-    SqlIdentifier newOwner = null;
-    if (reassign) {
-      in.expect(TO);
-      newOwner = new RoleParser(statements).role();
-    }
-    return new Ddl.Owned(roles, newOwner, statements.cascade());
-  }
-
-  private String futureKind() {
-    SqlToken word = in.next();
-    return switch (word.value) {
-      case "tables", "sequences", "types", "schemas", "functions" ->
-          word.value.substring(0, word.value.length() - 1);
-      case "routines" -> "function";
-      default -> throw in.syntaxError(word);
-    };
-  }
-
-  private String objectKind() {
-    if (in.word(1, "large") && in.word(2, "object")) {
-      throw in.unsupported("a privilege on a large object", in.peek(1));
-    }
-    if (in.word(1, "foreign")) {
-      throw in.unsupported("a privilege on a foreign data wrapper or server", in.peek(1));
-    }
-    if (in.word(1, "parameter") && in.peek(2).kind == IDENT) {
-      throw in.unsupported("a privilege on a parameter", in.peek(1));
-    }
-    if (in.accept(ALL)) {
-      return "all " + in.next().value;
-    }
-    if (in.accept(TABLE)) {
-      return "table";
-    }
-    SqlToken word = in.peek(1);
-    return switch (word.value) {
-      case "procedure", "routine" -> {
-        boolean named = in.peek(2).kind == IDENT || KeyWords.isTypeOrFunctionName(in.peek(2));
-        yield named && in.accept(IDENT) ? "function" : "table";
-      }
-      case "schema",
-          "database",
-          "sequence",
-          "function",
-          "language",
-          "tablespace",
-          "type",
-          "domain" -> {
-        if (in.peek(2).kind == IDENT || KeyWords.isTypeOrFunctionName(in.peek(2))) {
-          in.next();
-          yield word.value;
-        }
-        yield "table";
-      }
-      default -> "table";
-    };
   }
 }

@@ -566,16 +566,16 @@ public sealed interface Ddl extends Statement {
 
   /// GRANT or REVOKE of membership in roles.
   ///
+  /// @param options for REVOKE, none if it removes the whole membership
+  /// @param grantor the role of GRANTED BY, or null
   /// @param altersGroup whether it is written as ALTER GROUP, which the command tag tells
-  ///
-  /// @param optionOnly REVOKE ADMIN OPTION FOR
-  /// @param withOption WITH ADMIN OPTION
   record GrantRole(
       boolean revoke,
-      boolean optionOnly,
       List<SqlIdentifier> roles,
       List<SqlIdentifier> grantees,
-      boolean withOption,
+      MembershipOptions options,
+      @Nullable SqlIdentifier grantor,
+      boolean cascade,
       boolean altersGroup)
       implements Ddl {}
 

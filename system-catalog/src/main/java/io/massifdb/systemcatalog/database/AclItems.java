@@ -4,6 +4,7 @@ import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.grant.DefaultPrivileges;
 import io.massifdb.catalog.grant.Privilege;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -28,9 +29,9 @@ public final class AclItems {
   /// The letters in the order in which they are printed, with the privileges that they mean.
   private static final Map<Character, String> LETTERS = letters();
 
-  /// An owner's privileges, by kind of object.
+  /// An owner's privileges, by kind of object other than tables.
   private static final Map<String, String> OF_OWNERS =
-      Map.of("r", "arwdDxt", "s", "rwU", "n", "UC", "d", "CTc", "f", "X", "T", "U", "l", "U");
+      Map.of("s", "rwU", "n", "UC", "d", "CTc", "f", "X", "T", "U", "l", "U");
 
   private AclItems() {}
 
@@ -50,7 +51,16 @@ public final class AclItems {
     letters.put('c', "CONNECT");
     letters.put('s', "SET");
     letters.put('A', "ALTER SYSTEM");
+    letters.put('m', "MAINTAIN");
     return letters;
+  }
+
+  /// At version 15 an owner's item does not show MAINTAIN, although the owner has it.
+  private static String ofOwners(String kind, DatabaseView database) {
+    if (!kind.equals("r")) {
+      return OF_OWNERS.getOrDefault(kind, "");
+    }
+    return database.catalog().postgresVersion() == PostgresVersion.V15 ? "arwdDxt" : "arwdDxtm";
   }
 
   /// `acldefault(kind, owner)`: what holds when nothing was granted.
@@ -59,7 +69,7 @@ public final class AclItems {
     List<String> items = new ArrayList<>();
     switch (kind) {
       case "c" -> {}
-      case "r" -> items.add(item(name, "arwdDxt", name));
+      case "r" -> items.add(item(name, ofOwners(kind, database), name));
       case "s" -> items.add(item(name, "rwU", name));
       case "d" -> items.addAll(List.of(item("", "Tc", name), item(name, "CTc", name)));
       case "f" -> items.addAll(List.of(item("", "X", name), item(name, "X", name)));
@@ -121,7 +131,7 @@ public final class AclItems {
     Map<Parties, Map<String, Boolean>> options = new LinkedHashMap<>();
     LETTERS.forEach((letter, upper) -> {
       String name = upper.toLowerCase(Locale.ROOT);
-      if (OF_OWNERS.getOrDefault(kind, "").indexOf(letter) >= 0 && Privilege.ownerHas(name, held)) {
+      if (ofOwners(kind, database).indexOf(letter) >= 0 && Privilege.ownerHas(name, held)) {
         options
             .computeIfAbsent(new Parties(ownerName, ownerName), _ -> new LinkedHashMap<>())
             .put(name, false);

@@ -41,6 +41,7 @@ final class PrivilegeFunctions {
           "TRUNCATE",
           "REFERENCES",
           "TRIGGER",
+          "MAINTAIN",
           "USAGE",
           "CREATE",
           "CONNECT",
@@ -200,11 +201,14 @@ final class PrivilegeFunctions {
     if (wanted.isEmpty()) {
       return rights.isUnrestricted();
     }
-    return asked.option()
-        ? rights.administers(wanted.get())
-        : asked.name().equals("usage")
-            ? rights.has(wanted.get().id())
-            : rights.isMember(wanted.get());
+    if (asked.option()) {
+      return rights.administers(wanted.get());
+    }
+    return switch (asked.name()) {
+      case "usage" -> rights.has(wanted.get().id());
+      case "set" -> rights.mayBecome(wanted.get());
+      default -> rights.isMember(wanted.get());
+    };
   }
 
   private boolean may(String function, Rights rights, long oid, RequestedPrivilege asked) {

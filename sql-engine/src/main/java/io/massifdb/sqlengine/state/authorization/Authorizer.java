@@ -5,9 +5,11 @@ import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.PredefinedRole;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.grant.Privilege;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.grant.GrantAuthority;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.tree.Utility;
@@ -39,9 +41,9 @@ public final class Authorizer {
     return new GrantOptions(user);
   }
 
-  /// The owner of a table and the owner of its database may analyze it.
+  /// A role with MAINTAIN on a table and the owner of its database may analyze and vacuum it.
   public static boolean mayAnalyze(Rights user, TableDescriptor table) {
-    return user.ownsRelation(table)
+    return user.may(Privilege.MAINTAIN, table)
         || user.catalog()
             .database(table.databaseId())
             .filter(it -> user.owns(it.owner()))
@@ -89,7 +91,7 @@ public final class Authorizer {
 
   /// SET ROLE is checked against the session user, not the current user.
   public static void checkSetRole(Rights sessionUser, RoleDescriptor role) {
-    if (!sessionUser.isMember(role)) {
+    if (!sessionUser.mayBecome(role)) {
       throw refusal("permission denied to set role \"" + role.name() + "\"");
     }
   }
@@ -108,8 +110,10 @@ public final class Authorizer {
     }
   }
 
-  /// Refuses to give a large object to a role whose privileges the user lacks.
+  /// Refuses to give a large object to a role that the user cannot become, or whose privileges it
+  /// lacks.
   public static void checkNewOwner(Rights user, String owner) {
+    user.catalog().role(owner).ifPresent(user::requireToBecome);
     if (!user.owns(Owner.named(owner))) {
       throw refusal("must be member of role \"" + owner + "\"");
     }
@@ -139,13 +143,24 @@ public final class Authorizer {
   }
 
   public static void checkLock(Rights rights, Utility.LockTable lock, TableDescriptor table) {
+    boolean at15 = rights.catalog().postgresVersion() == PostgresVersion.V15;
     List<String> anyOf =
         switch (lock.mode()) {
-          case "access share" -> List.of("select");
+          // From PostgreSQL 16 on, the privilege for a mode also allows the weaker ones.
+          case "access share" ->
+              at15
+                  ? List.of("select")
+                  : List.of("select", "insert", "update", "delete", "truncate");
+          case "row share" ->
+              at15
+                  ? List.of("update", "delete", "truncate")
+                  : List.of("insert", "update", "delete", "truncate");
           case "row exclusive" -> List.of("insert", "update", "delete", "truncate");
           default -> List.of("update", "delete", "truncate");
         };
-    if (anyOf.stream().noneMatch(privilege -> rights.may(privilege, table))) {
+    // At version 15 an owner that has revoked its own privileges cannot lock its table.
+    boolean maintains = at15 ? rights.isMaintainer(table) : rights.may(Privilege.MAINTAIN, table);
+    if (!maintains && anyOf.stream().noneMatch(privilege -> rights.may(privilege, table))) {
       throw Rights.denied(table.kindName(), table.name());
     }
   }

@@ -40,8 +40,12 @@ record GrantOptions(Rights rights) implements GrantAuthority {
   }
 
   private boolean isCoveredByAllData(Target target) {
-    return Set.of("table", "view", "materialized view", "sequence", "schema")
-            .contains(target.kind())
-        && (rights.has(PredefinedRole.READ_ALL_DATA) || rights.has(PredefinedRole.WRITE_ALL_DATA));
+    boolean ofData =
+        rights.has(PredefinedRole.READ_ALL_DATA) || rights.has(PredefinedRole.WRITE_ALL_DATA);
+    return switch (target.kind()) {
+      case "table", "view", "materialized view" -> ofData || rights.has(PredefinedRole.MAINTAIN);
+      case "sequence", "schema" -> ofData;
+      default -> false;
+    };
   }
 }

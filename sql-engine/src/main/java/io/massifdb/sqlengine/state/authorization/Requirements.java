@@ -3,6 +3,7 @@ package io.massifdb.sqlengine.state.authorization;
 import static io.massifdb.sqlengine.state.authorization.Authorizer.refusal;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.PredefinedRole;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -24,9 +25,9 @@ import java.util.Objects;
 import java.util.Optional;
 import org.apache.calcite.sql.SqlIdentifier;
 
-/// The checks that [Authorizer] applies to roles other than superusers, following PostgreSQL 15.
-/// They cover the objects that a statement names as its target. A name that resolves to nothing
-/// passes, so that the statement can report it or honor IF EXISTS.
+/// The checks that [Authorizer] applies to roles other than superusers, following PostgreSQL. They
+/// cover the objects that a statement names as its target. A name that resolves to nothing passes,
+/// so that the statement can report it or honor IF EXISTS.
 public final class Requirements {
   private final DdlContext context;
   private final CatalogSnapshot catalog;
@@ -173,17 +174,30 @@ public final class Requirements {
     }
   }
 
+  public void maintain(SqlIdentifier name) {
+    switch (context.findRelation(name).orElse(null)) {
+      case TableDescriptor table -> context.requireMaintenance(table);
+      case null -> {}
+      default -> ownRelation(name);
+    }
+  }
+
   public void reindex(Ddl.Reindex reindex) {
     SqlIdentifier name = reindex.name();
-    if (name == null) {
-      context.requireOwner("database", context.database().name(), context.database().owner());
-      return;
-    }
-    switch (reindex.scope()) {
-      case INDEX -> ownIndex(name);
-      case TABLE -> ownRelation(name);
-      case SCHEMA -> ownSchema(name);
-      case DATABASE, SYSTEM -> ownDatabase(name);
+    if (name != null && reindex.scope() == Ddl.Reindex.Scope.TABLE) {
+      maintain(name);
+    } else if (name != null && reindex.scope() == Ddl.Reindex.Scope.INDEX) {
+      context
+          .findIndex(name)
+          .ifPresent(it -> context.requireMaintenance("index", last(name), it.table()));
+    } else if (!rights.has(PredefinedRole.MAINTAIN)) {
+      if (name == null) {
+        context.requireOwner("database", context.database().name(), context.database().owner());
+      } else if (reindex.scope() == Ddl.Reindex.Scope.SCHEMA) {
+        ownSchema(name);
+      } else {
+        ownDatabase(name);
+      }
     }
   }
 
@@ -284,7 +298,7 @@ public final class Requirements {
             case INDEX -> () -> ownIndex(name);
             case SCHEMA -> () -> ownSchema(name);
             case DATABASE -> () -> ownDatabase(name);
-            case ROLE -> () -> roles().manage("drop role", name);
+            case ROLE -> () -> roles().manage("drop", name);
           };
       check.run();
     }
@@ -383,7 +397,7 @@ public final class Requirements {
       case "type", "domain" -> ownType(name);
       case "schema" -> ownSchema(name);
       case "database" -> ownDatabase(name);
-      case "role" -> roles().manage("comment on role", name);
+      case "role" -> roles().manage("comment on", name);
       // Dumps comment on the extensions that they create, and restores run as any role.
       case "extension" -> {}
       // Ownership of these is checked by the code that looks them up.

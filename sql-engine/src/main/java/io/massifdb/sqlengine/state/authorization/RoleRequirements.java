@@ -6,6 +6,7 @@ import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.privilege.Ownership;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.DdlContext;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Ddl.RoleOptions;
 import java.util.List;
@@ -16,26 +17,26 @@ import org.apache.calcite.sql.SqlIdentifier;
 public final class RoleRequirements {
   private final DdlContext context;
   private final Rights rights;
+  private final RoleManagement management;
 
   RoleRequirements(DdlContext context) {
     this.context = context;
     this.rights = context.rights();
+    this.management = isAt15() ? new EveryRole(rights) : new AdministeredRoles(rights);
+  }
+
+  private boolean isAt15() {
+    return context.catalog().postgresVersion() == PostgresVersion.V15;
   }
 
   public void create(SqlIdentifier name, RoleOptions options) {
-    manage("create role");
+    management.create(options);
     takeName(name);
-    if (Boolean.TRUE.equals(options.replication())) {
-      throw refusal("must be superuser to create replication users");
-    }
-    if (Boolean.TRUE.equals(options.bypassRowSecurity())) {
-      throw refusal("must be superuser to create bypassrls users");
-    }
-    grantNoSuperuser(options);
+    administer("grant", options.memberOf());
   }
 
   void rename(SqlIdentifier name, List<Ddl.AlterAction> actions) {
-    manage("rename role", name);
+    manage("rename", name);
     for (Ddl.AlterAction action : actions) {
       if (action instanceof Ddl.AlterAction.RenameTo(SqlIdentifier newName)) {
         takeName(newName);
@@ -55,80 +56,61 @@ public final class RoleRequirements {
   }
 
   /// Checks RENAME, DROP or COMMENT on a role.
-  void manage(String action, SqlIdentifier name) {
-    manage(action);
-    context.catalog().role(name.names.getLast()).ifPresent(RoleRequirements::noSuperuser);
-  }
-
-  private void manage(String action) {
-    if (!rights.mayCreateRoles()) {
-      throw refusal("permission denied to " + action);
-    }
+  void manage(String verb, SqlIdentifier name) {
+    management.manage(verb, context.catalog().role(name.names.getLast()).orElse(null));
   }
 
   public void alter(Ddl.AlterRole alter) {
-    alterSettings(alter.name());
-    if (alter.options().replication() != null) {
-      throw refusal("must be superuser to alter replication roles or change replication attribute");
+    RoleOptions options = alter.options();
+    management.alter(role(alter.name()), options);
+    administer("grant", options.memberOf());
+    if (!options.members().isEmpty() || !options.administrators().isEmpty()) {
+      administer("grant", List.of(alter.name()));
     }
-    if (alter.options().bypassRowSecurity() != null) {
-      throw refusal("must be superuser to change bypassrls attribute");
-    }
-    if (!rights.mayCreateRoles() && !isPasswordOnly(alter.options())) {
-      throw refusal("permission denied");
-    }
-    grantNoSuperuser(alter.options());
   }
 
   void alterSettings(SqlIdentifier name) {
-    RoleDescriptor role = context.role(context.roleName(name));
-    noSuperuser(role);
-    // Setting a replication role's password would give access to every published table.
-    if (role.replication() && !role.name().equals(context.user())) {
-      throw refusal("must be superuser to alter replication roles or change replication attribute");
-    }
-    if (!rights.mayCreateRoles() && !role.name().equals(context.user())) {
-      throw refusal("permission denied");
-    }
+    management.alterSettings(role(name));
   }
 
-  private static boolean isPasswordOnly(RoleOptions options) {
-    return options.passwordGiven()
-        && options.login() == null
-        && options.superuser() == null
-        && options.createDatabase() == null
-        && options.createRole() == null
-        && options.inherit() == null
-        && options.connectionLimit() == null
-        && options.validUntil() == null
-        && options.memberOf().isEmpty();
+  /// Whether the statement names an attribute other than the password.
+  static boolean changesAttributes(RoleOptions options) {
+    return options.login() != null
+        || options.superuser() != null
+        || options.createDatabase() != null
+        || options.createRole() != null
+        || options.inherit() != null
+        || options.replication() != null
+        || options.bypassRowSecurity() != null
+        || options.connectionLimit() != null
+        || options.validUntil() != null;
   }
 
-  private void grantNoSuperuser(RoleOptions options) {
-    if (Boolean.TRUE.equals(options.superuser())) {
-      throw refusal("must be superuser to create superusers");
-    }
-    options.memberOf().forEach(group -> noSuperuser(context.role(group.names.getLast())));
+  public void administer(Ddl.GrantRole grant) {
+    administer(grant.revoke() ? "revoke" : "grant", grant.roles());
   }
 
-  private static void noSuperuser(RoleDescriptor role) {
-    if (role.superuser()) {
-      throw refusal("must be superuser to alter superusers");
-    }
+  private void administer(String verb, List<SqlIdentifier> roles) {
+    roles.forEach(it -> management.administer(verb, role(it)));
   }
 
-  public void administer(List<SqlIdentifier> roles) {
+  private RoleDescriptor role(SqlIdentifier name) {
+    return context.role(context.roleName(name));
+  }
+
+  /// Checks FOR ROLE of ALTER DEFAULT PRIVILEGES. PostgreSQL 15 also lets a member pass that would
+  /// first have to SET ROLE.
+  public void changeDefaults(List<SqlIdentifier> roles) {
     for (SqlIdentifier name : roles) {
-      RoleDescriptor role = context.role(name.names.getLast());
-      if (!rights.mayCreateRoles() && !rights.administers(role)) {
-        throw refusal("must have admin option on role \"" + role.name() + "\"");
+      RoleDescriptor role = role(name);
+      if (rights.has(role.id())) {
+        continue;
       }
-      noSuperuser(role);
+      if (!isAt15()) {
+        throw refusal("permission denied to change default privileges");
+      }
+      rights.requireToBecome(role);
     }
-  }
-
-  public void memberOf(List<SqlIdentifier> roles) {
-    roles.forEach(role -> context.requireMember(context.roleName(role)));
   }
 
   public void owned(Ddl.Owned owned) {
@@ -137,11 +119,12 @@ public final class RoleRequirements {
     if (newOwner != null) {
       // A view reads with its owner's rights, so giving one away would borrow those rights.
       privilegesOf(newOwner, "reassign");
+      rights.requireToBecome(role(newOwner));
     }
   }
 
   private void privilegesOf(SqlIdentifier role, String verb) {
-    long id = context.role(context.roleName(role)).id();
+    long id = role(role).id();
     // These statements also affect databases, and pg_database_owner means a different role in each.
     if (!rights.has(id) || id == RoleDescriptor.DATABASE_OWNER_ID) {
       throw refusal("permission denied to " + verb + " objects");

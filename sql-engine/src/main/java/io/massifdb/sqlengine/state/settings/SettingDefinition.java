@@ -37,6 +37,7 @@ public record SettingDefinition(
 
   public static final String SLOW_STATEMENTS = "log_min_duration_statement";
   public static final String DEFAULT_TENANT_GROUP = "default_tenant_group";
+  public static final String SELF_GRANT = "createrole_self_grant";
   public static final String ROLE = "role";
   public static final String SESSION = "session_authorization";
   public static final String REPORT_TRANSACTION_TOKEN = "massif.report_transaction_token";
@@ -59,6 +60,7 @@ public record SettingDefinition(
     ISOLATION("enum"),
     TRACE_PARENT("string"),
     TENANT_GROUP("string"),
+    MEMBERSHIP_OPTIONS("string"),
     /// A [PostgresSetting], which has a type of its own.
     POSTGRES("string"),
     /// Known, shown, not changeable.
@@ -232,6 +234,13 @@ public record SettingDefinition(
         false,
         null,
         "The tenant_group of new partitioned tables that name none");
+    define(
+        SELF_GRANT,
+        Kind.MEMBERSHIP_OPTIONS,
+        "",
+        false,
+        null,
+        "Options, of set and inherit, with which a role joins the roles that it creates");
     define("default_table_access_method", Kind.TEXT, "heap", false, null, "No effect");
     define(
         "work_mem",
@@ -414,6 +423,7 @@ public record SettingDefinition(
     return switch (kind) {
       case TEXT -> value;
       case TENANT_GROUP -> value.isEmpty() ? value : StorageParameter.groupName(name, value);
+      case MEMBERSHIP_OPTIONS -> membershipOptions(value);
       case BOOLEAN -> bool(value);
       case INTEGER -> integer(value);
       case POSTGRES -> postgres().normalise(value);
@@ -487,6 +497,24 @@ public record SettingDefinition(
       throw invalid(value);
     }
     return value.toLowerCase(Locale.ROOT);
+  }
+
+  private String membershipOptions(String value) {
+    for (String word : words(value)) {
+      if (!word.equals("set") && !word.equals("inherit")) {
+        throw invalid(value).withDetail("Unrecognized key word: \"" + word + "\".");
+      }
+    }
+    return value;
+  }
+
+  /// Splits a value that lists key words, and returns them in lower case.
+  public static List<String> words(String value) {
+    return value.isBlank()
+        ? List.of()
+        : Arrays.stream(value.split(",", -1))
+            .map(it -> it.strip().toLowerCase(Locale.ROOT))
+            .toList();
   }
 
   private String traceParent(String value) {

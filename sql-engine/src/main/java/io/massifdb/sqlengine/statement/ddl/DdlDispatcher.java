@@ -24,6 +24,7 @@ import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.partition.PartitionedTables;
 import io.massifdb.ddl.policy.Policies;
 import io.massifdb.ddl.publication.Publications;
+import io.massifdb.ddl.role.Memberships;
 import io.massifdb.ddl.role.Roles;
 import io.massifdb.ddl.routine.Routines;
 import io.massifdb.ddl.sequence.Sequences;
@@ -94,7 +95,7 @@ public final class DdlDispatcher {
                   (context, arguments) -> createView(it, arguments, context))
               .waitingFor(it.orReplace() && !it.temporary() ? List.of(it.name()) : List.of());
       case Ddl.RefreshMaterializedView it ->
-          new DdlHandler(role -> role.ownRelation(it.name()), context -> Views.refresh(it, context))
+          new DdlHandler(role -> role.maintain(it.name()), context -> Views.refresh(it, context))
               .locking(it.concurrently() ? EXCLUSIVE : ACCESS_EXCLUSIVE)
               .waitingFor(List.of(it.name()));
       case Ddl.CreateIndex it ->
@@ -186,11 +187,14 @@ public final class DdlDispatcher {
           new DdlHandler(
                   role -> role.roles().alter(it),
                   context -> Roles.alter(it, context, this::verifier))
-              .addingMembers(!it.options().members().isEmpty())
+              .addingMembers(
+                  !it.options().members().isEmpty()
+                      || !it.options().administrators().isEmpty()
+                      || !it.options().memberOf().isEmpty())
               .audited(Kind.ROLE);
       case Ddl.GrantRole it ->
           new DdlHandler(
-                  role -> role.roles().administer(it.roles()), context -> Roles.grant(it, context))
+                  role -> role.roles().administer(it), context -> Memberships.change(it, context))
               .addingMembers(true)
               .audited(Kind.ROLE);
       case Ddl.Grant it ->
@@ -200,7 +204,7 @@ public final class DdlDispatcher {
               .audited(Kind.PRIVILEGE);
       case Ddl.GrantByDefault it ->
           new DdlHandler(
-                  role -> role.roles().memberOf(it.roles()),
+                  role -> role.roles().changeDefaults(it.roles()),
                   context -> DefaultGrants.alter(it, context))
               .locking(null)
               .audited(Kind.PRIVILEGE);

@@ -9,6 +9,7 @@ import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.partition.TenantGroups;
 import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.index.IndexIds;
@@ -209,13 +210,23 @@ public final class DdlRows {
 
   private long refresh(
       Ddl.RefreshMaterializedView statement, Arguments arguments, CatalogSnapshot before) {
-    TableDescriptor view = Views.materializedView(statement, contexts.of(schema.catalog()));
+    DdlContext context = contexts.of(schema.catalog());
+    TableDescriptor view = Views.materializedView(statement, context);
+    // The planner inlines routines, so it must not see the search path of a mere maintainer either.
+    return context.rights().ownsRelation(view)
+        ? refill(view, statement.withData(), arguments, before)
+        : ownStatements.call(
+            ownerOf(view.id()), _ -> refill(view, statement.withData(), arguments, before));
+  }
+
+  private long refill(
+      TableDescriptor view, boolean withData, Arguments arguments, CatalogSnapshot before) {
     if (before.table(view.id()).orElseThrow().primary().id() == view.primary().id()) {
       ownStatements.runWithoutKeyActions(
           ownerOf(view.id()), "DELETE FROM " + qualified(view.id()), asTable(view));
     }
     String sql = view.viewSql();
-    if (statement.withData() && sql != null) {
+    if (withData && sql != null) {
       CatalogSnapshot catalog = schema.catalog();
       Rights owner = contexts.of(catalog).rights().ofViewOwner(view.owner());
       AccessCheck.require(

@@ -112,6 +112,11 @@ public record DdlValues(
     return session.settings().get(SettingDefinition.DEFAULT_TENANT_GROUP);
   }
 
+  @Override
+  public List<String> selfGrant() {
+    return SettingDefinition.words(session.settings().get(SettingDefinition.SELF_GRANT));
+  }
+
   /// A column of unknown type is stored as text.
   public static List<SqlType> storable(List<SqlType> types) {
     return types.stream().map(type -> type.equals(SqlType.UNKNOWN) ? SqlType.TEXT : type).toList();
