@@ -1,6 +1,7 @@
 package io.massifdb.systemcatalog;
 
 import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.sqlfrontend.algebra.SystemRelation;
 import io.massifdb.sqlfrontend.bind.context.SystemRelations;
 import io.massifdb.systemcatalog.activity.MassifContention;
@@ -12,6 +13,7 @@ import io.massifdb.systemcatalog.activity.PgStatActivity;
 import io.massifdb.systemcatalog.activity.PgStatProgressCopy;
 import io.massifdb.systemcatalog.activity.PgStatProgressCreateIndex;
 import io.massifdb.systemcatalog.activity.PgStatSsl;
+import io.massifdb.systemcatalog.activity.PgWaitEvents;
 import io.massifdb.systemcatalog.cluster.MassifClusterSettings;
 import io.massifdb.systemcatalog.cluster.MassifDetours;
 import io.massifdb.systemcatalog.cluster.MassifHistoryHolds;
@@ -47,6 +49,7 @@ import io.massifdb.systemcatalog.informationschema.InformationTriggers;
 import io.massifdb.systemcatalog.informationschema.InformationTypeDescriptors;
 import io.massifdb.systemcatalog.informationschema.InformationTypes;
 import io.massifdb.systemcatalog.informationschema.InformationViews;
+import io.massifdb.systemcatalog.listing.ListedRelations;
 import io.massifdb.systemcatalog.partition.MassifTenantGroups;
 import io.massifdb.systemcatalog.partition.PartitionCatalog;
 import io.massifdb.systemcatalog.pgcatalog.PgAggregate;
@@ -110,6 +113,7 @@ public final class SystemTables implements SystemRelations {
   /// Tables of pg_catalog about things that MassifDB does not have.
   private static final List<String> EMPTY =
       List.of(
+          "pg_aios",
           "pg_amproc",
           "pg_conversion",
           "pg_event_trigger",
@@ -124,6 +128,7 @@ public final class SystemTables implements SystemRelations {
           "pg_seclabel",
           "pg_seclabels",
           "pg_shseclabel",
+          "pg_stat_io",
           "pg_stat_progress_analyze",
           "pg_stat_progress_basebackup",
           "pg_stat_progress_cluster",
@@ -174,10 +179,11 @@ public final class SystemTables implements SystemRelations {
   }
 
   @Override
-  public Optional<SystemRelation> relation(String schema, String name) {
-    return find(schema, name).map(SystemTable::relation);
+  public Optional<SystemRelation> relation(String schema, String name, PostgresVersion version) {
+    return ListedRelations.ALL.relation(schema, name, version);
   }
 
+  /// Finds a table of any version.
   public Optional<SystemTable> find(String schema, String name) {
     return Optional.ofNullable(tables.get(List.of(schema, name)));
   }
@@ -250,6 +256,7 @@ public final class SystemTables implements SystemRelations {
         new PgIndexes(),
         new PgStatActivity(),
         new PgStatSsl(),
+        new PgWaitEvents(),
         new PgReplicationSlots(),
         new PgStatReplicationSlots(),
         new PgStatReplication(),

@@ -7,6 +7,7 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Extension;
@@ -79,18 +80,22 @@ public final class CatalogTypes {
       return arrayOf(definedBy(ofElements));
     }
     return SearchOrder.first(
-            order.schemas(name.parts()), schema -> ofSystem(schema, name.parts().getLast(), system))
+            order.schemas(name.parts()),
+            schema -> ofSystem(schema, name.parts().getLast(), system, catalog.postgresVersion()))
         .orElseThrow(() -> OmittedNames.noType(name.parts(), name.name()));
   }
 
   /// The row type of a system relation, or the type of its arrays.
-  private static Optional<SqlType> ofSystem(String schema, String name, SystemRowTypes system) {
+  private static Optional<SqlType> ofSystem(
+      String schema, String name, SystemRowTypes system, PostgresVersion version) {
     return system
-        .rowType(schema, name)
+        .rowType(schema, name, version)
         .map(SqlType::row)
         .or(() ->
             name.startsWith("_")
-                ? system.rowType(schema, name.substring(1)).map(it -> arrayOf(SqlType.row(it)))
+                ? system
+                    .rowType(schema, name.substring(1), version)
+                    .map(it -> arrayOf(SqlType.row(it)))
                 : Optional.empty());
   }
 

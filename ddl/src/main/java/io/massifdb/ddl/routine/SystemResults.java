@@ -6,13 +6,14 @@ import io.massifdb.catalog.name.CatalogRoutines;
 import io.massifdb.catalog.routine.RoutineBody;
 import io.massifdb.catalog.routine.RoutineParameter;
 import io.massifdb.ddl.DdlContext;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.UserType;
 import io.massifdb.sqlfrontend.algebra.SystemColumn;
+import io.massifdb.sqlfrontend.algebra.SystemRelation;
 import io.massifdb.sqlfrontend.tree.RoutineChange;
-import io.massifdb.systemcatalog.SystemTables;
-import io.massifdb.systemcatalog.table.SystemTable;
+import io.massifdb.systemcatalog.listing.ListedRelations;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +34,7 @@ final class SystemResults {
         || !(result.type().user() instanceof UserType.Name name)) {
       return create;
     }
-    SystemTable table = table(name.parts(), context);
+    SystemRelation table = table(name.parts(), context);
     if (table == null || !replacesSpelledOut(create, context)) {
       return create;
     }
@@ -69,12 +70,13 @@ final class SystemResults {
 
   /// Returns the system table of this name, or null if there is none or a user's type or table
   /// hides it.
-  private static @Nullable SystemTable table(List<String> name, DdlContext context) {
+  private static @Nullable SystemRelation table(List<String> name, DdlContext context) {
     if (CatalogNames.relation(name, context.catalog(), context.databaseId(), context.searchPath())
         .isPresent()) {
       return null;
     }
     String schema = name.size() > 1 ? name.get(name.size() - 2) : SystemSchemas.PG_CATALOG;
-    return SystemTables.standard().find(schema, name.getLast()).orElse(null);
+    // The function got its outputs when there was only version 15.
+    return ListedRelations.ALL.relation(schema, name.getLast(), PostgresVersion.V15).orElse(null);
   }
 }

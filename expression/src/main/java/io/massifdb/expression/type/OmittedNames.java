@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// The system relations and built-in types of PostgreSQL 15 that MassifDB leaves out. A client that
+/// The system relations and built-in types of PostgreSQL that MassifDB leaves out. A client that
 /// names one learns that it is not supported, and does not search for a misspelling.
 public final class OmittedNames {
   private static final Map<String, Set<String>> RELATIONS =
@@ -20,6 +20,7 @@ public final class OmittedNames {
               "pg_hba_file_rules",
               "pg_ident_file_mappings",
               "pg_shmem_allocations",
+              "pg_shmem_allocations_numa",
               "pg_statistic"),
           "information_schema",
           Set.of("sql_features", "sql_implementation_info", "sql_parts", "sql_sizing"));

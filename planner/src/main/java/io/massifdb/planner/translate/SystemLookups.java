@@ -8,9 +8,9 @@ import io.massifdb.expression.type.TypeKind;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.SystemAccess.Lookup;
 import io.massifdb.planner.plan.SystemAccess.Match;
+import io.massifdb.sqlfrontend.algebra.SystemRelation;
 import io.massifdb.systemcatalog.table.KeyValues;
 import io.massifdb.systemcatalog.table.SystemKey;
-import io.massifdb.systemcatalog.table.SystemTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Recognises the conditions that give the values of one key of a system table, such as `attrelid =
 /// $1` or `relname IN ('a', 'b')`.
-record SystemLookups(SystemTable table, SystemKey key) {
+record SystemLookups(SystemRelation table, SystemKey key) {
   /// Null unless the condition holds only for rows that the lookup finds.
   @Nullable Lookup of(Expression condition) {
     if (ExpressionTree.isVolatile(condition)

@@ -64,7 +64,7 @@ final class SystemReads {
     List<Expression> others = conditions;
     for (SystemKey key : table.keys()) {
       for (Expression condition : conditions) {
-        Lookup lookup = new SystemLookups(table, key).of(condition);
+        Lookup lookup = new SystemLookups(relation, key).of(condition);
         if (lookup == null) {
           continue;
         }
@@ -77,8 +77,11 @@ final class SystemReads {
         }
       }
     }
+    // The table's rows have the columns of all versions, and the relation those of one.
+    List<String> inRows = Each.map(table.columns(), SystemColumn::name);
+    List<Integer> ordinals = Each.map(columns, it -> inRows.indexOf(it.name()));
     PhysicalPlan scan =
-        new SystemTableScan(columns, relation.schema(), relation.name(), List.copyOf(needed), best);
+        new SystemTableScan(columns, relation.schema(), relation.name(), ordinals, best);
     Piece all = new Piece(scan, positions, best.rows());
     // The estimate of the scan already accounts for the condition on its key.
     return new Piece(all.filtered(conditions).plan(), positions, all.filtered(others).rows());

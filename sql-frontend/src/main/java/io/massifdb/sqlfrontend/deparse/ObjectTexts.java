@@ -99,7 +99,10 @@ final class ObjectTexts {
 
   private boolean isSystemTable(String schema, String name) {
     return SystemSchemas.isSystem(schema)
-        && context.systemTables().relation(schema, name).isPresent();
+        && context
+            .systemTables()
+            .relation(schema, name, context.catalog().postgresVersion())
+            .isPresent();
   }
 
   @Nullable Relation find(long id) {

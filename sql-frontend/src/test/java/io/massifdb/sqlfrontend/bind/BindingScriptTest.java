@@ -141,7 +141,9 @@ final class BindingScriptTest {
 
   private static String interpret(Directive directive) {
     Binder binder =
-        new Binder(BindContext.of(catalog(), 5, BindingScriptTest::systemTable), Clusters.create());
+        new Binder(
+            BindContext.of(catalog(), 5, (schema, name, _) -> systemTable(schema, name)),
+            Clusters.create());
     try {
       Binder.Bound bound = binder.bind(SqlParser.parseOne(directive.input()).statement());
       List<SqlType> parameters = bound.parameterTypes();

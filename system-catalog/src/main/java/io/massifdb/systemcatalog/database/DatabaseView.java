@@ -20,6 +20,7 @@ import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.name.CatalogRoutines;
 import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.catalog.name.SearchOrder;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.RowType;
@@ -87,6 +88,10 @@ public final class DatabaseView {
 
   public CatalogSnapshot catalog() {
     return catalog;
+  }
+
+  public PostgresVersion postgresVersion() {
+    return catalog.postgresVersion();
   }
 
   public SystemState state() {
@@ -265,7 +270,7 @@ public final class DatabaseView {
 
   /// Everything that `pg_class` lists.
   public List<RelationView> relations() {
-    List<RelationView> all = new ArrayList<>(SystemRelationViews.all());
+    List<RelationView> all = new ArrayList<>(SystemRelationViews.all(postgresVersion()));
     Stream.of(tables(), sequences(), types())
         .<Relation>flatMap(List::stream)
         .forEach(it -> addWithIndexes(it, all));
@@ -275,7 +280,7 @@ public final class DatabaseView {
   /// The relation of this id, and the indexes of a table. An index has no id of its own.
   public List<RelationView> relationsOf(long objectId) {
     List<RelationView> found = new ArrayList<>();
-    Optional.ofNullable(SystemRelationViews.of(objectId)).ifPresent(found::add);
+    Optional.ofNullable(SystemRelationViews.of(objectId, postgresVersion())).ifPresent(found::add);
     catalog
         .relation(objectId)
         .filter(it -> it.databaseId() == id)
@@ -337,7 +342,7 @@ public final class DatabaseView {
         .filter(it -> it.index().oid() == oid)
         .findFirst()
         .map(this::listed)
-        .or(() -> Optional.ofNullable(SystemRelationViews.of(oid)));
+        .or(() -> Optional.ofNullable(SystemRelationViews.of(oid, postgresVersion())));
   }
 
   public Optional<ConstraintView> constraint(long oid) {
@@ -355,8 +360,8 @@ public final class DatabaseView {
 
   public Optional<RelationView> relation(String schema, String name) {
     return ListedRelations.ALL
-        .relation(schema, name)
-        .map(it -> SystemRelationViews.of(it.oid()))
+        .merged(schema, name)
+        .map(it -> SystemRelationViews.of(it.oid(), postgresVersion()))
         .or(() -> catalog().relation(id, schema, name).flatMap(this::listed))
         .or(() -> catalog().schema(id, schema).flatMap(it -> index(it, name)));
   }

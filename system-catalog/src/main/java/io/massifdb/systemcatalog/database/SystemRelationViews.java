@@ -1,5 +1,8 @@
 package io.massifdb.systemcatalog.database;
 
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
@@ -9,7 +12,10 @@ import io.massifdb.systemcatalog.database.RelationView.Attribute;
 import io.massifdb.systemcatalog.database.RelationView.Kind;
 import io.massifdb.systemcatalog.listing.ListedRelations;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -17,14 +23,22 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The system tables as `pg_class` lists them.
+/// The system tables as `pg_class` lists them. A method that takes no version knows the tables of
+/// all versions.
 public final class SystemRelationViews {
   private static final List<RelationView> ALL =
       Each.map(ListedRelations.ALL.list(), SystemRelationViews::view);
   private static final Map<Long, RelationView> BY_OID = new HashMap<>();
   private static final NavigableMap<String, List<RelationView>> BY_NAME = new TreeMap<>();
+  private static final Map<PostgresVersion, Map<Long, RelationView>> BY_VERSION =
+      new EnumMap<>(PostgresVersion.class);
 
   static {
+    for (PostgresVersion version : PostgresVersion.values()) {
+      Map<Long, RelationView> views = new LinkedHashMap<>();
+      ListedRelations.ALL.list(version).forEach(it -> views.put((long) it.oid(), view(it)));
+      BY_VERSION.put(version, views);
+    }
     for (RelationView relation : ALL) {
       BY_OID.put(relation.oid(), relation);
       BY_NAME.computeIfAbsent(relation.name(), _ -> new ArrayList<>()).add(relation);
@@ -35,6 +49,14 @@ public final class SystemRelationViews {
 
   public static List<RelationView> all() {
     return ALL;
+  }
+
+  static Collection<RelationView> all(PostgresVersion version) {
+    return requireNonNull(BY_VERSION.get(version)).values();
+  }
+
+  public static @Nullable RelationView of(long oid, PostgresVersion version) {
+    return requireNonNull(BY_VERSION.get(version)).get(oid);
   }
 
   public static @Nullable RelationView of(long oid) {
@@ -48,7 +70,11 @@ public final class SystemRelationViews {
       return null;
     }
     SqlType row =
-        SqlType.row(ListedRelations.ALL.rowType(relation.schema(), relation.name()).orElseThrow());
+        SqlType.row(
+            ListedRelations.ALL
+                .merged(relation.schema(), relation.name())
+                .orElseThrow()
+                .namedRowType());
     return oid == relation.oid() ? row : SqlType.declaredArray(row);
   }
 

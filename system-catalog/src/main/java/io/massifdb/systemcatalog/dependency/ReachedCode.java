@@ -153,7 +153,10 @@ public final class ReachedCode {
         catalog.relation(databaseId, schema, name.getLast()).ifPresent(this::read);
       }
       String schema = name.size() > 1 ? name.get(name.size() - 2) : SystemSchemas.PG_CATALOG;
-      readsSystemTable |= ListedRelations.ALL.relation(schema, name.getLast()).isPresent();
+      readsSystemTable |=
+          ListedRelations.ALL
+              .relation(schema, name.getLast(), catalog.postgresVersion())
+              .isPresent();
     }
   }
 

@@ -40,9 +40,8 @@ final class CatalogSets {
     for (String line : ResourceLines.of("foreign_keys.txt")) {
       String[] fields = line.split("\t", -1);
       Optional<SystemRelation> from =
-          ListedRelations.ALL.relation(SystemSchemas.PG_CATALOG, fields[0]);
-      Optional<SystemRelation> to =
-          ListedRelations.ALL.relation(SystemSchemas.PG_CATALOG, fields[2]);
+          ListedRelations.ALL.merged(SystemSchemas.PG_CATALOG, fields[0]);
+      Optional<SystemRelation> to = ListedRelations.ALL.merged(SystemSchemas.PG_CATALOG, fields[2]);
       if (from.isPresent() && to.isPresent()) {
         rows.add(
             new RecordValue(

@@ -5,6 +5,7 @@ import io.massifdb.catalog.descriptor.Declarations;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
@@ -31,13 +32,13 @@ public final class PgAttribute extends CatalogTable {
       int next = 1;
       for (Attribute attribute : relation.attributes()) {
         for (; next < attribute.number(); next++) {
-          addDropped(rows, relation, next);
+          addDropped(rows, relation, next, database);
         }
         add(rows, relation, attribute, database);
         next = attribute.number() + 1;
       }
       for (int last = count(relation); next <= last; next++) {
-        addDropped(rows, relation, next);
+        addDropped(rows, relation, next, database);
       }
     }
   }
@@ -52,7 +53,8 @@ public final class PgAttribute extends CatalogTable {
         + (relation.descriptor() instanceof TypeDescriptor type ? type.droppedFields().size() : 0);
   }
 
-  private static void addDropped(RowSet rows, RelationView relation, int number) {
+  private static void addDropped(
+      RowSet rows, RelationView relation, int number, DatabaseView database) {
     // PostgreSQL keeps how the values were stored. A composite type here does not.
     TableDescriptor table = relation.table();
     SqlType former = table == null ? SqlType.INT4 : table.numberedColumns().get(number - 1).type();
@@ -61,7 +63,7 @@ public final class PgAttribute extends CatalogTable {
         .set("attrelid", relation.oid())
         .set("attname", "........pg.dropped." + number + "........")
         .set("atttypid", 0)
-        .set("attstattarget", 0)
+        .set("attstattarget", database.postgresVersion() == PostgresVersion.V15 ? 0 : null)
         .set("attlen", type.length())
         .set("attnum", number)
         .set("attndims", type.isArray() ? 1 : 0)
@@ -88,7 +90,7 @@ public final class PgAttribute extends CatalogTable {
         .set("attrelid", relation.oid())
         .set("attname", attribute.name())
         .set("atttypid", type.oid())
-        .set("attstattarget", declared.statisticsTarget())
+        .set("attstattarget", statisticsTarget(declared.statisticsTarget(), database))
         .set("attcompression", declared.compression())
         .set("attoptions", PgClass.array(declared.options()))
         .set("attlen", type.length())
@@ -111,6 +113,11 @@ public final class PgAttribute extends CatalogTable {
                 .collations()
                 .oid(attribute.type(), relation.schemaId(), collation(relation, attribute, type)))
         .set("attacl", acl(relation, attribute, database));
+  }
+
+  /// The default is -1 at version 15, and NULL later.
+  static @Nullable Integer statisticsTarget(int target, DatabaseView database) {
+    return target < 0 && database.postgresVersion() != PostgresVersion.V15 ? null : target;
   }
 
   /// A column of an index is stored as that of its table, and has the options of its operator

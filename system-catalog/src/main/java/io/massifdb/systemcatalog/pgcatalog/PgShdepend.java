@@ -131,7 +131,7 @@ public final class PgShdepend extends ListedTable {
     }
 
     private static int oid(String catalog) {
-      return ListedRelations.ALL.relation(SystemSchemas.PG_CATALOG, catalog).orElseThrow().oid();
+      return ListedRelations.ALL.merged(SystemSchemas.PG_CATALOG, catalog).orElseThrow().oid();
     }
   }
 }

@@ -43,7 +43,7 @@ public final class PgStatisticExt extends CatalogTable {
             .set("stxname", each.name())
             .set("stxnamespace", table.schemaId())
             .set("stxowner", database.roleOid(table.owner()))
-            .set("stxstattarget", each.target())
+            .set("stxstattarget", PgAttribute.statisticsTarget(each.target(), database))
             .set("stxkeys", RowSet.vector(SqlType.INT2, numbers))
             .set(
                 "stxkind",

@@ -6,8 +6,11 @@ import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.grant.Privilege;
 import io.massifdb.catalog.name.ArrayTypeNames;
+import io.massifdb.expression.PostgresVersion;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.RangeDefinition;
+import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.systemcatalog.builtin.TypeCatalog;
 import io.massifdb.systemcatalog.database.AclItems;
@@ -82,7 +85,16 @@ public final class PgType extends CatalogTable {
   protected List<List<@Nullable Object>> inDatabase(
       List<List<@Nullable Object>> builtInRows, DatabaseView database) {
     return new ExtensionCatalog(database)
-        .placed(builtInRows, ordinal("typnamespace"), ExtensionCatalog::ownerOfType);
+        .placed(
+            Each.filter(builtInRows, row -> existsAt(row, database.postgresVersion())),
+            ordinal("typnamespace"),
+            ExtensionCatalog::ownerOfType);
+  }
+
+  /// The row type of a system table exists only with its table.
+  private static boolean existsAt(List<@Nullable Object> type, PostgresVersion version) {
+    long table = RowType.tableOf(((Number) requireNonNull(type.getFirst())).intValue());
+    return SystemRelationViews.of(table) == null || SystemRelationViews.of(table, version) != null;
   }
 
   @Override

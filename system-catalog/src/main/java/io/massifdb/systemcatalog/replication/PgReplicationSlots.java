@@ -34,7 +34,11 @@ public final class PgReplicationSlots extends ListedTable {
           .set("restart_lsn", slot.lost() ? null : Lsns.datum(slot.restartLsn()))
           .set("confirmed_flush_lsn", Lsns.datum(slot.confirmedLsn()))
           .set("wal_status", slot.lost() ? "lost" : "reserved")
-          .set("two_phase", false);
+          .set("two_phase", false)
+          .set("conflicting", false)
+          .set("invalidation_reason", slot.lost() ? "wal_removed" : null)
+          .set("failover", false)
+          .set("synced", false);
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.massifdb.systemcatalog.replication;
 
 import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.Interval;
@@ -58,7 +59,10 @@ public final class SubscriptionCatalog extends ListedTable {
   }
 
   private static void definition(RowSet rows, SubscriptionStatus it, DatabaseView database) {
-
+    boolean streams = it.options().streaming();
+    // The column became a letter when PostgreSQL added the parallel mode.
+    Object streaming =
+        database.postgresVersion() == PostgresVersion.V15 ? streams : streams ? "t" : "f";
     rows.add()
         .set("oid", it.id())
         .set("subdbid", it.databaseId())
@@ -67,9 +71,12 @@ public final class SubscriptionCatalog extends ListedTable {
         .set("subowner", database.roleOid(it.owner()))
         .set("subenabled", it.enabled())
         .set("subbinary", it.options().binary())
-        .set("substream", it.options().streaming())
+        .set("substream", streaming)
         .set("subtwophasestate", "d")
         .set("subdisableonerr", it.options().disableOnError())
+        .set("subpasswordrequired", true)
+        .set("subrunasowner", true)
+        .set("suborigin", "any")
         .set("subconninfo", isSuperuser(database) ? it.connection() : "")
         .set("subslotname", it.options().slot())
         .set("subsynccommit", it.options().synchronousCommit())
@@ -100,6 +107,7 @@ public final class SubscriptionCatalog extends ListedTable {
     if (worker.processId() != 0) {
       SubscriptionStatus.Stream stream = worker.stream();
       row.set("pid", worker.processId())
+          .set("worker_type", "apply")
           .set("received_lsn", lsn(stream.receivedLsn()))
           .set("last_msg_send_time", time(stream.sentMicros()))
           .set("last_msg_receipt_time", time(stream.receivedMicros()))
@@ -122,7 +130,8 @@ public final class SubscriptionCatalog extends ListedTable {
         .set("subid", it.id())
         .set("subname", it.name())
         .set("apply_error_count", counts.applyErrors())
-        .set("sync_error_count", counts.syncErrors());
+        .set("sync_error_count", counts.syncErrors())
+        .set("confl_delete_missing", counts.missingDeletes());
   }
 
   private static boolean isSuperuser(DatabaseView database) {

@@ -19,7 +19,8 @@ final class PgStatGssapi extends ListedTable {
         rows.add()
             .set("pid", session.activity().processId())
             .set("gss_authenticated", false)
-            .set("encrypted", false);
+            .set("encrypted", false)
+            .set("credentials_delegated", false);
       }
     }
   }

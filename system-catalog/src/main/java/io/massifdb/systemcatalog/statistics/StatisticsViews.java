@@ -22,7 +22,8 @@ public final class StatisticsViews {
       views.add(new PgStatio(scope, "indexes", Scope::indexes));
       views.add(new PgStatio(scope, "sequences", Scope::sequences));
     }
-    for (String about : List.of("archiver", "bgwriter", "recovery_prefetch", "wal")) {
+    for (String about :
+        List.of("archiver", "bgwriter", "checkpointer", "recovery_prefetch", "wal")) {
       views.add(new NullRowView("pg_stat_" + about));
     }
     views.add(new PgStatDatabase());

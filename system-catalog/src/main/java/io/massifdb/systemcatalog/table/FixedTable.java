@@ -11,7 +11,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// A table whose rows are the same in every database of every cluster: a file of its name on the
-/// class path, in PostgreSQL's COPY text format.
+/// class path, in PostgreSQL's COPY text format. The columns that later versions add come last, and
+/// are NULL where a line ends before them.
 public final class FixedTable extends ListedTable {
   private final List<List<@Nullable Object>> content = new ArrayList<>();
 
@@ -28,7 +29,7 @@ public final class FixedTable extends ListedTable {
       String[] fields = line.split("\t", -1);
       for (int i = 0; i < columns.size(); i++) {
         row.add(
-            fields[i].equals("\\N")
+            i >= fields.length || fields[i].equals("\\N")
                 ? null
                 : TextParser.parse(fields[i], columns.get(i).type(), EvaluationContext.NONE));
       }

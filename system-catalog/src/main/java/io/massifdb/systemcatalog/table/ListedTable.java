@@ -23,7 +23,7 @@ public abstract class ListedTable implements SystemTable {
   public ListedTable(String schema, String name) {
     this.definition =
         ListedRelations.ALL
-            .relation(schema, name)
+            .merged(schema, name)
             .orElseThrow(
                 () -> new AssertionError("columns.txt has no table " + schema + "." + name));
     this.layout = new RowSet.Layout(name, definition.columns());

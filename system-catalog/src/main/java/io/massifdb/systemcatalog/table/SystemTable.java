@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// A computed table of `pg_catalog` or `information_schema`. Implementations are thread-safe.
 public interface SystemTable {
 
+  /// Has the columns of all versions, by which the rows are laid out. A query sees those of its
+  /// own.
   SystemRelation relation();
 
   default String name() {

@@ -144,13 +144,16 @@ public final class AnalyzeCommand {
     return name.isSimple()
         ? planner
             .systemTables()
-            .relation(SystemSchemas.PG_CATALOG, name.getSimple())
+            .relation(SystemSchemas.PG_CATALOG, name.getSimple(), catalog.postgresVersion())
             .filter(it ->
                 !it.yields()
                     || CatalogNames.relation(
                             parts, catalog, session.databaseId(), session.searchPath().all())
                         .isEmpty())
             .isPresent()
-        : planner.systemTables().find(parts.get(parts.size() - 2), parts.getLast()).isPresent();
+        : planner
+            .systemTables()
+            .relation(parts.get(parts.size() - 2), parts.getLast(), catalog.postgresVersion())
+            .isPresent();
   }
 }

@@ -4,6 +4,7 @@ import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.name.CatalogExtensions;
 import io.massifdb.catalog.name.SearchOrder;
 import io.massifdb.catalog.name.SystemRowTypes;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.sqlfrontend.algebra.SystemRelation;
@@ -12,11 +13,12 @@ import java.util.Optional;
 
 /// Tells the binder which system tables exist. The module `system-catalog` implements it.
 public interface SystemRelations extends SystemRowTypes {
-  Optional<SystemRelation> relation(String schema, String name);
+  /// Returns the table with the columns that it has at this version, if it exists there.
+  Optional<SystemRelation> relation(String schema, String name, PostgresVersion version);
 
   @Override
-  default Optional<RowType> rowType(String schema, String name) {
-    return relation(schema, name).map(SystemRelation::namedRowType);
+  default Optional<RowType> rowType(String schema, String name, PostgresVersion version) {
+    return relation(schema, name, version).map(SystemRelation::namedRowType);
   }
 
   /// Returns the schemas to search for a relation. The position of `pg_catalog` depends on whether
@@ -32,7 +34,7 @@ public interface SystemRelations extends SystemRowTypes {
           ? List.of(named.getFirst(), SystemSchemas.PG_CATALOG)
           : named;
     }
-    return relation(SystemSchemas.PG_CATALOG, name.getLast())
+    return relation(SystemSchemas.PG_CATALOG, name.getLast(), order.catalog().postgresVersion())
             .filter(SystemRelation::yields)
             .isPresent()
         ? order.schemasForAddedRelation(name)

@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.bind.expression;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.registry.PostgresListing;
 import io.massifdb.expression.registry.PostgresSignature;
@@ -104,7 +105,12 @@ public final class ResultColumns {
               List.of(new RowType.Field("x", element), new RowType.Field("n", SqlType.INT4))));
     }
     if (name.equals("pg_stat_statements")) {
-      return SqlType.row(system.relation(SystemSchemas.PG_CATALOG, name).orElseThrow().rowType());
+      // The extension's own version decides its columns, not that of the server.
+      return SqlType.row(
+          system
+              .relation(SystemSchemas.PG_CATALOG, name, PostgresVersion.DEFAULT)
+              .orElseThrow()
+              .rowType());
     }
     List<RowType.Field> fields =
         name.equals("unnest") ? NAMED.get(function.function().signature()) : columns(name);

@@ -67,7 +67,9 @@ public final class RelationLookup {
         system.schemas(name, order),
         schema ->
             SystemSchemas.isSystem(schema)
-                ? system.relation(schema, last).map(it -> new Found(schema, null, it))
+                ? system
+                    .relation(schema, last, order.catalog().postgresVersion())
+                    .map(it -> new Found(schema, null, it))
                 : order
                     .catalog()
                     .relation(order.databaseId(), schema, last)
