@@ -15,6 +15,7 @@ import io.massifdb.expression.call.SequenceAccess;
 import io.massifdb.expression.call.SlotAccess;
 import io.massifdb.expression.call.TextStyle;
 import io.massifdb.expression.zone.Zone;
+import io.massifdb.kvapi.FormatFeature;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -50,6 +51,11 @@ public class ScopedEvaluation implements EvaluationContext {
 
   public void setRow(int id, @Nullable Object[] row) {
     rows.put(id, row);
+  }
+
+  @Override
+  public boolean isActive(FormatFeature feature) {
+    return session.isActive(feature);
   }
 
   @Override

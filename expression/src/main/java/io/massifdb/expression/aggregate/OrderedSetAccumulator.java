@@ -111,7 +111,9 @@ final class OrderedSetAccumulator extends BoxedAccumulator<OrderedSetAccumulator
     double place = fractionOfRows * (sorted.size() - 1);
     int below = (int) Math.floor(place);
     int above = (int) Math.ceil(place);
-    return between(sorted.get(below), sorted.get(above), place - below);
+    return below == above
+        ? sorted.get(below)
+        : between(sorted.get(below), sorted.get(above), place - below);
   }
 
   private static Object between(Object low, Object high, double part) {

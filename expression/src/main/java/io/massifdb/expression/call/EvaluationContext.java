@@ -4,6 +4,7 @@ import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.zone.Zone;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.admission.Work;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,11 @@ public interface EvaluationContext {
 
   default TextStyle textStyle() {
     return TextStyle.DEFAULT;
+  }
+
+  /// Whether all nodes can read the values that the feature brings. Without a cluster they can.
+  default boolean isActive(FormatFeature feature) {
+    return true;
   }
 
   /// `now()`: µs since 1970.

@@ -97,7 +97,8 @@ public final class DatumCodec {
       }
       case Numeric numeric -> writeNumeric(out, numeric);
       case Interval interval -> {
-        out.writeSigned(interval.months());
+        // An infinity has twice the months that any finite interval can have.
+        out.writeSigned(interval.infinite() ? 2L * interval.months() : interval.months());
         out.writeSigned(interval.days());
         out.writeSigned(interval.micros());
       }
@@ -105,6 +106,12 @@ public final class DatumCodec {
       case RecordValue row -> writeRecord(out, row);
       default -> throw new AssertionError("no datum of " + type + ": " + value.getClass());
     }
+  }
+
+  private static Interval readInterval(ByteReader in) {
+    long months = in.readSigned();
+    Interval parts = new Interval((int) months, (int) in.readSigned(), in.readSigned());
+    return months == parts.months() ? parts : Interval.infinity(months > 0);
   }
 
   static Object readBody(ByteReader in, SqlType type) {
@@ -116,7 +123,7 @@ public final class DatumCodec {
       case BYTES -> in.readBytes(in.remaining());
       case UUID -> new UUID(in.readLong(), in.readLong());
       case NUMERIC -> readNumeric(in, in.readByte());
-      case INTERVAL -> new Interval((int) in.readSigned(), (int) in.readSigned(), in.readSigned());
+      case INTERVAL -> readInterval(in);
       case ARRAY -> readArray(in, type);
       case RECORD -> readRecord(in, type.row());
       case ANY -> throw new AssertionError("no datum of " + type);

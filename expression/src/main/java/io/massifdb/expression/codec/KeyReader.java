@@ -115,7 +115,9 @@ public final class KeyReader {
       case INTERVAL -> {
         long days = nextLong() ^ Long.MIN_VALUE;
         long micros = nextLong() ^ Long.MIN_VALUE;
-        yield new Interval((int) (days / 30), (int) (days % 30), micros);
+        yield days == Long.MAX_VALUE || days == Long.MIN_VALUE
+            ? Interval.infinity(days > 0)
+            : new Interval((int) (days / 30), (int) (days % 30), micros);
       }
       case ARRAY -> readArray(type.elementType());
       case RECORD -> readRecord(requireNonNull(type.row()));

@@ -125,10 +125,8 @@ public final class KeyWriter {
       }
       case Numeric numeric -> writeNumeric(numeric);
       case Interval interval -> {
-        long days = interval.months() * 30L + interval.days();
-        out.writeLong(
-            (days + Math.floorDiv(interval.micros(), Interval.MICROS_PER_DAY)) ^ Long.MIN_VALUE);
-        out.writeLong(Math.floorMod(interval.micros(), Interval.MICROS_PER_DAY) ^ Long.MIN_VALUE);
+        out.writeLong(interval.wholeDays() ^ Long.MIN_VALUE);
+        out.writeLong(interval.restMicros() ^ Long.MIN_VALUE);
       }
       case ArrayValue array -> writeArray(array);
       case RecordValue record when type.row() != null -> writeRecord(record, type.row());

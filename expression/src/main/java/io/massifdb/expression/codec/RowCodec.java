@@ -1,5 +1,7 @@
 package io.massifdb.expression.codec;
 
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.bytes.ByteWriter;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -14,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// Row values in the store.
 ///
 /// ```
-/// version(1)      1: ends of two bytes, 2: ends of four bytes
+/// version(1)      1: ends of two bytes, 2: ends of four bytes; plus 4 if an interval is infinite
 /// columns(varint) number n of layout columns when the row was written
 /// null bitmap     one bit for each of the n columns, lowest first
 /// fixed section   columns of fixed width, in order; a NULL keeps its room
@@ -28,6 +30,10 @@ import org.jspecify.annotations.Nullable;
 public final class RowCodec {
   static final int SHORT_ENDS = 1;
   static final int LONG_ENDS = 2;
+
+  /// All 16 bytes of an interval are taken by finite values. So this bit of the version says that
+  /// the extreme parts mean infinities in this row.
+  static final int INFINITE_INTERVALS = 4;
 
   private RowCodec() {}
 
@@ -63,6 +69,7 @@ public final class RowCodec {
     ByteWriter variable = new ByteWriter(64);
     int[] ends = new int[count];
     int variableColumns = 0;
+    boolean infinite = false;
     for (int i = 0; i < count; i++) {
       SqlType type = layout.columns().get(i).type();
       if (fixedWidth(type.kind()) == 0) {
@@ -71,11 +78,16 @@ public final class RowCodec {
           DatumCodec.writeBody(variable, value, type);
         }
         ends[variableColumns++] = variable.size();
+      } else if (type.kind() == TypeKind.INTERVAL && values.get(i) instanceof Interval interval) {
+        infinite |= interval.infinite();
       }
+    }
+    if (infinite) {
+      refuseFiniteExtremes(values);
     }
     ByteWriter out = new ByteWriter(16 + count * 8 + variable.size());
     boolean shortEnds = variable.size() <= 0xffff;
-    out.writeByte(shortEnds ? SHORT_ENDS : LONG_ENDS);
+    out.writeByte((shortEnds ? SHORT_ENDS : LONG_ENDS) | (infinite ? INFINITE_INTERVALS : 0));
     out.writeVarint(count);
     writeNulls(out, values);
     for (int i = 0; i < count; i++) {
@@ -90,6 +102,16 @@ public final class RowCodec {
     }
     out.writeBytes(variable.buffer(), 0, variable.size());
     return out.toBytes();
+  }
+
+  private static void refuseFiniteExtremes(List<? extends @Nullable Object> values) {
+    for (Object value : values) {
+      if (value instanceof Interval it && !it.infinite() && it.hasExtremeParts()) {
+        throw new SqlException(SqlState.DATETIME_FIELD_OVERFLOW, "interval out of range")
+            .withDetail(
+                "A row cannot hold an infinite interval and the greatest or least finite one.");
+      }
+    }
   }
 
   /// One value for each column of the layout.

@@ -39,6 +39,7 @@ public final class RowReader {
   private int endWidth;
   private int bytes;
   private int limit;
+  private boolean infiniteIntervals;
 
   /// Reused for each value.
   private final ByteReader body = new ByteReader(new byte[0]);
@@ -150,10 +151,11 @@ public final class RowReader {
   }
 
   private void open(byte[] row, int from, int to) {
-    int version = to - from < 2 ? -1 : row[from];
+    int version = to - from < 2 ? -1 : row[from] & ~RowCodec.INFINITE_INTERVALS;
     if (version != RowCodec.SHORT_ENDS && version != RowCodec.LONG_ENDS) {
       throw ByteReader.corrupted();
     }
+    infiniteIntervals = row[from] != version;
     columns = row[from + 1];
     nulls = from + 2;
     limit = to;
@@ -200,7 +202,7 @@ public final class RowReader {
     return width == 2 ? ((row[at] & 0xff) << 8) | (row[at + 1] & 0xff) : ByteReader.intAt(row, at);
   }
 
-  private static void setFixed(byte[] row, int from, int width, Vector vector, int at) {
+  private void setFixed(byte[] row, int from, int width, Vector vector, int at) {
     switch (vector) {
       case LongVector longs -> longs.setLong(at, fixedLong(row, from, width, longs));
       case DoubleVector doubles ->
@@ -211,14 +213,17 @@ public final class RowReader {
                   : Double.longBitsToDouble(ByteReader.longAt(row, from)));
       case BytesVector uuids -> uuids.setBytes(at, row, from, from + 16);
       case NumericVector _ -> throw new AssertionError("numeric has no fixed width");
-      case ObjectVector intervals ->
-          intervals.setValue(
-              at,
-              new Interval(
-                  ByteReader.intAt(row, from),
-                  ByteReader.intAt(row, from + 4),
-                  ByteReader.longAt(row, from + 8)));
+      case ObjectVector intervals -> intervals.setValue(at, interval(row, from));
     }
+  }
+
+  private Interval interval(byte[] row, int from) {
+    Interval parts =
+        new Interval(
+            ByteReader.intAt(row, from),
+            ByteReader.intAt(row, from + 4),
+            ByteReader.longAt(row, from + 8));
+    return infiniteIntervals ? parts.withExtremesInfinite() : parts;
   }
 
   private static long fixedLong(byte[] row, int at, int width, LongVector target) {

@@ -36,6 +36,8 @@ public final class IntervalParser {
   /// A minus, and no other sign but the dash between years and months.
   private static final Pattern ONE_SIGN = Pattern.compile("-(?:[^+-]|(?<=\\d)-)++");
 
+  private static final Pattern INFINITY = Pattern.compile("@?\\s*[+-]?infinity");
+
   private final String original;
   private final int fields;
   private BigDecimal months = BigDecimal.ZERO;
@@ -51,6 +53,9 @@ public final class IntervalParser {
   public static Interval parse(String text, int fields, IntervalStyle style) {
     IntervalParser parser = new IntervalParser(text, fields);
     String plain = Texts.trim(text).toLowerCase(Locale.ROOT).replace("- ", "-").replace("+ ", "+");
+    if (plain.endsWith("infinity") && INFINITY.matcher(plain).matches()) {
+      return Interval.infinity(!plain.contains("-"));
+    }
     return style == IntervalStyle.SQL_STANDARD && ONE_SIGN.matcher(plain).matches()
         ? DateTimes.negate(parser.parse(plain.substring(1)))
         : parser.parse(plain);

@@ -17,6 +17,9 @@ public enum IntervalStyle {
   private static final int HOURS = 3;
 
   public String format(Interval interval) {
+    if (interval.infinite()) {
+      return interval.micros() > 0 ? "infinity" : "-infinity";
+    }
     return switch (this) {
       case POSTGRES -> DateTimeFormat.formatInterval(interval);
       case POSTGRES_VERBOSE -> interval.equals(Interval.ZERO) ? "@ 0" : verbose(fields(interval));

@@ -62,9 +62,12 @@ public final class Zones {
     if (calendar || seconds != (int) seconds) {
       throw new SqlException(
           SqlState.INVALID_PARAMETER_VALUE,
-          "interval time zone \""
-              + DateTimeFormat.formatInterval(interval)
-              + (calendar ? "\" must not include months or days" : "\" is out of range"));
+          "interval time zone \"%s\" %s"
+              .formatted(
+                  IntervalStyle.POSTGRES.format(interval),
+                  interval.infinite()
+                      ? "must be finite"
+                      : calendar ? "must not include months or days" : "is out of range"));
     }
     return (int) seconds;
   }

@@ -141,6 +141,9 @@ public final class SetFunctions {
 
   private static Iterator<Long> times(
       long from, long to, Interval step, UnaryOperator<Long> advance) {
+    if (step.infinite()) {
+      throw new SqlException(SqlState.INVALID_PARAMETER_VALUE, "step size cannot be infinite");
+    }
     int sign = step.compareTo(Interval.ZERO);
     if (sign == 0) {
       throw zeroStep();

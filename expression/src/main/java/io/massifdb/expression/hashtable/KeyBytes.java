@@ -206,10 +206,10 @@ public final class KeyBytes {
   }
 
   private void putInterval(Interval interval) {
-    BigInteger days = BigInteger.valueOf(interval.months() * 30L + interval.days());
+    BigInteger days = BigInteger.valueOf(interval.wholeDays());
     BigInteger micros =
         days.multiply(BigInteger.valueOf(86_400_000_000L))
-            .add(BigInteger.valueOf(interval.micros()));
+            .add(BigInteger.valueOf(interval.restMicros()));
     byte[] digits = micros.toByteArray();
     putBytes(digits, 0, digits.length);
   }

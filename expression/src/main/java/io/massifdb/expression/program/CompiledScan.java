@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// time, and [ScanPool] passes it on to the next.
 final class CompiledScan {
   private final boolean rowByRow;
+  private final ScanContext context;
   private final EntryBatch batch;
   private final CompiledExpression[] projections;
 
@@ -21,14 +22,15 @@ final class CompiledScan {
   private final @Nullable RowTest rowTest;
 
   /// @param rowByRow each row is tested when it arrives
-  CompiledScan(ScanProgram program, boolean rowByRow) {
+  CompiledScan(ScanProgram program, boolean rowByRow, ScanContext context) {
+    this.context = context;
     this.rowByRow = rowByRow;
     Expression condition = program.filter();
     this.rowTest = condition != null && rowByRow ? new RowTest(program, condition) : null;
     this.batch =
         rowByRow
-            ? new EntryBatch(program, List.of(), List.of())
-            : new EntryBatch(program, program.joinKeys(), conjuncts(condition));
+            ? new EntryBatch(program, List.of(), List.of(), context)
+            : new EntryBatch(program, program.joinKeys(), conjuncts(condition), context);
     this.projections =
         Each.map(program.projections(), Evaluator::compile).toArray(CompiledExpression[]::new);
   }
@@ -51,7 +53,7 @@ final class CompiledScan {
 
   /// Returns true also for a row that is tested later, in its batch.
   boolean mayPass(byte[] key, byte[] value) {
-    return rowTest == null || rowTest.passes(key, value);
+    return rowTest == null || rowTest.passes(key, value, context);
   }
 
   Batch projected(Batch passed) {
@@ -60,7 +62,7 @@ final class CompiledScan {
     }
     Vector[] projected = new Vector[projections.length];
     for (int i = 0; i < projected.length; i++) {
-      projected[i] = projections[i].evaluate(passed, ScanContext.INSTANCE);
+      projected[i] = projections[i].evaluate(passed, context);
     }
     return new Batch(passed.rowCount(), projected, passed.selection(), passed.size());
   }
@@ -77,13 +79,13 @@ final class CompiledScan {
       this.row = Batch.vectors(program.columnTypes(), 1);
     }
 
-    boolean passes(byte[] key, byte[] value) {
+    boolean passes(byte[] key, byte[] value, ScanContext context) {
       for (Vector vector : row) {
         vector.clear();
         vector.resize(1);
       }
       reader.read(key, value, row, 0);
-      return condition.filter(new Batch(1, row), selection, ScanContext.INSTANCE) == 1;
+      return condition.filter(new Batch(1, row), selection, context) == 1;
     }
   }
 }

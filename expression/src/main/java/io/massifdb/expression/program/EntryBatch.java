@@ -26,6 +26,7 @@ final class EntryBatch {
   private static final int FEW = 16;
 
   private final ScanProgram program;
+  private final ScanContext context;
   private final EntryReader reader;
   private final List<KeyTest> keyTests;
   private final List<Stage> stages;
@@ -39,8 +40,13 @@ final class EntryBatch {
   /// @param joinKeys tested first, because a join is more often selective than a condition
   /// @param conditions all must be true; each is tested only on the rows that passed the earlier
   ///   ones
-  EntryBatch(ScanProgram program, List<ScanProgram.JoinKey> joinKeys, List<Expression> conditions) {
+  EntryBatch(
+      ScanProgram program,
+      List<ScanProgram.JoinKey> joinKeys,
+      List<Expression> conditions,
+      ScanContext context) {
     this.program = program;
+    this.context = context;
     this.reader = new EntryReader(program);
     this.keyTests = Each.map(joinKeys, KeyTest::new);
     this.stages = Each.map(conditions, it -> new Stage(Evaluator.compile(it), columns(it)));
@@ -98,10 +104,7 @@ final class EntryBatch {
     }
     for (Stage stage : stages) {
       decode(stage.columns(), alive, count);
-      count =
-          stage
-              .condition()
-              .filter(new Batch(rowCount, vectors, alive, count), alive, ScanContext.INSTANCE);
+      count = stage.condition().filter(new Batch(rowCount, vectors, alive, count), alive, context);
       if (count == 0) {
         break;
       }
@@ -136,10 +139,7 @@ final class EntryBatch {
     }
     for (Stage stage : stages) {
       fill(columns, stage.columns(), known, rows, alive, count);
-      count =
-          stage
-              .condition()
-              .filter(new Batch(rowCount, columns, alive, count), alive, ScanContext.INSTANCE);
+      count = stage.condition().filter(new Batch(rowCount, columns, alive, count), alive, context);
       if (count == 0) {
         break;
       }

@@ -14,6 +14,7 @@ final class ScanPool {
   private static final int SLOT_BYTES = 16;
 
   private final ScanProgram program;
+  private final ScanContext context;
 
   /// Each compiled constant keeps a vector as long as its longest batch.
   private final int constants;
@@ -21,8 +22,9 @@ final class ScanPool {
   private final AtomicReference<@Nullable CompiledScan> spareForRows = new AtomicReference<>();
   private final AtomicReference<@Nullable CompiledScan> spareForBatches = new AtomicReference<>();
 
-  ScanPool(ScanProgram program) {
+  ScanPool(ScanProgram program, ScanContext context) {
     this.program = program;
+    this.context = context;
     int count = program.filter() == null ? 0 : constants(program.filter());
     for (Expression projection : program.projections()) {
       count += constants(projection);
@@ -44,7 +46,7 @@ final class ScanPool {
 
   CompiledScan take(boolean rowByRow) {
     CompiledScan spare = spare(rowByRow).getAndSet(null);
-    return spare != null ? spare : new CompiledScan(program, rowByRow);
+    return spare != null ? spare : new CompiledScan(program, rowByRow, context);
   }
 
   /// Takes back the scan of a run that has succeeded, unless its buffers have grown.

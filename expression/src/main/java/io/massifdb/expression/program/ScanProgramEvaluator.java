@@ -1,11 +1,14 @@
 package io.massifdb.expression.program;
 
 import io.massifdb.expression.SqlException;
+import io.massifdb.expression.call.NodeContext;
 import io.massifdb.expression.codec.BatchCodec;
 import io.massifdb.expression.codec.SqlFailures;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.port.ScanEvaluator;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Runs [ScanProgram]s at a range: rows are decoded into a batch, and each full batch is filtered,
@@ -16,11 +19,18 @@ import org.jspecify.annotations.Nullable;
 /// For it the filter is evaluated for the row alone (a batch of one); projections work on whole
 /// batches always.
 public final class ScanProgramEvaluator implements ScanEvaluator {
-  private final ProgramCache<WriteEvaluation> writes =
-      new ProgramCache<>(bytes -> new WriteEvaluation(WriteProgram.decode(bytes)));
+  private final ProgramCache<WriteEvaluation> writes;
   private final ProgramCache<RowKeyProgram> rowKeys = new ProgramCache<>(RowKeyProgram::decode);
-  private final ProgramCache<ScanPool> scans =
-      new ProgramCache<>(bytes -> new ScanPool(ScanProgram.decode(bytes)));
+  private final ProgramCache<ScanPool> scans;
+
+  /// @param active tells which features all nodes have, so that programs make no newer values
+  public ScanProgramEvaluator(Predicate<FormatFeature> active) {
+    NodeContext ofWrites = new NodeContext(active);
+    ScanContext ofScans = new ScanContext(active);
+    this.writes =
+        new ProgramCache<>(bytes -> new WriteEvaluation(WriteProgram.decode(bytes), ofWrites));
+    this.scans = new ProgramCache<>(bytes -> new ScanPool(ScanProgram.decode(bytes), ofScans));
+  }
 
   @Override
   public RowChange change(byte[] program, byte[] key, byte @Nullable [] value) {

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// A compiled [WriteProgram], which runs on batches of one row. Many threads may use it at once.
 final class WriteEvaluation {
   private final WriteProgram program;
+  private final EvaluationContext context;
   private final EntryReader pattern;
   private final List<SqlType> types;
   private final @Nullable CompiledExpression filter;
@@ -26,8 +27,9 @@ final class WriteEvaluation {
   private final List<CompiledExpression> checks;
   private final @Nullable List<CompiledExpression> returning;
 
-  WriteEvaluation(WriteProgram program) {
+  WriteEvaluation(WriteProgram program, EvaluationContext context) {
     this.program = program;
+    this.context = context;
     ScanProgram read =
         new ScanProgram(
             program.keyColumns(), program.layout(), program.columns(), null, List.of(), -1);
@@ -44,7 +46,7 @@ final class WriteEvaluation {
     Vector[] old = decode(key, value);
     Batch one = new Batch(1, old);
 
-    if (filter != null && filter.filter(one, new int[1], EvaluationContext.NONE) == 0) {
+    if (filter != null && filter.filter(one, new int[1], context) == 0) {
       return RowChange.NONE;
     }
 
@@ -69,10 +71,10 @@ final class WriteEvaluation {
     return vectors;
   }
 
-  private static Vector[] evaluate(List<CompiledExpression> expressions, Batch batch) {
+  private Vector[] evaluate(List<CompiledExpression> expressions, Batch batch) {
     Vector[] results = new Vector[expressions.size()];
     for (int i = 0; i < results.length; i++) {
-      results[i] = expressions.get(i).evaluate(batch, EvaluationContext.NONE);
+      results[i] = expressions.get(i).evaluate(batch, context);
     }
     return results;
   }

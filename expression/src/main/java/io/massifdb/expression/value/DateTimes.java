@@ -157,6 +157,9 @@ public final class DateTimes {
 
   /// Adds months (the day is cut to the length of the month), then days, then µs.
   public static long add(long micros, Interval interval) {
+    if (interval.infinite()) {
+      return addInfinity(micros, interval);
+    }
     if (isInfinite(micros)) {
       return micros;
     }
@@ -172,10 +175,30 @@ public final class DateTimes {
     }
   }
 
+  private static long addInfinity(long micros, Interval infinity) {
+    long sum = infinity.micros() > 0 ? INFINITY : NEGATIVE_INFINITY;
+    if (isInfinite(micros) && micros != sum) {
+      throw outOfRange();
+    }
+    return sum;
+  }
+
+  /// The µs by which adding the interval moves a time of day, or subtracting it does.
+  public static long shiftOfTime(Interval interval, boolean subtract) {
+    if (interval.infinite()) {
+      throw new SqlException(
+          SqlState.DATETIME_FIELD_OVERFLOW,
+          subtract
+              ? "cannot subtract infinite interval from time"
+              : "cannot add infinite interval to time");
+    }
+    return subtract ? -interval.micros() : interval.micros();
+  }
+
   /// As [#add], with months and days counted on the local calendar of the zone.
   public static long addZoned(long micros, Interval interval, Zone zone) {
-    if (isInfinite(micros)) {
-      return micros;
+    if (isInfinite(micros) || interval.infinite()) {
+      return add(micros, interval);
     }
     long sum = micros;
     // Two steps, because adding the months alone may land in a DST gap.
@@ -193,6 +216,9 @@ public final class DateTimes {
   }
 
   public static Interval negate(Interval interval) {
+    if (interval.infinite()) {
+      return Interval.infinity(interval.micros() < 0);
+    }
     try {
       return new Interval(
           Math.negateExact(interval.months()),
@@ -204,6 +230,12 @@ public final class DateTimes {
   }
 
   public static Interval add(Interval left, Interval right) {
+    if (left.infinite() || right.infinite()) {
+      if (left.infinite() && right.infinite() && !left.equals(right)) {
+        throw intervalOutOfRange();
+      }
+      return left.infinite() ? left : right;
+    }
     try {
       return new Interval(
           Math.addExact(left.months(), right.months()),

@@ -17,6 +17,7 @@ import io.massifdb.expression.tree.Nodes;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.Footprint;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.planner.plan.ExpressionTree;
 import java.util.ArrayList;
 import java.util.List;
@@ -158,6 +159,12 @@ public final class ConstantFolder {
     private static final int CHECKS_MAX = 64;
 
     private int checks;
+
+    /// A value that older nodes cannot read is left to run time too, which knows the version.
+    @Override
+    public boolean isActive(FormatFeature feature) {
+      return feature == FormatFeature.BASE;
+    }
 
     @Override
     public void checkCancelled() {

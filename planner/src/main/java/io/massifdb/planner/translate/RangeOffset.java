@@ -6,13 +6,15 @@ import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.Expression.Constant;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.value.Interval;
 import io.massifdb.planner.scalar.Calls;
+import java.util.List;
 
 /// The offset of a RANGE frame. A row's value and its frame bound are both computed before the
 /// window, in a type that is wide enough for them.
 ///
 /// @param position the row's value
-/// @param value the row's value plus or minus the offset
+/// @param value the row's value plus or minus the offset; NULL if two infinities cancel
 /// @param offset the converted offset, which the frame validates
 record RangeOffset(Expression position, Expression value, Expression offset) {
   static RangeOffset create(Expression ordered, Expression offset, boolean subtract) {
@@ -29,7 +31,32 @@ record RangeOffset(Expression position, Expression value, Expression offset) {
         typed.type().sameKind(distance) ? typed : new Expression.Cast(typed, distance, true);
     Expression position = Calls.castKind(ordered, scale);
     Expression value = Calls.call(subtract ? "-" : "+", position, converted);
-    return new RangeOffset(position, Calls.castKind(value, scale), converted);
+    value = Calls.castKind(value, scale);
+    if (distance.kind() == TypeKind.INTERVAL && !isFinite(converted)) {
+      Expression.When defined = new Expression.When(hasSum(position, converted, subtract), value);
+      value = new Expression.CaseWhen(List.of(defined), null, scale);
+    }
+    return new RangeOffset(position, value, converted);
+  }
+
+  private static boolean isFinite(Expression offset) {
+    return offset instanceof Constant(Interval interval, _) && !interval.infinite();
+  }
+
+  /// False only if an infinite offset leads away from an infinite position.
+  private static Expression hasSum(Expression position, Expression offset, boolean subtract) {
+
+    return new Expression.Or(
+        List.of(
+            Calls.call("isfinite", offset),
+            Calls.call("isfinite", position),
+            Calls.call(subtract ? "<>" : "=", isPositive(position), isPositive(offset))));
+  }
+
+  private static Expression isPositive(Expression time) {
+    SqlType type = time.type();
+    return Calls.call(
+        ">", time, new Constant(type.kind() == TypeKind.INTERVAL ? Interval.ZERO : 0L, type));
   }
 
   private static SqlType scale(SqlType ordered) {

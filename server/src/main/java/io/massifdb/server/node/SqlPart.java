@@ -23,6 +23,7 @@ import io.massifdb.execution.flow.Flows;
 import io.massifdb.execution.flow.worker.FragmentFlow;
 import io.massifdb.execution.memory.MemoryPool;
 import io.massifdb.execution.spill.SpillSpace;
+import io.massifdb.expression.call.NodeContext;
 import io.massifdb.expression.program.ScanProgramEvaluator;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
@@ -86,7 +87,7 @@ final class SqlPart {
         new NodeCopies(
             transactions,
             catalog,
-            new ScanProgramEvaluator(),
+            new ScanProgramEvaluator(storage.version::isActive),
             () -> Math.min(storage.clusterSettings.get(NodeCopies.MEMORY), memory.limitBytes() / 4),
             clock,
             scheduler);
@@ -172,7 +173,7 @@ final class SqlPart {
                 scheduler,
                 storage.admission,
                 transactions,
-                FragmentFlow.factory(memory, spill, usage.tables()),
+                FragmentFlow.factory(memory, spill, usage.tables(), storage.version::isActive),
                 storage.addresses::hosts,
                 span -> SpanCuts.of(seams.engine(), span, Flows.PIECE_BYTES),
                 seams.tracer()),
@@ -202,6 +203,7 @@ final class SqlPart {
             services.planner(),
             memory,
             spill,
+            new NodeContext(storage.version::isActive),
             clock,
             storage.localRanges);
     RangePull pull =

@@ -228,7 +228,7 @@ final class StoragePart {
                     peers,
                     new LockReclaim(liveTransactions, transport, clock, addresses::all),
                     new LockLosses(sender)),
-                new ScanProgramEvaluator(),
+                new ScanProgramEvaluator(clusterSettings::isActive),
                 snapshots,
                 holds),
             failure);

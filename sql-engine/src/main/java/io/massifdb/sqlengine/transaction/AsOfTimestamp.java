@@ -75,6 +75,10 @@ public final class AsOfTimestamp {
 
   private static long before(String text, long nowMillis, int sign, EvaluationContext context) {
     Interval interval = (Interval) TextParser.parse(text, SqlType.INTERVAL, context);
+    if (interval.infinite()) {
+      throw new SqlException(
+          SqlState.INVALID_PARAMETER_VALUE, "AS OF SYSTEM TIME: out of range: " + text);
+    }
     long micros = interval.micros() + interval.days() * MICROS_PER_DAY;
     Instant counted =
         Instant.ofEpochMilli(nowMillis)

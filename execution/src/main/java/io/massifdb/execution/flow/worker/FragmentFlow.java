@@ -19,8 +19,10 @@ import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.call.NodeContext;
 import io.massifdb.expression.codec.BatchCodec;
 import io.massifdb.expression.vector.Batch;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
@@ -34,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,19 +59,11 @@ public final class FragmentFlow extends Flow {
   private final AtomicLong lockWaitNanos = new AtomicLong();
   private volatile boolean stopped;
 
-  private final EvaluationContext evaluation =
-      new EvaluationContext() {
-        @Override
-        public void checkCancelled() {
-          if (stopped) {
-            throw new SqlException(SqlState.QUERY_CANCELED, "the flow was closed");
-          }
-          Work.step();
-        }
-      };
+  private final EvaluationContext evaluation;
 
-  public static Flow.Factory factory(MemoryPool memory, SpillSpace spill, TableUsage usage) {
-    return (task, reader) -> new FragmentFlow(task, reader, memory, spill, usage);
+  public static Flow.Factory factory(
+      MemoryPool memory, SpillSpace spill, TableUsage usage, Predicate<FormatFeature> active) {
+    return (task, reader) -> new FragmentFlow(task, reader, memory, spill, usage, active);
   }
 
   private FragmentFlow(
@@ -76,7 +71,18 @@ public final class FragmentFlow extends Flow {
       Transaction reader,
       MemoryPool memory,
       SpillSpace spill,
-      TableUsage usage) {
+      TableUsage usage,
+      Predicate<FormatFeature> active) {
+    this.evaluation =
+        new NodeContext(active) {
+          @Override
+          public void checkCancelled() {
+            if (stopped) {
+              throw new SqlException(SqlState.QUERY_CANCELED, "the flow was closed");
+            }
+            Work.step();
+          }
+        };
     this.task = task;
     this.reader = reader;
     this.memory = memory;

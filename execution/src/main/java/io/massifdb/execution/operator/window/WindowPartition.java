@@ -71,8 +71,8 @@ final class WindowPartition {
     }
     int low = positions.isNull(order[from]) ? groupStart(1) : 0;
     int high = positions.isNull(order[from + size() - 1]) ? groupStart(groups - 1) : size();
-    if (isNaN(values, row) && !isNaN(positions, row)) {
-      // An infinite offset leads away from an infinite value. PostgreSQL then takes every number to
+    if (values.isNull(order[from + row]) || (isNaN(values, row) && !isNaN(positions, row))) {
+      // An infinite offset leads away from an infinite value. PostgreSQL then takes every value to
       // be within the bound.
       return beyond
           ? (isNaN(positions, high - 1) ? groupStart(group(high - 1)) : high)

@@ -4,6 +4,7 @@ import io.massifdb.expression.bytes.ByteReader;
 import io.massifdb.expression.bytes.ByteWriter;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.datatype.DataType;
+import io.massifdb.expression.datatype.InfiniteIntervals;
 import io.massifdb.expression.datetime.IntervalParser;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.type.IntervalFields;
@@ -15,7 +16,8 @@ import io.massifdb.expression.value.Interval;
 public final class IntervalType implements DataType {
   @Override
   public Object parse(String text, SqlType type, EvaluationContext context) {
-    return IntervalParser.parse(text, type.scale(), context.textStyle().intervals());
+    return InfiniteIntervals.admitted(
+        IntervalParser.parse(text, type.scale(), context.textStyle().intervals()), context);
   }
 
   @Override
@@ -26,6 +28,10 @@ public final class IntervalType implements DataType {
   @Override
   public void send(ByteWriter out, Object value, SqlType type, TextEncoding encoding) {
     Interval interval = (Interval) value;
+    if (interval.hasExtremeParts() && !interval.infinite()) {
+      throw DateTimes.intervalOutOfRange()
+          .withDetail("In binary form, this finite interval would be read as an infinite one.");
+    }
     out.writeLong(interval.micros());
     out.writeInt(interval.days());
     out.writeInt(interval.months());
@@ -35,7 +41,7 @@ public final class IntervalType implements DataType {
   public Object receive(ByteReader in, SqlType type, TextEncoding encoding) {
     long micros = in.readLong();
     int days = in.readInt();
-    return new Interval(in.readInt(), days, micros);
+    return new Interval(in.readInt(), days, micros).withExtremesInfinite();
   }
 
   @Override
@@ -46,6 +52,9 @@ public final class IntervalType implements DataType {
 
   @Override
   public Object fit(Object value, SqlType type, boolean explicit) {
+    if (((Interval) value).infinite()) {
+      return value;
+    }
     Interval cut = cut((Interval) value, type.scale());
     return type.precision() < 0
         ? cut

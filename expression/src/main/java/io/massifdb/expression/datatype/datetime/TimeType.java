@@ -48,6 +48,10 @@ public final class TimeType implements DataType {
   public Object convert(
       Object value, SqlType from, SqlType to, boolean explicit, EvaluationContext context) {
     if (value instanceof Interval interval) {
+      if (interval.infinite()) {
+        throw new SqlException(
+            SqlState.DATETIME_FIELD_OVERFLOW, "cannot convert infinite interval to time");
+      }
       return Math.floorMod(interval.micros(), DateTimes.MICROS_PER_DAY);
     }
     return from.kind() == TypeKind.TIMETZ

@@ -10,6 +10,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.call.Function.Flag;
+import io.massifdb.expression.datatype.InfiniteIntervals;
 import io.massifdb.expression.datetime.Zones;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.function.format.DateTemplate;
@@ -147,26 +148,31 @@ public final class DateTimeFunctions {
     for (String type : List.of("timestamp", "timestamptz")) {
       registry.strict(
           "-(" + type + "," + type + ") interval",
-          (a, _) -> distance(integer(a, 0), integer(a, 1)));
+          (a, site) -> admitted(distance(integer(a, 0), integer(a, 1)), site));
     }
     registry.strict(
         "-(time,time) interval", (a, _) -> new Interval(0, 0, integer(a, 0) - integer(a, 1)));
     registry.strict(
-        "+(time,interval) time",
-        (a, _) -> Math.floorMod(integer(a, 0) + interval(a, 1).micros(), DateTimes.MICROS_PER_DAY));
+        "+(time,interval) time", (a, _) -> shiftTime(integer(a, 0), interval(a, 1), false));
     registry.strict(
-        "+(interval,time) time",
-        (a, _) -> Math.floorMod(integer(a, 1) + interval(a, 0).micros(), DateTimes.MICROS_PER_DAY));
+        "+(interval,time) time", (a, _) -> shiftTime(integer(a, 1), interval(a, 0), false));
     registry.strict(
-        "-(time,interval) time",
-        (a, _) -> Math.floorMod(integer(a, 0) - interval(a, 1).micros(), DateTimes.MICROS_PER_DAY));
+        "-(time,interval) time", (a, _) -> shiftTime(integer(a, 0), interval(a, 1), true));
+  }
+
+  private static long shiftTime(long time, Interval interval, boolean subtract) {
+    return Math.floorMod(
+        time + DateTimes.shiftOfTime(interval, subtract), DateTimes.MICROS_PER_DAY);
+  }
+
+  private static Interval admitted(Interval result, Function.CallSite site) {
+    return InfiniteIntervals.admitted(result, site.context());
   }
 
   /// Difference in days and µs, as `timestamp - timestamp` gives it.
   private static Interval distance(long left, long right) {
     if (DateTimes.isInfinite(left) || DateTimes.isInfinite(right)) {
-      throw new SqlException(
-          SqlState.DATETIME_FIELD_OVERFLOW, "cannot subtract infinite timestamps");
+      return infiniteDistance(left, right);
     }
     long micros = left - right;
     if ((micros < 0) != (left < right)) {
@@ -176,6 +182,13 @@ public final class DateTimeFunctions {
         0, (int) (micros / DateTimes.MICROS_PER_DAY), micros % DateTimes.MICROS_PER_DAY);
   }
 
+  private static Interval infiniteDistance(long left, long right) {
+    if (left == right) {
+      throw DateTimes.intervalOutOfRange();
+    }
+    return Interval.infinity(left > right);
+  }
+
   private static void registerIntervals(FunctionRegistry registry) {
     registry.strict(
         "+(interval,interval) interval", (a, _) -> DateTimes.add(interval(a, 0), interval(a, 1)));
@@ -183,8 +196,12 @@ public final class DateTimeFunctions {
         "-(interval,interval) interval",
         (a, _) -> DateTimes.add(interval(a, 0), DateTimes.negate(interval(a, 1))));
     registry.strict("-(interval) interval", (a, _) -> DateTimes.negate(interval(a, 0)));
-    registry.strict("*(interval,float8) interval", (a, _) -> multiply(interval(a, 0), real(a, 1)));
-    registry.strict("*(float8,interval) interval", (a, _) -> multiply(interval(a, 1), real(a, 0)));
+    registry.strict(
+        "*(interval,float8) interval",
+        (a, site) -> admitted(multiply(interval(a, 0), real(a, 1)), site));
+    registry.strict(
+        "*(float8,interval) interval",
+        (a, site) -> admitted(multiply(interval(a, 1), real(a, 0)), site));
     registry.strict(
         "/(interval,float8) interval",
         (a, _) -> {
@@ -199,11 +216,24 @@ public final class DateTimeFunctions {
   }
 
   public static Interval multiply(Interval interval, double factor) {
+    if (interval.infinite() || Double.isInfinite(factor)) {
+      return infinity(interval.compareTo(Interval.ZERO) * factor);
+    }
     return scale(interval, part -> part * factor);
   }
 
   public static Interval divide(Interval interval, double divisor) {
-    return scale(interval, part -> part / divisor);
+    return interval.infinite()
+        ? infinity(interval.compareTo(Interval.ZERO) / divisor)
+        : scale(interval, part -> part / divisor);
+  }
+
+  /// The infinity with this sign. Zero and NaN come of operations that have no result.
+  private static Interval infinity(double sign) {
+    if (sign == 0 || Double.isNaN(sign)) {
+      throw DateTimes.intervalOutOfRange();
+    }
+    return Interval.infinity(sign > 0);
   }
 
   /// Fractions of months go to days (of 1/30) and fractions of days to seconds. It computes in
@@ -226,6 +256,9 @@ public final class DateTimeFunctions {
 
   /// Afterwards all three parts have the same sign.
   private static Interval justify(Interval interval) {
+    if (interval.infinite()) {
+      return interval;
+    }
     Interval result = justifyDays(justifyHours(interval));
     int months = result.months();
     int days = result.days();
@@ -248,6 +281,9 @@ public final class DateTimeFunctions {
   }
 
   private static Interval justifyHours(Interval interval) {
+    if (interval.infinite()) {
+      return interval;
+    }
     long days = interval.days() + interval.micros() / DateTimes.MICROS_PER_DAY;
     long micros = interval.micros() % DateTimes.MICROS_PER_DAY;
     if (days > 0 && micros < 0) {
@@ -261,6 +297,9 @@ public final class DateTimeFunctions {
   }
 
   private static Interval justifyDays(Interval interval) {
+    if (interval.infinite()) {
+      return interval;
+    }
     int months = fitted(interval.months() + interval.days() / 30L);
     int days = interval.days() % 30;
     if (months > 0 && days < 0) {
@@ -419,7 +458,7 @@ public final class DateTimeFunctions {
                   ? !DateTimes.isInfiniteDate(integer(a, 0))
                   : !DateTimes.isInfinite(integer(a, 0)));
     }
-    registry.strict("isfinite(interval) bool", (_, _) -> true);
+    registry.strict("isfinite(interval) bool", (a, _) -> !interval(a, 0).infinite());
   }
 
   private static void registerParts(FunctionRegistry registry) {
@@ -474,21 +513,26 @@ public final class DateTimeFunctions {
         "date_bin(interval,timestamptz,timestamptz) timestamptz",
         (a, _) -> bin(interval(a, 0), integer(a, 1), integer(a, 2)));
     registry.strict(
-        "age(timestamp,timestamp) interval", (a, _) -> age(integer(a, 0), integer(a, 1), Zone.UTC));
+        "age(timestamp,timestamp) interval",
+        (a, site) -> admitted(age(integer(a, 0), integer(a, 1), Zone.UTC), site));
     registry
         .strict(
             "age(timestamptz,timestamptz) interval",
-            (a, site) -> age(integer(a, 0), integer(a, 1), site.context().timeZone()))
+            (a, site) ->
+                admitted(age(integer(a, 0), integer(a, 1), site.context().timeZone()), site))
         .with(Flag.STABLE);
     registry
-        .strict("age(timestamp) interval", (a, site) -> age(today(site), integer(a, 0), Zone.UTC))
+        .strict(
+            "age(timestamp) interval",
+            (a, site) -> admitted(age(today(site), integer(a, 0), Zone.UTC), site))
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
     registry
         .strict(
             "age(timestamptz) interval",
             (a, site) -> {
               Zone zone = site.context().timeZone();
-              return age(DateTimes.fromLocal(today(site), zone), integer(a, 0), zone);
+              return admitted(
+                  age(DateTimes.fromLocal(today(site), zone), integer(a, 0), zone), site);
             })
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
   }
@@ -514,6 +558,10 @@ public final class DateTimeFunctions {
     if (DateTimes.isInfinite(origin)) {
       throw new SqlException(SqlState.DATETIME_FIELD_OVERFLOW, "origin out of range");
     }
+    if (stride.infinite()) {
+      throw new SqlException(
+          SqlState.DATETIME_FIELD_OVERFLOW, "timestamps cannot be binned into infinite intervals");
+    }
     if (stride.months() != 0) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED,
@@ -537,7 +585,7 @@ public final class DateTimeFunctions {
   /// Symbolic difference in years, months, days and time, on the calendar of the zone.
   private static Interval age(long left, long right, Zone zone) {
     if (DateTimes.isInfinite(left) || DateTimes.isInfinite(right)) {
-      throw DateTimes.outOfRange();
+      return infiniteDistance(left, right);
     }
     if (left < right) {
       return DateTimes.negate(age(right, left, zone));

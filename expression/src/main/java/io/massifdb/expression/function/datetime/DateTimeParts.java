@@ -126,6 +126,10 @@ final class DateTimeParts {
         .contains(part)) {
       return null;
     }
+    return infinity(positive, exact);
+  }
+
+  private static Object infinity(boolean positive, boolean exact) {
     if (exact) {
       return positive ? Numeric.INFINITY : Numeric.NEGATIVE_INFINITY;
     }
@@ -240,8 +244,19 @@ final class DateTimeParts {
     };
   }
 
-  static Object ofInterval(String field, Interval interval, boolean exact) {
+  static @Nullable Object ofInterval(String field, Interval interval, boolean exact) {
     String part = canonical(field);
+    // This also checks the unit for an infinite interval.
+    Object value = ofParts(part, interval, exact);
+    if (!interval.infinite()) {
+      return value;
+    }
+    boolean grows =
+        Set.of("hour", "day", "year", "decade", "century", "millennium", "epoch").contains(part);
+    return grows ? infinity(interval.micros() > 0, exact) : null;
+  }
+
+  private static Object ofParts(String part, Interval interval, boolean exact) {
     int months = interval.months();
     return switch (part) {
       case "year" -> whole(months / 12, exact);
@@ -307,7 +322,12 @@ final class DateTimeParts {
   }
 
   static Interval truncate(String field, Interval interval) {
-    String part = canonical(field);
+    // This also checks the unit for an infinite interval.
+    Interval cut = truncateParts(canonical(field), interval);
+    return interval.infinite() ? interval : cut;
+  }
+
+  private static Interval truncateParts(String part, Interval interval) {
     int months = interval.months();
     long micros = interval.micros();
     return switch (part) {

@@ -66,7 +66,8 @@ public final class OverlapsFunctions {
     Zone zone = site.context().timeZone();
     return switch (site.arguments().getFirst().kind()) {
       case TIMESTAMPTZ -> DateTimes.addZoned(start, interval, zone);
-      case TIME -> Math.floorMod(start + interval.micros(), DateTimes.MICROS_PER_DAY);
+      case TIME ->
+          Math.floorMod(start + DateTimes.shiftOfTime(interval, false), DateTimes.MICROS_PER_DAY);
       default -> DateTimes.add(start, interval);
     };
   }

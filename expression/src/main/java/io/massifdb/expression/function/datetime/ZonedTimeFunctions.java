@@ -56,13 +56,13 @@ public final class ZonedTimeFunctions {
   private static void registerSums(FunctionRegistry registry) {
     registry.strict(
         "+(timetz,interval) timetz",
-        (a, _) -> ZonedTimes.plus(integer(a, 0), interval(a, 1).micros()));
+        (a, _) -> ZonedTimes.plus(integer(a, 0), DateTimes.shiftOfTime(interval(a, 1), false)));
     registry.strict(
         "+(interval,timetz) timetz",
-        (a, _) -> ZonedTimes.plus(integer(a, 1), interval(a, 0).micros()));
+        (a, _) -> ZonedTimes.plus(integer(a, 1), DateTimes.shiftOfTime(interval(a, 0), false)));
     registry.strict(
         "-(timetz,interval) timetz",
-        (a, _) -> ZonedTimes.plus(integer(a, 0), -interval(a, 1).micros()));
+        (a, _) -> ZonedTimes.plus(integer(a, 0), DateTimes.shiftOfTime(interval(a, 1), true)));
     registry.strict(
         "+(date,timetz) timestamptz", (a, _) -> ZonedTimes.onDate(integer(a, 0), integer(a, 1)));
     registry.strict(

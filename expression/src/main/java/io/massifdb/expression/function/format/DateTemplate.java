@@ -62,7 +62,7 @@ public final class DateTemplate {
   }
 
   static @Nullable String format(Interval interval, String template) {
-    return new DateTemplate(interval).format(template);
+    return interval.infinite() ? null : new DateTemplate(interval).format(template);
   }
 
   private @Nullable String format(String template) {

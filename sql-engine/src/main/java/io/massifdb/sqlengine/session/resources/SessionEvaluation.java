@@ -17,6 +17,7 @@ import io.massifdb.expression.datetime.TimeZoneSetting;
 import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.ignored.IgnoredOptions;
 import io.massifdb.expression.zone.Zone;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.admission.WaitEvent;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
@@ -76,6 +77,11 @@ public final class SessionEvaluation implements EvaluationContext {
       throw new SqlException(SqlState.UNDEFINED_PARAMETER, "there is no parameter $" + (index + 1));
     }
     return parameters.get(index);
+  }
+
+  @Override
+  public boolean isActive(FormatFeature feature) {
+    return resources.isActive(feature);
   }
 
   @Override

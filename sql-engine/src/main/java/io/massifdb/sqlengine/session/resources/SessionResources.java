@@ -5,6 +5,7 @@ import io.massifdb.expression.call.ConnectionEnds;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.call.HistoryAccess;
 import io.massifdb.expression.ignored.IgnoredNotice;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.execution.SessionView;
 import io.massifdb.sqlengine.execution.nested.NestedStatements;
@@ -278,6 +279,10 @@ public final class SessionResources implements SessionView {
   public SessionLocks advisoryLocks() {
     round.preventRetry();
     return locks;
+  }
+
+  boolean isActive(FormatFeature feature) {
+    return services.version().confirmActive(feature);
   }
 
   @Override

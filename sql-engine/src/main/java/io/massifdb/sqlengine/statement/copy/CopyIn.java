@@ -56,7 +56,7 @@ public final class CopyIn implements CopyReader.Sink, AutoCloseable {
     this.batch = Batch.vectors(types, 16);
     this.records =
         options.binary()
-            ? new BinaryCopy(target, options.encoding(), this)
+            ? new BinaryCopy(target, options.encoding(), evaluation, this)
             : new CopyRecords(options, target, evaluation, this);
   }
 

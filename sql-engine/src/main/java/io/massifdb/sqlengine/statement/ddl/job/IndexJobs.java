@@ -51,6 +51,7 @@ public final class IndexJobs implements JobRunner, AutoCloseable {
   private final StatementPlanner planner;
   private final MemoryPool memoryPool;
   private final SpillSpace spill;
+  private final EvaluationContext evaluation;
   private final Clock clock;
   private final LeaderTask rounds;
   private final Jobs jobs;
@@ -65,6 +66,7 @@ public final class IndexJobs implements JobRunner, AutoCloseable {
       StatementPlanner planner,
       MemoryPool memoryPool,
       SpillSpace spill,
+      EvaluationContext evaluation,
       Clock clock,
       LeaseView lease) {
     this.transactions = transactions;
@@ -72,6 +74,7 @@ public final class IndexJobs implements JobRunner, AutoCloseable {
     this.planner = planner;
     this.memoryPool = memoryPool;
     this.spill = spill;
+    this.evaluation = evaluation;
     this.clock = clock;
     this.jobs = jobs;
     this.rounds = new LeaderTask("index-jobs", clock, lease, INTERVAL, this::round);
@@ -137,7 +140,7 @@ public final class IndexJobs implements JobRunner, AutoCloseable {
 
   private IndexSteps steps(JobRun run, LockOwner locks) {
     return new IndexSteps(
-        transactions, catalogStore, planner, spill, EvaluationContext.NONE, run::check, locks, 0);
+        transactions, catalogStore, planner, spill, evaluation, run::check, locks, 0);
   }
 
   /// A session that runs a job holds the table's lock, however long it waits or stalls.

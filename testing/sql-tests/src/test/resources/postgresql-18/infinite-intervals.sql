@@ -1,0 +1,88 @@
+-- section: input and output
+SELECT 'infinity'::interval, '-infinity'::interval, ' +Infinity '::interval, interval '- infinity', interval '@ infinity';
+SELECT 'infinity'::interval(2), interval '-infinity' year, 'infinity'::interval::interval day to minute, '{infinity,-infinity,1 day}'::interval[];
+SELECT '+infinity'::date, '+infinity'::timestamp, '+infinity'::timestamptz;
+SELECT 'infinity ago'::interval;
+SELECT 'infinity 1 day'::interval;
+SELECT '1 day infinity'::interval;
+SELECT 'inf'::interval;
+CREATE TABLE t (id int PRIMARY KEY, i interval, j interval DEFAULT 'infinity', note text);
+INSERT INTO t (id, i) VALUES (1, '-infinity'), (2, '-178000000 years'), (3, '0'), (4, '1 day'), (5, '178000000 years'), (6, 'infinity'), (7, NULL);
+SET IntervalStyle = iso_8601;
+SELECT i FROM t WHERE id IN (1, 6) ORDER BY id;
+SET IntervalStyle = sql_standard;
+SELECT i, '-infinity'::interval FROM t WHERE id IN (1, 6) ORDER BY id;
+SET IntervalStyle = postgres_verbose;
+SELECT i FROM t WHERE id IN (1, 6) ORDER BY id;
+RESET IntervalStyle;
+SELECT interval_send(i), to_json(i), to_jsonb(i), to_char(i, 'YYYY'), isfinite(i) FROM t WHERE id IN (1, 4, 6) ORDER BY id;
+-- section: order and equality
+SELECT * FROM t ORDER BY i DESC;
+CREATE UNIQUE INDEX ON t (i);
+SELECT id FROM t WHERE i = 'infinity';
+SELECT i FROM t WHERE i < '0' ORDER BY i;
+SELECT i FROM t WHERE i > '178000000 years' ORDER BY i;
+INSERT INTO t VALUES (8, 'infinity');
+SELECT j, count(*) FROM t GROUP BY j;
+SELECT a.id, count(*) FROM t a JOIN t b ON a.i = b.j GROUP BY 1;
+UPDATE t SET note = 'kept' WHERE id = 1;
+UPDATE t SET j = -j WHERE id = 6 RETURNING *;
+ANALYZE t;
+SELECT * FROM t WHERE i BETWEEN '-infinity' AND 'infinity' AND i <> '1 day' ORDER BY id;
+CREATE TABLE k (i interval PRIMARY KEY, a interval[]) PARTITION BY RANGE (i);
+CREATE TABLE k1 PARTITION OF k FOR VALUES FROM ('-infinity') TO ('infinity');
+CREATE TABLE k2 PARTITION OF k FOR VALUES FROM ('infinity') TO (MAXVALUE);
+INSERT INTO k SELECT i, ARRAY[i, j] FROM t WHERE i IS NOT NULL;
+SELECT tableoid::regclass, * FROM k ORDER BY i;
+CREATE TYPE span AS RANGE (subtype = interval);
+SELECT span('0', 'infinity'), span('-infinity', 'infinity', '[]') @> 'infinity'::interval;
+-- section: arithmetic
+SELECT id, -i, i + '1 day', i - '1 day', i * 2, i * -0.5, i / -3, i + i FROM t WHERE id IN (1, 6) ORDER BY id;
+SELECT interval '1 day' * 'infinity', '-infinity'::float8 * interval '1 day', interval '1 day' / 'infinity', interval '-infinity' * '-infinity';
+SELECT i - i FROM t WHERE id = 6;
+SELECT i + j FROM t WHERE id = 1;
+SELECT interval 'infinity' * 0;
+SELECT interval '0' * 'infinity';
+SELECT interval 'infinity' * 'nan';
+SELECT interval 'infinity' / 'infinity';
+SELECT interval 'infinity' / 'nan';
+SELECT interval 'infinity' / 0;
+SELECT date '2020-01-01' + i, timestamp '2020-01-01' - i, i + timestamptz '2020-01-01' FROM t WHERE id IN (1, 6) ORDER BY id;
+SELECT timestamp 'infinity' + interval 'infinity', timestamptz '-infinity' - interval 'infinity';
+SELECT timestamp 'infinity' - interval 'infinity';
+SELECT timestamptz '-infinity' + interval 'infinity';
+SELECT timestamp 'infinity' - timestamp '2020-01-01', timestamptz '2020-01-01' - timestamptz 'infinity', timestamp '-infinity' - timestamp 'infinity';
+SELECT timestamp 'infinity' - timestamp 'infinity';
+SELECT age(timestamp 'infinity'), age(timestamptz '-infinity'), age(timestamp 'infinity', timestamp '-infinity'), age(timestamptz '2020-01-01', 'infinity');
+SELECT age(timestamp '-infinity', timestamp '-infinity');
+SELECT time '10:00' + interval 'infinity';
+SELECT time '10:00' - interval 'infinity';
+SELECT interval '-infinity' + timetz '10:00+00';
+SELECT interval 'infinity'::time;
+SELECT (timestamp '2020-01-01', interval 'infinity') OVERLAPS (timestamp '2999-01-01', interval '1 day');
+CREATE TABLE stay (id int PRIMARY KEY, since timestamp, until timestamp, length interval);
+INSERT INTO stay VALUES (1, '2020-01-01', 'infinity'), (2, '2020-01-01', '2020-01-03');
+UPDATE stay SET length = until - since WHERE id = 1;
+SELECT id, length, until - since FROM stay WHERE until - since > '1 day' ORDER BY id;
+-- section: functions
+SELECT unit, extract(hour FROM i), date_part(unit, i) FROM t, unnest('{microseconds,milliseconds,second,minute,hour,day,month,quarter,year,decade,century,millennium,epoch}'::text[]) unit WHERE id = 1 ORDER BY 1;
+SELECT extract(dow FROM interval 'infinity');
+SELECT extract(fortnight FROM interval 'infinity');
+SELECT date_trunc('hour', i), justify_days(i), justify_hours(i), justify_interval(i) FROM t WHERE id IN (1, 6) ORDER BY id;
+SELECT date_trunc('ago', interval 'infinity');
+SELECT date_bin('infinity', timestamp '2020-01-01', timestamp '2000-01-01');
+SELECT generate_series(timestamp '2020-01-01', '2021-01-01', 'infinity');
+SELECT timestamp '2020-01-01' AT TIME ZONE interval 'infinity';
+SELECT make_interval(secs => 'infinity');
+-- section: aggregates and frames
+SELECT sum(i), avg(i), min(i), max(i) FROM t WHERE id > 2;
+SELECT sum(i) FROM t;
+SELECT avg(i) FROM t;
+SELECT percentile_cont(0.5) WITHIN GROUP (ORDER BY j), percentile_cont(1) WITHIN GROUP (ORDER BY i) FROM t;
+SELECT id, sum(i) OVER w, avg(i) OVER w FROM t WHERE id <> 2 AND id <> 5 WINDOW w AS (ORDER BY id ROWS 1 PRECEDING) ORDER BY id;
+SELECT id, count(*) OVER (ORDER BY i RANGE BETWEEN 'infinity' PRECEDING AND 'infinity' FOLLOWING), count(*) OVER (ORDER BY i RANGE BETWEEN 'infinity' PRECEDING AND 'infinity' PRECEDING),
+  count(*) OVER (ORDER BY i DESC RANGE BETWEEN 'infinity' FOLLOWING AND 'infinity' FOLLOWING), count(*) OVER (ORDER BY i RANGE BETWEEN '1 day' PRECEDING AND '1 day' FOLLOWING) FROM t ORDER BY id;
+SELECT d, count(*) OVER (ORDER BY d RANGE BETWEEN 'infinity' PRECEDING AND '1 day' PRECEDING), count(*) OVER (ORDER BY d::date DESC RANGE BETWEEN 'infinity' FOLLOWING AND UNBOUNDED FOLLOWING)
+  FROM unnest('{-infinity,2020-01-01,2020-01-02,infinity,NULL}'::timestamptz[]) d ORDER BY d;
+SELECT d, count(*) OVER (ORDER BY d RANGE BETWEEN 'infinity' PRECEDING AND CURRENT ROW) FROM unnest('{01:00,02:00}'::time[]) d;
+SELECT count(*) OVER (ORDER BY i RANGE '-infinity' PRECEDING) FROM t;
