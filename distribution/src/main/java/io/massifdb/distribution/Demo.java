@@ -3,6 +3,7 @@ package io.massifdb.distribution;
 import io.massifdb.distribution.demo.DemoCluster;
 import io.massifdb.kvapi.Locality;
 import io.massifdb.server.command.IsolationOption;
+import io.massifdb.server.command.PostgresVersionOption;
 import io.massifdb.server.command.StoreKeyOptions;
 import io.massifdb.server.embedded.EmbeddedCluster;
 import io.massifdb.server.memory.MemoryOptions;
@@ -77,6 +78,8 @@ public final class Demo implements Callable<Integer> {
 
   @Mixin private IsolationOption isolation = new IsolationOption();
 
+  @Mixin private PostgresVersionOption postgres = new PostgresVersionOption();
+
   @Mixin private StoreKeyOptions storeKey = new StoreKeyOptions();
 
   @Mixin private MemoryOptions memory = new MemoryOptions();
@@ -136,7 +139,10 @@ public final class Demo implements Callable<Integer> {
         DemoCluster.start(places, sqlPort, httpPort, rpcPort, data, keys, budget)) {
       String url = demo.url();
       if (isolation.level().isPresent()) {
-        setIsolation(url, isolation.level().get());
+        execute(url, DefaultIsolation.statement(isolation.level().get()));
+      }
+      if (postgres.version().isPresent()) {
+        execute(url, postgres.version().get().statement());
       }
       loadSample(url);
       if (!statements.isEmpty()) {
@@ -195,10 +201,10 @@ public final class Demo implements Callable<Integer> {
             cluster.sqlPort(0));
   }
 
-  private static void setIsolation(String url, String level) throws SQLException {
+  private static void execute(String url, String sql) throws SQLException {
     try (Connection connection = DriverManager.getConnection(url, "massif", "");
         Statement statement = connection.createStatement()) {
-      var _ = statement.execute(DefaultIsolation.statement(level));
+      var _ = statement.execute(sql);
     }
   }
 

@@ -69,7 +69,7 @@ final class EmbeddedServers {
             }
           };
       try {
-        EmbeddedProperties.requireSameIsolation(properties, shared.instance.atStart);
+        EmbeddedProperties.requireSameBehaviour(properties, shared.instance.atStart);
         int node = EmbeddedProperties.firstNode(properties, shared.instance.nodes());
         shared.keptOpen |= keepOpen;
         String route = InProcessSocketFactory.route(shared.instance.id, node);

@@ -58,9 +58,12 @@ public final class ClusterMessageCodec {
           message.setIdentify(Identify.newBuilder().setAddresses(addresses(list)));
       case ClusterRequest.Bootstrap(String clusterId, var founders) ->
           message.setBootstrap(bootstrap(clusterId, founders));
-      case ClusterRequest.Initialise(String password, String isolation) ->
+      case ClusterRequest.Initialise(String password, String isolation, String version) ->
           message.setInitialise(
-              Initialise.newBuilder().setPassword(password).setDefaultIsolation(isolation));
+              Initialise.newBuilder()
+                  .setPassword(password)
+                  .setDefaultIsolation(isolation)
+                  .setPostgresqlVersion(version));
       case ClusterRequest.Join(NodeDescriptor candidate) ->
           message.setJoin(
               Join.newBuilder()
@@ -109,7 +112,8 @@ public final class ClusterMessageCodec {
         case INITIALISE ->
             new ClusterRequest.Initialise(
                 message.getInitialise().getPassword(),
-                message.getInitialise().getDefaultIsolation());
+                message.getInitialise().getDefaultIsolation(),
+                message.getInitialise().getPostgresqlVersion());
         case JOIN -> new ClusterRequest.Join(candidate(message.getJoin()));
         case CHECK_INIT -> new ClusterRequest.CheckInit();
         case STATUS -> new ClusterRequest.Status();
@@ -167,12 +171,17 @@ public final class ClusterMessageCodec {
       case ClusterReply.Exchanged(AddressList list) -> message.setAddresses(addresses(list));
       case ClusterReply.Bootstrapped _ ->
           message.setBootstrapped(Bootstrapped.getDefaultInstance());
-      case ClusterReply.Initialised(String clusterId, boolean already, String isolation) ->
+      case ClusterReply.Initialised(
+              String clusterId,
+              boolean already,
+              String isolation,
+              String version) ->
           message.setInitialised(
               Initialised.newBuilder()
                   .setClusterId(clusterId)
                   .setAlready(already)
-                  .setDefaultIsolation(isolation));
+                  .setDefaultIsolation(isolation)
+                  .setPostgresqlVersion(version));
       case ClusterReply.InitState(boolean initialised, List<String> missing) ->
           message.setInitState(
               InitState.newBuilder().setInitialised(initialised).addAllMissing(missing));
@@ -201,7 +210,8 @@ public final class ClusterMessageCodec {
             new ClusterReply.Initialised(
                 message.getInitialised().getClusterId(),
                 message.getInitialised().getAlready(),
-                message.getInitialised().getDefaultIsolation());
+                message.getInitialised().getDefaultIsolation(),
+                message.getInitialised().getPostgresqlVersion());
         case INIT_STATE ->
             new ClusterReply.InitState(
                 message.getInitState().getInitialised(),

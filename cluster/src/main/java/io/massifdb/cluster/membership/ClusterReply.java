@@ -24,7 +24,8 @@ public sealed interface ClusterReply {
   record Bootstrapped() implements ClusterReply {}
 
   /// @param already an earlier request initialised the cluster, so this one's password was ignored
-  record Initialised(String clusterId, boolean already, String defaultIsolation)
+  record Initialised(
+      String clusterId, boolean already, String defaultIsolation, String postgresVersion)
       implements ClusterReply {}
 
   /// @param missing one problem for each node that prevents initialisation

@@ -17,9 +17,11 @@ public sealed interface ClusterRequest {
   /// Makes a fresh node a member; idempotent for the same cluster id.
   record Bootstrap(String clusterId, List<NodeDescriptor> founders) implements ClusterRequest {}
 
-  /// Forms the cluster out of the nodes of the join list. `password` of the superuser and
-  /// `defaultIsolation` may be empty.
-  record Initialise(String password, String defaultIsolation) implements ClusterRequest {}
+  /// Forms the cluster out of the nodes of the join list. Each of the three texts may be empty.
+  ///
+  /// @param password that of the superuser
+  record Initialise(String password, String defaultIsolation, String postgresVersion)
+      implements ClusterRequest {}
 
   /// Asks what [Initialise] would have to wait for; changes nothing.
   record CheckInit() implements ClusterRequest {}

@@ -17,7 +17,11 @@ public interface ClusterService {
   /// until SQL is served.
   ///
   /// @param defaultIsolation of a new cluster; empty for the usual one
-  void completeInitialisation(String password, String defaultIsolation);
+  /// @param postgresVersion likewise
+  void completeInitialisation(String password, String defaultIsolation, String postgresVersion);
+
+  /// The major version of PostgreSQL that the cluster reports.
+  String postgresVersion();
 
   /// The cluster's default isolation level, as SQL spells it.
   String defaultIsolation();

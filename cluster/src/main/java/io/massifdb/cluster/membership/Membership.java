@@ -157,8 +157,7 @@ public final class Membership {
       case ClusterRequest.Identify(String address) -> identify(address);
       case ClusterRequest.Exchange it -> exchange.answer(it);
       case ClusterRequest.Bootstrap(var clusterId, var founders) -> bootstrap(clusterId, founders);
-      case ClusterRequest.Initialise(var password, var isolation) ->
-          initialise(password, isolation);
+      case ClusterRequest.Initialise it -> initialise(it);
       case ClusterRequest.CheckInit _ -> checkInit();
       case ClusterRequest.Join(var candidate) -> admit(candidate);
       case ClusterRequest.Status _ -> service.isDone() ? service.join().status() : notRunning();
@@ -284,7 +283,8 @@ public final class Membership {
   /// As `massif init` at this node. Blocks.
   public void initialiseHere(String password) {
     try {
-      if (initialise(password, "") instanceof ClusterReply.Refused(String message)) {
+      if (initialise(new ClusterRequest.Initialise(password, "", ""))
+          instanceof ClusterReply.Refused(String message)) {
         throw new IllegalStateException(message);
       }
     } catch (InterruptedException e) {
@@ -303,7 +303,8 @@ public final class Membership {
     return service.isDone() && service.join().isInitialised();
   }
 
-  private ClusterReply initialise(String password, String isolation) throws InterruptedException {
+  private ClusterReply initialise(ClusterRequest.Initialise request) throws InterruptedException {
+    String password = request.password();
     boolean member = identity.isDone();
     boolean done = isInitialised();
     if (!member) {
@@ -316,13 +317,14 @@ public final class Membership {
     spreadBootstrap(own);
     // Only the first catalog takes a password. An interrupted init may not have written it.
     ClusterService running = service.join();
-    running.completeInitialisation(password, isolation);
+    running.completeInitialisation(password, request.defaultIsolation(), request.postgresVersion());
     if (!running.isInitialised()) {
       return new ClusterReply.Refused("the node is stopping");
     }
     boolean already =
         done || (password.isEmpty() ? member : !running.isSuperuserPassword(password));
-    return new ClusterReply.Initialised(own.clusterId(), already, running.defaultIsolation());
+    return new ClusterReply.Initialised(
+        own.clusterId(), already, running.defaultIsolation(), running.postgresVersion());
   }
 
   /// Gathers the nodes of the join list and makes this node the first founder; null when it worked.

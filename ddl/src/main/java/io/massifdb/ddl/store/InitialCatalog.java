@@ -7,6 +7,7 @@ import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.grant.Privilege;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
@@ -38,6 +39,7 @@ public final class InitialCatalog {
       CatalogStore store,
       TransactionCoordinator transactions,
       @Nullable String scramVerifier,
+      PostgresVersion version,
       Runnable activateFormat) {
     Transaction transaction = transactions.begin(IsolationLevel.SERIALIZABLE, false);
     try {
@@ -45,7 +47,7 @@ public final class InitialCatalog {
         return;
       }
       activateFormat.run();
-      CatalogSnapshot first = first(DATABASE_ID, TOOLS_DATABASE_ID, scramVerifier);
+      CatalogSnapshot first = first(DATABASE_ID, TOOLS_DATABASE_ID, scramVerifier).at(version);
       var _ = store.write(transaction, before -> before.version() > 0 ? before : first);
       transaction.commit();
     } finally {
@@ -79,6 +81,7 @@ public final class InitialCatalog {
 
   /// Drops everything and recreates the initial objects, without a password, in one commit. No
   /// session may be open. The databases get new ids, since large objects are stored under those.
+  /// The cluster keeps its version of PostgreSQL.
   public static void restore(CatalogStore store, TransactionCoordinator transactions) {
     replace(store, transactions, first(store.newId(), store.newId(), null));
   }
@@ -114,7 +117,8 @@ public final class InitialCatalog {
     Transaction transaction = transactions.begin(IsolationLevel.SERIALIZABLE, false);
     CatalogCommit commit;
     try {
-      commit = store.write(transaction, _ -> catalog).orElseThrow();
+      commit =
+          store.write(transaction, before -> catalog.at(before.postgresVersion())).orElseThrow();
       transaction.commit();
     } finally {
       transaction.rollback();

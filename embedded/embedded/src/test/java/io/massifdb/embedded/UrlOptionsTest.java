@@ -83,6 +83,22 @@ class UrlOptionsTest {
   }
 
   @Test
+  @Tag("slow")
+  void aNewFolderTakesTheVersionOfPostgresqlAndKeepsIt(@TempDir Path folder) throws SQLException {
+    String url = "jdbc:massif:embedded:file:" + folder;
+    String show = "SHOW server_version";
+    try (EmbeddedDatabase db = EmbeddedDatabase.open(url + "?postgresqlVersion=18")) {
+      db.reset();
+      assertThat(query(url, show)).startsWith("18.");
+      assertThatThrownBy(() -> query(url + "?postgresqlVersion=15", show))
+          .hasMessageContaining("already open with postgresqlVersion=18");
+    }
+    assertThatThrownBy(() -> query(url + "?postgresqlVersion=15", show))
+        .hasMessageContaining("the folder has postgresqlVersion=18");
+    assertThat(query(url, show)).startsWith("18.");
+  }
+
+  @Test
   void aConflictNamesTheOptionForTheDefaultIsolation() throws SQLException {
     String url = MEM + "hint";
     try (Connection late = DriverManager.getConnection(url);

@@ -3,6 +3,7 @@ package io.massifdb.server.command;
 import io.massifdb.cluster.membership.ClusterReply;
 import io.massifdb.cluster.membership.ClusterReply.InitState;
 import io.massifdb.cluster.membership.ClusterRequest;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.kvapi.seam.TransportException;
 import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.server.command.config.DurationConverter;
@@ -45,6 +46,8 @@ public final class InitCommand implements Callable<Integer> {
 
   @Mixin private IsolationOption isolation = new IsolationOption();
 
+  @Mixin private PostgresVersionOption postgres = new PostgresVersionOption();
+
   @Option(
       names = "--timeout",
       paramLabel = "DURATION",
@@ -81,7 +84,24 @@ public final class InitCommand implements Callable<Integer> {
       }
     }
     isolation.level().ifPresent(level -> confirm(level, reply.defaultIsolation()));
+    postgres.version().ifPresent(version -> confirm(version, reply.postgresVersion()));
     return 0;
+  }
+
+  private void confirm(PostgresVersion asked, String reported) {
+    // A release that lacks the option reports 15.
+    PostgresVersion inEffect =
+        reported.isEmpty() ? PostgresVersion.V15 : PostgresVersion.parse(reported);
+    if (asked != inEffect) {
+      throw new IllegalStateException(
+          "--postgresql-version is not in effect: the cluster reports "
+              + inEffect
+              + (inEffect.isAtLeast(asked)
+                  ? ", and cannot go back"
+                  : (reported.isEmpty() ? ". After an upgrade, run " : ". To change it, run ")
+                      + asked.statement()));
+    }
+    commandLine().getOut().println("the cluster reports PostgreSQL " + inEffect);
   }
 
   private void confirm(String asked, String inEffect) {
@@ -100,7 +120,11 @@ public final class InitCommand implements Callable<Integer> {
     try {
       ClusterReply reply =
           connection.call(
-              new ClusterRequest.Initialise(password, isolation.level().orElse("")), WORK);
+              new ClusterRequest.Initialise(
+                  password,
+                  isolation.level().orElse(""),
+                  postgres.version().map(String::valueOf).orElse("")),
+              WORK);
       if (reply instanceof ClusterReply.Initialised initialised) {
         return initialised;
       }

@@ -3,6 +3,7 @@ package io.massifdb.server.embedded;
 import io.massifdb.cluster.membership.Identity;
 import io.massifdb.cluster.membership.IdentityFile;
 import io.massifdb.cluster.membership.KnownClusterFile;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.jdbc.spi.EmbeddedServer;
 import io.massifdb.jdbc.spi.EmbeddedServerProvider;
 import io.massifdb.kvapi.Locality;
@@ -50,12 +51,14 @@ public final class EmbeddedNodes implements EmbeddedServerProvider {
     try {
       String asked = properties.getProperty("massif.defaultIsolation");
       String isolation = asked == null ? null : DefaultIsolation.ofOption(asked);
+      String major = properties.getProperty("massif.postgresqlVersion");
+      PostgresVersion version = major == null ? null : PostgresVersion.parse(major);
       switch (kind) {
         case "mem" -> openScratch(Integer.parseInt(properties.getProperty(NODES, "1")), storages);
         case "file" -> openFolder(new ClusterFolder(Path.of(location)), properties, storages);
         default -> throw new SQLException("unknown kind of embedded server: " + kind, "08001");
       }
-      EmbeddedServer server = start(storages, properties, isolation);
+      EmbeddedServer server = start(storages, properties, isolation, version);
       warm.join();
       return server;
     } catch (IOException | RuntimeException e) {
@@ -108,7 +111,10 @@ public final class EmbeddedNodes implements EmbeddedServerProvider {
 
   /// All nodes are founders and are known beforehand, so they need no protocol to meet.
   private static EmbeddedServer start(
-      List<NodeStorage> storages, Properties properties, @Nullable String isolation) {
+      List<NodeStorage> storages,
+      Properties properties,
+      @Nullable String isolation,
+      @Nullable PostgresVersion version) {
     int count = storages.size();
     List<Locality> places =
         Locality.parseRoundRobin(properties.getProperty("massif.localities", ""), count);
@@ -132,7 +138,7 @@ public final class EmbeddedNodes implements EmbeddedServerProvider {
       }
       slots.add(new NodeSlot(identity, members.get(i), members, storages.get(i), heapShare(count)));
     }
-    return InProcessCluster.start(slots, any.isEmpty(), isolation);
+    return InProcessCluster.start(slots, any.isEmpty(), isolation, version);
   }
 
   /// A node that lost its data has forgotten its votes, and must not act for its replicas.

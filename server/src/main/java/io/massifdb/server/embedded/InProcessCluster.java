@@ -5,6 +5,7 @@ import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.cluster.membership.InitialRanges;
 import io.massifdb.cluster.rpc.HostAndPort;
 import io.massifdb.ddl.store.InitialCatalog;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.jdbc.spi.ClusterControl;
 import io.massifdb.jdbc.spi.EmbeddedServer;
 import io.massifdb.kvapi.NodeId;
@@ -60,7 +61,12 @@ final class InProcessCluster implements EmbeddedServer, ClusterControl {
   ///
   /// @param fresh none of the nodes has ever run
   /// @param isolation the default level to store; null keeps what the cluster has
-  static InProcessCluster start(List<NodeSlot> slots, boolean fresh, @Nullable String isolation) {
+  /// @param version of a new cluster, which any other must have already; null for any
+  static InProcessCluster start(
+      List<NodeSlot> slots,
+      boolean fresh,
+      @Nullable String isolation,
+      @Nullable PostgresVersion version) {
     InProcessCluster cluster = new InProcessCluster(slots);
     boolean started = false;
     try {
@@ -71,7 +77,10 @@ final class InProcessCluster implements EmbeddedServer, ClusterControl {
           node.store().electFirstLeaders(InitialRanges.of(node.identity().founders()));
         }
       }
-      cluster.initialise();
+      cluster.initialise(version == null ? PostgresVersion.DEFAULT : version);
+      if (version != null) {
+        cluster.requireVersion(version);
+      }
       if (isolation != null) {
         cluster.setDefaultIsolation(isolation);
       }
@@ -99,7 +108,7 @@ final class InProcessCluster implements EmbeddedServer, ClusterControl {
     }
   }
 
-  private void initialise() {
+  private void initialise(PostgresVersion version) {
     OperationDeadline patience = new OperationDeadline("start the nodes", START);
     EmbeddedNode first = runs.getFirst();
     Node node = first.node();
@@ -108,8 +117,23 @@ final class InProcessCluster implements EmbeddedServer, ClusterControl {
         patience,
         () ->
             InitialCatalog.write(
-                node.catalog(), node.transactions(), null, node.version()::activateNewest));
+                node.catalog(),
+                node.transactions(),
+                null,
+                version,
+                node.version()::activateNewest));
     runs.forEach(run -> run.awaitServing(patience));
+  }
+
+  /// A URL does not move a folder up, because there is no way back.
+  private void requireVersion(PostgresVersion asked) {
+    PostgresVersion present = runs.getFirst().node().catalog().latest().postgresVersion();
+    if (present != asked) {
+      throw new IllegalStateException(
+          "the folder has postgresqlVersion="
+              + present
+              + (present.isAtLeast(asked) ? "" : "; to move it up, run " + asked.statement()));
+    }
   }
 
   private void setDefaultIsolation(String level) {

@@ -23,6 +23,7 @@ import io.massifdb.ddl.gc.DroppedData;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.ddl.store.InitialCatalog;
 import io.massifdb.execution.flow.Flows;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.NodeDescriptor;
@@ -348,9 +349,19 @@ public final class Node implements ClusterService, AutoCloseable {
   }
 
   @Override
-  public void completeInitialisation(String password, String defaultIsolation) {
+  public String postgresVersion() {
+    return storage.catalog.latest().postgresVersion().toString();
+  }
+
+  @Override
+  public void completeInitialisation(
+      String password, String defaultIsolation, String postgresVersion) {
     // Checked here, since the loop below would repeat a refusal for ever.
     String level = defaultIsolation.isEmpty() ? null : DefaultIsolation.ofOption(defaultIsolation);
+    PostgresVersion version =
+        postgresVersion.isEmpty()
+            ? PostgresVersion.DEFAULT
+            : PostgresVersion.parse(postgresVersion);
     // No session opens before the first catalog, so none begins at another level.
     Runnable beforeCatalog =
         () -> {
@@ -367,7 +378,8 @@ public final class Node implements ClusterService, AutoCloseable {
     }
     while (!storage.catalog.isInitialised()) {
       try {
-        InitialCatalog.write(storage.catalog, storage.transactions, verifier, beforeCatalog);
+        InitialCatalog.write(
+            storage.catalog, storage.transactions, verifier, version, beforeCatalog);
       } catch (RuntimeException e) {
         LOG.debug("first catalog not written yet", e);
         if (closed) {

@@ -209,7 +209,7 @@ class StartingTest {
           Channel.CLUSTER,
           (_, payload, reply) -> {
             if (ClusterMessageCodec.decodeRequest(payload)
-                instanceof ClusterRequest.Initialise(String secret, _)) {
+                instanceof ClusterRequest.Initialise(String secret, _, _)) {
               sent.add(secret);
               shownByThen.add(init.out.toString());
               throw new IllegalStateException("the connection ends without an answer");
@@ -246,6 +246,20 @@ class StartingTest {
   }
 
   @Test
+  void initSetsTheVersionOfPostgresqlOnce() throws Exception {
+    try (StartedNode node = massif("start --data @version --certs @good" + FREE_PORTS).start()) {
+      String option =
+          "init --certs @admin --rpc " + node.process().rpcAddress() + " --postgresql-version ";
+      assertThat(massif(option + "17").fails(2)).contains("'17' is not one of 15, 18");
+      assertThat(massif(option + "18").succeeds())
+          .contains("is initialised", "reports PostgreSQL 18");
+      node.process().ready().join();
+      assertThat(massif(option + "18").succeeds()).contains("nothing changed");
+      assertThat(massif(option + "15").fails(1)).contains("reports 18, and cannot go back");
+    }
+  }
+
+  @Test
   void initFailsIfAnOlderNodeIgnoresTheDefaultIsolation() {
     try (NettyTransport node = rpcPort(null)) {
       node.register(
@@ -255,7 +269,7 @@ class StartingTest {
                   ClusterMessageCodec.encode(
                       ClusterMessageCodec.decodeRequest(payload)
                               instanceof ClusterRequest.Initialise
-                          ? new ClusterReply.Initialised("old", false, "")
+                          ? new ClusterReply.Initialised("old", false, "", "")
                           : new ClusterReply.InitState(false, List.of()))));
       assertThat(
               massif("init --default-isolation read-committed --rpc 127.0.0.1:" + node.port())

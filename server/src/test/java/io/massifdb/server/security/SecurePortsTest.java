@@ -60,7 +60,7 @@ class SecurePortsTest {
     adminCerts = authority.issue("client.massif", "massif", TestAuthority.CLIENT);
     nodes = authority.certifyNodes(TestAuthority.NODE, "subjectAltName=IP:127.0.0.1");
     nodes.launchFounders();
-    assertThat(request(adminCerts, new ClusterRequest.Initialise(PASSWORD, "")))
+    assertThat(request(adminCerts, new ClusterRequest.Initialise(PASSWORD, "", "")))
         .isInstanceOf(ClusterReply.Initialised.class);
     nodes.awaitReady();
     try (Connection connection = connect();

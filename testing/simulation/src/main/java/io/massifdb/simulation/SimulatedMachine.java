@@ -387,7 +387,7 @@ final class SimulatedMachine {
         node.repairs().start();
       }
       if (initialise) {
-        node.completeInitialisation("", "");
+        node.completeInitialisation("", "", "");
       }
       node.awaitReady();
       node.awaitSettings();

@@ -86,6 +86,11 @@ public enum DriverOption {
       "",
       "Embedded only, short form defaultIsolation: serializable, repeatable-read or read-committed;"
           + " by default that of the folder, else serializable"),
+  POSTGRESQL_VERSION(
+      "massif.postgresqlVersion",
+      "",
+      "Embedded only, short form postgresqlVersion: the version of PostgreSQL that a new database"
+          + " reports, 15 or 18; by default that of the folder, else 15"),
   NODE("massif.node", "", "Embedded only, short form node: the node to connect to while it runs"),
   KEEP_OPEN(
       "massif.keepOpen",

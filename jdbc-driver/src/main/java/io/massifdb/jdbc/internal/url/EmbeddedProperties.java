@@ -19,6 +19,7 @@ public final class EmbeddedProperties {
           DriverOption.NODES,
           DriverOption.LOCALITIES,
           DriverOption.DEFAULT_ISOLATION,
+          DriverOption.POSTGRESQL_VERSION,
           DriverOption.NODE,
           DriverOption.KEEP_OPEN,
           DriverOption.INIT);
@@ -38,7 +39,7 @@ public final class EmbeddedProperties {
   /// Replaces short forms such as `nodes` by the full names, and checks the values.
   static void normalize(Properties properties, boolean embedded) throws SQLException {
     for (DriverOption option : WITH_SHORT_FORM) {
-      String shortForm = option.key.substring(DriverOption.PREFIX.length());
+      String shortForm = shortForm(option);
       if (!embedded) {
         if (properties.containsKey(option.key)) {
           throw invalid("property " + option.key + " is for embedded databases only");
@@ -76,17 +77,27 @@ public final class EmbeddedProperties {
     return node;
   }
 
-  /// A warning would be overlooked, and the application would run at a level it did not ask for.
-  public static void requireSameIsolation(Properties given, Properties atStart)
+  /// A warning would be overlooked, and the application would run at an isolation level or a
+  /// version that it did not ask for.
+  public static void requireSameBehaviour(Properties given, Properties atStart)
       throws SQLException {
-    String asked = given.getProperty(DriverOption.DEFAULT_ISOLATION.key);
-    String first = atStart.getProperty(DriverOption.DEFAULT_ISOLATION.key, "");
-    if (asked != null
-        && !asked.replaceAll("[-_]", " ").equalsIgnoreCase(first.replaceAll("[-_]", " "))) {
-      throw invalid(
-          "the embedded database is already open "
-              + (first.isEmpty() ? "without defaultIsolation" : "with defaultIsolation=" + first));
+    for (DriverOption option :
+        List.of(DriverOption.DEFAULT_ISOLATION, DriverOption.POSTGRESQL_VERSION)) {
+      String asked = given.getProperty(option.key);
+      String first = atStart.getProperty(option.key, "");
+      if (asked != null
+          && !asked.replaceAll("[-_]", " ").equalsIgnoreCase(first.replaceAll("[-_]", " "))) {
+        throw invalid(
+            "the embedded database is already open "
+                + (first.isEmpty()
+                    ? "without " + shortForm(option)
+                    : "with " + shortForm(option) + "=" + first));
+      }
     }
+  }
+
+  private static String shortForm(DriverOption option) {
+    return option.key.substring(DriverOption.PREFIX.length());
   }
 
   private static SQLException invalid(String message) {
