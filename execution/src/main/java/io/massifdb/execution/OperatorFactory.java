@@ -481,23 +481,12 @@ public final class OperatorFactory implements OperatorBuilder {
     Operator body = create(plan.body());
     Operator steps =
         isInMerge() && context.isRowByRow(plan)
-            ? merge(plan, parts, body)
+            ? new MergeOperator(plan, parts, body, context)
             : new StepsOperator(plan, parts, body, read, context);
     readByAll.addAll(read);
     read = readByAll;
     enclosing = outer;
     return steps;
-  }
-
-  private Operator merge(WithSteps plan, List<StepsOperator.Part> parts, Operator body) {
-    List<Operator> clauses = new ArrayList<>();
-    parts.stream().skip(1).forEach(it -> clauses.add(it.operator()));
-    clauses.add(body);
-    return new MergeOperator(
-        parts.getFirst(),
-        clauses,
-        ((PhysicalPlan.Mutation) plan.body()).table().tableId(),
-        context);
   }
 
   StepRows stored(String name) {

@@ -33,6 +33,7 @@ public final class WideRows {
   private final Batch input;
   private final UnaryOperator<Batch> compute;
   private final boolean sliced;
+  private int last;
   private int next;
 
   /// @param mayWiden is asked only about a batch of more than a few rows
@@ -91,7 +92,13 @@ public final class WideRows {
     return next < input.size();
   }
 
+  /// The rows of the input from which the last part was made.
+  public Batch lastInput() {
+    return input.part(last, next);
+  }
+
   public Batch next() {
+    last = next;
     if (!sliced) {
       next = input.size();
       return compute.apply(input);

@@ -45,6 +45,7 @@ public final class InsertOperator extends WritingOperator {
   private final @Nullable ConflictUpdate update;
   private final ChangedRows changed;
   private final GeneratedColumns generated;
+  private final boolean returnsInput;
 
   /// False if foreign keys are checked only after the last write. Parents are then not read ahead,
   /// because each flush would make them be read again.
@@ -74,6 +75,7 @@ public final class InsertOperator extends WritingOperator {
     super(plan, input, plan.returning(), context);
     this.generated = new GeneratedColumns(plan.generated(), context.evaluation());
     this.plan = plan;
+    this.returnsInput = plan.returnsInput();
     this.update = update;
     this.changed = changed;
     this.queries = queries;
@@ -141,17 +143,21 @@ public final class InsertOperator extends WritingOperator {
     do {
       Batch rows = parts.next();
       checksEachBatch &= !parts.hasNext() || !references.hasChecks();
+      Batch given = returnsInput ? parts.lastInput() : null;
       if (triggered) {
-        writeOneByOne(rows, resolver, done);
+        writeOneByOne(rows, given, resolver, done);
       } else {
-        done.accept(store(rows, resolver));
+        done.accept(store(rows, given, resolver));
       }
       context.evaluation().checkCancelled();
     } while (parts.hasNext());
   }
 
   private void writeOneByOne(
-      Batch rows, @Nullable ConflictResolver resolver, Consumer<Batch> done) {
+      Batch rows,
+      @Nullable Batch given,
+      @Nullable ConflictResolver resolver,
+      Consumer<Batch> done) {
     BatchBuilder written = new BatchBuilder(resolver == null ? tableTypes() : pairTypes());
     for (int i = 0; i < rows.size(); i++) {
       if (i % Batch.CAPACITY == 0) {
@@ -162,7 +168,8 @@ public final class InsertOperator extends WritingOperator {
       }
       rowsBegun++;
       @Nullable Object[] row = triggers.before(Trigger.Event.INSERT, null, rows.datums(i));
-      Batch stored = row == null ? null : store(generated.fill(tableRow(row)), resolver);
+      Batch one = given == null ? null : given.part(i, i + 1);
+      Batch stored = row == null ? null : store(generated.fill(tableRow(row)), one, resolver);
       if (stored != null && stored.size() > 0) {
         written.append(stored.columns(), stored.row(0));
       }
@@ -188,10 +195,11 @@ public final class InsertOperator extends WritingOperator {
         .toList();
   }
 
-  private Batch store(Batch batch, @Nullable ConflictResolver resolver) {
+  /// @param given the input rows of the batch, if RETURNING reads them
+  private Batch store(Batch batch, @Nullable Batch given, @Nullable ConflictResolver resolver) {
     constraints.test(batch);
     Batch written = resolver == null ? insert(batch) : resolve(batch, resolver);
-    returnRows(written);
+    returnRows(given == null ? written : beside(written, given.compact()));
     return written;
   }
 

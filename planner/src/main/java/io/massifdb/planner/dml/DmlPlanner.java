@@ -64,9 +64,13 @@ public final class DmlPlanner {
               ? new Constant(null, column.type())
               : new Column(place, input.columns().get(place).type()));
     }
+    int width = table.columns().size();
     Returning returning =
         returning(
-            statement.returning(), returnedToLayout(statement.table(), table, replacedKey(table)));
+            statement.returning(),
+            statement.onConflict() == null
+                ? returnedToLayout(statement.table(), table, width + statement.columnIds().size())
+                : pairToLayout(statement.table(), table));
     ConflictUpdate update = statement.onConflict() == null ? null : statement.onConflict().update();
     WriteDuties duties =
         Duties.of(
@@ -148,11 +152,14 @@ public final class DmlPlanner {
             queries.definitions()));
   }
 
-  /// Returns the position of the replaced row's key. For `xmax`, ON CONFLICT gives RETURNING the
-  /// new row followed by the replaced one.
-  private static int replacedKey(TableLayout table) {
-    List<Integer> key = table.primary().keyOrdinals();
-    return table.columns().size() + (key.isEmpty() ? 0 : key.getFirst());
+  /// As [IndexedLayouts#publicToLayout] for two rows of the table side by side.
+  private static IntUnaryOperator pairToLayout(TableDescriptor descriptor, TableLayout table) {
+    int publicWidth = descriptor.publicColumns().size();
+    IntUnaryOperator first = IndexedLayouts.publicToLayout(descriptor, table, 0);
+    IntUnaryOperator second =
+        IndexedLayouts.publicToLayout(descriptor, table, table.columns().size());
+    return column ->
+        column < publicWidth ? first.applyAsInt(column) : second.applyAsInt(column - publicWidth);
   }
 
   private PhysicalPlan oldRows(BoundQuery query, TableDescriptor descriptor, TableLayout table) {
@@ -340,14 +347,7 @@ public final class DmlPlanner {
   private Conflict.Action action(
       ConflictUpdate update, TableDescriptor descriptor, TableLayout table) {
     int width = table.columns().size();
-    int publicWidth = descriptor.publicColumns().size();
-    IntUnaryOperator existing = IndexedLayouts.publicToLayout(descriptor, table, 0);
-    IntUnaryOperator excluded = IndexedLayouts.publicToLayout(descriptor, table, width);
-    IntUnaryOperator places =
-        column ->
-            column < publicWidth
-                ? existing.applyAsInt(column)
-                : excluded.applyAsInt(column - publicWidth);
+    IntUnaryOperator places = pairToLayout(descriptor, table);
     Project project = update.values().values();
     if (RexUtil.SubQueryFinder.containsSubQuery(project) || project.getInput() instanceof Project) {
       Project overRow = ConflictRow.beneath(project, places);

@@ -191,7 +191,11 @@ final class OrderAnalysis {
     PhysicalPlan.Step join = merge.steps().getFirst();
     Effects joined = visit(join.plan());
     steps.put(join.name(), joined);
-    List<Mutation> clauses = merge.children().stream().skip(1).map(Mutation.class::cast).toList();
+    List<Mutation> clauses =
+        merge.children().stream()
+            .filter(Mutation.class::isInstance)
+            .map(Mutation.class::cast)
+            .toList();
     int before = nodes.size();
     Effect total = joined.total();
     for (Mutation clause : clauses) {

@@ -588,7 +588,8 @@ public sealed interface PhysicalPlan {
   /// @param generated what generated columns become, over the new table row
   /// @param references foreign keys of the table
   /// @param referenced foreign keys to the table that ON CONFLICT DO UPDATE may touch
-  /// @param returning over the new table row; null = no rows, only a count
+  /// @param returning over the new table row followed by the input row, or with ON CONFLICT by the
+  ///   replaced table row; null = no rows, only a count
   record Insert(
       List<OutputColumn> columns,
       PhysicalPlan input,
@@ -609,6 +610,19 @@ public sealed interface PhysicalPlan {
       generated = List.copyOf(generated);
       references = List.copyOf(references);
       referenced = List.copyOf(referenced);
+    }
+
+    /// Whether RETURNING reads the input row, as that of a MERGE may.
+    public boolean returnsInput() {
+      int width = table.columns().size();
+      return returning != null
+          && conflict == null
+          && Each.any(
+              returning,
+              value ->
+                  ExpressionTree.any(
+                      value,
+                      it -> it instanceof Expression.Column column && column.index() >= width));
     }
 
     @Override

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// Prints calls, with their windows and orders.
 final class CallPrinter {
   private static final Set<String> KEYWORDS =
-      Set.of("coalesce", "nullif", "greatest", "least", "grouping");
+      Set.of("coalesce", "nullif", "greatest", "least", "grouping", "merge_action");
 
   /// The index of the first argument that PostgreSQL declares as "any". Strings keep their unknown
   /// type from there on.

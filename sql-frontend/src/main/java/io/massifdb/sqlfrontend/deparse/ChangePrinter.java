@@ -14,6 +14,7 @@ import io.massifdb.sqlfrontend.tree.FromItem;
 import io.massifdb.sqlfrontend.tree.JobStatement;
 import io.massifdb.sqlfrontend.tree.QueryBody;
 import io.massifdb.sqlfrontend.tree.QueryExpr;
+import io.massifdb.sqlfrontend.tree.ReturningClause;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Utility;
 import io.massifdb.sqlfrontend.tree.With;
@@ -162,21 +163,32 @@ final class ChangePrinter {
     new FromPrinter(printer).append(" USING ", List.of(merge.source()), text);
     text.append(layout.clause(" ON ", 2)).append(printer.expressions.text(merge.condition()));
     // The binder ignores clauses that follow an unconditional one of the same kind.
-    Set<Boolean> exhausted = new HashSet<>();
+    Set<Statement.MergeMatch> exhausted = new HashSet<>();
     for (Statement.MergeClause clause : merge.clauses()) {
-      if (exhausted.contains(clause.matched())) {
+      if (exhausted.contains(clause.match())) {
         continue;
       }
-      text.append(layout.clause(" WHEN ", 2)).append(clause.matched() ? "MATCHED" : "NOT MATCHED");
+      text.append(layout.clause(" WHEN ", 2)).append(words(clause.match(), merge));
       Expr condition = clause.condition();
       if (condition == null) {
-        exhausted.add(clause.matched());
+        exhausted.add(clause.match());
       } else {
         text.append(layout.clause(" AND ", 3)).append(printer.expressions.text(condition));
       }
       text.append(layout.clause(" THEN ", 3)).append(action(clause.action()));
     }
-    return text.toString();
+    return returning(merge);
+  }
+
+  private static String words(Statement.MergeMatch match, Statement.Merge merge) {
+    return switch (match) {
+      case BOTH -> "MATCHED";
+      case TARGET_ONLY -> "NOT MATCHED BY SOURCE";
+      case SOURCE_ONLY ->
+          Each.any(merge.clauses(), it -> it.match() == Statement.MergeMatch.TARGET_ONLY)
+              ? "NOT MATCHED BY TARGET"
+              : "NOT MATCHED";
+    };
   }
 
   private String action(Statement.MergeAction action) {
@@ -260,8 +272,28 @@ final class ChangePrinter {
   }
 
   private String returning(Statement.Change change) {
-    return change.returning().isEmpty()
-        ? text.toString()
-        : text + new QueryPrinter(printer).returning(change.returning());
+    ReturningClause clause = change.returning();
+    if (clause.isEmpty()) {
+      return text.toString();
+    }
+    Resolutions.ReturnedRows rows = printer.resolutions.returnedRows(clause);
+    List<String> aliases = new ArrayList<>();
+    declare("old", rows.oldRow(), aliases);
+    declare("new", rows.newRow(), aliases);
+    text.append(layout.clause(" RETURNING", 1));
+    if (!aliases.isEmpty()) {
+      text.append(" WITH (").append(String.join(", ", aliases)).append(')');
+    }
+    return new QueryPrinter(printer).returning(text, clause.targets());
+  }
+
+  /// The stored text always gives the row an alias, so that no parameter can hide it.
+  private void declare(String word, @Nullable FromItem row, List<String> aliases) {
+    if (row != null) {
+      String name = printer.entries.add(row);
+      if (printer.stores() || !name.equals(word)) {
+        aliases.add(word.toUpperCase(Locale.ROOT) + " AS " + Printer.name(name));
+      }
+    }
   }
 }

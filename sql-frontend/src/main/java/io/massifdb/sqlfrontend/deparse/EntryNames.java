@@ -60,6 +60,12 @@ final class EntryNames {
     from.forEach(item -> declare(item, false));
   }
 
+  /// Adds an item to the present query, and returns its name.
+  String add(FromItem item) {
+    declare(item, false);
+    return requireNonNull(names.get(item));
+  }
+
   /// Adds to the present query an item whose name the syntax dictates.
   void declareAs(FromItem item, String name) {
     names.put(item, name);

@@ -85,8 +85,9 @@ final class QueryPrinter {
     return text.toString();
   }
 
-  String returning(List<Target> targets) {
-    text.append(layout.clause(" RETURNING", 1));
+  /// @param statement the text that precedes the targets
+  String returning(CharSequence statement, List<Target> targets) {
+    text.append(statement);
     addResults(targets);
     targets(List.of(), true);
     return text.toString();

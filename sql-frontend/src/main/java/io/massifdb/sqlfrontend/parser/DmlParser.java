@@ -9,14 +9,16 @@ import io.massifdb.sqlfrontend.tree.CurrentOf;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.FromItem;
 import io.massifdb.sqlfrontend.tree.QueryExpr;
+import io.massifdb.sqlfrontend.tree.ReturningClause;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.Assignment;
 import io.massifdb.sqlfrontend.tree.Statement.OnConflict;
-import io.massifdb.sqlfrontend.tree.Target;
 import io.massifdb.sqlfrontend.tree.With;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
@@ -227,7 +229,26 @@ final class DmlParser {
     }
   }
 
-  private List<Target> returning() throws ParseException {
-    return in.accept(RETURNING) ? in.TargetList() : List.of();
+  ReturningClause returning() throws ParseException {
+    if (!in.accept(RETURNING)) {
+      return ReturningClause.NONE;
+    }
+    Map<String, SqlIdentifier> aliases = new HashMap<>();
+    if (in.accept(WITH)) {
+      in.expect(LPAREN);
+      do {
+        SqlToken row = in.peek(1);
+        if (!in.accept("old")) {
+          in.expect("new");
+        }
+        in.expect(AS);
+        if (aliases.put(row.value, in.SimpleIdentifier()) != null) {
+          throw in.invalid(
+              row.value.toUpperCase(Locale.ROOT) + " cannot be specified multiple times", row);
+        }
+      } while (in.accept(COMMA));
+      in.expect(RPAREN);
+    }
+    return new ReturningClause(aliases.get("old"), aliases.get("new"), in.TargetList());
   }
 }

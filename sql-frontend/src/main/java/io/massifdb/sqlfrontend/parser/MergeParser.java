@@ -9,6 +9,7 @@ import io.massifdb.sqlfrontend.tree.FromItem;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.MergeAction;
 import io.massifdb.sqlfrontend.tree.Statement.MergeClause;
+import io.massifdb.sqlfrontend.tree.Statement.MergeMatch;
 import io.massifdb.sqlfrontend.tree.With;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,31 +54,46 @@ final class MergeParser {
     do {
       clauses.add(clause(changes, DmlParser.rowName(table, alias)));
     } while (in.at(WHEN));
-    return new Statement.Merge(table, alias, source, condition, clauses, with);
+    return new Statement.Merge(table, alias, source, condition, clauses, changes.returning(), with);
   }
 
   private MergeClause clause(DmlParser changes, String row) throws ParseException {
     in.expect(WHEN);
-    boolean matched = !in.accept(NOT);
-    in.expect("matched");
+    MergeMatch match = match();
     Expr condition = in.accept(AND) ? in.Expression() : null;
     in.expect(THEN);
-    return new MergeClause(matched, condition, action(matched, changes, row));
+    return new MergeClause(match, condition, action(match != MergeMatch.SOURCE_ONLY, changes, row));
   }
 
-  private MergeAction action(boolean matched, DmlParser changes, String row) throws ParseException {
+  private MergeMatch match() throws ParseException {
+    boolean matched = !in.accept(NOT);
+    in.expect("matched");
+    if (matched) {
+      return MergeMatch.BOTH;
+    }
+    if (in.accept("by")) {
+      if (in.accept("source")) {
+        return MergeMatch.TARGET_ONLY;
+      }
+      in.expect("target");
+    }
+    return MergeMatch.SOURCE_ONLY;
+  }
+
+  private MergeAction action(boolean hasTarget, DmlParser changes, String row)
+      throws ParseException {
     if (in.accept(DO)) {
       in.expect("nothing");
       return new MergeAction.Nothing();
     }
-    if (matched && in.accept("delete")) {
+    if (hasTarget && in.accept("delete")) {
       return new MergeAction.Delete();
     }
-    if (matched && in.accept("update")) {
+    if (hasTarget && in.accept("update")) {
       in.expect("set");
       return new MergeAction.Update(changes.assignments(row));
     }
-    if (matched) {
+    if (hasTarget) {
       throw in.syntaxError(in.peek(1));
     }
     return insert();

@@ -594,18 +594,18 @@ public class QueryParser extends MassifGrammar {
     return QueryClauses.locking(this);
   }
 
+  static boolean beginsChange(SqlToken verb) {
+    return verb.is("insert") || verb.is("update") || verb.is("delete") || verb.is("merge");
+  }
+
   @Override
   protected Statement cteBody() throws ParseException {
     enter();
     With with = at(WITH) ? WithClause() : null;
     SqlToken verb = peek(1);
-    if (verb.is("merge")) {
-      throw unsupported("MERGE in a WITH query", verb);
-    }
     Changes reader = changes;
-    boolean change = verb.is("insert") || verb.is("update") || verb.is("delete");
     Statement body =
-        change && reader != null
+        beginsChange(verb) && reader != null
             ? reader.read(verb, with)
             : new Statement.Query(QueryAfterWith(with));
     nesting.leave(body);

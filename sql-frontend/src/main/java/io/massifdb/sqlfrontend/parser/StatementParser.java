@@ -249,6 +249,7 @@ final class StatementParser {
     return switch (verb.value) {
       case "insert" -> parser.insert(with);
       case "update" -> parser.update(with);
+      case "merge" -> new MergeParser(this).merge(with);
       default -> parser.delete(with);
     };
   }
@@ -256,11 +257,8 @@ final class StatementParser {
   private Statement with() throws ParseException {
     With list = in.WithClause();
     SqlToken verb = in.peek(1);
-    if (verb.is("insert") || verb.is("update") || verb.is("delete")) {
+    if (QueryParser.beginsChange(verb)) {
       return change(verb, list);
-    }
-    if (verb.is("merge")) {
-      return new MergeParser(this).merge(list);
     }
     in.enter();
     QueryExpr query = in.QueryAfterWith(list);

@@ -39,14 +39,13 @@ public sealed interface Statement permits Statement.Planned, Ddl, Utility, JobSt
   /// SELECT, VALUES, TABLE, set operations, with all their clauses.
   record Query(QueryExpr node) implements Planned {}
 
-  /// INSERT, UPDATE, DELETE.
-  sealed interface Change extends Planned permits Insert, Update, Delete {
+  /// INSERT, UPDATE, DELETE, MERGE.
+  sealed interface Change extends Planned permits Insert, Update, Delete, Merge {
     SqlIdentifier table();
 
     @Nullable SqlIdentifier alias();
 
-    /// Empty without RETURNING.
-    List<Target> returning();
+    ReturningClause returning();
 
     @Nullable With with();
   }
@@ -56,7 +55,6 @@ public sealed interface Statement permits Statement.Planned, Ddl, Utility, JobSt
   /// @param columns empty when the statement names none
   /// @param source the query or VALUES (which may contain DEFAULT); null for DEFAULT VALUES
   /// @param overriding `system` or `user` of OVERRIDING ... VALUE, else empty
-  /// @param returning the select items; empty for none
   /// @param with the list of a WITH before INSERT
   record Insert(
       SqlIdentifier table,
@@ -65,7 +63,7 @@ public sealed interface Statement permits Statement.Planned, Ddl, Utility, JobSt
       @Nullable QueryExpr source,
       String overriding,
       @Nullable OnConflict onConflict,
-      List<Target> returning,
+      ReturningClause returning,
       @Nullable With with)
       implements Change {}
 
@@ -93,7 +91,7 @@ public sealed interface Statement permits Statement.Planned, Ddl, Utility, JobSt
       List<Assignment> assignments,
       List<FromItem> from,
       @Nullable Expr where,
-      List<Target> returning,
+      ReturningClause returning,
       @Nullable With with)
       implements Change {}
 
@@ -102,7 +100,7 @@ public sealed interface Statement permits Statement.Planned, Ddl, Utility, JobSt
       @Nullable SqlIdentifier alias,
       List<FromItem> using,
       @Nullable Expr where,
-      List<Target> returning,
+      ReturningClause returning,
       @Nullable With with)
       implements Change {}
 
@@ -112,11 +110,22 @@ public sealed interface Statement permits Statement.Planned, Ddl, Utility, JobSt
       FromItem source,
       Expr condition,
       List<MergeClause> clauses,
+      ReturningClause returning,
       @Nullable With with)
-      implements Planned {}
+      implements Change {}
 
-  /// WHEN [NOT] MATCHED [AND condition] THEN action.
-  record MergeClause(boolean matched, @Nullable Expr condition, MergeAction action) {}
+  /// WHEN [NOT] MATCHED [BY SOURCE | BY TARGET] [AND condition] THEN action.
+  record MergeClause(MergeMatch match, @Nullable Expr condition, MergeAction action) {}
+
+  /// The sides of a MERGE's join that have a row.
+  enum MergeMatch {
+    /// MATCHED.
+    BOTH,
+    /// NOT MATCHED [BY TARGET].
+    SOURCE_ONLY,
+    /// NOT MATCHED BY SOURCE.
+    TARGET_ONLY
+  }
 
   sealed interface MergeAction {
     record Nothing() implements MergeAction {}

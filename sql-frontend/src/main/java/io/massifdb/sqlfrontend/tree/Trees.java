@@ -202,7 +202,7 @@ public final class Trees {
       if (statement instanceof Statement.Change change) {
         changed.add(change.table());
         of(change.with());
-        targets(change.returning());
+        targets(change.returning().targets());
       }
       switch (statement) {
         case Statement.Query it -> add(it.node());
@@ -224,8 +224,6 @@ public final class Trees {
           add(it.where());
         }
         case Statement.Merge it -> {
-          changed.add(it.table());
-          of(it.with());
           add(it.source(), it.condition());
           it.clauses().forEach(this::of);
         }

@@ -66,7 +66,9 @@ public final class LockRowsOperator implements Operator {
       for (int column = 0; column < row.length; column++) {
         row[column] = batch.get(i, column);
       }
-      if (!changed.get(batch.row(i)) || retester.renew(row, newest(batch, i))) {
+      if (changed.get(batch.row(i))) {
+        retester.renew(row, newest(batch, i), passed);
+      } else {
         passed.appendDatums(row);
       }
     }

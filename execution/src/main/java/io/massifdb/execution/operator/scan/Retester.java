@@ -1,5 +1,6 @@
 package io.massifdb.execution.operator.scan;
 
+import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.operator.ScopedEvaluation;
 import io.massifdb.execution.operator.cte.WithCtesOperator;
@@ -38,8 +39,9 @@ public final class Retester implements AutoCloseable {
     return rows;
   }
 
-  /// Writes the new values into the row; false if it no longer qualifies.
-  boolean renew(@Nullable Object[] row, List<@Nullable Object[]> outerRows) {
+  /// Appends the row with its new values, if it still qualifies. A pair in the full join of a MERGE
+  /// becomes two rows if it no longer matches.
+  void renew(@Nullable Object[] row, List<@Nullable Object[]> outerRows, BatchBuilder passed) {
     scope.checkCancelled();
     for (int i = 0; i < outerRows.size(); i++) {
       scope.setRow(plan.outerRows().get(i).id(), outerRows.get(i));
@@ -49,14 +51,14 @@ public final class Retester implements AutoCloseable {
     }
     try (Operator run = query.body()) {
       run.open();
-      Batch found = run.next();
-      if (found == null) {
-        return false;
+      for (Batch found = run.next(); found != null; found = run.next()) {
+        for (int at = 0; at < found.size(); at++) {
+          for (int i = 0; i < plan.places().size(); i++) {
+            row[plan.places().get(i)] = found.get(at, i);
+          }
+          passed.appendDatums(row);
+        }
       }
-      for (int i = 0; i < plan.places().size(); i++) {
-        row[plan.places().get(i)] = found.get(0, i);
-      }
-      return true;
     }
   }
 

@@ -5,7 +5,9 @@ import io.massifdb.execution.memory.RowStore;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.operator.sort.ExternalSort;
 import io.massifdb.execution.operator.sort.RowOrder;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
+import io.massifdb.expression.vector.LongVector;
 import io.massifdb.expression.vector.Vector;
 import io.massifdb.planner.plan.PhysicalPlan.Window;
 import io.massifdb.planner.plan.SortKey;
@@ -22,18 +24,27 @@ public final class WindowOperator implements Operator {
   private final Operator input;
   private final ExecutionContext context;
   private final RowOrder partitionOrder;
+
+  /// Whether the window is just `row_number()` over all rows, which need not be in memory together.
+  private final boolean onlyNumbers;
+
   private @Nullable ExternalSort sort;
   private @Nullable Batch sorted;
   private int sortedRow;
   private @Nullable RowStore rows;
   private @Nullable RowStore results;
   private int next;
+  private long numbered;
 
   public WindowOperator(Window plan, Operator input, ExecutionContext context) {
     this.plan = plan;
     this.input = input;
     this.context = context;
     this.partitionOrder = new RowOrder(partitionKeys());
+    this.onlyNumbers =
+        plan.partition().isEmpty()
+            && plan.calls().size() == 1
+            && plan.calls().getFirst().name().equals("row_number");
   }
 
   private List<SortKey> partitionKeys() {
@@ -52,10 +63,33 @@ public final class WindowOperator implements Operator {
     context.noteSpill(plan, sorting.spilledBytes());
     sorted = sorting.next();
     sortedRow = 0;
+    numbered = 0;
   }
 
   @Override
   public @Nullable Batch next() {
+    return onlyNumbers ? nextNumbered() : nextComputed();
+  }
+
+  private @Nullable Batch nextNumbered() {
+    if (numbered > 0 && sorted != null && sort != null) {
+      sorted = sort.next();
+    }
+    if (sorted == null) {
+      return null;
+    }
+    Batch batch = sorted.compact();
+    LongVector numbers = new LongVector(SqlType.INT8, batch.size());
+    numbers.resize(batch.size());
+    for (int i = 0; i < batch.size(); i++) {
+      numbers.setLong(i, ++numbered);
+    }
+    Vector[] columns = Arrays.copyOf(batch.columns(), batch.columnCount() + 1);
+    columns[batch.columnCount()] = numbers;
+    return new Batch(batch.size(), columns);
+  }
+
+  private @Nullable Batch nextComputed() {
     RowStore partition = rows;
     RowStore computed = results;
     if (partition == null || computed == null || next >= partition.size()) {

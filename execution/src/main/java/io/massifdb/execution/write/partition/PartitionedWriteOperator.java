@@ -106,14 +106,7 @@ public final class PartitionedWriteOperator extends WritingOperator {
     // A join may name a row twice, and a leaf's operator sees only a part of the rows at a time.
     boolean tracks = plan.moves() || !(rows.isOneBatch() || rows.isStreamed());
     switch (plan.statement()) {
-      case Insert insert ->
-          rows.forEach(batch -> {
-            WideRows parts =
-                new WideRows(batch, () -> WideRows.mayWiden(insert.row()), this::newRows);
-            while (parts.hasNext()) {
-              inserted(insert(parts.next()));
-            }
-          });
+      case Insert insert -> rows.forEach(batch -> insertInParts(insert, batch));
       case Update update -> rows.forEach(batch -> update(update, batch, tracks));
       case Delete _ ->
           rows.forEach(batch ->
@@ -158,6 +151,21 @@ public final class PartitionedWriteOperator extends WritingOperator {
 
   private Batch newRows(Batch input) {
     return computed(newRow, input);
+  }
+
+  private void insertInParts(Insert insert, Batch input) {
+    boolean returnsInput = insert.returnsInput();
+    if (returnsInput && plan.firesRowTriggers() && input.size() > 1) {
+      // A trigger may skip a row, so only a single one is sure to stay beside its input.
+      IntStream.range(0, input.size())
+          .forEach(i -> insertInParts(insert, input.part(i, i + 1).compact()));
+      return;
+    }
+    WideRows parts = new WideRows(input, () -> WideRows.mayWiden(insert.row()), this::newRows);
+    while (parts.hasNext()) {
+      Batch written = insert(parts.next());
+      inserted(insert, returnsInput ? beside(written, parts.lastInput().compact()) : written);
+    }
   }
 
   /// Returns what the leaves return, in the order of the given rows.
@@ -360,12 +368,12 @@ public final class PartitionedWriteOperator extends WritingOperator {
   }
 
   /// @param rows with ON CONFLICT each is followed by the one that it replaced
-  private void inserted(Batch rows) {
+  private void inserted(Insert insert, Batch rows) {
     int replacedKey = width + table.primary().keyOrdinals().getFirst();
     done(
         rows,
         (written, i) -> {
-          boolean replaces = rows.columnCount() > width && rows.get(i, replacedKey) != null;
+          boolean replaces = insert.conflict() != null && rows.get(i, replacedKey) != null;
           triggers.after(
               replaces ? Trigger.Event.UPDATE : Trigger.Event.INSERT,
               replaces ? written.datums(i, width, 2 * width) : null,

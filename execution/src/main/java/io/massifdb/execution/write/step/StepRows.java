@@ -17,6 +17,11 @@ public final class StepRows {
     rows = spool;
   }
 
+  /// Adds to the rows that were [#set].
+  void append(Batch more) {
+    Objects.requireNonNull(rows).append(more);
+  }
+
   /// Makes the step run only as far as its readers ask.
   void computeOnDemand(CteRows source) {
     onDemand = source;

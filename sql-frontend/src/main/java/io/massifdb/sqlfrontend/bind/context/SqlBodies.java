@@ -38,12 +38,7 @@ public final class SqlBodies {
       Statement statement = parsed.statement();
       List<List<String>> read = new ArrayList<>();
       List<@Nullable With> withs = new ArrayList<>();
-      withs.add(
-          switch (statement) {
-            case Statement.Change it -> it.with();
-            case Statement.Merge it -> it.with();
-            default -> null;
-          });
+      withs.add(statement instanceof Statement.Change change ? change.with() : null);
       for (Node part : Trees.parts(statement)) {
         Trees.forEach(
             part,

@@ -8,7 +8,6 @@ import io.massifdb.catalog.descriptor.Publication;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableProperties;
-import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.publication.ReplicaIdentity;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -35,6 +34,7 @@ import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.tree.FromItem;
 import io.massifdb.sqlfrontend.tree.Only;
 import io.massifdb.sqlfrontend.tree.RowLock;
+import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rel.RelNode;
@@ -56,6 +56,7 @@ final class DmlTarget {
   private final Scope scope;
   private final Binding binding;
   private final String alias;
+  private final boolean merges;
 
   /// The innermost first.
   private final List<SimpleView> views = new ArrayList<>();
@@ -78,8 +79,10 @@ final class DmlTarget {
   /// Notes what the statement does with the relation that it names.
   private final AccessLog namedAccess;
 
-  /// @param verb as an error names it: `insert into`
-  DmlTarget(SqlIdentifier name, @Nullable SqlIdentifier alias, String verb, Scope scope) {
+  DmlTarget(Statement.Change change, Scope scope) {
+    SqlIdentifier name = change.table();
+    SqlIdentifier alias = change.alias();
+    this.merges = change instanceof Statement.Merge;
     this.scope = scope;
     this.binding = scope.binding();
     this.namedAccess = scope.access().withOwnReadFlag();
@@ -99,7 +102,9 @@ final class DmlTarget {
       binding.resolutions().noteChangedTable(name, stored);
     }
     boolean cascaded = false;
-    while (table.isView() && !isDefinition() && !isReplacedByTrigger(verb)) {
+    ViewEvents events = ViewEvents.of(change);
+    while (table.isView() && !isDefinition() && !events.areAllReplaced(table)) {
+      String verb = events.verb(table);
       TableProperties.CheckOption option = table.properties().checkOption();
       SimpleView view =
           SimpleView.of(
@@ -108,6 +113,7 @@ final class DmlTarget {
               access,
               cascaded || option != TableProperties.CheckOption.NONE,
               scope.binding().context().catalog());
+      events.requireNoneReplaced(table);
       cascaded |= option == TableProperties.CheckOption.CASCADED;
       views.addFirst(view);
       access = access.through(table).below(namedAccess);
@@ -138,17 +144,6 @@ final class DmlTarget {
         new FromItem.Table(name.names, null, 0));
   }
 
-  private boolean isReplacedByTrigger(String verb) {
-    return table
-        .triggers()
-        .replaces(
-            switch (verb) {
-              case "update" -> Trigger.Event.UPDATE;
-              case "delete from" -> Trigger.Event.DELETE;
-              default -> Trigger.Event.INSERT;
-            });
-  }
-
   private static TableDescriptor changeable(RelationLookup.Found found, SqlIdentifier name) {
     Relation relation = found.relation();
     if (relation == null) {
@@ -174,6 +169,14 @@ final class DmlTarget {
   /// The table or the view that the statement names.
   TableDescriptor named() {
     return named;
+  }
+
+  /// The places of the primary key's columns in a row of the table. A view has none.
+  List<Integer> keyPlaces() {
+    return table.isView()
+        ? List.of()
+        : Each.map(
+            table.primary().columnIds(), id -> table.publicColumns().indexOf(table.column(id)));
   }
 
   /// Scans the existing rows and locks each one.
@@ -314,7 +317,7 @@ final class DmlTarget {
             SqlState.FEATURE_NOT_SUPPORTED,
             "cannot %s column \"%s\" of view \"%s\""
                 .formatted(
-                    privilege.equals("insert") ? "insert into" : privilege,
+                    merges ? "merge into" : privilege.equals("insert") ? "insert into" : privilege,
                     present.name(),
                     view.name()),
             "View columns that are not columns of their base relation are not updatable.",

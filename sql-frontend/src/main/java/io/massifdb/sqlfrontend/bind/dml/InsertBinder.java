@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.bind.dml;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Policy;
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
@@ -16,6 +17,7 @@ import io.massifdb.sqlfrontend.bind.result.Heading;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.bind.scope.Column;
 import io.massifdb.sqlfrontend.bind.scope.ExpressionSummary;
+import io.massifdb.sqlfrontend.bind.scope.Namespace;
 import io.massifdb.sqlfrontend.bind.scope.Rows;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.bind.scope.Value;
@@ -41,7 +43,7 @@ final class InsertBinder {
   InsertBinder(Statement.Insert insert, Scope outer) {
     this.insert = insert;
     this.outer = outer;
-    this.target = new DmlTarget(insert.table(), insert.alias(), "insert into", outer.child());
+    this.target = new DmlTarget(insert, outer.child());
     this.parts = new InsertedParts(insert.columns(), target);
     this.row = new InsertedRow(target, parts.columns(), insert.overriding(), outer.binding());
   }
@@ -58,12 +60,7 @@ final class InsertBinder {
     Statement.OnConflict conflict = insert.onConflict();
     BoundStatement.ConflictClause clause =
         conflict == null ? null : new ConflictBinder(conflict, target, outer.child()).bind();
-    return new Returning(
-            insert.returning(),
-            target,
-            null,
-            conflict == null ? ReturnedXmax.ZERO : ReturnedXmax.ZERO_IF_INSERTED,
-            outer.child())
+    return returning()
         .around(returning ->
             new BoundStatement.Insert(
                 target.table(),
@@ -72,6 +69,27 @@ final class InsertBinder {
                 target.newRow(Policy.Command.INSERT, clause != null && clause.update() != null),
                 clause,
                 returning));
+  }
+
+  private Returning returning() {
+    Scope scope = outer.child();
+    TableDescriptor table = target.table();
+    if (insert.onConflict() == null || insert.returning().isEmpty() || table.isView()) {
+      return returning(RowVersion.MISSING, ReturnedXmax.ZERO, scope);
+    }
+    DmlTarget.Row replaced = target.input(scope);
+    List<Column> columns = replaced.rows().columns();
+    columns.forEach(Column::pad);
+    Column key = columns.get(target.keyPlaces().getFirst());
+    Returning returning =
+        returning(new RowVersion.Found(replaced, key), ReturnedXmax.ZERO_IF_INSERTED, scope);
+    returning.followedBy(columns);
+    return returning;
+  }
+
+  private Returning returning(RowVersion before, ReturnedXmax xmax, Scope scope) {
+    return new Returning(
+        insert.returning(), target, Namespace::of, before, RowVersion.WRITTEN, xmax, scope);
   }
 
   private BoundQuery source(List<String> names) {

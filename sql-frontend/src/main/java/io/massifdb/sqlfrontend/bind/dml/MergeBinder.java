@@ -5,15 +5,14 @@ import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableTriggers;
 import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.algebra.MergeChoice;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
-import io.massifdb.sqlfrontend.bind.query.FromBinder;
-import io.massifdb.sqlfrontend.bind.query.Joins;
-import io.massifdb.sqlfrontend.bind.query.Source;
 import io.massifdb.sqlfrontend.bind.query.TablePolicies;
 import io.massifdb.sqlfrontend.bind.result.Access;
 import io.massifdb.sqlfrontend.bind.result.BoundQuery;
@@ -22,8 +21,6 @@ import io.massifdb.sqlfrontend.bind.result.Heading;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.bind.scope.Column;
-import io.massifdb.sqlfrontend.bind.scope.Errors;
-import io.massifdb.sqlfrontend.bind.scope.Namespace;
 import io.massifdb.sqlfrontend.bind.scope.Rows;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.bind.scope.Value;
@@ -34,8 +31,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
-import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// ```
 /// rows   SELECT old row, action, values of clause 1, values of clause 2 ...
-///        FROM source LEFT JOIN target ON condition
+///        FROM source LEFT JOIN target ON condition   (RIGHT or FULL with BY SOURCE)
 /// clause UPDATE target FROM rows WHERE action = 1; INSERT ... FROM rows WHERE action = -2; ...
 /// ```
 ///
@@ -71,72 +66,77 @@ final class MergeBinder {
   private final Column action;
   private final Map<Column, RexNode> queried = new LinkedHashMap<>();
   private final List<Action> actions = new ArrayList<>();
-  private List<Column> oldRow = List.of();
+  private final MergeJoin join;
+  private final List<Column> oldRow;
+  private final @Nullable MergeReturning returning;
 
   MergeBinder(Statement.Merge merge, Scope scope) {
     this.merge = merge;
     this.scope = scope;
     this.binding = scope.binding();
-    this.target = new DmlTarget(merge.table(), merge.alias(), "merge into", scope);
+    this.target = new DmlTarget(merge, scope);
     this.table = target.table();
-    target.policies().noteMerge();
+    if (merge.returning().isEmpty()) {
+      target.policies().noteInsertsUnread();
+    }
     this.action = scope.column("action", binding.types().type(SqlType.INT4, false));
-    if (target.named().isView()) {
-      throw Errors.at(
-          merge.table(),
-          SqlState.FEATURE_NOT_SUPPORTED,
-          "cannot execute MERGE on relation \"" + target.named().name() + "\"");
+    this.join = new MergeJoin(merge, target, scope);
+    this.oldRow = join.oldRow().row().rows().columns();
+    // RETURNING comes before the clauses, whose policies depend on whether it reads the target.
+    this.returning =
+        merge.returning().isEmpty() ? null : new MergeReturning(merge, target, join, action, scope);
+    if (returning != null
+        || target.named().isView()
+        || Each.any(merge.clauses(), it -> it.match() == Statement.MergeMatch.TARGET_ONLY)) {
+      binding.resolutions().noteFeature(FormatFeature.POSTGRESQL_18);
     }
   }
 
   BoundStatement bind() {
-    boolean deletes =
-        Each.any(merge.clauses(), it -> it.action() instanceof Statement.MergeAction.Delete);
-    Source old = target.visible(target.scan(deletes), Policy.Command.SELECT);
-    oldRow = old.rows().columns();
-    Source source = new FromBinder(scope).bind(null, List.of(merge.source()));
-    Namespace both = source.names().plus(old.names());
-    Joins joins = new Joins(scope, Namespace.EMPTY);
-    Rows joined =
-        joins.rows(
-            source.rows(), old.rows(), joins.condition(merge.condition(), both), JoinRelType.LEFT);
-    List<Integer> keys =
-        table.primary().columnIds().stream()
-            .map(id -> table.publicColumns().indexOf(table.column(id)))
-            .toList();
-    RexNode isMatched =
-        binding.test(
-            SqlStdOperatorTable.IS_NOT_NULL, old.rows().columns().get(keys.getFirst()).read());
-    RexNode choice =
-        choose(
-            List.of(
-                isMatched,
-                clauses(true, scope.seeing(both)),
-                clauses(false, scope.seeing(source.names()))));
+    Rows chosen = join.rows().extend(Map.of(action, join.choose(this::clauses)));
     actions.sort(Comparator.comparingInt(Action::rank));
-    List<RexNode> values = old.rows().readAll();
-    int width = values.size();
+    List<RexNode> values = new ArrayList<>(Each.map(oldRow, Column::read));
     values.add(action.read());
     actions.forEach(each -> each.values().forEach(it -> values.add(onlyFor(each.number(), it))));
-    Rows chosen = joined.extend(Map.of(action, choice));
-    BoundQuery rows =
-        UpdateBinder.query(chosen.over(new MergeChoice(chosen.node())).extend(queried), values);
+    returned().forEach(it -> values.add(it.read()));
+    // The triggers of a view lock what they change.
+    Rows locked = table.isView() ? chosen : chosen.over(new MergeChoice(chosen.node()));
+    BoundQuery rows = UpdateBinder.query(locked.extend(queried), values);
     String name = binding.stepName("merge");
     List<BoundStatement.Step> steps = new ArrayList<>();
-    steps.add(
-        new BoundStatement.Step(
-            name,
-            new BoundStatement.Select(rows),
-            new BoundStatement.Once(
-                width,
-                table.isPartitioned()
-                    ? PartitionTree.identity(
-                        table, PartitionTree.leaves(binding.context().catalog(), table))
-                    : keys)));
-    List<BoundStatement> changes = changes(name, rows.columns(), width);
-    BoundStatement last = changes.removeLast();
-    changes.forEach(it -> steps.add(new BoundStatement.Step(name + "." + steps.size(), it, null)));
+    steps.add(new BoundStatement.Step(name, new BoundStatement.Select(rows), once()));
+    for (BoundStatement change : changes(name, rows.columns())) {
+      steps.add(new BoundStatement.Step(name + "." + steps.size(), change, null));
+    }
+    if (returning != null) {
+      return returning.around(steps);
+    }
+    BoundStatement last = steps.removeLast().statement();
     return new BoundStatement.WithSteps(steps, last, BoundStatement.Outcome.MERGE);
+  }
+
+  /// The columns of the join that RETURNING reads.
+  private List<Column> returned() {
+    return returning == null ? List.of() : returning.joined();
+  }
+
+  /// As in PostgreSQL, the triggers of a view may get one row several times.
+  private BoundStatement.@Nullable Once once() {
+    if (table.isView()) {
+      return null;
+    }
+    return new BoundStatement.Once(
+        oldRow.size(),
+        table.isPartitioned()
+            ? PartitionTree.identity(
+                table, PartitionTree.leaves(binding.context().catalog(), table))
+            : target.keyPlaces());
+  }
+
+  /// The number of the clause at this place.
+  static int number(Statement.Merge merge, int place) {
+    boolean hasTarget = merge.clauses().get(place).match() != Statement.MergeMatch.SOURCE_ONLY;
+    return hasTarget ? place + 1 : -place - 1;
   }
 
   private RexNode choose(List<RexNode> alternatives) {
@@ -149,10 +149,12 @@ final class MergeBinder {
   private RexNode onlyFor(int number, RexNode value) {
     SqlType type = TypeFactory.sqlType(value.getType());
     return binding.call(
-        type, SqlStdOperatorTable.CASE, List.of(is(action, number), value, binding.nullOf(type)));
+        type,
+        SqlStdOperatorTable.CASE,
+        List.of(is(action, number, binding), value, binding.nullOf(type)));
   }
 
-  private RexNode is(Column action, int number) {
+  static RexNode is(Column action, int number, Binding binding) {
     return binding.call(
         SqlType.BOOLEAN,
         SqlStdOperatorTable.EQUALS,
@@ -160,25 +162,38 @@ final class MergeBinder {
   }
 
   /// The number of the first clause whose condition is true.
-  private RexNode clauses(boolean matched, Scope inside) {
+  private RexNode clauses(Statement.MergeMatch match) {
+    Scope inside = scope.seeing(join.names(match));
     List<RexNode> alternatives = new ArrayList<>();
     for (int i = 0; i < merge.clauses().size(); i++) {
       Statement.MergeClause clause = merge.clauses().get(i);
-      if (clause.matched() == matched) {
+      if (clause.match() == match) {
         Expr condition = clause.condition();
         if (condition != null) {
           alternatives.add(
               new ExpressionBinder(inside.in(Clause.MERGE_WHEN)).condition(condition, "WHEN"));
         }
-        int number = add(clause.action(), matched ? i + 1 : -i - 1, inside);
+        int number = add(clause.action(), number(merge, i), inside);
         alternatives.add(permitted(clause.action(), binding.integer(number, SqlType.INT4)));
         if (condition == null) {
+          requireLastOfKind(i);
           return choose(alternatives);
         }
       }
     }
     alternatives.add(binding.integer(0, SqlType.INT4));
     return choose(alternatives);
+  }
+
+  /// Released versions ignore what follows an unconditional clause of the two older kinds.
+  private void requireLastOfKind(int place) {
+    List<Statement.MergeClause> rest = merge.clauses().subList(place, merge.clauses().size());
+    if (rest.getFirst().match() == Statement.MergeMatch.TARGET_ONLY
+        && Each.filter(rest, it -> it.match() == Statement.MergeMatch.TARGET_ONLY).size() > 1) {
+      throw new SqlException(
+          SqlState.SYNTAX_ERROR,
+          "unreachable WHEN clause specified after unconditional WHEN clause");
+    }
   }
 
   /// A row that MERGE sees but may not change is an error.
@@ -225,15 +240,16 @@ final class MergeBinder {
     return number;
   }
 
-  /// @param width of the old row
-  private List<BoundStatement> changes(String step, List<Heading> columns, int width) {
+  private List<BoundStatement> changes(String step, List<Heading> columns) {
     Rows stored = scope.rows(StatementBinder.scan(step, columns, scope));
     List<RexNode> all = stored.readAll();
+    int width = oldRow.size();
     List<RexNode> old = all.subList(0, width);
+    List<RexNode> extra = all.subList(all.size() - returned().size(), all.size());
     List<BoundStatement> changes = new ArrayList<>();
     int start = width + 1;
     for (Action each : actions) {
-      Rows rows = stored.filter(is(stored.columns().get(width), each.number()));
+      Rows rows = stored.filter(is(stored.columns().get(width), each.number(), binding));
       List<RexNode> own = all.subList(start, start + each.values().size());
       start += own.size();
       changes.add(
@@ -241,19 +257,21 @@ final class MergeBinder {
             case Statement.MergeAction.Insert _ ->
                 new BoundStatement.Insert(
                     table,
-                    UpdateBinder.query(rows, own),
+                    query(rows, List.of(own, extra)),
                     each.columnIds(),
                     target.newRow(Policy.Command.INSERT, false),
                     null,
-                    null);
+                    returningOfClause());
             case Statement.MergeAction.Update _ ->
                 new BoundStatement.Update(
                     table,
-                    UpdateBinder.query(rows, Stream.concat(old.stream(), own.stream()).toList()),
+                    query(rows, List.of(old, own, extra)),
                     each.columnIds(),
                     target.newRow(Policy.Command.UPDATE, false),
-                    null);
-            default -> new BoundStatement.Delete(table, UpdateBinder.query(rows, old), null);
+                    returningOfClause());
+            default ->
+                new BoundStatement.Delete(
+                    table, query(rows, List.of(old, extra)), returningOfClause());
           });
     }
     if (changes.isEmpty()) {
@@ -262,8 +280,18 @@ final class MergeBinder {
       Rows none = stored.filter(binding.rex().makeLiteral(false));
       changes.add(
           new BoundStatement.Delete(
-              table.withTriggers(TableTriggers.NONE), UpdateBinder.query(none, old), null));
+              table.withTriggers(TableTriggers.NONE),
+              query(none, List.of(old, extra)),
+              returningOfClause()));
     }
     return changes;
+  }
+
+  private static BoundQuery query(Rows rows, List<List<RexNode>> parts) {
+    return UpdateBinder.query(rows, parts.stream().flatMap(List::stream).toList());
+  }
+
+  private BoundStatement.@Nullable RowExpressions returningOfClause() {
+    return returning == null ? null : returning.ofClause();
   }
 }

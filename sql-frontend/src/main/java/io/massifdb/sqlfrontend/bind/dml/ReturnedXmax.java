@@ -1,7 +1,6 @@
 package io.massifdb.sqlfrontend.bind.dml;
 
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
 import io.massifdb.sqlfrontend.bind.scope.AccessLog;
@@ -15,6 +14,7 @@ import io.massifdb.sqlfrontend.tree.Target;
 import io.massifdb.sqlfrontend.tree.Trees;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 
@@ -25,13 +25,15 @@ enum ReturnedXmax {
   NONE,
   ZERO,
   OF_TRANSACTION,
-  /// Reads an extra column after the table's: a key column of the replaced row.
   ZERO_IF_INSERTED;
 
   private static final String NAME = "xmax";
 
   /// The written row, with this column if the targets ask for it.
-  RangeEntry addedTo(RangeEntry row, List<Target> targets, DmlTarget target, Scope scope) {
+  ///
+  /// @param before the row that the written one replaces
+  RangeEntry addedTo(
+      RangeEntry row, RowVersion before, List<Target> targets, DmlTarget target, Scope scope) {
     TableDescriptor table = target.named();
     if (this == NONE
         || table.isView()
@@ -45,13 +47,13 @@ enum ReturnedXmax {
                             && name.parts().getLast().equals(NAME)))) {
       return row;
     }
-    RexNode value = value(table, scope);
+    RexNode value = value(before, scope);
     List<Attribute> attributes = new ArrayList<>(row.attributes());
     attributes.add(new Attribute(NAME, null, null, false, _ -> value));
     return row.with(attributes);
   }
 
-  private RexNode value(TableDescriptor table, Scope scope) {
+  private RexNode value(RowVersion before, Scope scope) {
     Binding binding = scope.binding();
     ExpressionBinder constants = new ExpressionBinder(Scope.root(binding, AccessLog.NONE));
     RexNode zero = constants.bind(TableExpressions.parse("'0'::xid")).rex();
@@ -66,8 +68,7 @@ enum ReturnedXmax {
       case NONE, ZERO -> zero;
       case OF_TRANSACTION -> own;
       case ZERO_IF_INSERTED -> {
-        SqlType key = table.column(table.primary().columnIds().getFirst()).type();
-        Column replaced = scope.column("replaced", binding.types().type(key, true));
+        Column replaced = Objects.requireNonNull(((RowVersion.Found) before).marker());
         yield binding.call(
             TypeFactory.sqlType(zero.getType()),
             SqlStdOperatorTable.CASE,

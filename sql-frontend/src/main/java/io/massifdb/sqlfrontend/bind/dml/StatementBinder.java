@@ -53,10 +53,7 @@ public final class StatementBinder implements Ctes.Steps {
     if (statement instanceof Statement.Query query) {
       return new BoundStatement.Select(QueryBinder.top(query.node(), outer, steps).finish());
     }
-    With with =
-        statement instanceof Statement.Merge merge
-            ? merge.with()
-            : ((Statement.Change) statement).with();
+    With with = ((Statement.Change) statement).with();
     Scope scope = with == null ? outer : Ctes.define(with, Trees.parts(statement), outer, steps);
     return switch (statement) {
       case Statement.Insert insert -> new InsertBinder(insert, scope).bind();

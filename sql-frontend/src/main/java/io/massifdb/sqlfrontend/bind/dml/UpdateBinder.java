@@ -31,21 +31,14 @@ final class UpdateBinder {
   private final Returning returning;
 
   private UpdateBinder(
-      Statement.Change change,
-      String verb,
-      List<FromItem> others,
-      @Nullable Expr where,
-      Scope own) {
-    this.target = new DmlTarget(change.table(), change.alias(), verb, own);
-    DmlTarget.Row row = target.scan(change instanceof Statement.Delete);
+      Statement.Change change, List<FromItem> others, @Nullable Expr where, Scope own) {
+    this.target = new DmlTarget(change, own);
+    boolean deletes = change instanceof Statement.Delete;
+    DmlTarget.Row row = target.scan(deletes);
     Source from =
         new FromBinder(own)
             .bind(
-                target.visible(
-                    row,
-                    change instanceof Statement.Update
-                        ? Policy.Command.UPDATE
-                        : Policy.Command.DELETE),
+                target.visible(row, deletes ? Policy.Command.DELETE : Policy.Command.UPDATE),
                 others);
     this.old = row.rows().columns();
     this.scope = own.seeing(from.names());
@@ -54,8 +47,10 @@ final class UpdateBinder {
         new Returning(
             change.returning(),
             target,
-            from,
-            change instanceof Statement.Delete ? ReturnedXmax.OF_TRANSACTION : ReturnedXmax.ZERO,
+            from.names()::withFirst,
+            deletes ? RowVersion.WRITTEN : new RowVersion.Found(row, null),
+            deletes ? RowVersion.MISSING : RowVersion.WRITTEN,
+            deletes ? ReturnedXmax.OF_TRANSACTION : ReturnedXmax.ZERO,
             own);
   }
 
@@ -67,7 +62,7 @@ final class UpdateBinder {
   }
 
   static BoundStatement bind(Statement.Update update, Scope scope) {
-    UpdateBinder binder = new UpdateBinder(update, "update", update.from(), update.where(), scope);
+    UpdateBinder binder = new UpdateBinder(update, update.from(), update.where(), scope);
     DmlTarget target = binder.target;
     Map<Column, RexNode> queried = new LinkedHashMap<>();
     Assignments assignments =
@@ -84,8 +79,7 @@ final class UpdateBinder {
   }
 
   static BoundStatement bind(Statement.Delete delete, Scope scope) {
-    UpdateBinder binder =
-        new UpdateBinder(delete, "delete from", delete.using(), delete.where(), scope);
+    UpdateBinder binder = new UpdateBinder(delete, delete.using(), delete.where(), scope);
     binder.target.note("delete", 0);
     BoundQuery query = binder.query(Map.of(), List.of());
     return binder.returning.around(

@@ -26,7 +26,7 @@ final class WritePolicies {
   private final AccessLog access;
   private final Scope scope;
   private boolean reads;
-  private boolean merges;
+  private boolean insertsUnread;
   private Runnable completion = () -> {};
 
   /// @param access through which the statement reads the target's columns, and nothing else
@@ -58,7 +58,7 @@ final class WritePolicies {
   }
 
   private List<Command> withReading(Command command) {
-    boolean readsRow = (reads || access.hasRead()) && !(merges && command == Command.INSERT);
+    boolean readsRow = (reads || access.hasRead()) && !(insertsUnread && command == Command.INSERT);
     return readsRow ? List.of(command, Command.SELECT) : List.of(command);
   }
 
@@ -72,9 +72,9 @@ final class WritePolicies {
     reads = true;
   }
 
-  /// MERGE reads existing rows, and never those that it inserts.
-  void noteMerge() {
-    merges = true;
+  /// A MERGE without RETURNING reads existing rows, and never those that it inserts.
+  void noteInsertsUnread() {
+    insertsUnread = true;
   }
 
   boolean apply() {

@@ -56,6 +56,10 @@ final class FunctionCalls {
   }
 
   RexNode bind(Expr.Call call) {
+    RexNode action = MergeActionCalls.bind(call, expressions.scope());
+    if (action != null) {
+      return action;
+    }
     expressions.scope().usesQualifier(call.name(), call.position());
     RexNode routine = new RoutineCalls(expressions, call).bind(values -> builtIn(call, values));
     if (routine != null) {
@@ -77,6 +81,7 @@ final class FunctionCalls {
   }
 
   private RexNode builtIn(Expr.Call call, List<Value> arguments) {
+    MergeActionCalls.refuseElsewhere(call);
     // JDBC's `{? = call f(?)}` has a parameter of type void for the result.
     arguments.removeIf(
         it -> it.source() instanceof Expr.Parameter && it.type().equals(SqlType.VOID));

@@ -26,6 +26,7 @@ public sealed interface BoundStatement {
     TableDescriptor table();
 
     /// Evaluated over the new row (for DELETE, the old row) followed by the query's extra columns.
+    /// With ON CONFLICT it is followed by the replaced row instead, which is NULL if there is none.
     @Nullable RowExpressions returning();
 
     @Override
@@ -35,7 +36,8 @@ public sealed interface BoundStatement {
     }
   }
 
-  /// @param source gives one column for each of `columnIds`, already of that column's type
+  /// @param source gives one column for each of `columnIds`, already of that column's type, then
+  ///   what RETURNING reads of a MERGE's join
   /// @param columnIds all columns of the table that an insert writes, in the table's order;
   ///   defaults and NULL stand where the statement gave nothing
   record Insert(
@@ -48,7 +50,7 @@ public sealed interface BoundStatement {
       implements Change {}
 
   /// @param query gives the old row, then the new values of `assignedColumnIds`, already of those
-  ///   columns' types, then what RETURNING reads of other tables
+  ///   columns' types, then what RETURNING reads of that row and of other tables
   record Update(
       TableDescriptor table,
       BoundQuery query,

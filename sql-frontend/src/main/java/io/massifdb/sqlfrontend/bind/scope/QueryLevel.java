@@ -80,6 +80,8 @@ public final class QueryLevel {
 
   private final Map<Object, List<Integer>> volatileCalls = new HashMap<>();
 
+  private @Nullable RexNode mergeAction;
+
   QueryLevel(int depth) {
     this.depth = depth;
   }
@@ -97,6 +99,15 @@ public final class QueryLevel {
       positions.add(position);
     }
     return positions.indexOf(position);
+  }
+
+  /// The value of `merge_action()`; null unless this is a MERGE with RETURNING.
+  public @Nullable RexNode mergeAction() {
+    return mergeAction;
+  }
+
+  public void setMergeAction(RexNode action) {
+    mergeAction = action;
   }
 
   /// The number of enclosing queries.

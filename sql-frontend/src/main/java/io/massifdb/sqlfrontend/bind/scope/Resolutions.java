@@ -12,6 +12,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.FromItem;
+import io.massifdb.sqlfrontend.tree.ReturningClause;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
@@ -34,7 +35,13 @@ public final class Resolutions {
   /// row that ON CONFLICT calls `excluded`.
   public record ChangedTable(TableDescriptor table, FromItem.Table row, FromItem.Table excluded) {}
 
+  /// The items that stand for the rows that RETURNING calls `old` and `new`; null where it does
+  /// without one.
+  public record ReturnedRows(@Nullable FromItem oldRow, @Nullable FromItem newRow) {}
+
   private final boolean keeps;
+  private final IdentityHashMap<ReturningClause, ReturnedRows> returnedRows =
+      new IdentityHashMap<>();
   private final IdentityHashMap<SqlIdentifier, ChangedTable> changedTables =
       new IdentityHashMap<>();
   private final IdentityHashMap<SqlIdentifier, ColumnDescriptor> writtenColumns =
@@ -119,6 +126,13 @@ public final class Resolutions {
         .anyMatch(it -> item.equals(it.item()) && it.name().equals(column));
   }
 
+  /// Whether a name or a star means the item's row or one of its columns.
+  @SuppressWarnings("ReferenceEquality") // Equal items may stand in different statements.
+  public boolean isRead(FromItem item) {
+    return columns.values().stream().flatMap(List::stream).anyMatch(it -> it.item() == item)
+        || wholeRows.values().stream().anyMatch(it -> it.item() == item);
+  }
+
   /// The entry whose whole row, or whose `tableoid`, a name or a star means.
   public @Nullable RangeEntry entryOf(Expr name) {
     return wholeRows.get(name);
@@ -156,6 +170,13 @@ public final class Resolutions {
   /// What a node needs to know the built-in functions and operators that were noted.
   public FormatFeature feature() {
     return feature;
+  }
+
+  /// Records syntax that only nodes with this feature can run.
+  public void noteFeature(FormatFeature needed) {
+    if (keeps) {
+      feature = FormatFeature.later(feature, needed);
+    }
   }
 
   public void noteFunction(@Nullable Expr expression, Function function) {
@@ -203,6 +224,14 @@ public final class Resolutions {
 
   public void noteChangedTable(SqlIdentifier name, ChangedTable table) {
     put(changedTables, name, table);
+  }
+
+  public ReturnedRows returnedRows(ReturningClause clause) {
+    return requireNonNull(returnedRows.get(clause));
+  }
+
+  public void noteReturnedRows(ReturningClause clause, ReturnedRows rows) {
+    put(returnedRows, clause, rows);
   }
 
   /// The column that a name in SET means.

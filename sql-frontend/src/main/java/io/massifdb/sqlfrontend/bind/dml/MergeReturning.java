@@ -1,0 +1,108 @@
+package io.massifdb.sqlfrontend.bind.dml;
+
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.bind.result.BoundStatement;
+import io.massifdb.sqlfrontend.bind.scope.Binding;
+import io.massifdb.sqlfrontend.bind.scope.Column;
+import io.massifdb.sqlfrontend.bind.scope.Namespace;
+import io.massifdb.sqlfrontend.bind.scope.Rows;
+import io.massifdb.sqlfrontend.bind.scope.Scope;
+import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Statement.MergeAction;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.apache.calcite.rel.RelCollations;
+import org.apache.calcite.rel.RelFieldCollation;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.logical.LogicalSort;
+import org.apache.calcite.rel.logical.LogicalUnion;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.util.NlsString;
+
+/// Binds the RETURNING of MERGE. Each clause returns the columns that it reads, and a query
+/// computes the result from the rows of all clauses, which it puts back into the source's order.
+final class MergeReturning {
+  private final Statement.Merge merge;
+  private final Column action;
+  private final List<Column> order;
+  private final Binding binding;
+  private final Returning returning;
+
+  /// @param action the number of each row's clause
+  MergeReturning(
+      Statement.Merge merge, DmlTarget target, MergeJoin join, Column action, Scope scope) {
+    this.merge = merge;
+    this.action = action;
+    this.order = join.order();
+    this.binding = scope.binding();
+    scope.level().setMergeAction(byAction(SqlType.TEXT, this::command));
+    RexNode remains =
+        byAction(
+            SqlType.BOOLEAN, it -> binding.rex().makeLiteral(!(it instanceof MergeAction.Delete)));
+    this.returning =
+        new Returning(
+            merge.returning(),
+            target,
+            row -> join.names(Statement.MergeMatch.SOURCE_ONLY).beside(Namespace.of(row)),
+            join.oldRow(),
+            new RowVersion.WrittenIf(remains),
+            ReturnedXmax.NONE,
+            scope);
+    returning.alsoRead(order);
+  }
+
+  private RexNode command(MergeAction kind) {
+    String word =
+        switch (kind) {
+          case MergeAction.Insert _ -> "INSERT";
+          case MergeAction.Update _ -> "UPDATE";
+          case MergeAction.Delete _ -> "DELETE";
+          case MergeAction.Nothing _ -> "NOTHING";
+        };
+    return binding.call(
+        SqlType.TEXT,
+        SqlStdOperatorTable.CAST,
+        List.of(binding.rex().makeCharLiteral(new NlsString(word, null, null))));
+  }
+
+  /// Returns, for each row, the value for the action of its clause.
+  private RexNode byAction(SqlType type, Function<MergeAction, RexNode> value) {
+    List<RexNode> alternatives = new ArrayList<>();
+    for (int i = 0; i < merge.clauses().size(); i++) {
+      alternatives.add(MergeBinder.is(action, MergeBinder.number(merge, i), binding));
+      alternatives.add(value.apply(merge.clauses().get(i).action()));
+    }
+    alternatives.add(binding.nullOf(type));
+    return binding.call(type, SqlStdOperatorTable.CASE, alternatives);
+  }
+
+  /// The columns of the join that each clause's query must output last.
+  List<Column> joined() {
+    return returning.joined();
+  }
+
+  BoundStatement.RowExpressions ofClause() {
+    return returning.readColumns();
+  }
+
+  /// @param steps the join, and then the clauses
+  BoundStatement around(List<BoundStatement.Step> steps) {
+    List<Rows> clauses = Each.map(steps.subList(1, steps.size()), it -> returning.scan(it.name()));
+    Rows first = clauses.getFirst();
+    RelNode all =
+        clauses.size() == 1
+            ? first.node()
+            : LogicalUnion.create(Each.map(clauses, Rows::node), true);
+    List<RelFieldCollation> keys =
+        Each.map(order, it -> new RelFieldCollation(first.columns().indexOf(it)));
+    Rows sorted = first.over(LogicalSort.create(all, RelCollations.of(keys), null, null));
+    return returning.after(
+        new BoundStatement.WithSteps(
+            steps,
+            new BoundStatement.Select(UpdateBinder.query(sorted, sorted.readAll())),
+            BoundStatement.Outcome.MERGE));
+  }
+}
