@@ -63,6 +63,9 @@ public record SchemaChange(CatalogSnapshot catalog, List<Effect> effects) {
   public record NewValue(long tableId, int columnId, ColumnDescriptor old, String value)
       implements Effect {}
 
+  /// A generated column whose values change, so that its constraints must be checked again.
+  public record NewExpression(long tableId, int columnId) implements Effect {}
+
   /// A table whose rows must be rewritten because their key changes.
   ///
   /// @param old the table before the change
@@ -123,6 +126,10 @@ public record SchemaChange(CatalogSnapshot catalog, List<Effect> effects) {
 
   public List<NewValue> newValues() {
     return only(NewValue.class);
+  }
+
+  public List<NewExpression> newExpressions() {
+    return only(NewExpression.class);
   }
 
   public List<Rewrite> rewrites() {

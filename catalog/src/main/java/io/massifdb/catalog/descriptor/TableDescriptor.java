@@ -168,11 +168,11 @@ public record TableDescriptor(
         && partitioning().routesAs(other.partitioning());
   }
 
-  /// The columns that statements can read, the hidden ones included. No row has a virtual one.
+  /// The stored columns that statements can read, the hidden ones included.
   public List<ColumnDescriptor> publicColumns() {
     for (ColumnDescriptor column : columns) {
-      if (!column.state().isPublic() || column.isVirtual()) {
-        return Each.filter(columns, it -> it.state().isPublic() && !it.isVirtual());
+      if (!column.state().isPublic() || !column.isStored()) {
+        return Each.filter(columns, it -> it.state().isPublic() && it.isStored());
       }
     }
     return columns;

@@ -88,7 +88,7 @@ public record IndexLayout(
     Set<Integer> keyIds = new LinkedHashSet<>(index.columnIds());
     List<Integer> valueIds = new ArrayList<>();
     for (ColumnDescriptor column : table.columns()) {
-      if (!column.isVirtual() && (!keyIds.contains(column.id()) || isLossy(column.type()))) {
+      if (column.isStored() && (!keyIds.contains(column.id()) || isLossy(column.type()))) {
         valueIds.add(column.id());
       }
     }

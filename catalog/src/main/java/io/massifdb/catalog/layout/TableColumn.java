@@ -6,7 +6,8 @@ import io.massifdb.expression.type.SqlType;
 /// A column as the executor sees it.
 ///
 /// @param id identifier in the descriptor, never reused
-/// @param virtual whether it is an expression of an index that the row does not store
+/// @param virtual whether the row does not store it: a virtual generated column, or an expression
+///   of an index
 public record TableColumn(
     int id,
     String name,

@@ -46,10 +46,11 @@ public record TableLayout(
               column.id(),
               shownName(table, column),
               column.type(),
-              column.nullable(),
+              // A check of the expression enforces NOT NULL on a virtual generated column.
+              column.nullable() || column.isComputedOnRead(),
               column.hidden(),
               column.state(),
-              column.isVirtual()));
+              !column.isStored()));
     }
     List<IndexLayout> secondaries = new ArrayList<>();
     for (IndexDescriptor index : table.indexes()) {

@@ -117,7 +117,7 @@ public final class ExpressionColumns {
         .withName((column.hidden() ? UNUSED : ColumnDescriptor.DROPPED) + column.id() + "........")
         .withNullable(true)
         .withDefault(null)
-        .withFilling(ColumnDescriptor.Filling.DEFAULT)
+        .withFilling(column.isStored() ? ColumnDescriptor.Filling.DEFAULT : column.filling())
         .withOwnedSequence(0)
         .withHidden(true)
         .withState(SchemaState.DELETE_ONLY);

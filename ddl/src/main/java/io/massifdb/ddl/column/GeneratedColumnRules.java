@@ -49,6 +49,18 @@ public final class GeneratedColumnRules {
     return !found.isEmpty() && found.stream().allMatch(it -> it.isVolatile() || it.isStable());
   }
 
+  /// The error for a partition's column that is stored while its parent's is virtual, or the
+  /// reverse.
+  public static SqlException otherKind(SqlState state, ColumnDescriptor ofParent) {
+    return new SqlException(
+            state,
+            "column \"" + ofParent.name() + "\" inherits from generated column of different kind")
+        .withDetail(
+            ofParent.isStored()
+                ? "Parent column is STORED, child column is VIRTUAL."
+                : "Parent column is VIRTUAL, child column is STORED.");
+  }
+
   public static boolean reads(ColumnDescriptor generated, ColumnDescriptor column) {
     String sql = generated.defaultSql();
     return generated.isGenerated()

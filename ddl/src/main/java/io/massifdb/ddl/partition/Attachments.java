@@ -20,6 +20,7 @@ import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.GeneratedNames;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.column.GeneratedColumnRules;
 import io.massifdb.ddl.definition.Definitions;
 import io.massifdb.ddl.table.ForeignKeyDefinition;
 import io.massifdb.expression.SqlException;
@@ -294,6 +295,12 @@ final class Attachments {
       if (wanted.isGenerated() && !column.isGenerated()) {
         throw mismatch(
             "column \"" + column.name() + "\" in child table must be a generated column");
+      }
+      if (wanted.isComputedOnRead() != column.isComputedOnRead()) {
+        throw wanted.isGenerated()
+            ? GeneratedColumnRules.otherKind(SqlState.DATATYPE_MISMATCH, wanted)
+            : mismatch(
+                "column \"" + column.name() + "\" in child table must not be a generated column");
       }
     }
   }

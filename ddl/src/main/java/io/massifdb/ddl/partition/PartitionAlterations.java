@@ -107,6 +107,7 @@ public final class PartitionAlterations {
           AlterAction.SetType _,
           AlterAction.SetDefault _,
           AlterAction.SetNotNull _,
+          AlterAction.SetExpression _,
           AlterAction.DropExpression _ ->
           true;
       case AlterAction.AddConstraint add -> add.constraint() instanceof Ddl.TableConstraint.Check;
@@ -148,6 +149,7 @@ public final class PartitionAlterations {
       case AlterAction.RenameColumn _,
           AlterAction.SetType _,
           AlterAction.SetDefault _,
+          AlterAction.SetExpression _,
           AlterAction.DropExpression _ ->
           action;
       case AlterAction.SetNotNull set when !set.notNull() -> action;

@@ -11,6 +11,7 @@ import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.column.ColumnTypes;
 import io.massifdb.ddl.column.ExpressionColumns;
+import io.massifdb.ddl.column.GeneratedColumnRules;
 import io.massifdb.ddl.declaration.IndexDeclarations;
 import io.massifdb.ddl.declaration.TenancyOptions;
 import io.massifdb.ddl.declaration.Warnings;
@@ -111,12 +112,7 @@ public final class PartitionedTables {
     TableDescriptor result = table;
     for (Ddl.ColumnDefinition option : options) {
       int id = column(table, option.name(), "").id();
-      if (option.filling() != ColumnDescriptor.Filling.DEFAULT) {
-        throw new SqlException(
-            SqlState.FEATURE_NOT_SUPPORTED,
-            (option.serial() ? "identity" : "generated")
-                + " columns are not supported on partitions");
-      }
+      requireInheritable(table.column(id), option);
       Statement.Expression value = option.defaultValue();
       result =
           result.withColumn(
@@ -124,8 +120,37 @@ public final class PartitionedTables {
               it ->
                   it.withNullable(it.nullable() && !Boolean.FALSE.equals(option.nullable()))
                       .withDefault(value == null ? it.defaultSql() : value.sql()));
+      GeneratedColumnRules.check(result.column(id), result.columns());
     }
     return result;
+  }
+
+  /// A partition may have an expression of its own for a column that its parent generates.
+  private static void requireInheritable(ColumnDescriptor inherited, Ddl.ColumnDefinition option) {
+    ColumnDescriptor.Filling filling = option.filling();
+    String column = "column \"" + inherited.name() + "\"";
+    if (inherited.isComputedOnRead()
+        && !filling.isGenerated()
+        && (filling.isIdentity() || option.defaultValue() != null)) {
+      throw new SqlException(
+          SqlState.INVALID_COLUMN_DEFINITION,
+          column
+              + " inherits from generated column but specifies "
+              + (filling.isIdentity() ? "identity" : "default"));
+    }
+    if (filling.isIdentity()) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "identity columns are not supported on partitions");
+    }
+    if (filling.isGenerated() && !inherited.isGenerated()) {
+      throw new SqlException(
+              SqlState.INVALID_COLUMN_DEFINITION,
+              "child " + column + " specifies generation expression")
+          .withHint("A child table column cannot be generated unless its parent column is.");
+    }
+    if (filling.isGenerated() && filling != inherited.filling()) {
+      throw GeneratedColumnRules.otherKind(SqlState.INVALID_COLUMN_DEFINITION, inherited);
+    }
   }
 
   private static ColumnDescriptor column(TableDescriptor table, SqlIdentifier name, String use) {

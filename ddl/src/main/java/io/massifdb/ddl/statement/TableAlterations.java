@@ -34,6 +34,7 @@ import io.massifdb.ddl.sequence.Sequences;
 import io.massifdb.ddl.table.ColumnChanges;
 import io.massifdb.ddl.table.ColumnTypeChange;
 import io.massifdb.ddl.table.ConstraintChanges;
+import io.massifdb.ddl.table.GenerationChanges;
 import io.massifdb.ddl.table.StorageKeys;
 import io.massifdb.ddl.trigger.Triggers;
 import io.massifdb.expression.SqlException;
@@ -185,8 +186,8 @@ public final class TableAlterations {
       case AlterAction.SetNotNull(var column, boolean notNull) ->
           ColumnChanges.setNotNull(table, column, notNull, context);
       case AlterAction.SetType type -> ColumnTypeChange.change(table, type, context);
-      case AlterAction.DropExpression(var column, boolean ifExists) ->
-          ColumnChanges.dropExpression(table, column, ifExists, context);
+      case AlterAction.SetExpression set -> GenerationChanges.set(table, set, context);
+      case AlterAction.DropExpression drop -> GenerationChanges.drop(table, drop, context);
       case AlterAction.AddIdentity add -> IdentityChanges.add(table, add, context);
       case AlterAction.SetIdentity set -> IdentityChanges.set(table, set, context);
       case AlterAction.DropIdentity(var column, boolean ifExists) ->

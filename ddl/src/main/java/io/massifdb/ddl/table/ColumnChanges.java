@@ -105,6 +105,9 @@ public final class ColumnChanges {
           ? change
           : change.with(nullCheck(table, column, domain));
     }
+    if (column.isComputedOnRead()) {
+      return change;
+    }
     String name = Names.quoted(column.name());
     if (column.isGenerated()) {
       return change.with(
@@ -209,25 +212,6 @@ public final class ColumnChanges {
     }
     SchemaChange stored = change(table, name, it -> it.withNullable(!notNull), context);
     return notNull && column.nullable() ? stored.with(notNullCheck(table, column)) : stored;
-  }
-
-  public static SchemaChange dropExpression(
-      TableDescriptor table, SqlIdentifier name, boolean ifExists, DdlContext context) {
-    ColumnDescriptor column = column(table, name);
-    if (!column.isGenerated()) {
-      String text =
-          "column \"%s\" of relation \"%s\" is not a stored generated column"
-              .formatted(column.name(), table.name());
-      if (ifExists) {
-        return SchemaChange.nothing(context.catalog(), "00000", text + ", skipping");
-      }
-      throw new SqlException(SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, text);
-    }
-    return change(
-        table,
-        name,
-        it -> it.withDefault(null).withFilling(ColumnDescriptor.Filling.DEFAULT),
-        context);
   }
 
   private static SchemaChange change(

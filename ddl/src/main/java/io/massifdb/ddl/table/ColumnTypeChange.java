@@ -132,8 +132,10 @@ public final class ColumnTypeChange {
             null);
       }
     }
+    if (column.isComputedOnRead()) {
+      return retypeVirtual(table, column, set.type(), context);
+    }
     Statement.Expression using = set.using();
-
     boolean keepsValues = using == null && !changesExpressions;
     if (keepsValues && column.type().equals(set.type())) {
       return SchemaChange.of(context.catalog());
@@ -155,26 +157,39 @@ public final class ColumnTypeChange {
         withSequences(
             replaced(table, column, set, context), table.id(), column, set.type(), context);
     TableDescriptor changed = change.catalog().table(table.id()).orElseThrow();
-    ColumnDescriptor retyped = column(changed, set.column());
-    String value = retyped.defaultSql();
+    requireCastableDefault(changed, column(changed, set.column()), context.with(change.catalog()));
+    return change.then(
+        SchemaChange.of(
+            ForeignKeyDefinition.withColumnReplaced(
+                change.catalog(), changed, column.id(), column(changed, set.column()).id())));
+  }
+
+  /// No row stores the column, so only its constraints can fail.
+  private static SchemaChange retypeVirtual(
+      TableDescriptor table, ColumnDescriptor column, SqlType type, DdlContext context) {
+    SchemaChange change =
+        context.store(
+            byName(table, column, context).withColumn(column.id(), it -> it.withType(type)));
+    TableDescriptor changed = change.catalog().table(table.id()).orElseThrow();
+    requireCastableDefault(changed, changed.column(column.id()), context.with(change.catalog()));
+    return change.then(
+        GenerationChanges.ofVirtual(changed, column, context.with(change.catalog())));
+  }
+
+  private static void requireCastableDefault(
+      TableDescriptor table, ColumnDescriptor column, DdlContext context) {
+    String value = column.defaultSql();
     if (value != null
         && StoredText.isResolved(value)
-        && !context
-            .with(change.catalog())
-            .deparser()
-            .isValid(Definition.of(changed, retyped.id()))) {
+        && !context.deparser().isValid(Definition.of(table, column.id()))) {
       throw new SqlException(
           SqlState.DATATYPE_MISMATCH,
           "%s for column \"%s\" cannot be cast automatically to type %s"
               .formatted(
                   column.isGenerated() ? "generation expression" : "default",
                   column.name(),
-                  set.type().displayName()));
+                  column.type().displayName()));
     }
-    return change.then(
-        SchemaChange.of(
-            ForeignKeyDefinition.withColumnReplaced(
-                change.catalog(), changed, column.id(), column(changed, set.column()).id())));
   }
 
   /// Turns the definitions that read the column back into text with names, to be resolved again
@@ -286,8 +301,7 @@ public final class ColumnTypeChange {
   }
 
   /// Rebuilds the indexes on column `from` over column `to`, which may be the same.
-  private static SchemaChange reindexed(
-      TableDescriptor table, int from, int to, DdlContext context) {
+  static SchemaChange reindexed(TableDescriptor table, int from, int to, DdlContext context) {
     SqlType type = table.column(to).type();
     List<IndexDescriptor> indexes = new ArrayList<>();
     int nextIndexId = table.nextIndexId();
@@ -333,6 +347,9 @@ public final class ColumnTypeChange {
     for (SchemaChange.NewValue value : whole.newValues()) {
       change = withConstraints(change, value.tableId(), value.columnId());
     }
+    for (SchemaChange.NewExpression value : whole.newExpressions()) {
+      change = withConstraints(change, value.tableId(), value.columnId());
+    }
     for (SchemaChange.Rewrite rewrite : whole.rewrites()) {
       for (int column : rewrite.values().keySet()) {
         change = withConstraints(change, rewrite.old().id(), column);
@@ -347,7 +364,8 @@ public final class ColumnTypeChange {
     SchemaChange change =
         column.nullable() ? replaced : replaced.with(ColumnChanges.notNullCheck(table, column));
     for (CheckConstraint check : table.checks()) {
-      if (check.validated() && check.columnIds().contains(column.id())) {
+      if (check.validated()
+          && GenerationChanges.reads(check.expressionSql(), check.columnIds(), column)) {
         change = change.with(ConstraintChanges.violations(table, check));
       }
     }

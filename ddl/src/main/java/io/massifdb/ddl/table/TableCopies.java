@@ -100,7 +100,7 @@ final class TableCopies {
 
   private ColumnDefinition column(ColumnDescriptor column, Copy copy) {
     boolean identity = column.filling().isIdentity();
-    boolean generated = column.filling() == Filling.GENERATED;
+    boolean generated = column.filling().isGenerated();
     boolean filled = copy.has(identity ? Including.IDENTITY : Including.GENERATED);
     boolean hasDefault = !identity && (generated ? filled : copy.has(Including.DEFAULTS));
 

@@ -359,6 +359,13 @@ final class AlterParser {
         || in.word(1, "no")) {
       return new AlterAction.SetIdentity(column, null, new SequenceParser(statements).options());
     }
+    if (in.accept("expression")) {
+      in.expect(AS);
+      in.expect(LPAREN);
+      Statement.Expression value = statements.expression("column generation expression");
+      in.expect(RPAREN);
+      return new AlterAction.SetExpression(column, value);
+    }
     if (in.accept("data")) {
       in.expect("type");
       return setType(column);

@@ -425,6 +425,8 @@ public sealed interface Ddl extends Statement {
     record SetType(SqlIdentifier column, SqlType type, @Nullable Expression using)
         implements AlterAction {}
 
+    record SetExpression(SqlIdentifier column, Expression value) implements AlterAction {}
+
     record DropExpression(SqlIdentifier column, boolean ifExists) implements AlterAction {}
 
     record AddIdentity(

@@ -62,13 +62,18 @@ public record RelationView(
     }
 
     public boolean isGenerated() {
-      return filling == ColumnDescriptor.Filling.GENERATED;
+      return filling.isGenerated();
+    }
+
+    /// `pg_attribute.attgenerated`.
+    public String generation() {
+      return filling == ColumnDescriptor.Filling.GENERATED_VIRTUAL ? "v" : isGenerated() ? "s" : "";
     }
 
     /// `pg_attribute.attidentity`.
     public String identity() {
       return switch (filling) {
-        case DEFAULT, GENERATED, VIRTUAL -> "";
+        case DEFAULT, GENERATED, GENERATED_VIRTUAL, VIRTUAL -> "";
         case IDENTITY_ALWAYS -> "a";
         case IDENTITY_BY_DEFAULT -> "d";
       };

@@ -104,7 +104,7 @@ public final class PgAttribute extends CatalogTable {
         .set("attnotnull", attribute.required())
         .set("atthasdef", attribute.value() != null)
         .set("attidentity", attribute.identity())
-        .set("attgenerated", attribute.isGenerated() ? "s" : "")
+        .set("attgenerated", attribute.generation())
         .set("attislocal", !inherited)
         .set("attinhcount", inherited ? 1 : 0)
         .set(

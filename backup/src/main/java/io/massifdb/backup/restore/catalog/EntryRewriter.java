@@ -168,6 +168,7 @@ public final class EntryRewriter {
         table.columns(),
         it ->
             it.isGenerated()
+                && !it.isComputedOnRead()
                 && StoredText.ownColumns(Objects.requireNonNullElse(it.defaultSql(), ""))
                     .contains(column.id()));
   }

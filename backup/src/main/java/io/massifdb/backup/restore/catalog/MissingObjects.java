@@ -226,6 +226,10 @@ final class MissingObjects {
       return withFalseCondition(definition, table);
     }
     if (owner instanceof TableDescriptor table && definition.kind() == Definition.Kind.GENERATED) {
+      if (table.column(number).isComputedOnRead()) {
+        // The backup has no values that the column could keep.
+        throw refusal(describe(owner), missing, null);
+      }
       String name = table.column(number).name();
       leaveOut("the expression of column \"" + name + "\" of " + describe(table), missing, null);
       return table.withColumn(

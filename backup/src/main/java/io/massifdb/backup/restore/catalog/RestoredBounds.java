@@ -63,6 +63,7 @@ final class RestoredBounds {
 
   private static boolean reads(ColumnDescriptor reader, ColumnDescriptor column) {
     return reader.isGenerated()
+        && !reader.isComputedOnRead()
         && StoredText.ownColumns(requireNonNull(reader.defaultSql())).contains(column.id());
   }
 

@@ -121,18 +121,19 @@ public final class RowConstraints {
     for (int c = 0; c < table.columns().size(); c++) {
       TableColumn column = table.columns().get(c);
       if (!column.nullable() && column.state().isWritten() && rows.column(c).isNull(rows.row(i))) {
-        throw new SqlException(
-                SqlState.NOT_NULL_VIOLATION,
-                "null value in column \""
-                    + column.name()
-                    + "\" of relation \""
-                    + table.name()
-                    + "\" violates not-null constraint")
-            .withDetail(failingRow(rows, i))
-            .showing(table.shown(shownOrdinals()))
-            .withSubject(new Subject(table.schemaName(), table.name(), column.name(), null));
+        throw nullIn(column.name(), failingRow(rows, i)).showing(table.shown(shownOrdinals()));
       }
     }
+  }
+
+  private SqlException nullIn(String column, @Nullable String detail) {
+    return new SqlException(
+            SqlState.NOT_NULL_VIOLATION,
+            "null value in column \"%s\" of relation \"%s\" violates not-null constraint"
+                .formatted(column, table.name()),
+            detail,
+            null)
+        .withSubject(new Subject(table.schemaName(), table.name(), column, null));
   }
 
   private SqlException violation(RowCheck check, @Nullable String detail) {
@@ -146,6 +147,7 @@ public final class RowConstraints {
                   detail,
                   null)
               .withSubject(new Subject(table.schemaName(), table.name(), null, null));
+      case NOT_NULL -> nullIn(check.name(), detail);
       case ROUTED -> new SqlException(SqlState.FEATURE_NOT_SUPPORTED, check.name());
       case VIEW ->
           new SqlException(
@@ -178,7 +180,8 @@ public final class RowConstraints {
     for (int c : shownOrdinals()) {
       Object value = rows.get(i, c);
       SqlType type = table.columns().get(c).type();
-      texts.add(value == null ? "null" : cut(TextFormat.format(value, type, context)));
+      String absent = table.columns().get(c).virtual() ? "virtual" : "null";
+      texts.add(value == null ? absent : cut(TextFormat.format(value, type, context)));
     }
     return "Failing row contains (" + String.join(", ", texts) + ").";
   }

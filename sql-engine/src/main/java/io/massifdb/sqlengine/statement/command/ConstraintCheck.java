@@ -81,7 +81,8 @@ public final class ConstraintCheck {
   }
 
   public void run() {
-    for (ColumnDescriptor column : table.publicColumns()) {
+    for (ColumnDescriptor column :
+        Each.filter(table.columns(), it -> it.state().isPublic() && !it.isVirtual())) {
       if (!column.nullable() && !table.primary().columnIds().contains(column.id())) {
         String condition = name(table, column.id()) + " IS NULL";
         find(Kind.NOT_NULL_VIOLATION, column.name(), condition, List.of(column.id()));

@@ -8,6 +8,7 @@ import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.collation.CollationRefresh;
+import io.massifdb.ddl.column.VirtualColumnRules;
 import io.massifdb.ddl.database.Schemas;
 import io.massifdb.ddl.declaration.DeclarationUpkeep;
 import io.massifdb.ddl.definition.Definitions;
@@ -276,6 +277,7 @@ public final class DdlRunner {
             CollationRefresh.withVersionsRecorded(computed, before), context);
     change = ReplicatedTables.followChanges(change, statement, before);
     change = DeclarationUpkeep.withoutOrphans(change, before);
+    VirtualColumnRules.check(before, change.catalog());
     ReplicationDdl.check(before, change.catalog(), planner);
     largeObjects.follow(statement, context, change.catalog());
     change = backups.followRoles(statement, context, change, transaction.kv());

@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.bind.dml;
 
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
@@ -13,6 +14,7 @@ import io.massifdb.sqlfrontend.algebra.Scans;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.expression.Coercion;
 import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
+import io.massifdb.sqlfrontend.bind.expression.TableEntries;
 import io.massifdb.sqlfrontend.bind.result.BoundStatement;
 import io.massifdb.sqlfrontend.bind.result.CheckKind;
 import io.massifdb.sqlfrontend.bind.result.Heading;
@@ -78,7 +80,7 @@ public final class TableExpressions {
             .map(SchemaDescriptor::name)
             .orElse("");
     RangeEntry.Stored relation = new RangeEntry.Stored(table.id(), schema, table, AccessLog.NONE);
-    return around.seeing(Namespace.of(RangeEntry.of(table.name(), null, row, relation)));
+    return around.seeing(Namespace.of(TableEntries.of(table.name(), null, row, relation, around)));
   }
 
   public static BoundStatement.RowExpressions valueCondition(
@@ -118,6 +120,16 @@ public final class TableExpressions {
       }
     }
     List<BoundStatement.Check> checks = new ArrayList<>();
+    for (ColumnDescriptor column : table.columns()) {
+      if (column.isComputedOnRead() && !column.nullable()) {
+        Expr present = parse(StoredText.column(column.id()) + " IS NOT NULL");
+        checks.add(
+            new BoundStatement.Check(
+                column.name(),
+                CheckKind.NOT_NULL,
+                bind(present, Clause.CHECK, table, null, scope)));
+      }
+    }
     // PostgreSQL documents this order, and applications tell errors by the constraint's name.
     for (CheckConstraint check :
         table.checks().stream().sorted(Comparator.comparing(CheckConstraint::name)).toList()) {

@@ -4,6 +4,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.sqlfrontend.algebra.InputRow;
 import io.massifdb.sqlfrontend.algebra.Scans;
 import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
+import io.massifdb.sqlfrontend.bind.expression.TableEntries;
 import io.massifdb.sqlfrontend.bind.result.BoundStatement;
 import io.massifdb.sqlfrontend.bind.scope.AccessLog;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
@@ -41,7 +42,8 @@ public final class TriggerCondition {
       String name = Objects.requireNonNull(item.alias()).name();
       names =
           names.plus(
-              Namespace.of(RangeEntry.of(name, item, rows.getLast(), relation).namedBy(item)));
+              Namespace.of(
+                  TableEntries.of(name, item, rows.getLast(), relation, scope).namedBy(item)));
     }
     RexNode condition =
         new ExpressionBinder(scope.seeing(names).in(Clause.TRIGGER_WHEN))

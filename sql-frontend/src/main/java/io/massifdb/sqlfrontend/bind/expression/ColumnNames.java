@@ -227,7 +227,7 @@ public final class ColumnNames {
 
   /// NULL where an outer join found no row of the entry. A system table needs no marker, because
   /// none has a row of nothing but NULL.
-  private RexNode orNull(RexNode value, RangeEntry entry, int position) {
+  RexNode orNull(RexNode value, RangeEntry entry, int position) {
     if (entry.columns().isEmpty() || !entry.columns().getFirst().isPadded()) {
       return value;
     }

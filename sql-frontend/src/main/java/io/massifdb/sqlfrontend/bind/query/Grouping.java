@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.bind.query;
 
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.algebra.SystemRelation;
@@ -18,6 +19,7 @@ import io.massifdb.sqlfrontend.bind.scope.ExpressionSummary;
 import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
 import io.massifdb.sqlfrontend.bind.scope.Rows;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
+import io.massifdb.sqlfrontend.bind.scope.VirtualValue;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.QueryBody;
 import java.util.HashMap;
@@ -135,9 +137,13 @@ final class Grouping {
     @Override
     @SuppressWarnings("ReferenceEquality") // an unchanged call is the same object
     public RexNode visitCall(RexCall call) {
-      Column key = isInSubQuery() ? null : keyColumn(call);
+      VirtualValue virtual = call.getOperator() instanceof VirtualValue it ? it : null;
+      Column key = isInSubQuery() && virtual == null ? null : keyColumn(call);
       if (key != null) {
         return key.read();
+      }
+      if (virtual != null && isOwn(virtual.anchor())) {
+        requireDependent(virtual, isInSubQuery());
       }
       RexNode visited = super.visitCall(call);
       return visited == call ? call : widened(visited);
@@ -175,11 +181,7 @@ final class Grouping {
   /// Columns that depend on a grouped primary key may be selected; they join the keys.
   private void addDependent(Column.Reference reference, boolean inSubQuery) {
     Column column = reference.column();
-    RangeEntry entry =
-        scope.level().entries().stream()
-            .filter(it -> it.columns().contains(column))
-            .findFirst()
-            .orElse(null);
+    RangeEntry entry = entryOf(column);
     if (entry != null && isGroupedByKey(entry)) {
       // A group has one value of the column, so its type needs no equality.
       int number = number(column.read());
@@ -187,8 +189,28 @@ final class Grouping {
       return;
     }
     String name = entry == null ? column.name() : entry.name() + "." + nameIn(entry, column);
-    throw Errors.at(
-        reference.position(),
+    throw ungrouped(name, reference.position(), inSubQuery);
+  }
+
+  /// A virtual column does not count as grouped just because its inputs are.
+  private void requireDependent(VirtualValue value, boolean inSubQuery) {
+    RangeEntry entry = entryOf(value.anchor());
+    if (entry == null || !isGroupedByKey(entry)) {
+      String qualifier = entry == null ? "" : entry.name() + ".";
+      throw ungrouped(qualifier + value.column(), value.position(), inSubQuery);
+    }
+  }
+
+  private @Nullable RangeEntry entryOf(Column column) {
+    return scope.level().entries().stream()
+        .filter(it -> it.columns().contains(column))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private static SqlException ungrouped(String name, int position, boolean inSubQuery) {
+    return Errors.at(
+        position,
         SqlState.GROUPING_ERROR,
         inSubQuery
             ? "subquery uses ungrouped column \"" + name + "\" from outer query"

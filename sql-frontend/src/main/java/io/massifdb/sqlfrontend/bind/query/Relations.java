@@ -13,6 +13,7 @@ import io.massifdb.sqlfrontend.algebra.Scans;
 import io.massifdb.sqlfrontend.algebra.SecurityBarrier;
 import io.massifdb.sqlfrontend.algebra.StoredRows;
 import io.massifdb.sqlfrontend.algebra.SystemRelation;
+import io.massifdb.sqlfrontend.bind.expression.TableEntries;
 import io.massifdb.sqlfrontend.bind.result.Access;
 import io.massifdb.sqlfrontend.bind.result.BoundQuery;
 import io.massifdb.sqlfrontend.bind.result.Heading;
@@ -93,7 +94,8 @@ public final class Relations {
     }
     RangeEntry.Stored source =
         new RangeEntry.Stored(table.id(), found.schema(), table, scope.access());
-    return Source.of(rows, RangeEntry.of(name, item, rows.columns(), source).namedBy(item), scope);
+    return Source.of(
+        rows, TableEntries.of(name, item, rows.columns(), source, scope).namedBy(item), scope);
   }
 
   /// Filters out the rows that policies or a `security_barrier` view hide from the reader.

@@ -17,6 +17,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.ResolvedOperator;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
+import io.massifdb.sqlfrontend.bind.expression.TableEntries;
 import io.massifdb.sqlfrontend.bind.result.Access;
 import io.massifdb.sqlfrontend.bind.scope.AccessLog;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
@@ -292,11 +293,12 @@ public final class TablePolicies {
     }
     try {
       RangeEntry entry =
-          RangeEntry.of(
+          TableEntries.of(
               table.name(),
               null,
               row,
-              new RangeEntry.Stored(table.id(), schema, table, AccessLog.NONE));
+              new RangeEntry.Stored(table.id(), schema, table, AccessLog.NONE),
+              scope);
       // Share the statement's query level, so that the row's columns are not outer references.
       Scope inside =
           new Scope(

@@ -3,6 +3,8 @@ package io.massifdb.sqlfrontend.bind.result;
 /// The origin of a condition that a new row must satisfy.
 public enum CheckKind {
   CONSTRAINT,
+  /// NOT NULL of a virtual generated column, whose name the check has.
+  NOT_NULL,
   /// The bounds of a partition that the statement names.
   PARTITION,
   /// The bounds of the partition that a row was routed to before it changed.

@@ -12,6 +12,7 @@ import io.massifdb.ddl.index.IndexIds;
 import io.massifdb.ddl.table.Truncation;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.state.authorization.RunAs;
 import io.massifdb.sqlengine.transaction.TransactionSchema;
@@ -38,6 +39,9 @@ public final class ColumnBackfill {
   /// Columns that get their default or are generated.
   private final Set<Integer> computed = new TreeSet<>();
 
+  /// The columns that have a new expression.
+  private final List<Integer> regenerated;
+
   /// The transaction's catalog must already hold the change.
   public ColumnBackfill(
       PlanExecutor executor,
@@ -49,6 +53,11 @@ public final class ColumnBackfill {
     this.schema = schema;
     this.newId = newId;
     this.tableId = tableId;
+    this.regenerated =
+        change.newExpressions().stream()
+            .filter(it -> it.tableId() == tableId)
+            .map(SchemaChange.NewExpression::columnId)
+            .toList();
     for (SchemaChange.NewValue value : change.newValues()) {
       if (value.tableId() == tableId) {
         if (replaced.containsKey(value.old().id())) {
@@ -81,7 +90,7 @@ public final class ColumnBackfill {
       copy(role);
       return true;
     }
-    new ColumnRewrite(executor.internal(), withoutPublications())
+    new ColumnRewrite(executor.internal(), withoutPublications().with(table()))
         .fill(role, List.copyOf(replaced.values()));
     updateComputed(role);
     return false;
@@ -98,8 +107,11 @@ public final class ColumnBackfill {
 
   private TableDescriptor table() {
     TableDescriptor table = schema.catalog().table(tableId).orElseThrow();
-    // An index on virtual columns either keeps its entries or is built afterwards.
-    return (table.isMaterializedView() ? table.asTable() : table).withoutVirtualColumns();
+    // An index on virtual columns either keeps its entries or is built afterwards, as is one on a
+    // column whose old values are still in the rows.
+    return (table.isMaterializedView() ? table.asTable() : table)
+        .withIndexes(Each.filter(table.indexes(), it -> !Each.any(regenerated, it::uses)))
+        .withoutVirtualColumns();
   }
 
   private void copy(RunAs role) {
@@ -139,7 +151,8 @@ public final class ColumnBackfill {
   private TableDescriptor plain(TableDescriptor table) {
     List<ColumnDescriptor> columns = new ArrayList<>();
     for (ColumnDescriptor column : table.columns()) {
-      boolean copied = column.state().isPublic() && !computed.contains(column.id());
+      boolean copied =
+          column.state().isPublic() && column.isStored() && !computed.contains(column.id());
       ColumnDescriptor shown =
           copied ? column.withHidden(false).withFilling(Filling.DEFAULT).withDefault(null) : column;
       if (copied && !replaced.containsKey(column.id())) {
@@ -152,7 +165,11 @@ public final class ColumnBackfill {
   }
 
   private void updateComputed(RunAs role) {
-    TableDescriptor table = table().withChecks(List.of()).withTriggers(TableTriggers.NONE);
+    // New values of an existing column do not cascade. The statement checks its keys afterwards.
+    TableTriggers triggers =
+        new TableTriggers(List.of(), /* foreignKeysDisabled= */ !regenerated.isEmpty());
+    TableDescriptor table =
+        RowCopy.withNullableVirtuals(table()).withChecks(List.of()).withTriggers(triggers);
     if (computed.isEmpty()) {
       return;
     }

@@ -6,6 +6,7 @@ import io.massifdb.catalog.descriptor.TableTriggers;
 import io.massifdb.ddl.Names;
 import io.massifdb.execution.ResultCursor;
 import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.sqlengine.execution.PlanExecutor;
@@ -74,12 +75,18 @@ final class RowCopy {
                     String.join(", ", inserted));
     CatalogSnapshot unchecked =
         targetCatalog.with(
-            target
+            withNullableVirtuals(target)
                 .withChecks(List.of())
                 .withForeignKeys(List.of())
                 .withTriggers(TableTriggers.NONE));
     PlannedStatement insert = executor.plans().under(unchecked, sql, types);
     executor.internal().run(role, evaluation -> copy(query, insert, evaluation));
+  }
+
+  /// NOT NULL on a virtual generated column is one of the checks.
+  static TableDescriptor withNullableVirtuals(TableDescriptor table) {
+    return table.withColumns(
+        Each.map(table.columns(), it -> it.isComputedOnRead() ? it.withNullable(true) : it));
   }
 
   private void copy(PlannedStatement query, PlannedStatement insert, EvaluationContext evaluation) {

@@ -57,18 +57,18 @@ public record RowRewrite(PlanExecutor executor, SchemaChange.Rewrite rewrite) {
     copy.run(role, before, old, after, table);
   }
 
-  /// Turns a generated column into a plain one, so that a rewrite keeps its values. Its function
-  /// may have changed.
+  /// Turns a stored generated column into a plain one, so that a rewrite keeps its values. Its
+  /// function may have changed.
   static ColumnDescriptor keepingValues(ColumnDescriptor column) {
-    return column.isGenerated()
+    return column.isGenerated() && column.isStored()
         ? column.withFilling(ColumnDescriptor.Filling.DEFAULT).withDefault(null)
         : column;
   }
 
-  /// Returns the columns that both tables have.
+  /// Returns the columns that both tables store.
   private static List<ColumnDescriptor> written(TableDescriptor to, TableDescriptor from) {
     return to.visibleColumns().stream()
-        .filter(column -> from.findColumn(column.id()).isPresent())
+        .filter(column -> column.isStored() && from.findColumn(column.id()).isPresent())
         .toList();
   }
 }
