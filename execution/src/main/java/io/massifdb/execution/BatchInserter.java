@@ -63,6 +63,11 @@ public final class BatchInserter {
     return plan;
   }
 
+  /// The value that the statement gives a column of the table, over a batch of parameters.
+  public Expression valueOf(int columnId) {
+    return ExpressionTree.substitute(plan.row().get(plan.table().ordinal(columnId)), row);
+  }
+
   /// Inserts one row per row of the batch, whose columns are the parameters. Returns the number of
   /// rows that no trigger skipped.
   public long insert(Batch parameters, ExecutionContext context) {

@@ -443,8 +443,15 @@ public final class PlanExecutor {
 
   /// Runs a plan to its end inside the session's transaction, without output. The profile also
   /// counts the requests of `atEnd`.
+  ///
+  /// @param restart tells the consumer of the rows that they will come again
   public void runProfiled(
-      PlannedStatement plan, Arguments arguments, PlanProfile profile, Runnable atEnd) {
+      PlannedStatement plan,
+      Arguments arguments,
+      PlanProfile profile,
+      Consumer<Batch> rows,
+      Runnable restart,
+      Runnable atEnd) {
     requireRights(plan);
     requireWritable(plan);
     Transaction open = beginStatement(plan);
@@ -453,7 +460,7 @@ public final class PlanExecutor {
     try {
       try (ResultCursor cursor =
           retries.drained(
-              () -> Executor.execute(plan.plan(), context), _ -> {}, () -> true, () -> {})) {
+              () -> Executor.execute(plan.plan(), context), rows, () -> true, restart)) {
         runKeyActionsAndTriggers(cursor.references());
       }
       atEnd.run();

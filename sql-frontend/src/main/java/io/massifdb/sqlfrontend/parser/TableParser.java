@@ -311,7 +311,7 @@ final class TableParser {
         in.next();
         if (column.defaultValue != null || column.filling != ColumnDescriptor.Filling.DEFAULT) {
           throw in.invalid(
-              (column.filling == ColumnDescriptor.Filling.GENERATED
+              (column.filling.isGenerated()
                       ? "both default and generation expression specified for column \""
                       : column.serial
                           ? "both default and identity specified for column \""
@@ -396,11 +396,25 @@ final class TableParser {
       column.sequence = identityOptions();
       return;
     }
+    if (!always) {
+      throw in.invalid("for a generated column, GENERATED ALWAYS must be specified", in.peek(0));
+    }
+    if (column.filling.isIdentity()) {
+      throw in.invalid(
+          "both identity and generation expression specified for column \""
+              + column.name.getSimple()
+              + "\"",
+          in.peek(0));
+    }
     in.expect(LPAREN);
     column.defaultValue = statements.expression("column generation expression");
-    column.filling = ColumnDescriptor.Filling.GENERATED;
     in.expect(RPAREN);
-    in.expect("stored");
+    if (in.accept("stored")) {
+      column.filling = ColumnDescriptor.Filling.GENERATED;
+    } else {
+      in.accept("virtual");
+      column.filling = ColumnDescriptor.Filling.GENERATED_VIRTUAL;
+    }
   }
 
   /// Reads the optional parentheses after AS IDENTITY.

@@ -157,7 +157,7 @@ final class UtilityParser {
     }
     List<String> columns = new ArrayList<>();
     do {
-      columns.add(name.equals("force_quote") && in.accept(STAR) ? "*" : in.expect(IDENT).value);
+      columns.add(in.accept(STAR) ? "*" : in.expect(IDENT).value);
     } while (in.accept(COMMA));
     options.merge(name, String.join(",", columns), StatementParser::requireNoConflict);
   }

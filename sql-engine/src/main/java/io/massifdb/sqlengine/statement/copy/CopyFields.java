@@ -6,6 +6,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.text.TextEncoding;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class CopyFields {
   private final CopyOptions options;
   private final List<String> columns;
+  private final BitSet defaults = new BitSet();
 
   CopyFields(CopyOptions options, List<String> columns) {
     this.options = options;
@@ -21,11 +23,24 @@ final class CopyFields {
 
   /// Stops after one field too many, so that a line of delimiters takes no memory.
   List<@Nullable String> split(String line) {
+    defaults.clear();
     List<@Nullable String> values = new ArrayList<>(columns.size());
     for (int start = 0; start <= line.length() && values.size() <= columns.size(); ) {
       start = 1 + (options.csv() ? csv(line, start, values) : text(line, start, values));
     }
     return values;
+  }
+
+  /// Whether a field of the line that was split last is the marker of the option DEFAULT.
+  boolean isDefault(int field) {
+    return defaults.get(field);
+  }
+
+  /// Quotes or escapes turn the marker into ordinary text.
+  private void noteDefault(String raw, int field) {
+    if (raw.equals(options.defaultString())) {
+      defaults.set(field);
+    }
   }
 
   // ---- text
@@ -34,6 +49,7 @@ final class CopyFields {
   private int text(String line, int start, List<@Nullable String> values) {
     int end = textEnd(line, start);
     String raw = line.substring(start, end);
+    noteDefault(raw, values.size());
     values.add(raw.equals(options.nullString()) ? null : unescaped(raw));
     return end;
   }
@@ -111,6 +127,7 @@ final class CopyFields {
       text = value.toString();
     } else {
       text = line.substring(start, at);
+      noteDefault(text, values.size());
     }
     values.add(text.equals(options.nullString()) && meansNull(values.size(), quoted) ? null : text);
     return at;
@@ -148,6 +165,8 @@ final class CopyFields {
 
   private boolean meansNull(int column, boolean quoted) {
     String name = column < columns.size() ? columns.get(column) : "";
-    return quoted ? options.forceNull().contains(name) : !options.forceNotNull().contains(name);
+    return quoted
+        ? CopyOptions.includes(options.forceNull(), name)
+        : !CopyOptions.includes(options.forceNotNull(), name);
   }
 }

@@ -28,6 +28,7 @@ public final class CopyIn implements CopyReader.Sink, AutoCloseable {
   private final StatementProgress progress;
   private final CopyReader records;
   private final KeyLines keyLines;
+  private final @Nullable SkippedRows skipped;
 
   /// The input line of each row in the batch, for constraint errors.
   private final long[] lines = new long[Batch.CAPACITY];
@@ -44,6 +45,7 @@ public final class CopyIn implements CopyReader.Sink, AutoCloseable {
       TableLoad load,
       CopyTarget target,
       CopyOptions options,
+      @Nullable ColumnDefaults defaults,
       EvaluationContext evaluation,
       ResultSink results,
       StatementProgress progress) {
@@ -54,10 +56,27 @@ public final class CopyIn implements CopyReader.Sink, AutoCloseable {
     this.results = results;
     this.progress = progress;
     this.batch = Batch.vectors(types, 16);
+    this.skipped =
+        options.errors().skips()
+            ? new SkippedRows(options.errors(), target, evaluation, results)
+            : null;
     this.records =
         options.binary()
             ? new BinaryCopy(target, options.encoding(), evaluation, this)
-            : new CopyRecords(options, target, evaluation, this);
+            : new CopyRecords(
+                options,
+                target,
+                evaluation,
+                this,
+                defaults == null ? null : column -> next(defaults, column),
+                skipped);
+  }
+
+  private @Nullable Object next(ColumnDefaults defaults, int column) {
+    if (defaults.seeEarlierRows()) {
+      flush();
+    }
+    return defaults.next(column);
   }
 
   int width() {
@@ -74,7 +93,11 @@ public final class CopyIn implements CopyReader.Sink, AutoCloseable {
   public long finish() {
     records.finish();
     flush();
-    return load.finish();
+    long rows = load.finish();
+    if (skipped != null) {
+      skipped.report();
+    }
+    return rows;
   }
 
   @Override

@@ -7,12 +7,14 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.text.TextEncoding;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// The format options of a COPY.
 ///
-/// @param forceQuote columns that are always quoted; `*` for all
+/// @param defaultString the text that stands for a column's default; null for none
+/// @param forceQuote columns that are always quoted; here and in the next two, `*` means all
 /// @param forceNotNull columns in which the null string is an ordinary string
 /// @param forceNull columns in which the null string means NULL even when quoted
 public record CopyOptions(
@@ -20,6 +22,7 @@ public record CopyOptions(
     boolean csv,
     char delimiter,
     String nullString,
+    @Nullable String defaultString,
     boolean header,
     boolean matchHeader,
     char quote,
@@ -27,7 +30,9 @@ public record CopyOptions(
     List<String> forceQuote,
     List<String> forceNotNull,
     List<String> forceNull,
-    TextEncoding encoding) {
+    TextEncoding encoding,
+    ErrorOptions errors) {
+  private static final List<String> ALL = List.of("*");
 
   /// @param client the encoding used without the option ENCODING, and always in binary format
   public static CopyOptions of(Map<String, String> given, TextEncoding client) {
@@ -39,6 +44,9 @@ public record CopyOptions(
           throw new SqlException(
               SqlState.SYNTAX_ERROR, "cannot specify DELIMITER or NULL in BINARY mode");
         }
+        if (given.containsKey("default")) {
+          throw new SqlException(SqlState.SYNTAX_ERROR, "cannot specify DEFAULT in BINARY mode");
+        }
       }
       default -> throw invalidParameter("COPY format \"" + format + "\" not recognized");
     }
@@ -46,6 +54,7 @@ public record CopyOptions(
     for (String name : given.keySet()) {
       switch (name) {
         case "format", "freeze", "delimiter", "null", "header", "encoding" -> {}
+        case "default", "on_error", "reject_limit", "log_verbosity" -> {}
         case "quote", "escape", "force_quote", "force_not_null", "force_null" -> {
           if (!csv) {
             throw new SqlException(
@@ -60,7 +69,16 @@ public record CopyOptions(
     char delimiter = one(given.getOrDefault("delimiter", csv ? "," : "\t"), "delimiter");
     char quote = one(given.getOrDefault("quote", "\""), "quote");
     String nullString = given.getOrDefault("null", csv ? "" : "\\N");
-    requireUnambiguous(csv, delimiter, quote, nullString);
+    requireUnambiguous(csv, delimiter, quote, nullString, "NULL");
+    String defaultString = given.get("default");
+    if (defaultString != null) {
+      requireUnambiguous(csv, delimiter, quote, defaultString, "DEFAULT");
+      if (defaultString.equals(nullString)) {
+        throw new SqlException(
+            SqlState.FEATURE_NOT_SUPPORTED,
+            "NULL specification and DEFAULT specification cannot be the same");
+      }
+    }
     TextEncoding encoding =
         TextEncoding.named(
             given.getOrDefault("encoding", client.name()),
@@ -70,6 +88,7 @@ public record CopyOptions(
         csv,
         delimiter,
         nullString,
+        defaultString,
         isTrue(given.getOrDefault("header", "false")),
         "match".equals(given.get("header")),
         quote,
@@ -77,14 +96,39 @@ public record CopyOptions(
         list(given.get("force_quote")),
         list(given.get("force_not_null")),
         list(given.get("force_null")),
-        format.equals("binary") ? client : encoding);
+        format.equals("binary") ? client : encoding,
+        ErrorOptions.of(given, format.equals("binary")));
+  }
+
+  /// Like [#of], and refuses the options that only COPY FROM has.
+  static CopyOptions ofOutput(Map<String, String> given, TextEncoding client) {
+    if (given.containsKey("on_error")) {
+      throw invalidParameter("COPY ON_ERROR cannot be used with COPY TO");
+    }
+    CopyOptions options = of(given, client);
+    if (options.forceNotNull.equals(ALL) || options.forceNull.equals(ALL)) {
+      String name = options.forceNotNull.equals(ALL) ? "FORCE_NOT_NULL" : "FORCE_NULL";
+      throw invalidParameter("COPY " + name + " cannot be used with COPY TO");
+    }
+    if (options.defaultString != null) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "COPY DEFAULT cannot be used with COPY TO");
+    }
+    return options;
+  }
+
+  /// Whether the list of one of the FORCE options applies to a column.
+  static boolean includes(List<String> forced, String column) {
+    return forced.equals(ALL) || forced.contains(column);
   }
 
   /// Refuses the options under which a reader could not tell the values apart.
   private static void requireUnambiguous(
-      boolean csv, char delimiter, char quote, String nullString) {
-    if (nullString.contains("\n") || nullString.contains("\r")) {
-      throw invalidParameter("COPY null representation cannot use newline or carriage return");
+      boolean csv, char delimiter, char quote, String marker, String option) {
+    if (marker.contains("\n") || marker.contains("\r")) {
+      throw invalidParameter(
+          "COPY %s representation cannot use newline or carriage return"
+              .formatted(option.toLowerCase(Locale.ROOT)));
     }
     if (!csv && "\\.abcdefghijklmnopqrstuvwxyz0123456789".indexOf(delimiter) >= 0) {
       throw invalidParameter("COPY delimiter cannot be \"" + delimiter + "\"");
@@ -92,27 +136,27 @@ public record CopyOptions(
     if (csv && delimiter == quote) {
       throw invalidParameter("COPY delimiter and quote must be different");
     }
-    if (nullString.indexOf(delimiter) >= 0) {
+    if (marker.indexOf(delimiter) >= 0) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED,
-          "COPY delimiter must not appear in the NULL specification");
+          "COPY delimiter must not appear in the " + option + " specification");
     }
-    if (csv && nullString.indexOf(quote) >= 0) {
+    if (csv && marker.indexOf(quote) >= 0) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED,
-          "CSV quote character must not appear in the NULL specification");
+          "CSV quote character must not appear in the " + option + " specification");
     }
   }
 
   /// Throws 42P10 if an option names a column that is not copied.
   public void requireColumns(List<String> copied) {
-    requireColumns("FORCE_QUOTE", forceQuote.equals(List.of("*")) ? List.of() : forceQuote, copied);
+    requireColumns("FORCE_QUOTE", forceQuote, copied);
     requireColumns("FORCE_NOT_NULL", forceNotNull, copied);
     requireColumns("FORCE_NULL", forceNull, copied);
   }
 
   private static void requireColumns(String option, List<String> named, List<String> copied) {
-    for (String name : named) {
+    for (String name : named.equals(ALL) ? List.<String>of() : named) {
       if (!copied.contains(name)) {
         throw new SqlException(
             SqlState.INVALID_COLUMN_REFERENCE,

@@ -6,6 +6,7 @@ import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the text and CSV formats of COPY: lines, their fields, and a value of each field.
@@ -20,10 +21,26 @@ public final class CopyRecords implements CopyReader {
   private final Sink sink;
   private final CopyLines lines;
   private final CopyFields fields;
+  private final @Nullable IntFunction<@Nullable Object> defaults;
+  private final @Nullable SkippedRows skipped;
   private boolean headerDue;
 
   public CopyRecords(
       CopyOptions options, CopyTarget target, EvaluationContext evaluation, Sink sink) {
+    this(options, target, evaluation, sink, null, null);
+  }
+
+  /// @param defaults computes a column's default; null without the option DEFAULT
+  /// @param skipped null if an invalid value fails the statement
+  CopyRecords(
+      CopyOptions options,
+      CopyTarget target,
+      EvaluationContext evaluation,
+      Sink sink,
+      @Nullable IntFunction<@Nullable Object> defaults,
+      @Nullable SkippedRows skipped) {
+    this.defaults = defaults;
+    this.skipped = skipped;
     this.options = options;
     this.target = target;
     this.types = target.types().stream().map(SqlType::asRead).toList();
@@ -68,7 +85,7 @@ public final class CopyRecords implements CopyReader {
         headerDue = false;
         header(line);
       } else {
-        sink.row(values(line), lines.number(), line);
+        read(line);
       }
     }
   }
@@ -124,7 +141,7 @@ public final class CopyRecords implements CopyReader {
     }
   }
 
-  private List<@Nullable Object> values(String line) {
+  private void read(String line) {
     List<@Nullable String> texts = split(line);
     if (texts.size() > types.size()) {
       throw malformed("extra data after last expected column", line);
@@ -135,13 +152,37 @@ public final class CopyRecords implements CopyReader {
         throw malformed("missing data for column \"" + target.columns().get(i) + "\"", line);
       }
       String text = texts.get(i);
-      try {
-        values.add(text == null ? null : TextParser.parse(text, types.get(i), evaluation));
-      } catch (SqlException e) {
-        throw target.atColumn(e, lines.number(), i, text);
+      if (defaults != null && fields.isDefault(i)) {
+        try {
+          values.add(defaults.apply(i));
+        } catch (SqlException e) {
+          // An error of an earlier row, which was written just now, has its own line.
+          throw e.context() != null ? e : target.atLine(e, lines.number(), line);
+        }
+      } else if (!add(values, text) && skipped != null) {
+        skipped.add(lines.number(), i, text);
+        return;
       }
     }
-    return values;
+    sink.row(values, lines.number(), line);
+  }
+
+  /// Adds the value of the next column. Returns false if its row is to be skipped.
+  private boolean add(List<@Nullable Object> values, @Nullable String text) {
+    int column = values.size();
+    try {
+      try {
+        values.add(text == null ? null : TextParser.parse(text, types.get(column), evaluation));
+      } catch (SqlException e) {
+        if (skipped == null || !SkippedRows.isAboutInput(e)) {
+          throw e;
+        }
+        return false;
+      }
+      return skipped == null || skipped.fits(column, values.getLast());
+    } catch (SqlException e) {
+      throw target.atColumn(e, lines.number(), column, text);
+    }
   }
 
   private SqlException malformed(String message, String line) {

@@ -8,6 +8,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.call.HistoryAccess;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
@@ -27,6 +28,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
@@ -112,31 +115,39 @@ public final class CopyRunner {
             columns.stream().map(ColumnDescriptor::name).toList(),
             columns.stream().map(ColumnDescriptor::type).toList());
     options.requireColumns(target.columns());
-    StringBuilder sql =
-        new StringBuilder("INSERT INTO ")
-            .append(Names.qualified(table, catalogView.catalog()))
-            .append(" (");
-    List<@Nullable SqlType> types = new ArrayList<>();
-    StringBuilder values = new StringBuilder();
-    for (ColumnDescriptor column : columns) {
-      sql.append(types.isEmpty() ? "" : ", ").append(Names.quoted(column.name()));
-      values.append(types.isEmpty() ? "$" : ", $").append(types.size() + 1);
-      types.add(column.type().withoutModifiers());
-    }
-    sql.append(") OVERRIDING SYSTEM VALUE VALUES (").append(values).append(')');
-    String text =
-        columns.isEmpty()
-            ? "INSERT INTO " + Names.qualified(table, catalogView.catalog()) + " DEFAULT VALUES"
-            : sql.toString();
-    PlannedStatement plan = planner.apply(text, types);
+    List<@Nullable SqlType> types =
+        new ArrayList<>(Each.map(target.types(), SqlType::withoutModifiers));
+    PlannedStatement plan =
+        planner.apply(insert(table, columns, place -> "$" + (place + 1)), types);
+    EvaluationContext evaluation = executor.evaluation(List.of());
+    ColumnDefaults defaults =
+        options.defaultString() == null
+            ? null
+            : new ColumnDefaults(
+                columns,
+                planner.apply(insert(table, columns, _ -> "DEFAULT"), List.of()),
+                evaluation);
     session.progress().beginCopy(table.id(), true);
     return new CopyIn(
         new TableLoad(executor, plan, commitsAtEnd),
         target,
         options,
-        executor.evaluation(List.of()),
+        defaults,
+        evaluation,
         writer,
         session.progress());
+  }
+
+  private String insert(
+      TableDescriptor table, List<ColumnDescriptor> columns, IntFunction<String> value) {
+    String head = "INSERT INTO " + Names.qualified(table, catalogView.catalog());
+    return columns.isEmpty()
+        ? head + " DEFAULT VALUES"
+        : "%s (%s) OVERRIDING SYSTEM VALUE VALUES (%s)"
+            .formatted(
+                head,
+                String.join(", ", Each.map(columns, it -> Names.quoted(it.name()))),
+                String.join(", ", IntStream.range(0, columns.size()).mapToObj(value).toList()));
   }
 
   private TableDescriptor table(Utility.Copy copy) {
@@ -176,7 +187,7 @@ public final class CopyRunner {
 
   public void out(Utility.Copy copy) {
     status.ensure();
-    CopyOptions options = CopyOptions.of(copy.options(), writer.encoding());
+    CopyOptions options = CopyOptions.ofOutput(copy.options(), writer.encoding());
     String sql = query(copy);
     PlannedStatement plan = executor.plans().of(sql, List.of());
     if (!plan.givesRows()) {
@@ -232,7 +243,13 @@ public final class CopyRunner {
   private String queryOfTable(Utility.Copy copy) {
     TableDescriptor table = table(copy);
     session.progress().beginCopy(table.id(), false);
-    if (table.kind() != TableDescriptor.Kind.TABLE) {
+    if (table.isMaterializedView() && !table.properties().populated()) {
+      throw new SqlException(
+              SqlState.FEATURE_NOT_SUPPORTED,
+              "cannot copy from unpopulated materialized view \"" + table.name() + "\"")
+          .withHint("Use the REFRESH MATERIALIZED VIEW command.");
+    }
+    if (table.isView()) {
       throw new SqlException(
           SqlState.WRONG_OBJECT_TYPE,
           "cannot copy from view \"" + table.name() + "\"",
@@ -268,8 +285,7 @@ public final class CopyRunner {
       List<String> values = new ArrayList<>();
       for (int column = 0; column < types.size(); column++) {
         Object value = batch.get(row, column);
-        boolean force =
-            options.forceQuote().contains("*") || options.forceQuote().contains(names.get(column));
+        boolean force = CopyOptions.includes(options.forceQuote(), names.get(column));
         values.add(
             value == null
                 ? options.nullString()

@@ -27,7 +27,7 @@ public record CopyTarget(String table, List<String> columns, List<SqlType> types
     return "COPY " + table + ", line " + line + ", column " + columns.get(column);
   }
 
-  private static String shown(@Nullable String text) {
+  static String shown(@Nullable String text) {
     if (text == null) {
       return "";
     }

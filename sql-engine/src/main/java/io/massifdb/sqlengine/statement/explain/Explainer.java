@@ -4,11 +4,13 @@ import io.massifdb.execution.profile.PlanProfile;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.planner.Planner;
 import io.massifdb.planner.explain.Explanation;
 import io.massifdb.planner.peek.Peeking;
+import io.massifdb.planner.peek.RunValues;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.TriggerTimes;
 import io.massifdb.sqlengine.execution.portal.Arguments;
@@ -21,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /// Implements EXPLAIN: checks the options, plans the statement, runs it for ANALYZE, and formats
 /// the plan.
@@ -32,6 +35,10 @@ public final class Explainer {
   private final boolean json;
   private final boolean costs;
   private final boolean summary;
+  private final boolean generic;
+
+  /// `none`, `text` or `binary`.
+  private final String serialize;
 
   /// @throws SqlException for invalid options and statements that cannot be explained
   public Explainer(
@@ -49,6 +56,26 @@ public final class Explainer {
     this.costs = isOn(explain.options().getOrDefault("costs", "true"));
     this.summary =
         isOn(explain.options().getOrDefault("summary", Boolean.toString(explain.analyze())));
+    this.generic = isOn(explain.options().getOrDefault("generic_plan", "false"));
+    this.serialize = serializedAs(explain.options().getOrDefault("serialize", "none"));
+    if (generic && explain.analyze()) {
+      throw SqlException.invalidParameter(
+          "EXPLAIN options ANALYZE and GENERIC_PLAN cannot be used together");
+    }
+    if (!serialize.equals("none") && !explain.analyze()) {
+      throw SqlException.invalidParameter("EXPLAIN option SERIALIZE requires ANALYZE");
+    }
+  }
+
+  private static String serializedAs(String value) {
+    return switch (value) {
+      case "off", "none" -> "none";
+      case "true", "text" -> "text";
+      case "binary" -> value;
+      default ->
+          throw SqlException.invalidParameter(
+              "unrecognized value for EXPLAIN option \"serialize\": \"" + value + "\"");
+    };
   }
 
   private static void check(String name, String value) {
@@ -66,6 +93,14 @@ public final class Explainer {
         }
       }
       case "verbose", "costs", "settings", "buffers", "wal", "timing", "summary" -> {}
+      case "generic_plan", "serialize" -> {}
+      case "memory" -> {
+        // The planner has no memory of its own whose size could be told.
+        if (isOn(value)) {
+          throw new SqlException(
+              SqlState.FEATURE_NOT_SUPPORTED, "EXPLAIN option MEMORY is not supported");
+        }
+      }
       default ->
           throw new SqlException(
               SqlState.SYNTAX_ERROR, "unrecognized EXPLAIN option \"" + name + "\"");
@@ -90,7 +125,10 @@ public final class Explainer {
   /// Returns the result rows. ANALYZE measures `atEnd` as part of the statement.
   public List<String> explain(ParsedStatement inner, Arguments arguments, Runnable atEnd) {
     long started = nanos();
-    PlannedStatement plan = executor.plans().forRun(inner, arguments.types(), arguments.values());
+    PlannedStatement plan =
+        generic
+            ? executor.plans().of(inner, arguments.types())
+            : executor.plans().forRun(inner, arguments.types(), arguments.values());
     executor.requireRights(plan);
     double planningMillis = (nanos() - started) / 1e6;
     PlanProfile profile = new PlanProfile(this::nanos);
@@ -99,27 +137,43 @@ public final class Explainer {
       times.add(Map.entry("Planning Time", planningMillis));
     }
     TriggerTimes triggers = new TriggerTimes(this::nanos);
+    Serialization output =
+        new Serialization(
+            serialize.equals("binary"),
+            plan.types(),
+            executor.evaluation(arguments.values()),
+            this::nanos);
+    boolean serializes = !serialize.equals("none");
     if (explain.analyze()) {
+      Consumer<Batch> rows = serializes && plan.givesRows() ? output::add : _ -> {};
       long begun = nanos();
       arguments.requireFor(inner);
       executor
           .triggers()
-          .measuring(triggers, () -> executor.runProfiled(plan, arguments, profile, atEnd));
+          .measuring(
+              triggers,
+              () -> executor.runProfiled(plan, arguments, profile, rows, output::restart, atEnd));
       times.add(Map.entry("Execution Time", (nanos() - begun) / 1e6));
     }
     Explanation explanation =
         Peeking.estimating(
-            executor.plans().visibleValues(arguments.values()),
+            generic ? RunValues.NONE : executor.plans().visibleValues(arguments.values()),
             () ->
                 Explanation.of(
                     plan.plan(), Planner.estimator(planner.statistics()), profile::run, costs));
     if (json) {
       List<String> members = new ArrayList<>(triggers.json());
+      if (serializes) {
+        members.add(output.json());
+      }
       times.forEach(it -> members.add('"' + it.getKey() + "\": " + millis(it)));
       return List.of(explanation.json(members));
     }
     List<String> lines = new ArrayList<>(explanation.text());
     lines.addAll(triggers.lines());
+    if (serializes) {
+      lines.add(output.line());
+    }
     times.forEach(it -> lines.add(it.getKey() + ": " + millis(it) + " ms"));
     return lines;
   }

@@ -16,6 +16,7 @@ import io.massifdb.sqlfrontend.algebra.InputRow;
 import io.massifdb.sqlfrontend.algebra.LockingScan;
 import io.massifdb.sqlfrontend.algebra.Scans;
 import io.massifdb.sqlfrontend.algebra.SecurityBarrier;
+import io.massifdb.sqlfrontend.bind.expression.TableEntries;
 import io.massifdb.sqlfrontend.bind.query.RelationLookup;
 import io.massifdb.sqlfrontend.bind.query.Relations;
 import io.massifdb.sqlfrontend.bind.query.Source;
@@ -206,11 +207,12 @@ final class DmlTarget {
   private Row row(RelNode node, String name, Scope reader) {
     Rows rows = reader.rows(node);
     RangeEntry entry =
-        RangeEntry.of(
+        TableEntries.of(
             table.name(),
             null,
             rows.columns(),
-            new RangeEntry.Stored(table.id(), schema, table, access));
+            new RangeEntry.Stored(table.id(), schema, table, access),
+            reader);
     List<Scope> scopes = new ArrayList<>();
     for (SimpleView view : views) {
       scopes.add(view.scope(entry, reader));
