@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// The table behind [PostgresSetting]. A line has the name, type and default of PostgreSQL 15's
+/// The table behind [PostgresSetting]. A line has the name, type and default of PostgreSQL's
 /// `pg_settings`, then the words of an enum, or the bounds and unit of a number.
 final class PostgresSettings {
   private static final String C_LOCALE = "|C|POSIX|C\\.UTF-?8";
@@ -21,6 +21,8 @@ final class PostgresSettings {
     table.thatHaveNoEffect();
     table.add("log_min_duration_statement integer -1 -1 max ms", null, null);
     table.add("plan_cache_mode enum auto auto,force_generic_plan,force_custom_plan", null, null);
+    // The server checks no cleartext password against a verifier with more iterations.
+    table.add("scram_iterations integer 4096 1 1000000", null, null);
     return List.copyOf(table.settings);
   }
 
@@ -57,10 +59,13 @@ final class PostgresSettings {
         cpu_operator_cost real 0.0025 0 max
         cpu_tuple_cost real 0.01 0 max
         cursor_tuple_fraction real 0.1 0 1
+        debug_parallel_query enum off off,on,regress
         effective_cache_size integer 524288 1 max 8kB
         enable_async_append bool on
         enable_directbinding bool on
+        enable_distinct_reordering bool on
         enable_gathermerge bool on
+        enable_group_by_reordering bool on
         enable_incremental_sort bool on
         enable_material bool on
         enable_memoize bool on
@@ -69,6 +74,8 @@ final class PostgresSettings {
         enable_partition_pruning bool on
         enable_partitionwise_aggregate bool off
         enable_partitionwise_join bool off
+        enable_presorted_aggregate bool on
+        enable_self_join_elimination bool on
         enable_tidscan bool on
         force_parallel_mode enum off off,on,regress
         from_collapse_limit integer 8 1 max
@@ -108,12 +115,15 @@ final class PostgresSettings {
         default_toast_compression enum pglz pglz,lz4
         dynamic_library_path string $libdir
         effective_io_concurrency integer 1 0 1000
+        extension_control_path string $system
+        file_copy_method enum copy copy,clone
         gin_fuzzy_search_limit integer 0 0 max
         gin_pending_list_limit integer 4096 64 max kB
         hash_mem_multiplier real 2 1 1000
+        io_combine_limit integer 16 1 128 8kB
         logical_decoding_work_mem integer 65536 64 max kB
         maintenance_io_concurrency integer 10 0 1000
-        maintenance_work_mem integer 65536 1024 max kB
+        maintenance_work_mem integer 65536 64 max kB
         max_stack_depth integer 2048 100 max kB
         tcp_keepalives_count integer 0 0 max
         tcp_keepalives_idle integer 0 0 max s
@@ -121,6 +131,7 @@ final class PostgresSettings {
         tcp_user_timeout integer 0 0 max ms
         temp_buffers integer 1024 100 1073741823 8kB
         temp_file_limit integer -1 -1 max kB
+        vacuum_buffer_usage_limit integer 2048 0 16777216 kB
         vacuum_cost_delay real 0 0 100 ms
         vacuum_cost_limit integer 200 1 10000
         vacuum_cost_page_dirty integer 20 0 10000
@@ -129,9 +140,11 @@ final class PostgresSettings {
         vacuum_failsafe_age integer 1600000000 0 2100000000
         vacuum_freeze_min_age integer 50000000 0 1000000000
         vacuum_freeze_table_age integer 150000000 0 2000000000
+        vacuum_max_eager_freeze_failure_rate real 0.03 0 1
         vacuum_multixact_failsafe_age integer 1600000000 0 2100000000
         vacuum_multixact_freeze_min_age integer 5000000 0 1000000000
         vacuum_multixact_freeze_table_age integer 150000000 0 2000000000
+        vacuum_truncate bool on
         wal_compression enum off pglz,lz4,zstd,on,off
         wal_init_zero bool on
         wal_recycle bool on
@@ -144,14 +157,17 @@ final class PostgresSettings {
         backtrace_functions string ''
         compute_query_id enum auto auto,regress,on,off
         debug_discard_caches integer 0 0 0
+        debug_logical_replication_streaming enum buffered buffered,immediate
         debug_pretty_print bool on
         debug_print_parse bool off
         debug_print_plan bool off
         debug_print_rewritten bool off
+        icu_validation_level enum warning disabled,debug5,debug4,debug3,debug2,debug1,log,notice,warning,error
         jit_dump_bitcode bool off
         log_duration bool off
         log_error_verbosity enum default terse,default,verbose
         log_executor_stats bool off
+        log_lock_failures bool off
         log_lock_waits bool off
         log_min_duration_sample integer -1 -1 max ms
         log_min_error_statement enum error debug5,debug4,debug3,debug2,debug1,info,notice,warning,error,log,fatal,panic
@@ -170,6 +186,7 @@ final class PostgresSettings {
         trace_notify bool off
         trace_sort bool off
         track_activities bool on
+        track_cost_delay_timing bool off
         track_counts bool on
         track_functions enum none none,pl,all
         track_io_timing bool off
@@ -193,6 +210,8 @@ final class PostgresSettings {
         null,
         """
         escape_string_warning bool on
+        event_triggers bool on
+        md5_password_warnings bool on
         transaction_deferrable bool off
         """);
   }

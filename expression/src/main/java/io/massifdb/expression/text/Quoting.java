@@ -1,11 +1,14 @@
 package io.massifdb.expression.text;
 
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.memory.LongLoop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Quoting of identifiers and literals.
 public final class Quoting {
@@ -30,11 +33,32 @@ public final class Quoting {
               xmlforest xmlnamespaces xmlparse xmlpi xmlroot xmlserialize xmltable
               """));
 
+  /// The words that PostgreSQL 16 to 18 have added to those.
+  private static final Set<String> RESERVED_AT_18 =
+      Set.copyOf(
+          Texts.words(
+              """
+              json json_array json_arrayagg json_exists json_object json_objectagg json_query
+              json_scalar json_serialize json_table json_value merge_action system_user
+              """));
+
+  private static final ScopedValue<PostgresVersion> VERSION = ScopedValue.newInstance();
+
   private Quoting() {}
+
+  /// Runs work that prints names for a client, which expects the key words of this version. All
+  /// other text, such as a stored definition, is quoted as at version 15.
+  public static <T extends @Nullable Object> T at(PostgresVersion version, Supplier<T> work) {
+    return version == PostgresVersion.V15
+        ? work.get()
+        : ScopedValue.where(VERSION, version).call(work::get);
+  }
 
   /// As `quote_ident`: in quotes unless it is a plain lower-case name.
   public static String identifier(String name) {
-    boolean plain = !name.isEmpty() && !RESERVED.contains(name);
+    boolean reserved =
+        RESERVED.contains(name) || (RESERVED_AT_18.contains(name) && VERSION.isBound());
+    boolean plain = !name.isEmpty() && !reserved;
     for (int i = 0; i < name.length() && plain; i++) {
       char c = name.charAt(i);
       plain = (c >= 'a' && c <= 'z') || c == '_' || (i > 0 && c >= '0' && c <= '9');

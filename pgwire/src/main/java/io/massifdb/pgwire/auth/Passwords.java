@@ -20,9 +20,13 @@ public final class Passwords {
   ///
   /// @param salt fresh random bytes
   public static String verifier(String password, byte[] salt) {
+    return verifier(password, salt, ScramVerifier.ITERATIONS);
+  }
+
+  public static String verifier(String password, byte[] salt, int iterations) {
     return isMd5(password) || ScramVerifier.parse(password).isPresent()
         ? password
-        : ScramVerifier.of(password, salt).text();
+        : ScramVerifier.of(password, salt, iterations).text();
   }
 
   public static boolean isMd5(@Nullable String stored) {

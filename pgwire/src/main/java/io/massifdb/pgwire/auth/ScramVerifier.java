@@ -24,7 +24,11 @@ public record ScramVerifier(int iterations, byte[] salt, byte[] storedKey, byte[
           "SCRAM-SHA-256\\$(\\d+):([A-Za-z0-9+/=]+)\\$([A-Za-z0-9+/=]+):([A-Za-z0-9+/=]+)");
 
   static ScramVerifier of(String password, byte[] salt) {
-    return derive(SaslPrep.prepare(password), salt, ITERATIONS);
+    return of(password, salt, ITERATIONS);
+  }
+
+  static ScramVerifier of(String password, byte[] salt, int iterations) {
+    return derive(SaslPrep.prepare(password), salt, iterations);
   }
 
   /// Stands in for the verifier of a user who has none; no password matches it.

@@ -65,6 +65,7 @@ final class SessionOpening {
                     SqlState.INVALID_CATALOG_NAME, "database \"" + database + "\" does not exist"))
             .id();
     SessionSettings settings = new SessionSettings();
+    settings.askForPostgresVersion(() -> services.catalog().latest().postgresVersion());
     settings.fix("is_superuser", identity.superuser() ? "on" : "off");
     settings.fix(
         SettingDefinition.SLOW_STATEMENTS, Long.toString(services.telemetry().slowMillis()));
@@ -89,7 +90,6 @@ final class SessionOpening {
             settings,
             new ShownTransaction(
                 services.backends().contention().recent(), processId, login, activity));
-    settings.askForPostgresVersion(() -> catalogOfRights().postgresVersion());
     SessionUser user =
         new SessionUser(
             identity,

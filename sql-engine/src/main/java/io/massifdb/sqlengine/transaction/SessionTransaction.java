@@ -268,6 +268,10 @@ public final class SessionTransaction {
     settings.transactionEnded(committed);
   }
 
+  public SessionSettings settings() {
+    return settings;
+  }
+
   private void forgetAttempt() {
     kv.forgetAttempt();
     shown.ended();

@@ -1,6 +1,7 @@
 package io.massifdb.systemcatalog.function;
 
 import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.ArrayValue;
@@ -22,7 +23,7 @@ final class CatalogSets {
     List<SqlType> types =
         List.of(SqlType.TEXT, SqlType.INTERNAL_CHAR, SqlType.BOOLEAN, SqlType.TEXT, SqlType.TEXT);
     List<RecordValue> rows = new ArrayList<>();
-    for (String line : ResourceLines.of("keywords.txt")) {
+    for (String line : ResourceLines.at("keywords.txt", PostgresVersion.DEFAULT)) {
       String[] fields = line.split("\t", -1);
       rows.add(
           new RecordValue(

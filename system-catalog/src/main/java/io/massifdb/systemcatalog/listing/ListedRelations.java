@@ -21,8 +21,6 @@ import java.util.stream.Stream;
 /// columns of its version.
 public final class ListedRelations implements SystemRelations {
   private static final String KEY = "key:";
-  private static final String SINCE = "since";
-  private static final String UNTIL = "until";
 
   public static final ListedRelations ALL = new ListedRelations();
 
@@ -70,29 +68,16 @@ public final class ListedRelations implements SystemRelations {
     Map<PostgresVersion, SystemRelation> versions = new EnumMap<>(PostgresVersion.class);
     Map<String, SystemColumn> merged = new LinkedHashMap<>();
     for (PostgresVersion version : PostgresVersion.values()) {
-      if (head.stream().allMatch(word -> existsAt(word, version))) {
+      if (head.stream().allMatch(word -> VersionMark.admits(word, version))) {
         List<SystemColumn> columns = new ArrayList<>();
-        words.stream().filter(it -> existsAt(it, version)).forEach(it -> columns.add(column(it)));
+        words.stream()
+            .filter(it -> VersionMark.admits(it, version))
+            .forEach(it -> columns.add(column(it)));
         columns.forEach(column -> merged.putIfAbsent(column.name(), column));
         versions.put(version, relation(head, columns));
       }
     }
     return new Listed(relation(head, List.copyOf(merged.values())), versions);
-  }
-
-  /// Reads the mark at the end of a word, `@since18` or `@until15`. Both include their version.
-  private static boolean existsAt(String word, PostgresVersion version) {
-    String mark = word.substring(word.indexOf('@') + 1);
-    if (mark.equals(word)) {
-      return true;
-    }
-    if (mark.startsWith(SINCE)) {
-      return version.isAtLeast(PostgresVersion.parse(mark.substring(SINCE.length())));
-    }
-    if (mark.startsWith(UNTIL)) {
-      return PostgresVersion.parse(mark.substring(UNTIL.length())).isAtLeast(version);
-    }
-    throw new AssertionError("columns.txt has an unknown mark: " + word);
   }
 
   private static SystemRelation relation(List<String> head, List<SystemColumn> columns) {
@@ -114,7 +99,7 @@ public final class ListedRelations implements SystemRelations {
   }
 
   private static SystemColumn column(String marked) {
-    String word = marked.split("@", 2)[0];
+    String word = VersionMark.removed(marked);
     boolean required = word.endsWith("!");
     int colon = word.indexOf(':');
     String typeName = word.substring(colon + 1, required ? word.length() - 1 : word.length());

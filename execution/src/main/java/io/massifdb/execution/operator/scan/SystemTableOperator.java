@@ -8,6 +8,7 @@ import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.CompiledExpression;
 import io.massifdb.expression.eval.Evaluator;
+import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.PhysicalPlan.SystemTableScan;
@@ -45,18 +46,21 @@ public final class SystemTableOperator implements Operator {
   @Override
   public void open() {
     next = 0;
+    rows = Quoting.at(context.system().get().catalog().postgresVersion(), this::read);
+  }
+
+  private List<List<@Nullable Object>> read() {
     SystemTable table = table();
     Lookup lookup = plan.access().lookup();
     KeyValues values = lookup == null ? null : values(lookup);
     if (lookup != null && values != null) {
-      rows = table.rows(context.system().get(), plan.ordinals(), lookup.key(), values);
-      return;
+      return table.rows(context.system().get(), plan.ordinals(), lookup.key(), values);
     }
     // A correlated subquery reopens this for each outer row. Only a sequence can change meanwhile.
     if (all == null || table instanceof SequenceRow) {
       all = table.rows(context.system().get(), plan.ordinals());
     }
-    rows = all;
+    return all;
   }
 
   private SystemTable table() {

@@ -31,7 +31,8 @@ public final class SessionSettings {
   private final Map<String, String> values = new HashMap<>();
   private BooleanSupplier superuser = () -> get("is_superuser").equals("on");
   private UnaryOperator<String> searchConfigurations = UnaryOperator.identity();
-  private Supplier<PostgresVersion> postgresVersion = () -> PostgresVersion.DEFAULT;
+  private Supplier<PostgresVersion> clusterVersion = () -> PostgresVersion.DEFAULT;
+  private PostgresVersion postgresVersion = PostgresVersion.DEFAULT;
   private long version;
   private TextStyle textStyle = TextStyle.DEFAULT;
   private long textStyleVersion;
@@ -94,11 +95,23 @@ public final class SessionSettings {
 
   /// Sets how to tell the cluster's version of PostgreSQL, which may rise during the session.
   public void askForPostgresVersion(Supplier<PostgresVersion> current) {
-    postgresVersion = current;
+    clusterVersion = current;
+    postgresVersion = current.get();
+  }
+
+  /// Called between transactions. A client that is told of a new version, as libpq and PgJDBC are,
+  /// sends the catalog queries of that version from then on.
+  public void followPostgresVersion() {
+    PostgresVersion current = clusterVersion.get();
+    if (current != postgresVersion) {
+      postgresVersion = current;
+      version++;
+      reported().forEach(report);
+    }
   }
 
   public PostgresVersion postgresVersion() {
-    return postgresVersion.get();
+    return postgresVersion;
   }
 
   /// The value with its unit, as SHOW prints it.
@@ -271,6 +284,7 @@ public final class SessionSettings {
     onCommit.clear();
     onRollback.clear();
     restore.forEach(this::change);
+    followPostgresVersion();
   }
 
   /// Whether `client_min_messages` lets a message of this severity through.
@@ -315,7 +329,7 @@ public final class SessionSettings {
       values.put(key, value);
     }
     SettingDefinition definition = definition(key);
-    if (definition != null && definition.reported()) {
+    if (definition != null && definition.isReportedAt(postgresVersion)) {
       report.accept(definition.name(), get(key));
     }
   }
@@ -324,7 +338,7 @@ public final class SessionSettings {
   public Map<String, String> reported() {
     Map<String, String> reported = new LinkedHashMap<>();
     for (SettingDefinition definition : SettingDefinition.all()) {
-      if (definition.reported()) {
+      if (definition.isReportedAt(postgresVersion)) {
         reported.put(definition.name(), get(definition.name()));
       }
     }

@@ -1,5 +1,6 @@
 package io.massifdb.sqlengine.state.settings;
 
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.datatype.search.Configurations;
@@ -43,6 +44,7 @@ public record SettingDefinition(
   public static final String REPORT_TRANSACTION_TOKEN = "massif.report_transaction_token";
   public static final String TRANSACTION_TOKEN = "massif.transaction_token";
   public static final String PLAN_CACHE_MODE = "plan_cache_mode";
+  public static final String SCRAM_ITERATIONS = "scram_iterations";
   public static final String TRACE_PARENT = "traceparent";
 
   enum Kind {
@@ -80,8 +82,12 @@ public record SettingDefinition(
   private static final Map<String, SettingDefinition> BY_SPELLING = new HashMap<>();
 
   static {
-    fixed("server_version", "15.20", true, "Server version");
-    fixed("server_version_num", "150020", false, "Server version as a number");
+    fixed("server_version", PostgresVersion.DEFAULT.release(), true, "Server version");
+    fixed(
+        "server_version_num",
+        Integer.toString(PostgresVersion.DEFAULT.number()),
+        false,
+        "Server version as a number");
     fixed("server_encoding", "UTF8", true, "Server encoding");
     fixed("integer_datetimes", "on", true, "Dates are integers");
     fixed("in_hot_standby", "off", true, "Never a standby");
@@ -367,6 +373,13 @@ public record SettingDefinition(
         "Whether plans depend on the values of parameters: auto, force_generic_plan or"
             + " force_custom_plan");
     define(
+        SCRAM_ITERATIONS,
+        Kind.POSTGRES,
+        "4096",
+        false,
+        null,
+        "Iterations with which a new password is hashed");
+    define(
         TRACE_PARENT,
         Kind.TRACE_PARENT,
         "",
@@ -401,6 +414,13 @@ public record SettingDefinition(
   public static @Nullable SettingDefinition find(String name) {
     SettingDefinition found = BY_SPELLING.get(name);
     return found != null ? found : BY_SPELLING.get(name.toLowerCase(Locale.ROOT));
+  }
+
+  /// A pooler acts on a reported setting, so version 15 reports no more than it did.
+  boolean isReportedAt(PostgresVersion version) {
+    return reported
+        || (version != PostgresVersion.V15
+            && (key.equals("search_path") || key.equals(SCRAM_ITERATIONS)));
   }
 
   /// For the kind [Kind#POSTGRES].

@@ -24,7 +24,7 @@ public final class ShownSettings {
                 definition.description(),
                 context(definition),
                 definition.shownType(),
-                definition.defaultValue()))
+                session.defaultValue(definition)))
         .toList();
   }
 

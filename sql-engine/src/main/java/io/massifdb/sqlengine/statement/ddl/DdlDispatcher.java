@@ -52,6 +52,7 @@ import io.massifdb.sqlengine.state.authorization.Authorizer;
 import io.massifdb.sqlengine.state.authorization.Requirements;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
 import io.massifdb.sqlengine.state.settings.DefaultSettings;
+import io.massifdb.sqlengine.state.settings.SettingDefinition;
 import io.massifdb.sqlengine.statement.ddl.rows.DdlValues;
 import io.massifdb.sqlengine.transaction.BlockStatus;
 import io.massifdb.sqlfrontend.tree.Ddl;
@@ -334,7 +335,8 @@ public final class DdlDispatcher {
   private String verifier(String password) {
     byte[] salt = new byte[Passwords.SALT_BYTES];
     random.nextBytes(salt);
-    return Passwords.verifier(password, salt);
+    return Passwords.verifier(
+        password, salt, Integer.parseInt(currentSetting(SettingDefinition.SCRAM_ITERATIONS)));
   }
 
   private PlannedStatement planned(Statement.Query query, String sql, Arguments arguments) {

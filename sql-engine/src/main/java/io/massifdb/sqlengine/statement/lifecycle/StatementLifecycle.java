@@ -233,6 +233,7 @@ public final class StatementLifecycle {
     long now = clock.monotonicNanos();
     if (transaction.status().isIdle()) {
       timeouts.transactionBegins(now);
+      transaction.settings().followPostgresVersion();
     }
     watch.begin(sql, remainder, now);
   }

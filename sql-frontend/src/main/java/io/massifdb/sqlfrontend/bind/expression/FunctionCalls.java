@@ -10,6 +10,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.AsciiFunctions;
 import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.call.Function;
+import io.massifdb.expression.call.QuotingFunctions;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.Casts;
 import io.massifdb.expression.datatype.search.QueryingFunctions;
@@ -131,7 +132,10 @@ final class FunctionCalls {
     }
     List<RexNode> operands = expressions.coercion().implicit(arguments, resolved.arguments());
     Function function =
-        AsciiFunctions.under(binding.codePointCollations().of(arguments), resolved.function());
+        AsciiFunctions.under(
+            binding.codePointCollations().of(arguments),
+            QuotingFunctions.at(
+                binding.context().catalog().postgresVersion(), resolved.function()));
     return function.kind() == Function.Kind.SET_RETURNING
         ? set(
             new ResolvedFunction(function, resolved.arguments(), resolved.result()),
