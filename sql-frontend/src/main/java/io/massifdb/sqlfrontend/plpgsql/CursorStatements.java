@@ -54,7 +54,7 @@ final class CursorStatements {
           throw Source.syntax("too many arguments for cursor \"" + variable.name() + "\"");
         }
         Variable parameter =
-            in.isAt(1, ":=") ? named(variable, parameters) : parameters.get(arguments.size());
+            in.isAt(1, ":=", "=>") ? named(variable, parameters) : parameters.get(arguments.size());
         if (arguments.put(parameter, in.expressionUntil(")", ",")) != null) {
           throw Source.syntax(
               "value for parameter \"%s\" of cursor \"%s\" specified more than once"
@@ -75,7 +75,7 @@ final class CursorStatements {
 
   private Variable named(Variable cursor, List<Variable> parameters) {
     String name = in.name();
-    in.expect(":=");
+    in.expect(":=", "=>");
     return parameters.stream()
         .filter(it -> it.name().equals(name))
         .findFirst()

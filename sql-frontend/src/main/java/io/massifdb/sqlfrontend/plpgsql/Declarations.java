@@ -85,9 +85,23 @@ final class Declarations {
     List<String> name = in.dottedName();
     if (!in.accept("%")) {
       in.reset(start);
-      return new Variable.Type.Named(
-          typeName(in.textUntil(";", "collate", "not", ":=", "=", "default", ",", ")")));
+      return new Variable.Type.Named(typeName(typeText()));
     }
+    Variable.Type copied = copiedType(name);
+    if (!in.at("[", "array")) {
+      return copied;
+    }
+    // The bounds mean nothing, so any element type serves to check their syntax.
+    var _ = typeName("int " + typeText());
+    return new Variable.Type.ArrayOf(copied);
+  }
+
+  private String typeText() {
+    return in.textUntil(";", "collate", "not", ":=", "=", "default", ",", ")");
+  }
+
+  /// Reads what follows the `%` behind a name.
+  private Variable.Type copiedType(List<String> name) {
     if (in.expect("type", "rowtype").equals("rowtype")) {
       return new Variable.Type.OfRow(name);
     }

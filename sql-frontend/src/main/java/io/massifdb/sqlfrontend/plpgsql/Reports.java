@@ -8,7 +8,8 @@ import java.util.Set;
 
 /// Reads RAISE, ASSERT, GET DIAGNOSTICS and the conditions of a handler, after their first word.
 final class Reports {
-  private static final Set<String> CURRENT_ITEMS = Set.of("row_count", "pg_context");
+  private static final Set<String> CURRENT_ITEMS =
+      Set.of("row_count", "pg_routine_oid", "pg_context");
   private static final Set<String> STACKED_ITEMS =
       Set.of(
           "returned_sqlstate",
@@ -117,7 +118,9 @@ final class Reports {
       if (!CURRENT_ITEMS.contains(item) && !STACKED_ITEMS.contains(item)) {
         throw in.near("unrecognized GET DIAGNOSTICS item");
       }
-      if (stacked ? item.equals("row_count") : STACKED_ITEMS.contains(item)) {
+      if (stacked
+          ? CURRENT_ITEMS.contains(item) && !item.equals("pg_context")
+          : STACKED_ITEMS.contains(item)) {
         throw Source.syntax(
             "diagnostics item %s is not allowed in GET %s DIAGNOSTICS"
                 .formatted(item.toUpperCase(Locale.ROOT), stacked ? "STACKED" : "CURRENT"));

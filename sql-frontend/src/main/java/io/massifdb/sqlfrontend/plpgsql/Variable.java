@@ -29,9 +29,12 @@ public record Variable(
   public sealed interface Type {
     /// Whether it may differ from call to call.
     default boolean dependsOnCall() {
-      return this instanceof Collated collated
-          ? collated.type().dependsOnCall()
-          : this instanceof Given || this instanceof OfVariable;
+      return switch (this) {
+        case Collated it -> it.type().dependsOnCall();
+        case ArrayOf it -> it.element().dependsOnCall();
+        case Given _, OfVariable _ -> true;
+        case Named _, OfColumn _, OfRow _ -> false;
+      };
     }
 
     /// The type comes from the caller or from the assigned value.
@@ -45,6 +48,9 @@ public record Variable(
 
     /// `table%ROWTYPE`.
     record OfRow(List<String> table) implements Type {}
+
+    /// `%TYPE[]` or `%ROWTYPE[]`. An array type stays as it is.
+    record ArrayOf(Type element) implements Type {}
 
     record Collated(Type type, String collation) implements Type {}
 

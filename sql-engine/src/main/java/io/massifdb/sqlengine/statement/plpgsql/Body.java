@@ -27,6 +27,9 @@ final class Body {
   /// The collation of the call's arguments, which variables without COLLATE take.
   @Nullable Collation collation;
 
+  /// The routine's oid; 0 for a DO block.
+  long routineOid;
+
   private final @Nullable Prepared[] prepared;
   private final @Nullable SqlType[] types;
   private @Nullable CatalogSnapshot typesCatalog;

@@ -15,6 +15,7 @@ import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlfrontend.algebra.SystemRelation;
 import io.massifdb.sqlfrontend.bind.query.RelationLookup;
+import io.massifdb.sqlfrontend.plpgsql.Place;
 import io.massifdb.sqlfrontend.plpgsql.Variable;
 import io.massifdb.systemcatalog.listing.ListedRelations;
 import java.util.List;
@@ -34,6 +35,24 @@ record DeclaredTypes(PlEnvironment runtime) {
         : CollationDerivation.apply(named, found);
   }
 
+  /// Resolves a type that is derived from that of another variable of the call.
+  SqlType inCall(Variable.Type said, Frame frame) {
+    return switch (said) {
+      case Variable.Type.OfVariable(Place other) -> frame.declaredType(other);
+      case Variable.Type.Collated it -> collated(inCall(it.type(), frame), it.collation());
+      case Variable.Type.ArrayOf it -> array(inCall(it.element(), frame));
+      default -> throw new AssertionError("not the type of another variable: " + said);
+    };
+  }
+
+  private static SqlType array(SqlType element) {
+    if (element.equals(SqlType.RECORD)) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "a variable cannot have pseudo-type record[]");
+    }
+    return element.isArray() ? element : SqlType.array(element);
+  }
+
   private SqlType resolve(Variable variable, Variable.Type said) {
     SqlType type =
         switch (said) {
@@ -41,6 +60,7 @@ record DeclaredTypes(PlEnvironment runtime) {
           case Variable.Type.OfRow(List<String> table) -> row(table);
           case Variable.Type.OfColumn(List<String> table, String column) -> column(table, column);
           case Variable.Type.Collated it -> collated(resolve(variable, it.type()), it.collation());
+          case Variable.Type.ArrayOf it -> array(resolve(variable, it.element()));
           case Variable.Type.Given _, Variable.Type.OfVariable _ ->
               throw new AssertionError("a call says the type of " + variable.name());
         };

@@ -147,8 +147,8 @@ final class Interpreter {
   static SqlType type(Variable variable, Frame frame) {
     return switch (variable.type()) {
       case Variable.Type.OfVariable(Place other) -> frame.declaredType(other);
-      case Variable.Type.Collated(Variable.Type.OfVariable(Place other), String collation) ->
-          new DeclaredTypes(frame.runtime).collated(frame.declaredType(other), collation);
+      case Variable.Type.Collated _, Variable.Type.ArrayOf _ when variable.type().dependsOnCall() ->
+          new DeclaredTypes(frame.runtime).inCall(variable.type(), frame);
       default -> frame.body.type(variable);
     };
   }

@@ -108,6 +108,7 @@ record Reports(Frame frame, Expressions expressions) {
       Datum value =
           switch (item.getValue()) {
             case "row_count" -> new Datum(frame.rowCount, SqlType.INT8);
+            case "pg_routine_oid" -> new Datum(frame.body.routineOid, SqlType.OID);
             case "pg_context" -> Datum.ofText(frame.stack());
             default -> Datum.ofText(Objects.requireNonNullElse(stacked(item.getValue()), ""));
           };
