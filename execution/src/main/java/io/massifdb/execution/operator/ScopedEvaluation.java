@@ -133,6 +133,18 @@ public class ScopedEvaluation implements EvaluationContext {
   }
 
   @Override
+  public long seededLong() {
+    beforeVolatileCall();
+    return session.seededLong();
+  }
+
+  @Override
+  public long ascendingNanos(long stepNanos) {
+    beforeVolatileCall();
+    return session.ascendingNanos(stepNanos);
+  }
+
+  @Override
   public void setSeed(double seed) {
     beforeVolatileCall();
     session.setSeed(seed);

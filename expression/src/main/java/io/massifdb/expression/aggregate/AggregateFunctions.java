@@ -8,6 +8,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.DateTimes;
 import io.massifdb.expression.value.Interval;
 import io.massifdb.expression.vector.Accumulator;
+import io.massifdb.kvapi.FormatFeature;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BinaryOperator;
@@ -28,6 +29,13 @@ public final class AggregateFunctions {
     registry.mergeable("count(any) int8", (_, _) -> new CountAccumulator(true));
     registerSums(registry);
     ORDERED.forEach(type -> registerExtremes(registry, type));
+    // A range cannot send a row whose type says nothing about its fields, so these do not merge.
+    registry
+        .aggregate("min(record) record", (types, _) -> extreme(-1, types.getFirst()))
+        .since(FormatFeature.POSTGRESQL_18);
+    registry
+        .aggregate("max(record) record", (types, _) -> extreme(1, types.getFirst()))
+        .since(FormatFeature.POSTGRESQL_18);
     for (String name : List.of("bool_and", "every")) {
       registry.mergeable(
           name + "(bool) bool",
@@ -61,12 +69,12 @@ public final class AggregateFunctions {
   public static void registerExtremes(FunctionRegistry registry, String type) {
     for (int sign : new int[] {-1, 1}) {
       registry.mergeable(
-          (sign < 0 ? "min(" : "max(") + type + ") " + type,
-          (_, result) ->
-              fold(
-                  result,
-                  (a, b) -> Integer.signum(Comparisons.compare(b, a, result)) == sign ? b : a));
+          (sign < 0 ? "min(" : "max(") + type + ") " + type, (_, result) -> extreme(sign, result));
     }
+  }
+
+  private static Accumulator extreme(int sign, SqlType type) {
+    return fold(type, (a, b) -> Integer.signum(Comparisons.compare(b, a, type)) == sign ? b : a);
   }
 
   /// An aggregate that combines the values that are not NULL by an associative step.

@@ -3,6 +3,7 @@ package io.massifdb.expression.call;
 import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.search.Configuration;
 import io.massifdb.expression.search.Dictionary;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.RecordValue;
 import java.util.List;
@@ -30,6 +31,9 @@ public interface CatalogFunctionPort {
   /// A function of the library's catalogue chapter (`pg_get_indexdef`, `pg_table_is_visible`,
   /// `obj_description`, ...), by name; [FunctionLibrary] has already checked the argument types.
   @Nullable Object call(String function, List<@Nullable Object> arguments);
+
+  /// The type that a text names, with its modifiers and its domain; 42704 if there is none.
+  SqlType type(String name);
 
   /// Whether a user's type comes before the built-in type of this name on the search path.
   boolean hidesType(String name);

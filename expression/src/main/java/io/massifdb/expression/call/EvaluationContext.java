@@ -82,6 +82,16 @@ public interface EvaluationContext {
     return (randomLong() >>> 11) * 0x1.0p-53;
   }
 
+  /// The next 64 bits of the sequence from which [#random] draws.
+  default long seededLong() {
+    return randomLong();
+  }
+
+  /// The time in ns since 1970, but at least a step after the session's last such reading.
+  default long ascendingNanos(long stepNanos) {
+    throw gatewayOnly("uuidv7");
+  }
+
   default void setSeed(double seed) {
     throw gatewayOnly("setseed");
   }

@@ -10,6 +10,7 @@ import java.time.LocalDate;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// The fields that [DateTemplateParser] has read, and the point in time that they denote.
 public final class DateFields {
@@ -46,6 +47,7 @@ public final class DateFields {
   private final Map<Field, Integer> values = new EnumMap<>(Field.class);
   private boolean isoWeeks;
   private boolean gregorian;
+  private @Nullable Zone abbreviated;
 
   DateFields(String text) {
     this.text = text;
@@ -66,6 +68,10 @@ public final class DateFields {
       throw invalid("conflicting values for \"" + pattern + "\" field in formatting string");
     }
     values.put(field, value);
+  }
+
+  void setZone(Zone zone) {
+    abbreviated = zone;
   }
 
   private int get(Field field) {
@@ -95,7 +101,8 @@ public final class DateFields {
     boolean own = values.containsKey(Field.ZONE_HOUR) || values.containsKey(Field.ZONE_MINUTE);
     long instant =
         DateTimes.fromLocal(
-            days * DateTimes.MICROS_PER_DAY + time(), own ? Zone.ofOffset(offset()) : zone);
+            days * DateTimes.MICROS_PER_DAY + time(),
+            own ? Zone.ofOffset(offset()) : abbreviated != null ? abbreviated : zone);
     return DateTimes.roundTimestamp(instant, or(Field.PRECISION, 6));
   }
 

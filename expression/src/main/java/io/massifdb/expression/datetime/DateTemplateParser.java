@@ -6,6 +6,8 @@ import io.massifdb.expression.datetime.DateFields.Field;
 import io.massifdb.expression.datetime.DatePattern.Keyword;
 import io.massifdb.expression.datetime.DatePattern.Literal;
 import io.massifdb.expression.text.Texts;
+import io.massifdb.expression.zone.Abbreviations;
+import io.massifdb.expression.zone.Zone;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -20,6 +22,7 @@ public final class DateTemplateParser {
       Set.of("MONTH MON DAY DY RM AM PM A.M. P.M. AD BC A.D. B.C. TZH TZ OF FX".split(" "));
 
   private static final Pattern INTEGER = Pattern.compile("[+-]?\\d+");
+  private static final Pattern ABBREVIATION = Pattern.compile("[A-Za-z]{1,10}");
   private static final Pattern GROUPED_YEAR = Pattern.compile("([+-]?\\d{1,6}),(\\d{1,3})");
 
   private final String text;
@@ -182,19 +185,46 @@ public final class DateTemplateParser {
         set(Field.PRECISION, digits);
         set(Field.MICROS, fraction(digits, 6));
       }
-      case "TZH" -> {
-        boolean signed = at < text.length() && "+- ".indexOf(text.charAt(at)) >= 0;
-        at += signed ? 1 : 0;
-        // The minus may have been taken for a separator.
-        set(Field.WEST, (signed || surplus > 0) && text.charAt(at - 1) == '-' ? 1 : 0);
-        set(Field.ZONE_HOUR, number(2));
-      }
+      case "TZH" -> zoneHour();
       case "TZM" -> set(Field.ZONE_MINUTE, number(2));
-      default ->
-          throw new SqlException(
-              SqlState.FEATURE_NOT_SUPPORTED,
-              "formatting field \"" + written + "\" is only supported in to_char");
+      case "TZ", "OF" -> zone(name.equals("TZ"));
+      default -> throw new AssertionError("no field " + name);
     }
+  }
+
+  private void zoneHour() {
+    boolean signed = at < text.length() && "+- ".indexOf(text.charAt(at)) >= 0;
+    at += signed ? 1 : 0;
+    // The minus may have been taken for a separator.
+    set(Field.WEST, (signed || surplus > 0) && text.charAt(at - 1) == '-' ? 1 : 0);
+    set(Field.ZONE_HOUR, number(2));
+  }
+
+  /// Reads an offset, or the longest abbreviation if one is allowed.
+  private void zone(boolean mayBeAbbreviated) {
+    if (standard) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "formatting field \"" + written + "\" is not supported in a JSON path");
+    }
+    Matcher letters = ABBREVIATION.matcher(text).region(at, text.length());
+    if (!mayBeAbbreviated || !letters.lookingAt()) {
+      zoneHour();
+      if (text.startsWith(":", at)) {
+        at++;
+        set(Field.ZONE_MINUTE, number(2));
+      }
+      return;
+    }
+    for (int end = letters.end(); end > at; end--) {
+      Zone zone = Abbreviations.find(text.substring(at, end));
+      if (zone != null) {
+        fields.setZone(zone);
+        at = end;
+        return;
+      }
+    }
+    throw invalid(text.substring(at), "Time zone abbreviation is not recognized.");
   }
 
   private void set(Field field, int value) {

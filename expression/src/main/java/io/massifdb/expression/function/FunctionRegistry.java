@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 /// Collects the entries of the library. A signature reads `name(type, type) result`; `type=` marks
 /// an argument that may be left out, `variadic type` the last one that may be repeated.
 public final class FunctionRegistry {
+  /// Ends the names of the functions behind casts, which no call can name.
+  public static final String CAST = "?cast";
+
   private final List<Entry> entries = new ArrayList<>();
   private boolean yields;
 
@@ -134,6 +137,18 @@ public final class FunctionRegistry {
   /// Registers a function that is also called with NULL arguments.
   public Entry lax(String signature, Function.Scalar implementation) {
     return add(new Entry(signature, Kind.SCALAR, EnumSet.noneOf(Flag.class), implementation));
+  }
+
+  /// Registers an explicit cast that came after users could define casts. As a function it says
+  /// what a node needs to know it, and a user's cast between the same types keeps its meaning.
+  public Entry cast(SqlType from, SqlType to, Function.Scalar implementation) {
+    return strict(
+        castName(to) + "(" + from.kind().catalogName() + ") " + to.kind().catalogName(),
+        implementation);
+  }
+
+  public static String castName(SqlType to) {
+    return to.kind().catalogName() + CAST;
   }
 
   public Entry rows(String signature, Function.SetReturning implementation) {

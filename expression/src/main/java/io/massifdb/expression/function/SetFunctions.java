@@ -10,6 +10,7 @@ import static io.massifdb.expression.function.Arguments.truth;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Function.CallSite;
+import io.massifdb.expression.datetime.Zones;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.DateTimes;
@@ -17,6 +18,8 @@ import io.massifdb.expression.value.Interval;
 import io.massifdb.expression.value.Numeric;
 import io.massifdb.expression.value.NumericArithmetic;
 import io.massifdb.expression.value.RecordValue;
+import io.massifdb.expression.zone.Zone;
+import io.massifdb.kvapi.FormatFeature;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -61,6 +64,16 @@ public final class SetFunctions {
               step,
               t -> DateTimes.addZoned(t, step, site.context().timeZone()));
         });
+    registry
+        .rows(
+            "generate_series(timestamptz,timestamptz,interval,text) timestamptz",
+            (a, _) -> {
+              Interval step = interval(a, 2);
+              Zone zone = Zones.parse(Arguments.text(a, 3));
+              return times(
+                  integer(a, 0), integer(a, 1), step, t -> DateTimes.addZoned(t, step, zone));
+            })
+        .since(FormatFeature.POSTGRESQL_18);
     registry.rows("unnest(anyarray) anyelement", (a, _) -> array(a, 0).values().iterator());
     registry.laxRows("unnest(any,any) record", (a, site) -> sideBySide(a, site).iterator());
     registry.laxRows(

@@ -24,10 +24,13 @@ import io.massifdb.expression.function.EnumFunctions;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.function.SetFunctions;
 import io.massifdb.expression.function.array.ArrayFunctions;
+import io.massifdb.expression.function.array.ArrayOrders;
 import io.massifdb.expression.function.crypto.CryptoFunctions;
 import io.massifdb.expression.function.crypto.UuidFunctions;
+import io.massifdb.expression.function.crypto.UuidVersions;
 import io.massifdb.expression.function.datetime.DateTimeFunctions;
 import io.massifdb.expression.function.datetime.OverlapsFunctions;
+import io.massifdb.expression.function.datetime.ZonedAddition;
 import io.massifdb.expression.function.datetime.ZonedTimeFunctions;
 import io.massifdb.expression.function.format.FormattingFunctions;
 import io.massifdb.expression.function.hash.PartitionHash;
@@ -38,14 +41,19 @@ import io.massifdb.expression.function.json.JsonPathFunctions;
 import io.massifdb.expression.function.json.JsonSetFunctions;
 import io.massifdb.expression.function.math.ArithmeticFunctions;
 import io.massifdb.expression.function.math.MathFunctions;
+import io.massifdb.expression.function.math.RandomFunctions;
+import io.massifdb.expression.function.math.SpecialFunctions;
 import io.massifdb.expression.function.string.BinaryFunctions;
+import io.massifdb.expression.function.string.IntegerBytes;
 import io.massifdb.expression.function.string.PatternFunctions;
 import io.massifdb.expression.function.string.StringFunctions;
+import io.massifdb.expression.function.string.UnicodeFunctions;
 import io.massifdb.expression.function.system.AdvisoryFunctions;
 import io.massifdb.expression.function.system.CatalogFunctionSignatures;
 import io.massifdb.expression.function.system.CatalogSetSignatures;
 import io.massifdb.expression.function.system.HistoryFunctions;
 import io.massifdb.expression.function.system.InformationFunctions;
+import io.massifdb.expression.function.system.InputValidation;
 import io.massifdb.expression.function.system.LargeObjectFunctions;
 import io.massifdb.expression.function.system.MonitoringFunctions;
 import io.massifdb.expression.function.system.NotificationFunctions;
@@ -134,6 +142,14 @@ public final class FunctionLibrary {
     PartitionHash.registerHashes(registry);
     ShapeFunctions.registerClosest(registry);
     CollationFunctions.registerVersions(registry);
+    UuidVersions.register(registry);
+    RandomFunctions.register(registry);
+    SpecialFunctions.register(registry);
+    ArrayOrders.register(registry);
+    ZonedAddition.register(registry);
+    UnicodeFunctions.register(registry);
+    IntegerBytes.register(registry);
+    InputValidation.register(registry);
     List<Function> functions = new ArrayList<>(registry.build());
     functions.addAll(DerivedFunctions.of(functions));
     return List.copyOf(functions);
@@ -171,6 +187,14 @@ public final class FunctionLibrary {
   /// The name of the function that takes the arguments behind VARIADIC as an array.
   public static String overArray(String variadic) {
     return variadic + DerivedFunctions.VARIADIC;
+  }
+
+  /// The function that makes an explicit cast; null unless the library has one for these types.
+  public static @Nullable Function cast(SqlType from, SqlType to) {
+    return registered(FunctionRegistry.castName(to)).stream()
+        .filter(it -> it.arguments().getFirst().sameKind(from) && it.result().sameKind(to))
+        .findFirst()
+        .orElse(null);
   }
 
   /// Whether SQL reaches the function by its syntax only, and no catalog lists it.

@@ -34,7 +34,7 @@ final class Resolutions {
       Set.copyOf(
           Texts.words(
               """
-              = <> < <= > >= lower upper initcap greatest least nullif ~~* !~~*
+              = <> < <= > >= lower upper initcap array_sort greatest least nullif ~~* !~~*
               """));
 
   /// Functions that search for substrings, which is undefined under a nondeterministic collation.

@@ -6,10 +6,10 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 
 /// Exponential and logarithm of decimals to any precision, by series after range reduction.
-final class Transcendental {
+public final class Transcendental {
   private Transcendental() {}
 
-  static BigDecimal exp(BigDecimal x, MathContext context) {
+  public static BigDecimal exp(BigDecimal x, MathContext context) {
     MathContext inner = new MathContext(context.getPrecision() + 15, RoundingMode.HALF_EVEN);
     // exp(x) = exp(x / 2^n) ^ (2^n), with x / 2^n below 1/1024.
     int halvings = 0;
@@ -35,7 +35,7 @@ final class Transcendental {
     return sum.round(context);
   }
 
-  static BigDecimal ln(BigDecimal x, MathContext context) {
+  public static BigDecimal ln(BigDecimal x, MathContext context) {
     MathContext inner = new MathContext(context.getPrecision() + 15, RoundingMode.HALF_EVEN);
     // Roots bring x near 1; ln(x) = 2^n ln(x^(1/2^n)).
     BigDecimal reduced = x;

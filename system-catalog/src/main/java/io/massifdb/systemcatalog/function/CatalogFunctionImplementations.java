@@ -67,6 +67,7 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
   private final CatalogRows catalogRows;
   private final ObjectDescriptions objects;
   private final ObjectAddresses addresses;
+  private final WrittenTypes types;
 
   public CatalogFunctionImplementations(SystemContext context) {
     this.database = new DatabaseView(context);
@@ -77,6 +78,7 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
     this.sizes = new SizeFunctions(database, privileges);
     this.objects = new ObjectDescriptions(database, names, catalogRows);
     this.addresses = new ObjectAddresses(database, names, catalogRows);
+    this.types = new WrittenTypes(database);
   }
 
   /// Whether it answers for the same catalog, user and search path.
@@ -92,6 +94,11 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
   @Override
   public @Nullable Long lookUpStored(TypeKind kind, String name) {
     return new RegisteredNames(database, _ -> {}).lookUp(kind, name);
+  }
+
+  @Override
+  public SqlType type(String name) {
+    return types.of(name);
   }
 
   @Override
@@ -206,6 +213,8 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
       case "pg_get_partkeydef" -> PartitionTexts.key(oid(arguments, 0), database);
       case "pg_get_partition_constraintdef" ->
           PartitionTexts.constraint(oid(arguments, 0), database);
+      case "pg_get_acl" -> catalogRows.acl(oid(arguments, 0), oid(arguments, 1), oid(arguments, 2));
+      case "pg_get_sequence_data" -> PgSequences.data(oid(arguments, 0), database);
       case "pg_get_ruledef" -> rule(oid(arguments, 0));
       case "pg_get_statisticsobjdef" -> PgStatisticExt.definition(oid(arguments, 0), database);
       case "pg_get_statisticsobjdef_columns" -> PgStatisticExt.columns(oid(arguments, 0), database);
@@ -311,6 +320,8 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
               .orElse(0L);
       case "pg_postmaster_start_time", "pg_conf_load_time" -> database.state().startedMicros();
       case "pg_tablespace_location" -> "";
+      case "pg_basetype" -> types.base(oid(arguments, 0), names);
+      case "to_regtypemod" -> types.modifier(text(arguments, 0));
       case "pg_sequence_last_value" -> PgSequences.lastValue(oid(arguments, 0), database);
       default -> throw unsupported(function);
     };

@@ -2,6 +2,8 @@ package io.massifdb.systemcatalog.function;
 
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.algebra.SystemColumn;
 import io.massifdb.systemcatalog.SystemTables;
@@ -21,6 +23,8 @@ final class CatalogRows {
 
   /// A statement usually asks about many objects of a catalog.
   private final Map<String, Map<Long, Row>> catalogs = new HashMap<>();
+
+  private final Map<List<Long>, Row> attributes = new HashMap<>();
 
   record Row(List<String> columns, List<@Nullable Object> values) {
     @Nullable Object value(String column) {
@@ -49,6 +53,32 @@ final class CatalogRows {
     return catalogs.computeIfAbsent(catalog, this::read).get(oid);
   }
 
+  /// `pg_get_acl`: the privileges that the catalog lists for an object, or for a column of it.
+  @Nullable Object acl(long catalogOid, long oid, long column) {
+    String catalog = catalog(catalogOid);
+    if (catalog.isEmpty() && (catalogOid != 0 || oid != 0)) {
+      throw new SqlException(SqlState.INTERNAL_ERROR, "unrecognized class ID: " + catalogOid);
+    }
+    Row row =
+        catalog.equals("pg_class") && column != 0 ? attribute(oid, column) : row(catalog, oid);
+    return row == null
+        ? null
+        : row.columns().stream()
+            .filter(it -> it.endsWith("acl"))
+            .findFirst()
+            .map(row::value)
+            .orElse(null);
+  }
+
+  private @Nullable Row attribute(long relation, long number) {
+    if (attributes.isEmpty()) {
+      for (Row row : rowsOf("pg_attribute", "attnum")) {
+        attributes.put(List.of(row.number("attrelid"), row.number("attnum")), row);
+      }
+    }
+    return attributes.get(List.of(relation, number));
+  }
+
   Collection<Row> all(String catalog) {
     return catalogs.computeIfAbsent(catalog, this::read).values();
   }
@@ -61,16 +91,18 @@ final class CatalogRows {
           case "pg_largeobject" -> "pg_largeobject_metadata";
           default -> catalog;
         };
-    SystemTable table = SystemTables.standard().findInPgCatalog(source).orElse(null);
+    Map<Long, Row> rows = new LinkedHashMap<>();
+    rowsOf(source, "oid").forEach(row -> rows.put(row.number("oid"), row));
+    return rows;
+  }
+
+  /// Returns no rows unless there is such a table, and it has the column.
+  private List<Row> rowsOf(String name, String column) {
+    SystemTable table = SystemTables.standard().findInPgCatalog(name).orElse(null);
     List<String> columns =
         table == null ? List.of() : Each.map(table.columns(), SystemColumn::name);
-    Map<Long, Row> rows = new LinkedHashMap<>();
-    if (table != null && columns.contains("oid")) {
-      for (List<@Nullable Object> values : table.rows(database.context())) {
-        Row row = new Row(columns, values);
-        rows.put(row.number("oid"), row);
-      }
-    }
-    return rows;
+    return table != null && columns.contains(column)
+        ? Each.map(table.rows(database.context()), values -> new Row(columns, values))
+        : List.of();
   }
 }

@@ -98,6 +98,9 @@ final class PrivilegeFunctions {
     if (function.equals("pg_has_role")) {
       return asked.stream().anyMatch(each -> hasRole(rights, arguments.get(object), each));
     }
+    if (function.equals("has_largeobject_privilege")) {
+      return mayOnLargeObject(rights, oid(arguments, object), asked);
+    }
     Fixed fixed = FIXED.get(function);
     if (fixed != null) {
       return mayOnFixed(fixed, rights, arguments.get(object), asked);
@@ -115,15 +118,27 @@ final class PrivilegeFunctions {
     return asked.stream().anyMatch(each -> may(function, rights, oid, each));
   }
 
-  private @Nullable Boolean mayOnFixed(
-      Fixed kind, Rights rights, @Nullable Object nameOrOid, List<RequestedPrivilege> asked) {
+  private static void requireAmong(Set<String> known, List<RequestedPrivilege> asked) {
     for (RequestedPrivilege each : asked) {
-      if (!kind.privileges().contains(each.name())) {
+      if (!known.contains(each.name())) {
         throw new SqlException(
             SqlState.INVALID_PARAMETER_VALUE,
             "unrecognized privilege type: \"" + each.name() + "\"");
       }
     }
+  }
+
+  /// Only its owner may use a large object.
+  private @Nullable Boolean mayOnLargeObject(
+      Rights rights, long oid, List<RequestedPrivilege> asked) {
+    requireAmong(Set.of("select", "update"), asked);
+    CatalogRows.Row object = rows.row("pg_largeobject", oid);
+    return object == null ? null : (Boolean) rights.has(object.number("lomowner"));
+  }
+
+  private @Nullable Boolean mayOnFixed(
+      Fixed kind, Rights rights, @Nullable Object nameOrOid, List<RequestedPrivilege> asked) {
+    requireAmong(kind.privileges(), asked);
     if (nameOrOid instanceof Long oid && rows.row(kind.catalog(), oid) == null) {
       return null;
     }

@@ -1,11 +1,16 @@
 package io.massifdb.systemcatalog.pgcatalog;
 
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.SequencePosition;
 import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.RecordValue;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.table.CatalogTable;
 import io.massifdb.systemcatalog.table.RowSet;
 import io.massifdb.systemcatalog.table.SystemKey;
+import java.util.Collections;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// `pg_catalog.pg_sequences`: sequences with names and their last value.
@@ -45,6 +50,17 @@ public final class PgSequences extends CatalogTable {
       throw Rights.denied("sequence", sequence.name());
     }
     return database.state().lastSequenceValue(oid);
+  }
+
+  /// `pg_get_sequence_data`. Both fields are NULL unless the role may select from such a sequence.
+  public static RecordValue data(long oid, DatabaseView database) {
+    List<SqlType> types = List.of(SqlType.INT8, SqlType.BOOLEAN);
+    if (database.catalog().relation(oid).orElse(null) instanceof SequenceDescriptor sequence
+        && database.context().rights().may("select", sequence)) {
+      SequencePosition position = database.state().sequencePosition(sequence);
+      return new RecordValue(types, List.of(position.value(), position.called()));
+    }
+    return new RecordValue(types, Collections.<@Nullable Object>nCopies(2, null));
   }
 
   private static boolean mayRead(SequenceDescriptor sequence, DatabaseView database) {

@@ -7,10 +7,12 @@ import io.massifdb.expression.call.Function;
 import io.massifdb.expression.datatype.DataType;
 import io.massifdb.expression.function.Arguments;
 import io.massifdb.expression.function.FunctionRegistry;
+import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.FormatFeature;
 import java.util.regex.Matcher;
 
-/// `xml`, and the functions that say whether a text would be a value of it.
+/// `xml`, and the functions that check a text or make it a value.
 public final class XmlType implements DataType.Textual {
   public static void register(FunctionRegistry registry) {
     registry
@@ -25,6 +27,18 @@ public final class XmlType implements DataType.Textual {
     registry.strict(
         "xml_is_well_formed_content(text) bool",
         (a, _) -> XmlSyntax.fault(Arguments.text(a, 0), false) == null);
+    registry
+        .strict("xmltext(text) xml", (a, _) -> escaped(Arguments.text(a, 0)))
+        .since(FormatFeature.POSTGRESQL_18);
+  }
+
+  private static String escaped(String text) {
+    Headroom.require(12L * text.length());
+    return text.replace("&", "&amp;")
+        .replace("<", "&lt;")
+        .replace(">", "&gt;")
+        .replace("\"", "&quot;")
+        .replace("\r", "&#13;");
   }
 
   private static boolean wantsDocuments(EvaluationContext context) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// The functions of `uuid-ossp`, but for `uuid_generate_v4`.
 public final class UuidFunctions {
   /// From the start of the Gregorian calendar to 1970, in steps of 100 ns.
-  private static final long EPOCH_TICKS = 0x01b2_1dd2_1381_4000L;
+  static final long EPOCH_TICKS = 0x01b2_1dd2_1381_4000L;
 
   private static final long MULTICAST = 1L << 40;
 
@@ -62,7 +62,7 @@ public final class UuidFunctions {
     return versioned(version, bits.getLong(), bits.getLong());
   }
 
-  private static UUID versioned(long version, long high, long low) {
+  static UUID versioned(long version, long high, long low) {
     return new UUID((high & ~0xf000L) | (version << 12), (low & (-1L >>> 2)) | Long.MIN_VALUE);
   }
 }

@@ -265,6 +265,7 @@ final class DateTimeParts {
       case "decade" -> whole(months / 120, exact);
       case "century" -> whole(months / 1200, exact);
       case "millennium" -> whole(months / 12_000, exact);
+      case "week" -> whole(interval.days() / 7, exact);
       case "day" -> whole(interval.days(), exact);
       case "epoch" -> {
         // A year counts 365.25 days here, a month 30.

@@ -2,12 +2,15 @@ package io.massifdb.expression.function.format;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datetime.DateTimeText;
 import io.massifdb.expression.function.format.NumberPattern.Element;
 import io.massifdb.expression.function.format.NumberPattern.Kind;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.Numeric;
 import java.math.BigDecimal;
+import java.util.EnumSet;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// `to_number`: each pattern of the template takes one character of the text, if that is what it
@@ -36,10 +39,11 @@ final class NumberTemplateParser {
   }
 
   private Numeric parse() {
-    if (pattern.has(Kind.EXPONENT) || pattern.has(Kind.ROMAN)) {
-      throw new SqlException(
-          SqlState.FEATURE_NOT_SUPPORTED,
-          "\"" + (pattern.has(Kind.ROMAN) ? "RN" : "EEEE") + "\" not supported for input");
+    if (pattern.has(Kind.EXPONENT)) {
+      throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "\"EEEE\" not supported for input");
+    }
+    if (pattern.has(Kind.ROMAN)) {
+      return roman();
     }
     for (Element element : pattern.elements()) {
       if (at < text.length) {
@@ -56,6 +60,25 @@ final class NumberTemplateParser {
     int shift = pattern.shift();
     return Numeric.of(
         shift == 0 ? value : value.movePointLeft(shift).setScale(Math.max(shift, SHIFT_SCALE)));
+  }
+
+  private Numeric roman() {
+    List<Kind> kinds = Each.map(pattern.elements(), Element::kind);
+    if (kinds.indexOf(Kind.ROMAN) != kinds.lastIndexOf(Kind.ROMAN)) {
+      throw new SqlException(SqlState.SYNTAX_ERROR, "cannot use \"RN\" twice");
+    }
+    if (!EnumSet.of(Kind.ROMAN, Kind.COMPACT, Kind.LITERAL).containsAll(kinds)) {
+      throw new SqlException(
+          SqlState.SYNTAX_ERROR,
+          "\"RN\" is incompatible with other formats",
+          "\"RN\" may only be used together with \"FM\".",
+          null);
+    }
+    pattern.elements().subList(0, kinds.indexOf(Kind.ROMAN)).forEach(this::read);
+    if (at >= text.length) {
+      throw SqlType.NUMERIC.invalidInput(" ");
+    }
+    return Numeric.of(RomanNumerals.parse(new String(text, at, text.length - at)));
   }
 
   private void read(Element element) {

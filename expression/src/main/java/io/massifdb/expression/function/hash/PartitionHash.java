@@ -11,6 +11,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.DateTimes;
 import io.massifdb.expression.value.Numeric;
+import io.massifdb.kvapi.FormatFeature;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -58,18 +59,31 @@ public final class PartitionHash {
             hashfloat8(float8 hashbpchar(bpchar hashname(name hash_numeric(numeric time_hash(time
             timestamp_hash(timestamp uuid_hash(uuid
             """)) {
-      registry.strict(
-          call + ") int4",
-          (a, site) ->
-              (long) (int) of(Arguments.value(a, 0), site.arguments().getFirst().kind(), 0));
-      registry.strict(
-          call.replace("(", call.contains("_") ? "_extended(" : "extended(") + ",int8) int8",
-          (a, site) ->
-              of(
-                  Arguments.value(a, 0),
-                  site.arguments().getFirst().kind(),
-                  Arguments.integer(a, 1)));
+      registerHash(registry, call, FormatFeature.BASE);
     }
+    for (String call :
+        Texts.words("hashbool(bool hashbytea(bytea hashdate(date timestamptz_hash(timestamptz")) {
+      registerHash(registry, call, FormatFeature.POSTGRESQL_18);
+    }
+  }
+
+  /// @param call the name and the type, as in `hashint2(int2`
+  private static void registerHash(FunctionRegistry registry, String call, FormatFeature feature) {
+    registry
+        .strict(
+            call + ") int4",
+            (a, site) ->
+                (long) (int) of(Arguments.value(a, 0), site.arguments().getFirst().kind(), 0))
+        .since(feature);
+    registry
+        .strict(
+            call.replace("(", call.contains("_") ? "_extended(" : "extended(") + ",int8) int8",
+            (a, site) ->
+                of(
+                    Arguments.value(a, 0),
+                    site.arguments().getFirst().kind(),
+                    Arguments.integer(a, 1)))
+        .since(feature);
   }
 
   public static boolean accepts(SqlType type) {

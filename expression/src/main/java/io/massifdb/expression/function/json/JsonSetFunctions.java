@@ -12,6 +12,7 @@ import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.json.JsonText;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.RecordValue;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.admission.Work;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,12 +28,15 @@ public final class JsonSetFunctions {
   public static void register(FunctionRegistry registry) {
     for (String type : List.of("json", "jsonb")) {
 
-      registry.strict(
-          type + "_strip_nulls(" + type + ") " + type,
+      Function.Scalar strip =
           (a, _) -> {
-            String kept = withoutNulls(text(a, 0));
+            String kept = withoutNulls(text(a, 0), a.length > 1 && Arguments.truth(a, 1));
             return type.equals("json") ? kept : JsonText.canonical(kept);
-          });
+          };
+      registry.strict(type + "_strip_nulls(" + type + ") " + type, strip);
+      registry
+          .strict(type + "_strip_nulls(" + type + ",bool) " + type, strip)
+          .since(FormatFeature.POSTGRESQL_18);
 
       registry.strict(
           type + "_object(text[]) " + type, (a, _) -> object(array(a, 0), type.equals("jsonb")));
@@ -77,7 +81,7 @@ public final class JsonSetFunctions {
   }
 
   /// In the order of the text, without its blanks.
-  private static String withoutNulls(String json) {
+  private static String withoutNulls(String json, boolean inArrays) {
     Work.checkpoint();
     boolean object = JsonParts.isObject(json);
     if (!object && !JsonParts.isArray(json)) {
@@ -85,10 +89,9 @@ public final class JsonSetFunctions {
     }
     StringJoiner kept = object ? new StringJoiner(",", "{", "}") : new StringJoiner(",", "[", "]");
     for (JsonParts.Part part : JsonParts.of(json)) {
-      if (!object) {
-        kept.add(withoutNulls(part.json()));
-      } else if (!part.json().equals("null")) {
-        kept.add(JsonText.write(part.name()) + ":" + withoutNulls(part.json()));
+      if (!part.json().equals("null") || !(object || inArrays)) {
+        String key = object ? JsonText.write(part.name()) + ":" : "";
+        kept.add(key + withoutNulls(part.json(), inArrays));
       }
     }
     return kept.toString();

@@ -16,6 +16,7 @@ import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.text.LongTexts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.CheckedArithmetic;
+import io.massifdb.kvapi.FormatFeature;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -29,6 +30,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.zip.CRC32;
+import java.util.zip.CRC32C;
+import java.util.zip.Checksum;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -43,11 +46,12 @@ public final class BinaryFunctions {
     registry.strict("decode(text,text) bytea", (a, _) -> decode(text(a, 0), text(a, 1)));
     Encodings.register(registry);
     registerRandomUuid(registry, "gen_random_uuid");
+    registerRandomUuid(registry, "uuidv4").since(FormatFeature.POSTGRESQL_18);
     registry.extension(Extension.UUID_OSSP, it -> registerRandomUuid(it, "uuid_generate_v4"));
   }
 
-  private static void registerRandomUuid(FunctionRegistry registry, String name) {
-    registry
+  private static FunctionRegistry.Entry registerRandomUuid(FunctionRegistry registry, String name) {
+    return registry
         .strict(name + "() uuid", (_, site) -> randomUuid(site.context()))
         .with(Function.Flag.VOLATILE, Function.Flag.NO_EFFECT, Function.Flag.GATEWAY_ONLY);
   }
@@ -126,13 +130,15 @@ public final class BinaryFunctions {
         .forEach(entry ->
             registry.strict(
                 entry.getKey() + "(bytea) bytea", (a, _) -> digest(entry.getValue(), bytes(a, 0))));
-    registry.strict(
-        "crc32(bytea) int8",
-        (a, _) -> {
-          CRC32 crc = new CRC32();
-          crc.update(bytes(a, 0));
-          return crc.getValue();
-        });
+    registry.strict("crc32(bytea) int8", (a, _) -> checksum(new CRC32(), bytes(a, 0)));
+    registry
+        .strict("crc32c(bytea) int8", (a, _) -> checksum(new CRC32C(), bytes(a, 0)))
+        .since(FormatFeature.POSTGRESQL_18);
+  }
+
+  private static long checksum(Checksum sum, byte[] bytes) {
+    sum.update(bytes);
+    return sum.getValue();
   }
 
   private static void registerParts(FunctionRegistry registry) {

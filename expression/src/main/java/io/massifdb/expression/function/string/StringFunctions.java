@@ -22,6 +22,7 @@ import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
+import io.massifdb.kvapi.FormatFeature;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
 import java.util.ArrayList;
@@ -425,6 +426,18 @@ public final class StringFunctions {
         });
     registry.strict("to_hex(int4) text", (a, _) -> Integer.toHexString(small(a, 0)));
     registry.strict("to_hex(int8) text", (a, _) -> Long.toHexString(Arguments.integer(a, 0)));
+    registry
+        .strict("to_oct(int4) text", (a, _) -> Integer.toOctalString(small(a, 0)))
+        .since(FormatFeature.POSTGRESQL_18);
+    registry
+        .strict("to_oct(int8) text", (a, _) -> Long.toOctalString(Arguments.integer(a, 0)))
+        .since(FormatFeature.POSTGRESQL_18);
+    registry
+        .strict("to_bin(int4) text", (a, _) -> Integer.toBinaryString(small(a, 0)))
+        .since(FormatFeature.POSTGRESQL_18);
+    registry
+        .strict("to_bin(int8) text", (a, _) -> Long.toBinaryString(Arguments.integer(a, 0)))
+        .since(FormatFeature.POSTGRESQL_18);
     registry.strict("unistr(text) text", (a, _) -> unescape(text(a, 0)));
     registry.strict("normalize(text) text", (a, _) -> normalize(text(a, 0), "NFC"));
     registry.strict(

@@ -9,6 +9,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Function.Flag;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.value.ArrayValue;
+import io.massifdb.kvapi.FormatFeature;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -40,6 +41,16 @@ public final class InformationFunctions {
           "pg_filenode_relation(oid,oid) regclass",
           "pg_tablespace_size(name) int8");
 
+  private static final List<String> OF_CATALOG_18 =
+      List.of(
+          "has_largeobject_privilege(oid,text) bool",
+          "has_largeobject_privilege(name,oid,text) bool",
+          "has_largeobject_privilege(oid,oid,text) bool",
+          "pg_basetype(regtype) regtype",
+          "pg_get_acl(oid,oid,int4) aclitem[]",
+          "pg_get_sequence_data(regclass) record",
+          "to_regtypemod(text) int4");
+
   private static final List<String> OF_VIEWS =
       List.of(
           "pg_available_extension_versions",
@@ -69,13 +80,8 @@ public final class InformationFunctions {
         }
       }
     }
-    for (String signature : signatures) {
-      String name = signature.substring(0, signature.indexOf('('));
-      registry
-          .strict(
-              signature, (a, site) -> site.context().catalog().call(name, Arrays.asList(a.clone())))
-          .with(Flag.STABLE, Flag.GATEWAY_ONLY);
-    }
+    signatures.forEach(it -> registerOfCatalog(registry, it));
+    OF_CATALOG_18.forEach(it -> registerOfCatalog(registry, it).since(FormatFeature.POSTGRESQL_18));
     for (String name : OF_VIEWS) {
       registry
           .rows(
@@ -96,6 +102,15 @@ public final class InformationFunctions {
         "@>(aclitem[],aclitem) bool", (a, _) -> aclContains(array(a, 0), item(text(a, 1))));
   }
 
+  private static FunctionRegistry.Entry registerOfCatalog(
+      FunctionRegistry registry, String signature) {
+    String name = signature.substring(0, signature.indexOf('('));
+    return registry
+        .strict(
+            signature, (a, site) -> site.context().catalog().call(name, Arrays.asList(a.clone())))
+        .with(Flag.STABLE, Flag.GATEWAY_ONLY);
+  }
+
   private static void registerFacts(FunctionRegistry registry) {
     registry.strict(
         "pg_encoding_max_length(int4) int4",
@@ -105,6 +120,15 @@ public final class InformationFunctions {
                 : (Long) (long) (ENCODING_WIDTHS.charAt((int) integer(a, 0)) - '0'));
     // The store compresses blocks, and never a single value.
     registry.strict("pg_column_compression(any) text", (_, _) -> null).with(Flag.STABLE);
+    // No value is stored apart from its row.
+    registry
+        .strict("pg_column_toast_chunk_id(any) oid", (_, _) -> null)
+        .with(Flag.STABLE)
+        .since(FormatFeature.POSTGRESQL_18);
+    registry
+        .strict("pg_numa_available() bool", (_, _) -> false)
+        .with(Flag.STABLE)
+        .since(FormatFeature.POSTGRESQL_18);
     registry.strict("pg_jit_available() bool", (_, _) -> false).with(Flag.VOLATILE);
   }
 

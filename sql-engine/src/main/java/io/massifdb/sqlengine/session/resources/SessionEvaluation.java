@@ -206,6 +206,16 @@ public final class SessionEvaluation implements EvaluationContext {
   }
 
   @Override
+  public long seededLong() {
+    return resources.random().nextLong();
+  }
+
+  @Override
+  public long ascendingNanos(long stepNanos) {
+    return resources.ascendingClock().next(stepNanos);
+  }
+
+  @Override
   public void setSeed(double seed) {
     resources.random().seed(seed);
   }

@@ -33,7 +33,11 @@ final class SessionRandom {
 
   /// At least 0, less than 1.
   double next() {
-    return ((seeded ? step() : unseeded.nextLong()) >>> 12) * 0x1.0p-52;
+    return (nextLong() >>> 12) * 0x1.0p-52;
+  }
+
+  long nextLong() {
+    return seeded ? step() : unseeded.nextLong();
   }
 
   private long step() {

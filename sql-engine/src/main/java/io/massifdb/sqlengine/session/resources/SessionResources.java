@@ -48,6 +48,7 @@ public final class SessionResources implements SessionView {
   private final SessionSequences sequences;
   private final SessionLocks locks;
   private final SessionRandom random;
+  private final AscendingClock ascendingClock;
   private final SessionRoutines routines;
   private final SessionLargeObjects largeObjects;
   private final SessionNotifications notifications;
@@ -87,6 +88,7 @@ public final class SessionResources implements SessionView {
             .defaultConfiguration(name, session.searchPath().all()));
     this.routines = new SessionRoutines(session, transaction.schema());
     this.random = new SessionRandom(services.random());
+    this.ascendingClock = new AscendingClock(services.clock());
     this.tokens =
         new TransactionTokens(
             settings, transaction.status(), transaction.kv(), writer::parameterStatus);
@@ -223,6 +225,10 @@ public final class SessionResources implements SessionView {
 
   Portals portals() {
     return portals;
+  }
+
+  AscendingClock ascendingClock() {
+    return ascendingClock;
   }
 
   SessionRandom random() {

@@ -2,11 +2,14 @@ package io.massifdb.sqlfrontend.bind.expression;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.datatype.Casts;
 import io.massifdb.expression.datatype.CommonType;
+import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.Operators;
+import io.massifdb.sqlfrontend.algebra.ResolvedOperator;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
@@ -71,13 +74,31 @@ public final class Coercion {
   public RexNode explicit(Value value, SqlType to, int position) {
     SqlType from = value.type();
     if (!value.isUnknown() && !from.sameKind(to) && Casts.context(from, to) == null) {
-      throw Errors.at(
-          position,
-          SqlState.CANNOT_COERCE,
-          "cannot cast type " + from.displayName() + " to " + to.displayName());
+      return byFunction(value, to, position);
     }
     RexNode operand = typed(value, to, Math.max(1, position));
     return TypeFactory.sqlType(operand.getType()).equals(to) ? operand : cast(operand, to);
+  }
+
+  /// Whether [#explicit] can convert between the types.
+  static boolean isCastable(SqlType from, SqlType to) {
+    return Casts.context(from, to) != null || FunctionLibrary.cast(from, to) != null;
+  }
+
+  private RexNode byFunction(Value value, SqlType to, int position) {
+    SqlType from = value.type();
+    Function function = FunctionLibrary.cast(from, to);
+    if (function == null) {
+      String types = from.displayName() + " to " + to.displayName();
+      throw from.isArray() && to.isArray() && isCastable(from.elementType(), to.elementType())
+          ? Errors.at(
+              position, SqlState.FEATURE_NOT_SUPPORTED, "casting " + types + " is not supported")
+          : Errors.at(position, SqlState.CANNOT_COERCE, "cannot cast type " + types);
+    }
+    binding.resolutions().noteFunction(null, function);
+    RexNode converted =
+        binding.call(function.result(), true, new ResolvedOperator(function), List.of(value.rex()));
+    return function.result().equals(to) ? converted : cast(converted, to);
   }
 
   /// Converts a value for assignment to a column.
@@ -198,12 +219,12 @@ public final class Coercion {
   }
 
   private RexNode cast(RexNode operand, SqlType to) {
+    boolean nullable =
+        operand.getType().isNullable()
+            || Casts.mayGiveNull(TypeFactory.sqlType(operand.getType()), to);
     return isPlainNull(operand, to)
         ? binding.nullOf(to)
-        : binding
-            .rex()
-            .makeAbstractCast(
-                binding.types().type(to, operand.getType().isNullable()), operand, false);
+        : binding.rex().makeAbstractCast(binding.types().type(to, nullable), operand, false);
   }
 
   /// A domain may not admit NULL.

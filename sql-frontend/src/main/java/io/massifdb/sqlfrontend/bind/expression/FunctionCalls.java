@@ -12,7 +12,6 @@ import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.call.QuotingFunctions;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.datatype.Casts;
 import io.massifdb.expression.datatype.search.QueryingFunctions;
 import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.registry.ResolvedFunction;
@@ -224,7 +223,7 @@ final class FunctionCalls {
         && FunctionLibrary.resolve(name, Value.types(arguments)) != null) {
       return null;
     }
-    if (Casts.context(value.type(), type) == null) {
+    if (!Coercion.isCastable(value.type(), type)) {
       return null;
     }
     binding.resolutions().noteConversion(value.isUnknown() ? value.source() : null, type);
