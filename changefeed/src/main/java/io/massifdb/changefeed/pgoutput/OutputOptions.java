@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 ///
 /// @param publications sorted, without duplicates
 public record OutputOptions(List<String> publications, boolean binary) {
-  private static final int VERSION_MAX = 3;
+  private static final int VERSION_MAX = 4;
   private static final Pattern NAME =
       Pattern.compile("\\G\\s*+(?:\"((?:[^\"]++|\"\")++)\"|([^\\s,\"]++))\\s*+(,|\\z)");
 
@@ -34,11 +34,21 @@ public record OutputOptions(List<String> publications, boolean binary) {
         // there are neither prepared transactions nor logical decoding messages.
         case "messages" -> isOn(name, option.getValue());
         case "streaming", "two_phase" -> {
-          int needed = name.equals("streaming") ? 2 : 3;
-          if (isOn(name, option.getValue()) && version < needed) {
+          boolean parallel =
+              name.equals("streaming") && option.getValue().equalsIgnoreCase("parallel");
+          int needed = parallel ? 4 : name.equals("streaming") ? 2 : 3;
+          if ((parallel || isOn(name, option.getValue())) && version < needed) {
             throw invalidParameter(
                 "requested proto_version=%d does not support %s, need %d or higher"
-                    .formatted(version, name, needed));
+                    .formatted(version, parallel ? "parallel streaming" : name, needed));
+          }
+        }
+        case "origin" -> {
+          // A commit does not record whether a subscription made it.
+          if (isLocalOnly(option.getValue())) {
+            throw new SqlException(
+                SqlState.FEATURE_NOT_SUPPORTED,
+                "origin = none is not supported with MassifDB as the publisher");
           }
         }
         default -> throw invalidParameter("unrecognized pgoutput option: " + name);
@@ -63,6 +73,14 @@ public record OutputOptions(List<String> publications, boolean binary) {
       default ->
           throw new SqlException(SqlState.SYNTAX_ERROR, option + " requires a Boolean value");
     };
+  }
+
+  /// Reads the option `origin`: whether it asks only for changes that no subscription has made.
+  public static boolean isLocalOnly(String origin) {
+    if (!origin.equalsIgnoreCase("none") && !origin.equalsIgnoreCase("any")) {
+      throw invalidParameter("unrecognized origin value: \"" + origin + "\"");
+    }
+    return origin.equalsIgnoreCase("none");
   }
 
   private static int version(String text) {

@@ -44,6 +44,9 @@ final class CommandParser {
       case "CREATE_REPLICATION_SLOT" -> createSlot();
       case "DROP_REPLICATION_SLOT" -> new Command.DropSlot(name(), accept("WAIT"));
       case "START_REPLICATION" -> start();
+      case "ALTER_REPLICATION_SLOT" ->
+          throw new SqlException(
+              SqlState.FEATURE_NOT_SUPPORTED, "ALTER_REPLICATION_SLOT is not supported");
       case "BASE_BACKUP", "TIMELINE_HISTORY", "READ_REPLICATION_SLOT" ->
           throw ReplicationFunctions.noPhysicalReplication();
       default -> null;
@@ -64,6 +67,15 @@ final class CommandParser {
       switch (option.getKey()) {
         case "snapshot" -> snapshot = snapshot(option.getValue());
         case "two_phase" -> twoPhase = OutputOptions.isOn("two_phase", option.getValue());
+        case "failover" -> {
+          if (OutputOptions.isOn("failover", option.getValue())) {
+            throw new SqlException(
+                    SqlState.FEATURE_NOT_SUPPORTED, "the slot option failover is not supported")
+                .withDetail(
+                    "Every slot outlives the failure of a node. None is copied to another"
+                        + " cluster.");
+          }
+        }
         default ->
             throw new SqlException(
                 SqlState.SYNTAX_ERROR, "unrecognized option: " + option.getKey());

@@ -126,10 +126,11 @@ record PublisherWork(
                 "relation \"%s.%s\" does not exist".formatted(source.schema(), source.name())));
   }
 
-  void createSlot(Publisher publisher, String slot) {
+  void createSlot(Publisher publisher, String slot, boolean failover) {
+    publisher.requireFailover(failover);
     noRetry.run();
     try {
-      publisher.createSlot(slot);
+      publisher.createSlot(slot, failover);
     } catch (SqlException e) {
       session.interruption().check();
       throw new SqlException(

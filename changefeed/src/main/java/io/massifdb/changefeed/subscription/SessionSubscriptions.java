@@ -15,10 +15,12 @@ import io.massifdb.changefeed.subscription.worker.SubscriptionJob;
 import io.massifdb.changefeed.subscription.worker.SubscriptionServices;
 import io.massifdb.cluster.job.JobStatus;
 import io.massifdb.ddl.DdlContext;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.value.Lsns;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.statement.subscription.SubscriptionStatements;
 import io.massifdb.sqlengine.transaction.BlockStatus;
@@ -149,7 +151,7 @@ final class SessionSubscriptions implements SubscriptionStatements.OfSession {
     SubscriptionOptions given =
         new SubscriptionOptions(create.options(), SubscriptionOptions.OF_CREATE);
     SubscriptionStatus.Options options =
-        given.over(new SubscriptionStatus.Options(create.name(), false, false, "off", false));
+        storable(given.over(defaults(create.name(), context)), context);
     given.requireConsistent(options.slot() != null);
     boolean connects = given.flag("connect", true);
     boolean createsSlot = given.flag("create_slot", connects);
@@ -182,16 +184,41 @@ final class SessionSubscriptions implements SubscriptionStatements.OfSession {
     }
     try (Publisher publisher = remote.connect(subscription, context.catalog())) {
       remote.check(publisher, subscription.publications());
+      publisher.requireOrigins(options.additions().localOnly());
       boolean awaitsCopy =
           remote.refresh(
               publisher, subscription, given.flag("copy_data", true), store(), context.catalog());
       if (createsSlot) {
-        remote.createSlot(publisher, requireNonNull(options.slot()));
+        remote.createSlot(
+            publisher, requireNonNull(options.slot()), options.additions().failover());
       }
       if (awaitsCopy && options.slot() != null) {
         remote.fallBehind(publisher);
       }
     }
+  }
+
+  private static SubscriptionStatus.Options defaults(String name, DdlContext context) {
+    // Version 18 shows another default for streaming.
+    boolean parallel = context.catalog().postgresVersion().isAtLeast(PostgresVersion.V18);
+    return new SubscriptionStatus.Options(
+        name,
+        false,
+        parallel,
+        "off",
+        false,
+        new SubscriptionStatus.Additions(parallel, false, true, false));
+  }
+
+  /// An older node would ignore the newer options, and lose them when it writes the subscription.
+  private static SubscriptionStatus.Options storable(
+      SubscriptionStatus.Options options, DdlContext context) {
+    if (!options.additions().equals(SubscriptionStatus.Additions.DEFAULT)
+        && !context.values().isActive(FormatFeature.POSTGRESQL_18)) {
+      throw notNow(
+          "these options of a subscription are not available until the upgrade is finalized");
+    }
+    return options;
   }
 
   private void alter(
@@ -207,7 +234,7 @@ final class SessionSubscriptions implements SubscriptionStatements.OfSession {
           }
           case SubscriptionChange.SetEnabled it ->
               it.enabled() ? enabled(old, context) : old.revised(draft -> draft.jobId = 0);
-          case SubscriptionChange.SetOptions it -> withOptions(it, old);
+          case SubscriptionChange.SetOptions it -> withOptions(it, old, alone, context);
           case SubscriptionChange.Skip it -> skipping(it, old);
 
           case SubscriptionChange.Rename it -> {
@@ -262,11 +289,26 @@ final class SessionSubscriptions implements SubscriptionStatements.OfSession {
     return next;
   }
 
-  private Subscription withOptions(SubscriptionChange.SetOptions change, Subscription old) {
+  private Subscription withOptions(
+      SubscriptionChange.SetOptions change, Subscription old, boolean alone, DdlContext context) {
     var given = new SubscriptionOptions(change.options(), SubscriptionOptions.OF_SET);
-    SubscriptionStatus.Options options = given.over(old.options());
+    SubscriptionStatus.Options options = storable(given.over(old.options()), context);
     if (options.slot() == null && old.isEnabled()) {
       throw notNow("cannot set slot_name = NONE for enabled subscription");
+    }
+    if (given.has("failover")) {
+      String slot = old.options().slot();
+      if (old.isEnabled() || slot == null) {
+        throw notNow(
+            "cannot set option \"failover\" for "
+                + (old.isEnabled()
+                    ? "enabled subscription"
+                    : "a subscription that does not have a slot name"));
+      }
+      requireAlone(alone, "ALTER SUBSCRIPTION ... SET (failover)");
+      try (Publisher publisher = remote.connect(old, context.catalog())) {
+        publisher.setFailover(slot, options.additions().failover());
+      }
     }
     given.noteIgnored(results);
     return old.revised(draft -> draft.options = options);

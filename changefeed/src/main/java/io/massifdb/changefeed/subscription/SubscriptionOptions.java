@@ -12,23 +12,26 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The options of one statement on a subscription, checked as PostgreSQL checks them.
 final class SubscriptionOptions {
   static final Set<String> OF_SET =
-      Set.of("slot_name", "synchronous_commit", "binary", "streaming", "disable_on_error");
-  static final Set<String> OF_CREATE =
       Set.of(
-          "connect",
-          "enabled",
-          "create_slot",
-          "copy_data",
-          "two_phase",
           "slot_name",
           "synchronous_commit",
           "binary",
           "streaming",
-          "disable_on_error");
+          "disable_on_error",
+          "two_phase",
+          "origin",
+          "password_required",
+          "run_as_owner",
+          "failover");
+  static final Set<String> OF_CREATE =
+      Stream.concat(OF_SET.stream(), Stream.of("connect", "enabled", "create_slot", "copy_data"))
+          .collect(Collectors.toUnmodifiableSet());
 
   private static final Set<String> COMMIT_LEVELS =
       Set.of(
@@ -62,6 +65,12 @@ final class SubscriptionOptions {
 
   /// Returns the options of a subscription with the given ones changed.
   SubscriptionStatus.Options over(SubscriptionStatus.Options old) {
+    for (String option : List.of("two_phase", "run_as_owner")) {
+      if (flag(option, false)) {
+        throw new SqlException(
+            SqlState.FEATURE_NOT_SUPPORTED, "subscriptions with " + option + " are not supported");
+      }
+    }
     String slot = given.getOrDefault("slot_name", old.slot());
     if (given.containsKey("slot_name")) {
       slot = "none".equals(slot) ? null : validSlot(requireNonNull(slot));
@@ -74,9 +83,31 @@ final class SubscriptionOptions {
     return new SubscriptionStatus.Options(
         slot,
         flag("binary", old.binary()),
-        flag("streaming", old.streaming()),
+        streams(old.streaming()),
         level,
-        flag("disable_on_error", old.disableOnError()));
+        flag("disable_on_error", old.disableOnError()),
+        over(old.additions()));
+  }
+
+  private SubscriptionStatus.Additions over(SubscriptionStatus.Additions old) {
+    String origin = given.get("origin");
+    return new SubscriptionStatus.Additions(
+        given.containsKey("streaming") ? isParallel() : old.parallel(),
+        origin == null ? old.localOnly() : OutputOptions.isLocalOnly(origin),
+        flag("password_required", old.passwordRequired()),
+        flag("failover", old.failover()));
+  }
+
+  boolean has(String name) {
+    return given.containsKey(name);
+  }
+
+  private boolean isParallel() {
+    return "parallel".equalsIgnoreCase(given.get("streaming"));
+  }
+
+  private boolean streams(boolean otherwise) {
+    return isParallel() || flag("streaming", otherwise);
   }
 
   private static String validSlot(String name) {
@@ -98,10 +129,6 @@ final class SubscriptionOptions {
 
   /// Refuses the options of CREATE SUBSCRIPTION that contradict each other.
   void requireConsistent(boolean hasSlot) {
-    if (flag("two_phase", false)) {
-      throw new SqlException(
-          SqlState.FEATURE_NOT_SUPPORTED, "subscriptions with two_phase are not supported");
-    }
     boolean connects = flag("connect", true);
     for (String option : List.of("enabled", "create_slot", "copy_data")) {
       if (!connects && flag(option, false)) {
@@ -119,7 +146,7 @@ final class SubscriptionOptions {
 
   /// Tells the client of the options that change nothing here.
   void noteIgnored(ResultSink results) {
-    if (flag("streaming", false)) {
+    if (streams(false)) {
       results.notice(
           "NOTICE",
           "00000",

@@ -26,6 +26,7 @@ public final class VirtualColumnRules {
       for (ColumnDescriptor column :
           Each.filter(table.columns(), ColumnDescriptor::isComputedOnRead)) {
         requireBuiltIn(table, column, after);
+        requireNoWholeRow(table, column);
         requireUnindexed(table, column);
         if (Each.any(table.foreignKeys(), it -> it.columnIds().contains(column.id()))) {
           throw unsupported(
@@ -64,6 +65,15 @@ public final class VirtualColumnRules {
                   .isPresent())) {
         throw usesUserDefined("type");
       }
+    }
+  }
+
+  private static void requireNoWholeRow(TableDescriptor table, ColumnDescriptor column) {
+    if (Definition.of(table, column.id()).text().contains(StoredText.OWN_ROW)) {
+      throw new SqlException(
+              SqlState.INVALID_OBJECT_DEFINITION,
+              "cannot use whole-row variable in column generation expression")
+          .withDetail("This would cause the generated column to depend on its own value.");
     }
   }
 

@@ -152,6 +152,9 @@ public final class WriteTriggers {
             "Returned type %s does not match expected type %s in column %d."
                 .formatted(given.displayName(), wanted.displayName(), i + 1));
       }
+      if (table.columns().get(visible.get(i)).virtual()) {
+        continue; // Triggers see NULL in a virtual generated column, whatever an earlier one sets.
+      }
       changed[visible.get(i)] =
           given.equals(wanted)
               ? value

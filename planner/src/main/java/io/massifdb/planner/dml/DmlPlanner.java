@@ -308,13 +308,7 @@ public final class DmlPlanner {
               .getFirst();
       Immutability.require(value, generated.column());
       int id = generated.column().id();
-      if (generated.column().isComputedOnRead()) {
-        // Triggers see NULL in the column, also after one of them has set it.
-        if (!descriptor.triggers().list().isEmpty()) {
-          values.add(
-              new GeneratedValue(table.ordinal(id), new Constant(null, generated.column().type())));
-        }
-      } else if (changed == null || changed.contains(id)) {
+      if (generated.column().isStored() && (changed == null || changed.contains(id))) {
         values.add(new GeneratedValue(table.ordinal(id), value));
       }
     }

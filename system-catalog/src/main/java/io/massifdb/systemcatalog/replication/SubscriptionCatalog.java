@@ -60,9 +60,12 @@ public final class SubscriptionCatalog extends ListedTable {
 
   private static void definition(RowSet rows, SubscriptionStatus it, DatabaseView database) {
     boolean streams = it.options().streaming();
+    SubscriptionStatus.Additions additions = it.options().additions();
     // The column became a letter when PostgreSQL added the parallel mode.
     Object streaming =
-        database.postgresVersion() == PostgresVersion.V15 ? streams : streams ? "t" : "f";
+        database.postgresVersion() == PostgresVersion.V15
+            ? streams
+            : additions.parallel() ? "p" : streams ? "t" : "f";
     rows.add()
         .set("oid", it.id())
         .set("subdbid", it.databaseId())
@@ -74,9 +77,10 @@ public final class SubscriptionCatalog extends ListedTable {
         .set("substream", streaming)
         .set("subtwophasestate", "d")
         .set("subdisableonerr", it.options().disableOnError())
-        .set("subpasswordrequired", true)
-        .set("subrunasowner", true)
-        .set("suborigin", "any")
+        .set("subpasswordrequired", additions.passwordRequired())
+        .set("subrunasowner", false)
+        .set("subfailover", additions.failover())
+        .set("suborigin", additions.localOnly() ? "none" : "any")
         .set("subconninfo", isSuperuser(database) ? it.connection() : "")
         .set("subslotname", it.options().slot())
         .set("subsynccommit", it.options().synchronousCommit())

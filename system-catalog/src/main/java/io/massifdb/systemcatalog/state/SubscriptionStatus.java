@@ -30,7 +30,17 @@ public record SubscriptionStatus(
       boolean binary,
       boolean streaming,
       String synchronousCommit,
-      boolean disableOnError) {}
+      boolean disableOnError,
+      Additions additions) {}
+
+  /// The options that PostgreSQL 16 and 17 added.
+  ///
+  /// @param parallel whether `streaming` was given as `parallel`
+  /// @param localOnly whether `origin` is `none`
+  public record Additions(
+      boolean parallel, boolean localOnly, boolean passwordRequired, boolean failover) {
+    public static final Additions DEFAULT = new Additions(false, false, true, false);
+  }
 
   /// @param state the letter of `srsubstate`
   public record Table(long id, char state, long lsn) {}

@@ -223,9 +223,33 @@ public final class Publisher implements AutoCloseable {
         allRows ? null : String.join(" OR ", filters));
   }
 
-  public void createSlot(String slot) {
+  /// An older publisher would also send the changes that the subscription wants left out.
+  public void requireOrigins(boolean localOnly) {
+    requireVersion(localOnly ? 16 : 0, "origin = none");
+  }
+
+  public void requireFailover(boolean failover) {
+    requireVersion(failover ? 17 : 0, "failover");
+  }
+
+  private void requireVersion(int needed, String option) {
+    if (version < needed) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "%s needs a publisher of PostgreSQL %d or later".formatted(option, needed));
+    }
+  }
+
+  public void createSlot(String slot, boolean failover) {
+    String options = failover ? "(FAILOVER, SNAPSHOT 'nothing')" : "NOEXPORT_SNAPSHOT";
     connection.query(
-        "CREATE_REPLICATION_SLOT " + Names.quoted(slot) + " LOGICAL pgoutput NOEXPORT_SNAPSHOT");
+        "CREATE_REPLICATION_SLOT " + Names.quoted(slot) + " LOGICAL pgoutput " + options);
+  }
+
+  public void setFailover(String slot, boolean failover) {
+    requireFailover(true);
+    connection.query(
+        "ALTER_REPLICATION_SLOT %s (FAILOVER %s)".formatted(Names.quoted(slot), failover));
   }
 
   public void dropSlot(String slot) {
@@ -266,15 +290,22 @@ public final class Publisher implements AutoCloseable {
   /// A former reader holds the slot until the publisher notices that it is gone, so this waits for
   /// a moment before it fails with 55006.
   public void beginStream(
-      String slot, long lsn, List<String> publications, boolean binary, Clock clock) {
+      String slot,
+      long lsn,
+      List<String> publications,
+      boolean binary,
+      boolean localOnly,
+      Clock clock) {
+    requireOrigins(localOnly);
     String names = String.join(",", Each.map(publications, Names::quoted));
     String command =
-        "START_REPLICATION SLOT %s LOGICAL %s (proto_version '1', publication_names '%s'%s)"
+        "START_REPLICATION SLOT %s LOGICAL %s (proto_version '1', publication_names '%s'%s%s)"
             .formatted(
                 Names.quoted(slot),
                 Lsns.format(lsn),
                 names.replace("'", "''"),
-                binary && version >= 14 ? ", binary 'true'" : "");
+                binary && version >= 14 ? ", binary 'true'" : "",
+                localOnly ? ", origin 'none'" : "");
     for (int attempt = 1; ; attempt++) {
       try {
         connection.beginStream(command);

@@ -5,6 +5,7 @@ import io.massifdb.changefeed.subscription.source.ConnectionInfo;
 import io.massifdb.expression.bytes.ByteReader;
 import io.massifdb.expression.bytes.ByteWriter;
 import io.massifdb.systemcatalog.state.SubscriptionStatus;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,13 @@ final class SubscriptionCodec {
     out.writeString(options.synchronousCommit());
     out.writeByte(options.disableOnError() ? 1 : 0);
     out.writeString(Objects.requireNonNullElse(subscription.comment(), ""));
+    SubscriptionStatus.Additions additions = options.additions();
+    if (!additions.equals(SubscriptionStatus.Additions.DEFAULT)) {
+      out.writeByte(additions.parallel() ? 1 : 0);
+      out.writeByte(additions.localOnly() ? 1 : 0);
+      out.writeByte(additions.passwordRequired() ? 1 : 0);
+      out.writeByte(additions.failover() ? 1 : 0);
+    }
     return out.toBytes();
   }
 
@@ -45,22 +53,32 @@ final class SubscriptionCodec {
     long jobId = in.readLong();
     long skipLsn = in.readLong();
     long revision = in.readLong();
+    String name = in.readString();
+    Owner owner = new Owner(roleId, in.readString());
+    ConnectionInfo connection = ConnectionInfo.parse(in.readString());
+    List<String> publications = in.readList(in::readString);
+    String slot = optional(in);
+    boolean binary = flag(in);
+    boolean streaming = flag(in);
+    String synchronousCommit = in.readString();
+    boolean disableOnError = flag(in);
+    String comment = optional(in);
+    SubscriptionStatus.Additions additions =
+        in.atEnd()
+            ? SubscriptionStatus.Additions.DEFAULT
+            : new SubscriptionStatus.Additions(flag(in), flag(in), flag(in), flag(in));
     return new Subscription(
         id,
         databaseId,
-        in.readString(),
-        new Owner(roleId, in.readString()),
-        ConnectionInfo.parse(in.readString()),
-        in.readList(in::readString),
+        name,
+        owner,
+        connection,
+        publications,
         new SubscriptionStatus.Options(
-            optional(in),
-            in.readByte() == 1,
-            in.readByte() == 1,
-            in.readString(),
-            in.readByte() == 1),
+            slot, binary, streaming, synchronousCommit, disableOnError, additions),
         jobId,
         skipLsn,
-        optional(in),
+        comment,
         revision);
   }
 
@@ -162,6 +180,10 @@ final class SubscriptionCodec {
     for (long number : numbers) {
       out.writeLong(number);
     }
+  }
+
+  private static boolean flag(ByteReader in) {
+    return in.readByte() == 1;
   }
 
   private static @Nullable String optional(ByteReader in) {

@@ -126,6 +126,7 @@ final class StreamFollower implements Applier.Listener {
         origin.lsn(),
         subscription.publications(),
         subscription.options().binary(),
+        subscription.options().additions().localOnly(),
         clock);
     this.stream =
         new ReplicationStream(publisher.connection(), clock, attempt.monitor, origin.lsn());

@@ -174,6 +174,7 @@ public final class SessionResources implements SessionView {
             subscriptions::shown,
             sequences,
             settings,
+            () -> session.statement().sql(),
             writer::ignored);
   }
 

@@ -43,6 +43,7 @@ public final class SessionState implements SystemState {
   private final StatisticsPort statistics;
   private final SessionSequences sequences;
   private final SessionSettings settings;
+  private final Supplier<String> query;
   private final Consumer<IgnoredNotice> notices;
   private final Map<String, PreparedStatement> statements;
   private final Map<String, Portal> portals;
@@ -65,7 +66,9 @@ public final class SessionState implements SystemState {
       Supplier<List<SubscriptionStatus>> subscriptions,
       SessionSequences sequences,
       SessionSettings settings,
+      Supplier<String> query,
       Consumer<IgnoredNotice> notices) {
+    this.query = query;
     this.settings = settings;
     this.notices = notices;
     this.sequences = sequences;
@@ -85,6 +88,11 @@ public final class SessionState implements SystemState {
       @Override
       public Zone timeZone() {
         return TimeZoneSetting.parse(settings.get("TimeZone")).zone();
+      }
+
+      @Override
+      public String currentQuery() {
+        return query.get();
       }
 
       @Override
