@@ -20,6 +20,7 @@ final class CollectAccumulator extends BoxedAccumulator<List<@Nullable Object>> 
   private final SqlType element;
   private final Shape shape;
   private final EvaluationContext context;
+  private boolean skipsNulls;
 
   /// @param context the session, whose time zone JSON shows
   CollectAccumulator(SqlType element, List<SqlType> types, Shape shape, EvaluationContext context) {
@@ -28,10 +29,19 @@ final class CollectAccumulator extends BoxedAccumulator<List<@Nullable Object>> 
     this.context = context;
   }
 
+  /// Leaves out NULLs. A group that has only those gives an empty array.
+  CollectAccumulator withoutNulls() {
+    skipsNulls = true;
+    return this;
+  }
+
   @Override
   public void addRow(int group, @Nullable Object[] arguments) {
-    getOrMake(group, ArrayList::new).add(arguments[0]);
-    kept(arguments[0]);
+    List<@Nullable Object> values = getOrMake(group, ArrayList::new);
+    if (arguments[0] != null || !skipsNulls) {
+      values.add(arguments[0]);
+      kept(arguments[0]);
+    }
   }
 
   @Override

@@ -5,40 +5,51 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.function.json.JsonFunctions;
 import io.massifdb.expression.json.JsonText;
+import io.massifdb.expression.json.UniqueKeys;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
-/// json_object_agg and jsonb_object_agg: one field for each row.
+/// json_object_agg and its kin: one field for each row. The state has the keys and the values in
+/// turn, as JSON; an absent value is empty.
 final class JsonObjectAccumulator extends BoxedAccumulator<List<String>> {
+  /// @param strict whether a field with a NULL value is left out; its key must still be unique
+  record Options(boolean binary, boolean strict, boolean unique) {}
+
   private final List<SqlType> types;
-  private final boolean binary;
+  private final Options options;
   private final EvaluationContext context;
 
   JsonObjectAccumulator(List<SqlType> types, boolean binary, EvaluationContext context) {
+    this(types, new Options(binary, false, false), context);
+  }
+
+  JsonObjectAccumulator(List<SqlType> types, Options options, EvaluationContext context) {
     this.types = types;
-    this.binary = binary;
+    this.options = options;
     this.context = context;
   }
 
-  private void add(int group, String field) {
-    getOrMake(group, ArrayList::new).add(field);
-    kept(field);
+  private void add(int group, String part) {
+    getOrMake(group, ArrayList::new).add(part);
+    kept(part);
   }
 
   @Override
   public void addRow(int group, @Nullable Object[] arguments) {
     Object key = arguments[0];
     if (key == null) {
-      throw new SqlException(SqlState.INVALID_PARAMETER_VALUE, "field name must not be null");
+      throw !options.binary() && (options.strict() || options.unique())
+          ? new SqlException(
+              SqlState.NULL_VALUE_NOT_ALLOWED, "null value not allowed for object key")
+          : new SqlException(SqlState.INVALID_PARAMETER_VALUE, "field name must not be null");
     }
-    StringBuilder field = new StringBuilder();
-    field.append(JsonFunctions.key(key, types.getFirst(), context));
-    field.append(" : ");
-    field.append(JsonFunctions.write(arguments[1], types.getLast(), context));
-    add(group, field.toString());
+    boolean absent = arguments[1] == null && options.strict();
+    add(group, JsonFunctions.key(key, types.getFirst(), context));
+    add(group, absent ? "" : JsonFunctions.write(arguments[1], types.getLast(), context));
   }
 
   @Override
@@ -48,24 +59,33 @@ final class JsonObjectAccumulator extends BoxedAccumulator<List<String>> {
 
   @Override
   public @Nullable Object state(int group) {
-    List<String> fields = get(group);
-    return fields == null ? null : ArrayValue.of(SqlType.TEXT, fields);
+    List<String> parts = get(group);
+    return parts == null ? null : ArrayValue.of(SqlType.TEXT, parts);
   }
 
   @Override
   public void merge(int group, @Nullable Object state) {
     if (state instanceof ArrayValue array) {
-      array.values().forEach(field -> add(group, String.valueOf(field)));
+      array.values().forEach(part -> add(group, String.valueOf(part)));
     }
   }
 
   @Override
   public @Nullable Object result(int group) {
-    List<String> fields = get(group);
-    if (fields == null) {
+    List<String> parts = get(group);
+    if (parts == null) {
       return null;
     }
-    String text = "{ " + String.join(", ", fields) + " }";
-    return binary ? JsonText.canonical(text) : text;
+    UniqueKeys keys = new UniqueKeys(options.binary());
+    StringJoiner fields = new StringJoiner(", ", "{ ", " }");
+    for (int i = 0; i < parts.size(); i += 2) {
+      if (options.unique()) {
+        keys.add(parts.get(i));
+      }
+      if (!parts.get(i + 1).isEmpty()) {
+        fields.add(parts.get(i) + " : " + parts.get(i + 1));
+      }
+    }
+    return options.binary() ? JsonText.canonical(fields.toString()) : fields.toString();
   }
 }

@@ -1,8 +1,11 @@
 package io.massifdb.expression.json;
 
+import static java.util.Objects.requireNonNull;
+
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datetime.DateFields;
 import io.massifdb.expression.datetime.DatePattern;
 import io.massifdb.expression.datetime.DateStyle;
@@ -11,6 +14,8 @@ import io.massifdb.expression.datetime.DateTimeFormat;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.DateTimes;
 import io.massifdb.expression.value.ZonedTimes;
+import io.massifdb.expression.zone.Abbreviations;
+import io.massifdb.expression.zone.Offsets;
 import io.massifdb.expression.zone.Zone;
 import java.util.List;
 import java.util.Map;
@@ -18,13 +23,24 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// The item that a path's `.datetime()` makes of a string. A result shows it as a string again.
+/// The item that a path's `.datetime()`, `.date()` and the like make of a string. A result shows it
+/// as a string again.
 ///
 /// @param value the datum of its type
 /// @param offset the seconds east of Greenwich that the string gave, which a result repeats
-record JsonDateTime(TypeKind kind, long value, int offset) {
+public record JsonDateTime(TypeKind kind, long value, int offset) {
   static final SqlState INVALID_ARGUMENT = new SqlState("22031");
 
+  /// The methods that give one type, by their names.
+  static final Map<String, TypeKind> METHODS =
+      Map.of(
+          "date", TypeKind.DATE,
+          "time", TypeKind.TIME,
+          "time_tz", TypeKind.TIMETZ,
+          "timestamp", TypeKind.TIMESTAMP,
+          "timestamp_tz", TypeKind.TIMESTAMPTZ);
+
+  private static final int DIGITS_MAX = 6;
   private static final Set<String> OF_TIME =
       Set.of(
           "AM PM A.M. P.M. HH HH12 HH24 MI SS SSSS SSSSS MS US FF1 FF2 FF3 FF4 FF5 FF6".split(" "));
@@ -49,7 +65,37 @@ record JsonDateTime(TypeKind kind, long value, int offset) {
   }
 
   /// Reads a text in one of the forms of ISO 8601.
-  static JsonDateTime parse(String text) {
+  ///
+  /// @param zoneNames whether `Z` or the abbreviation of a zone may take the place of an offset
+  static JsonDateTime parse(String text, boolean zoneNames) {
+    JsonDateTime time = ofIso(zoneNames ? withOffset(text) : text);
+    if (time == null) {
+      throw unrecognized("datetime", text)
+          .withHint("Use a datetime template argument to specify the input data format.");
+    }
+    return time;
+  }
+
+  /// Reads a text for one of the [#METHODS].
+  ///
+  /// @param precision the digits of a second's fraction, if the method has them
+  /// @param session as for [#order]
+  static JsonDateTime parse(
+      String text, String method, List<Integer> precision, @Nullable EvaluationContext session) {
+    JsonDateTime time = ofIso(withOffset(text));
+    time = time == null ? null : time.as(requireNonNull(METHODS.get(method)), session);
+    if (time == null) {
+      throw unrecognized(method, text);
+    }
+    return precision.isEmpty() ? time : time.rounded(Math.min(precision.getFirst(), DIGITS_MAX));
+  }
+
+  private static SqlException unrecognized(String method, String text) {
+    return new SqlException(
+        INVALID_ARGUMENT, method + " format is not recognized: \"" + text + "\"");
+  }
+
+  private static @Nullable JsonDateTime ofIso(String text) {
     for (String template : isoTemplates(text)) {
       try {
         return parse(text, ISO_TEMPLATES.computeIfAbsent(template, DatePattern::parseStandard));
@@ -59,8 +105,74 @@ record JsonDateTime(TypeKind kind, long value, int offset) {
         }
       }
     }
-    throw new SqlException(INVALID_ARGUMENT, "datetime format is not recognized: \"" + text + "\"")
-        .withHint("Use a datetime template argument to specify the input data format.");
+    return null;
+  }
+
+  /// Replaces an abbreviation at the end of the text by its offset.
+  private static String withOffset(String text) {
+    int end = text.length();
+    while (end > 0 && Character.isLetter(text.charAt(end - 1))) {
+      end--;
+    }
+    Zone zone = Abbreviations.find(text.substring(end));
+    return zone == null || !zone.isFixed()
+        ? text
+        : text.substring(0, end).stripTrailing() + Offsets.format(zone.offsetAt(0));
+  }
+
+  /// Returns null if the value lacks a part of the other type.
+  private @Nullable JsonDateTime as(TypeKind target, @Nullable EvaluationContext session) {
+    if (target == kind) {
+      return this;
+    }
+    boolean dated = target != TypeKind.TIME && target != TypeKind.TIMETZ;
+    boolean possible =
+        dated
+            ? !isTimeOfDay()
+            : kind != TypeKind.DATE && (kind != TypeKind.TIMESTAMP || target == TypeKind.TIME);
+    if (!possible) {
+      return null;
+    }
+    if (target == TypeKind.TIMETZ || target == TypeKind.TIMESTAMPTZ) {
+      return withZone(target, required(session, kind, target));
+    }
+    long local =
+        switch (kind) {
+          case DATE -> DateTimes.dateToTimestamp(value);
+          case TIMESTAMPTZ -> DateTimes.toLocal(value, required(session, kind, target).timeZone());
+          case TIMETZ -> {
+            var _ = required(session, kind, target);
+            yield ZonedTimes.time(value);
+          }
+          default -> value;
+        };
+    return new JsonDateTime(
+        target,
+        switch (target) {
+          case DATE -> DateTimes.timestampToDate(local);
+          case TIME -> isTimeOfDay() ? local : Math.floorMod(local, DateTimes.MICROS_PER_DAY);
+          default -> local;
+        },
+        0);
+  }
+
+  private JsonDateTime withZone(TypeKind target, EvaluationContext session) {
+    Zone zone = session.timeZone();
+    long zoned = kind == TypeKind.TIMESTAMPTZ ? ZonedTimes.at(value, zone) : zoned(session);
+    return new JsonDateTime(
+        target,
+        zoned,
+        target == TypeKind.TIMETZ ? ZonedTimes.offset(zoned) : DateTimes.offset(zoned, zone));
+  }
+
+  private JsonDateTime rounded(int digits) {
+    long rounded =
+        switch (kind) {
+          case TIME -> DateTimes.round(value, digits);
+          case TIMETZ -> ZonedTimes.round(value, digits);
+          default -> DateTimes.roundTimestamp(value, digits);
+        };
+    return new JsonDateTime(kind, rounded, offset);
   }
 
   /// The fields of the template decide the type.
@@ -68,11 +180,10 @@ record JsonDateTime(TypeKind kind, long value, int offset) {
     DateFields fields = DateTemplateParser.parseStandard(text, template);
     boolean dated = false;
     boolean timed = false;
-    boolean zoned = false;
+    boolean zoned = isZoned(template);
     for (DatePattern pattern : template) {
       if (pattern instanceof DatePattern.Keyword key && !key.name().equals("FX")) {
         timed |= OF_TIME.contains(key.name());
-        zoned |= OF_ZONE.contains(key.name());
         dated |= !OF_TIME.contains(key.name()) && !OF_ZONE.contains(key.name());
       }
     }
@@ -94,8 +205,14 @@ record JsonDateTime(TypeKind kind, long value, int offset) {
         : new JsonDateTime(TypeKind.TIMETZ, ZonedTimes.of(value, offset), offset);
   }
 
+  static boolean isZoned(List<DatePattern> template) {
+    return Each.any(
+        template, it -> it instanceof DatePattern.Keyword key && OF_ZONE.contains(key.name()));
+  }
+
   /// The text of ISO 8601.
-  String text() {
+  @Override
+  public String toString() {
     return switch (kind) {
       case DATE -> DateTimeFormat.formatDate(value, DateStyle.DEFAULT);
       case TIME -> DateTimeFormat.formatTime(value);
@@ -119,16 +236,21 @@ record JsonDateTime(TypeKind kind, long value, int offset) {
     if (isZoned() == other.isZoned()) {
       return Long.compare(local(), other.local());
     }
+    EvaluationContext zoning =
+        required(session, isZoned() ? other.kind : kind, isZoned() ? kind : other.kind);
+    return Long.compare(zoned(zoning), other.zoned(zoning));
+  }
+
+  private static EvaluationContext required(
+      @Nullable EvaluationContext session, TypeKind from, TypeKind to) {
     if (session == null) {
       throw new SqlException(
               SqlState.FEATURE_NOT_SUPPORTED,
               "cannot convert value from %s to %s without time zone usage"
-                  .formatted(
-                      (isZoned() ? other.kind : kind).catalogName(),
-                      (isZoned() ? kind : other.kind).catalogName()))
+                  .formatted(from.catalogName(), to.catalogName()))
           .withHint("Use *_tz() function for time zone support.");
     }
-    return Long.compare(zoned(session), other.zoned(session));
+    return session;
   }
 
   private boolean isTimeOfDay() {

@@ -2,7 +2,10 @@ package io.massifdb.expression.json;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.value.Numeric;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A SQL/JSON path. [JsonPathParser] parses it and [JsonPathSteps] evaluates it.
@@ -42,7 +45,9 @@ public record JsonPath(boolean strict, Node root) {
   public record Filter(Node of, Node condition) implements Node {}
 
   /// `.size()` and the like.
-  record Method(Node of, String name) implements Node {}
+  ///
+  /// @param modifiers a precision, and for `.decimal()` also a scale
+  record Method(Node of, String name, List<Numeric> modifiers) implements Node {}
 
   /// `.datetime()`, with the template if it has one.
   record DateTime(Node of, @Nullable String template) implements Node {}
@@ -83,6 +88,45 @@ public record JsonPath(boolean strict, Node root) {
   }
 
   record StartsWith(Node operand, Node prefix) implements Node {}
+
+  /// Whether the path has a method of PostgreSQL 17, which release 0.2.0 cannot parse.
+  public boolean hasConversion() {
+    return hasConversion(root);
+  }
+
+  private static boolean hasConversion(Node node) {
+    return (node instanceof Method method && JsonPathParser.CONVERSIONS.contains(method.name()))
+        || Each.any(operands(node), JsonPath::hasConversion);
+  }
+
+  /// The node's direct parts. What a step is applied to comes first.
+  static List<Node> operands(Node node) {
+    return switch (node) {
+      case Item _, Variable _, Literal _, Last _ -> List.of();
+      case Member it -> List.of(it.of());
+      case Descendants it -> List.of(it.of());
+      case Elements it ->
+          Stream.concat(
+                  Stream.of(it.of()),
+                  it.ranges().stream()
+                      .flatMap(range ->
+                          Stream.concat(Stream.of(range.from()), Stream.ofNullable(range.to()))))
+              .toList();
+      case Filter it -> List.of(it.of(), it.condition());
+      case Method it -> List.of(it.of());
+      case DateTime it -> List.of(it.of());
+      case Arithmetic it -> List.of(it.left(), it.right());
+      case Signed it -> List.of(it.operand());
+      case Comparison it -> List.of(it.left(), it.right());
+      case Both it -> List.of(it.left(), it.right());
+      case Either it -> List.of(it.left(), it.right());
+      case Not it -> List.of(it.operand());
+      case IsUnknown it -> List.of(it.operand());
+      case Exists it -> List.of(it.operand());
+      case LikeRegex it -> List.of(it.operand());
+      case StartsWith it -> List.of(it.operand(), it.prefix());
+    };
+  }
 
   static boolean isCondition(Node node) {
     return switch (node) {

@@ -10,20 +10,47 @@ import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.value.NumberText;
 import io.massifdb.expression.value.Numeric;
 import io.massifdb.expression.value.NumericArithmetic;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Parses the text of a path, and raises 42601 if it is invalid.
 public final class JsonPathParser {
   private static final Set<String> METHODS =
       Set.of("type", "size", "double", "ceiling", "floor", "abs", "keyvalue");
 
+  /// The methods that convert an item to an SQL type.
+  static final Set<String> CONVERSIONS =
+      Set.of(
+          "bigint boolean date decimal integer number string time time_tz timestamp timestamp_tz"
+              .split(" "));
+
+  /// An underscore may stand between two digits.
+  private static final String DIGITS = "\\d(?:_?\\d)*+";
+
   private static final Pattern NUMBER =
-      Pattern.compile("(?:(?:0|[1-9]\\d*)(?:\\.\\d*)?|\\.\\d+)(?:[eE][+-]?\\d+)?");
+      Pattern.compile(
+          "(?:(?:0|(?=[1-9])D)(?:\\.(?:D)?)?|\\.D)(?:[eE][+-]?D)?".replace("D", DIGITS));
+
+  private static final Pattern NON_DECIMAL =
+      Pattern.compile(
+          "0(?:[xX]\\p{XDigit}(?:_?\\p{XDigit})*+|[oO][0-7](?:_?[0-7])*+|[bB][01](?:_?[01])*+)");
+
+  /// No `numeric` has more digits in any base.
+  private static final int NON_DECIMAL_LENGTH_MAX = 435_420;
+
+  private record Parsed(String text, JsonPath path) {}
+
+  /// A direct-mapped cache, because most paths are requested again for every row.
+  private static final AtomicReferenceArray<Parsed> RECENT = new AtomicReferenceArray<>(256);
+
+  private static final int RECENT_LENGTH_MAX = 512;
 
   /// The characters that end a name without quotes.
   private static final String DELIMITERS = "?%$.[]{}()|&!=<>@#,*:-+/\\\"";
@@ -45,6 +72,19 @@ public final class JsonPathParser {
   }
 
   public static JsonPath parse(String text) {
+    if (text.length() > RECENT_LENGTH_MAX) {
+      return read(text);
+    }
+    int slot = Math.floorMod(text.hashCode(), RECENT.length());
+    Parsed recent = RECENT.get(slot);
+    if (recent == null || !recent.text().equals(text)) {
+      recent = new Parsed(text, read(text));
+      RECENT.set(slot, recent);
+    }
+    return recent.path();
+  }
+
+  private static JsonPath read(String text) {
     JsonPathParser parser = new JsonPathParser(text);
     parser.blanks();
     if (parser.at == text.length()) {
@@ -277,16 +317,38 @@ public final class JsonPathParser {
   }
 
   private Numeric number() {
+    String digits = digits(NON_DECIMAL);
+    if (digits == null) {
+      digits = digits(NUMBER);
+      if (digits == null) {
+        throw error();
+      }
+      return NumberText.parseNumeric(digits);
+    }
+    int radix =
+        switch (Character.toLowerCase(digits.charAt(1))) {
+          case 'x' -> 16;
+          case 'o' -> 8;
+          default -> 2;
+        };
+    if (digits.length() > NON_DECIMAL_LENGTH_MAX) {
+      throw new SqlException(SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "value overflows numeric format");
+    }
+    return Numeric.of(new BigInteger(digits.substring(2), radix));
+  }
+
+  /// Reads a number of this form, and returns it without underscores; null if none stands here.
+  private @Nullable String digits(Pattern form) {
     blanks();
-    Matcher number = NUMBER.matcher(SearchedText.of(text)).region(at, text.length());
+    Matcher number = form.matcher(SearchedText.of(text)).region(at, text.length());
     if (!number.lookingAt()) {
-      throw error();
+      return null;
     }
     at = number.end();
     if (at < text.length() && isNamePart(text.charAt(at))) {
       throw error();
     }
-    return NumberText.parseNumeric(number.group());
+    return number.group().replace("_", "");
   }
 
   private Node steps(Node start) {
@@ -347,12 +409,33 @@ public final class JsonPathParser {
       expect(")");
       return new JsonPath.DateTime(of, template);
     }
-    if (!METHODS.contains(name)) {
+    if (!METHODS.contains(name) && !CONVERSIONS.contains(name)) {
       at--;
       throw error();
     }
+    boolean decimal = name.equals("decimal");
+    List<Numeric> modifiers = new ArrayList<>();
+    blanks();
+    if ((decimal || name.startsWith("time")) && !text.startsWith(")", at)) {
+      do {
+        modifiers.add(modifier(decimal));
+      } while (decimal && accept(","));
+    }
     expect(")");
-    return new JsonPath.Method(of, name);
+    if (modifiers.size() > 2) {
+      throw new SqlException(SqlState.SYNTAX_ERROR, "invalid input syntax for type jsonpath")
+          .withDetail(".decimal() can only have an optional precision[,scale].");
+    }
+    return new JsonPath.Method(of, name, List.copyOf(modifiers));
+  }
+
+  private Numeric modifier(boolean signed) {
+    boolean negative = signed && !accept("+") && accept("-");
+    Numeric number = number();
+    if (number.scale() > 0) {
+      throw error();
+    }
+    return negative ? NumericArithmetic.negate(number) : number;
   }
 
   private Node descendants(Node of) {

@@ -8,13 +8,9 @@ import io.massifdb.expression.json.JsonPath.Node;
 import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.regex.RegexSearch;
 import io.massifdb.expression.text.Texts;
-import io.massifdb.expression.type.TypeKind;
-import io.massifdb.expression.value.NumberText;
 import io.massifdb.expression.value.Numeric;
 import io.massifdb.expression.value.NumericArithmetic;
-import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -47,6 +43,7 @@ public final class JsonPathSteps {
   private long objects;
   private boolean lenient;
   private boolean usesZone;
+  private boolean readsZoneNames;
 
   /// Whether an error that the document causes is being silenced.
   private boolean silenced;
@@ -75,12 +72,25 @@ public final class JsonPathSteps {
     return this;
   }
 
+  /// Follows the path for JSON_VALUE and its kin. They use the session's zone, and their
+  /// `.datetime()` reads `Z` and the abbreviations of zones. In the older functions that would
+  /// change the results of existing programs and the entries of their indexes.
+  public JsonPathSteps ofSqlJson() {
+    readsZoneNames = true;
+    return usingZone(true);
+  }
+
+  /// The items that the path selects, times as [JsonDateTime]; null after a silenced error.
+  public @Nullable List<Object> selected(boolean silent) {
+    return silent ? silently(() -> items(root, document, null)) : items(root, document, null);
+  }
+
   /// The items that the path selects. A condition gives one: its truth value, or JSON's null. A
   /// silenced error ends the search, and the items before it are the result.
   public List<Object> found(boolean silent) {
     List<Object> found = new ArrayList<>();
     run(() -> visit(root, document, null, found::add), silent);
-    found.replaceAll(item -> item instanceof JsonDateTime time ? time.text() : item);
+    found.replaceAll(item -> item instanceof JsonDateTime time ? time.toString() : item);
     return found;
   }
 
@@ -145,7 +155,7 @@ public final class JsonPathSteps {
               last,
               unwrapping(
                   item -> !Boolean.TRUE.equals(truth(condition, item, last)) || sink.take(item)));
-      case JsonPath.Method(Node of, String name) -> visit(of, current, last, applying(name, sink));
+      case JsonPath.Method method -> visit(method.of(), current, last, applying(method, sink));
       case JsonPath.DateTime(Node of, String template) ->
           visit(of, current, last, unwrapping(item -> sink.take(dateTime(item, template))));
       case JsonPath.Arithmetic(char symbol, Node left, Node right) ->
@@ -326,8 +336,8 @@ public final class JsonPathSteps {
     return sign == '-' ? NumericArithmetic.negate(number) : number;
   }
 
-  private Sink applying(String method, Sink sink) {
-    return switch (method) {
+  private Sink applying(JsonPath.Method method, Sink sink) {
+    return switch (method.name()) {
       case "type" ->
           item ->
               sink.take(
@@ -336,8 +346,32 @@ public final class JsonPathSteps {
                       : JsonText.typeName(item));
       case "size" -> item -> size(item, sink);
       case "keyvalue" -> unwrapping(item -> each(pairs(item), sink));
-      default -> unwrapping(item -> sink.take(numericMethod(item, method)));
+      default -> unwrapping(item -> sink.take(converted(item, method)));
     };
+  }
+
+  private Object converted(Object item, JsonPath.Method method) {
+    String name = method.name();
+    boolean timed = JsonDateTime.METHODS.containsKey(name);
+    List<Integer> modifiers = new ArrayList<>();
+    for (Numeric modifier : method.modifiers()) {
+      BigInteger whole = modifier.value().toBigInteger();
+      if (whole.bitLength() >= Integer.SIZE) {
+        throw new SqlException(
+            timed ? JsonDateTime.INVALID_ARGUMENT : NON_NUMERIC,
+            "%s of jsonpath item method .%s() is out of range for type integer"
+                .formatted(
+                    timed ? "time precision" : modifiers.isEmpty() ? "precision" : "scale", name));
+      }
+      modifiers.add(whole.intValue());
+    }
+    if (timed) {
+      return JsonDateTime.parse(string(item, name), name, modifiers, usesZone ? context : null);
+    }
+    invalid = true;
+    JsonPathMethods.requireValid(modifiers);
+    invalid = false;
+    return JsonPathMethods.apply(name, modifiers, item);
   }
 
   private boolean size(Object item, Sink sink) {
@@ -372,57 +406,21 @@ public final class JsonPathSteps {
     return pairs;
   }
 
-  private static Numeric asDouble(Object item) {
-    String text = item instanceof String string ? string : numeric(item, "double").toString();
-    try {
-      double value = NumberText.parseFloating(text, TypeKind.FLOAT8);
-      if (Double.isFinite(value)) {
-        return item instanceof Numeric number ? number : Numeric.of(value, 15);
-      }
-    } catch (SqlException e) {
-      // Bad input ends as infinity does, but a cancellation must get through.
-      if (!e.state().code().startsWith("22")) {
-        throw e;
-      }
-    }
-    throw new SqlException(
-        NON_NUMERIC, "argument of jsonpath item method .double() is not a double precision number");
-  }
-
-  private static Numeric numericMethod(Object item, String name) {
-    return switch (name) {
-      case "double" -> asDouble(item);
-      case "abs" -> Numeric.of(numeric(item, name).value().abs());
-      case "floor" -> rounded(numeric(item, name), RoundingMode.FLOOR);
-      case "ceiling" -> rounded(numeric(item, name), RoundingMode.CEILING);
-      default -> throw new AssertionError("no method " + name);
-    };
-  }
-
-  private static Numeric rounded(Numeric number, RoundingMode mode) {
-    BigDecimal value = number.value().setScale(0, mode);
-    return Numeric.of(value);
-  }
-
-  private static Numeric numeric(Object item, String method) {
-    if (item instanceof Numeric number) {
-      return number;
-    }
-    throw new SqlException(
-        NON_NUMERIC,
-        "jsonpath item method ." + method + "() can only be applied to a numeric value");
-  }
-
   // ---- times
 
-  private JsonDateTime dateTime(Object item, @Nullable String template) {
-    if (!(item instanceof String text)) {
-      throw new SqlException(
-          JsonDateTime.INVALID_ARGUMENT,
-          "jsonpath item method .datetime() can only be applied to a string");
+  private static String string(Object item, String method) {
+    if (item instanceof String text) {
+      return text;
     }
+    throw new SqlException(
+        JsonDateTime.INVALID_ARGUMENT,
+        "jsonpath item method ." + method + "() can only be applied to a string");
+  }
+
+  private JsonDateTime dateTime(Object item, @Nullable String template) {
+    String text = string(item, "datetime");
     if (template == null) {
-      return JsonDateTime.parse(text);
+      return JsonDateTime.parse(text, readsZoneNames);
     }
     invalid = true;
     List<DatePattern> patterns = DatePattern.parseStandard(template);

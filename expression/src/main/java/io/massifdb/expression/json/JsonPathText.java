@@ -1,5 +1,6 @@
 package io.massifdb.expression.json;
 
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.json.JsonPath.Node;
 import io.massifdb.expression.value.Numeric;
 import io.massifdb.kvapi.admission.Work;
@@ -31,7 +32,13 @@ public final class JsonPathText {
       case JsonPath.Elements(Node of, List<JsonPath.Range> ranges) ->
           before(of) + subscripts(ranges);
       case JsonPath.Filter(Node of, Node condition) -> before(of) + "?(" + of(condition) + ")";
-      case JsonPath.Method(Node of, String name) -> before(of) + "." + name + "()";
+      case JsonPath.Method(Node of, String name, List<Numeric> modifiers) ->
+          before(of)
+              + "."
+              + name
+              + "("
+              + String.join(",", Each.map(modifiers, Numeric::toString))
+              + ")";
       case JsonPath.DateTime(Node of, String template) ->
           before(of) + ".datetime(" + (template == null ? "" : JsonText.write(template)) + ")";
       case JsonPath.Arithmetic(char symbol, Node left, Node right) ->

@@ -32,21 +32,35 @@ public final class JsonText {
 
   private final String text;
 
-  /// False for the input of the type json, which keeps any escape as it was written.
-  private final boolean decodes;
+  private enum Purpose {
+    VALUE,
+    /// The input of the type json, which keeps any escape as it was written.
+    INPUT,
+    /// Only the syntax counts, so a number may have any size.
+    SYNTAX,
+    UNIQUE_KEYS
+  }
 
+  private final Purpose purpose;
   private final LongLoop loop = new LongLoop();
   private int at;
   private int values;
 
-  private JsonText(String text, boolean decodes) {
-    this.decodes = decodes;
+  private JsonText(String text, Purpose purpose) {
+    this.purpose = purpose;
     this.text = text;
   }
 
   /// As [#parse], but its strings may hold halves of surrogate pairs.
   public static Object check(String text) {
-    return parse(text, /* decodes= */ false);
+    return parse(text, Purpose.INPUT);
+  }
+
+  /// Checks the syntax for IS JSON, and returns the [#typeName] of the whole.
+  ///
+  /// @param unique whether to raise 22030 if an object has a key twice
+  public static String validate(String text, boolean unique) {
+    return typeName(parse(text, unique ? Purpose.UNIQUE_KEYS : Purpose.SYNTAX));
   }
 
   public static String canonical(String text) {
@@ -54,11 +68,11 @@ public final class JsonText {
   }
 
   public static Object parse(String text) {
-    return parse(text, /* decodes= */ true);
+    return parse(text, Purpose.VALUE);
   }
 
-  private static Object parse(String text, boolean decodes) {
-    JsonText reader = new JsonText(text, decodes);
+  private static Object parse(String text, Purpose purpose) {
+    JsonText reader = new JsonText(text, purpose);
     Object value = reader.value(0);
     reader.skipSpace();
     if (reader.at < text.length()) {
@@ -152,7 +166,9 @@ public final class JsonText {
       String key = string();
       skipSpace();
       expect(':');
-      object.put(key, value(depth + 1));
+      if (object.put(key, value(depth + 1)) != null && purpose == Purpose.UNIQUE_KEYS) {
+        throw UniqueKeys.duplicate("");
+      }
       skipSpace();
       if (peek() == '}') {
         at++;
@@ -193,9 +209,14 @@ public final class JsonText {
       at = start;
       throw invalid();
     }
+    boolean validates = purpose == Purpose.SYNTAX || purpose == Purpose.UNIQUE_KEYS;
     if (peek() == '.') {
-      at++;
+      int fraction = ++at;
       skipDigits();
+      // The types accept `1.e1`, because earlier releases have stored such values.
+      if (at == fraction && validates) {
+        throw invalid();
+      }
     }
     if (peek() == 'e' || peek() == 'E') {
       at++;
@@ -210,7 +231,7 @@ public final class JsonText {
       at = start;
       throw invalid();
     }
-    return NumberText.parseNumeric(number);
+    return validates ? Numeric.ZERO : NumberText.parseNumeric(number);
   }
 
   private void skipDigits() {
@@ -230,7 +251,7 @@ public final class JsonText {
       }
       char c = text.charAt(at++);
       if (c == '"') {
-        return escaped && decodes
+        return escaped && (purpose == Purpose.VALUE || purpose == Purpose.UNIQUE_KEYS)
             ? Texts.requirePaired(out, SqlState.INVALID_TEXT_REPRESENTATION)
             : out.toString();
       }
@@ -309,8 +330,8 @@ public final class JsonText {
         separator = ", ";
       }
       out.append(array.isEmpty() ? "[]" : "]");
-    } else if (value instanceof String string) {
-      quote(out, string);
+    } else if (value instanceof String || value instanceof JsonDateTime) {
+      quote(out, value.toString());
     } else {
       LongTexts.append(out, value == null || value instanceof Null ? "null" : value.toString());
     }

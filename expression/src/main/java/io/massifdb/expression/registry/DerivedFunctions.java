@@ -6,8 +6,6 @@ import io.massifdb.expression.call.Function.CallSite;
 import io.massifdb.expression.call.Function.Kind;
 import io.massifdb.expression.call.Function.Scalar;
 import io.massifdb.expression.call.Function.SetReturning;
-import io.massifdb.expression.datatype.range.RangeConstructors;
-import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.ArrayValue;
@@ -43,10 +41,7 @@ final class DerivedFunctions {
   private DerivedFunctions() {}
 
   static boolean isOne(String name) {
-    return name.equals(RangeConstructors.OF_USER)
-        || name.endsWith(ROWS)
-        || name.endsWith(VARIADIC)
-        || name.endsWith(FunctionRegistry.CAST);
+    return !Function.isOperator(name) && name.contains("?");
   }
 
   static List<Function> of(List<Function> functions) {

@@ -3,6 +3,7 @@ package io.massifdb.expression.registry;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.aggregate.AggregateFunctions;
+import io.massifdb.expression.aggregate.JsonAggregates;
 import io.massifdb.expression.aggregate.TransitionFunctions;
 import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.call.Function;
@@ -43,6 +44,7 @@ import io.massifdb.expression.function.math.ArithmeticFunctions;
 import io.massifdb.expression.function.math.MathFunctions;
 import io.massifdb.expression.function.math.RandomFunctions;
 import io.massifdb.expression.function.math.SpecialFunctions;
+import io.massifdb.expression.function.sqljson.SqlJsonFunctions;
 import io.massifdb.expression.function.string.BinaryFunctions;
 import io.massifdb.expression.function.string.IntegerBytes;
 import io.massifdb.expression.function.string.PatternFunctions;
@@ -150,6 +152,8 @@ public final class FunctionLibrary {
     UnicodeFunctions.register(registry);
     IntegerBytes.register(registry);
     InputValidation.register(registry);
+    SqlJsonFunctions.register(registry);
+    JsonAggregates.register(registry);
     List<Function> functions = new ArrayList<>(registry.build());
     functions.addAll(DerivedFunctions.of(functions));
     return List.copyOf(functions);
@@ -199,7 +203,11 @@ public final class FunctionLibrary {
 
   /// Whether SQL reaches the function by its syntax only, and no catalog lists it.
   public static boolean isInternal(Function function) {
-    return DerivedFunctions.isOne(function.name());
+    return isInternal(function.name());
+  }
+
+  public static boolean isInternal(String name) {
+    return DerivedFunctions.isOne(name);
   }
 
   /// Every registered entry, in the order of registration. [SupportFunctions] are not among them.

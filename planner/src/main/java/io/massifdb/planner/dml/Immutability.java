@@ -4,6 +4,7 @@ import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.datatype.search.SearchFunctions;
+import io.massifdb.expression.function.sqljson.Dependence;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.RoutineFunctions;
 import io.massifdb.expression.type.SqlType;
@@ -37,6 +38,8 @@ final class Immutability {
 
   private static boolean readsSession(Expression node) {
     return switch (node) {
+      case Expression.Call call when Dependence.MUTABLE.marks(call.function()) -> true;
+      case Expression.Call call when Dependence.SESSION.marks(call.function()) -> false;
       case Expression.Call call when SearchFunctions.readsSession(call.function()) -> true;
       case Expression.Call call ->
           call.function().isStable()

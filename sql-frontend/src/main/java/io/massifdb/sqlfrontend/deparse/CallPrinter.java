@@ -8,6 +8,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.deparse.Printed.Shape;
 import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.JsonSyntax;
 import io.massifdb.sqlfrontend.tree.SortItem;
 import io.massifdb.sqlfrontend.tree.WindowSpec;
 import java.util.ArrayList;
@@ -75,6 +76,10 @@ final class CallPrinter {
     if (routine != null && routine.isOperator()) {
       return new PredicatePrinter(printer, conversions).defined(routine, call.arguments());
     }
+    JsonSyntax json = call.json();
+    if (routine == null && json != null) {
+      return new JsonPrinter(printer, this, call).print(json);
+    }
     boolean keyword = routine == null && KEYWORDS.contains(name);
     StringBuilder text =
         new StringBuilder(
@@ -93,7 +98,12 @@ final class CallPrinter {
               call.has(Expr.Call.Flag.WITHIN_GROUP) ? ") WITHIN GROUP (ORDER BY " : " ORDER BY ")
           .append(order(call.order()));
     }
-    text.append(')');
+    text.append(')').append(filterAndWindow(call));
+    return new Printed(text.toString(), keyword ? Shape.KEYWORD_CALL : Shape.CALL);
+  }
+
+  String filterAndWindow(Expr.Call call) {
+    StringBuilder text = new StringBuilder();
     Expr filter = call.filter();
     if (filter != null) {
       text.append(" FILTER (WHERE ").append(printer.expressions.text(filter)).append(')');
@@ -103,7 +113,7 @@ final class CallPrinter {
       text.append(" OVER ")
           .append(over.bare() ? Printer.name(requireNonNull(over.base())) : window(over));
     }
-    return new Printed(text.toString(), keyword ? Shape.KEYWORD_CALL : Shape.CALL);
+    return text.toString();
   }
 
   private String arguments(Expr.Call call) {
@@ -180,7 +190,7 @@ final class CallPrinter {
     return Printer.name(unit).equals(unit) ? unit : Literals.quoted(unit);
   }
 
-  private String order(List<SortItem> order) {
+  String order(List<SortItem> order) {
     return Printer.list(order, it -> key(argument(it.key())) + direction(it));
   }
 

@@ -12,6 +12,7 @@ import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
 import io.massifdb.sqlfrontend.bind.scope.Resolutions;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.FromItem;
+import io.massifdb.sqlfrontend.tree.JsonSyntax;
 import io.massifdb.sqlfrontend.tree.LockingClause;
 import io.massifdb.sqlfrontend.tree.RowLock;
 import io.massifdb.sqlfrontend.tree.Trees;
@@ -96,7 +97,7 @@ final class FromPrinter {
     List<String> names = entries.columns(item);
     FromItem.Alias alias = item.alias();
     boolean needed =
-        item instanceof FromItem.Functions
+        (item instanceof FromItem.Functions && JsonSyntax.Table.of(item) == null)
             || (alias != null && !alias.columns().isEmpty())
             || !names.equals(
                 entries.entry(item).attributes().stream().map(Attribute::name).toList());
@@ -123,6 +124,11 @@ final class FromPrinter {
     FromItem.Alias alias = item.alias();
     String text =
         (isLateral(item) ? "LATERAL " : "") + calls + (item.ordinality() ? " WITH ORDINALITY" : "");
+    if (alias == null
+        && JsonSyntax.Table.of(item) != null
+        && "json_table".equals(entries.of(item))) {
+      return text;
+    }
     if (alias == null || alias.types().isEmpty()) {
       return text + alias(item);
     }

@@ -250,6 +250,7 @@ final class OperatorPrecedence {
         in.expect(FROM);
         yield new Expr.IsDistinct(operand, rightOperand(Level.IS, place), negated, position);
       }
+      case "json" -> JsonCallParser.test(in, operand, negated, position);
       case "document" -> throw in.unsupported("IS DOCUMENT", word);
       case "normalized" -> normalized(operand, "nfc", negated, word);
       default -> {

@@ -4,6 +4,7 @@ import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -298,12 +299,17 @@ public class QueryParser extends MassifGrammar {
 
   /// Whether one of these tokens stands directly in the parentheses that open at `open`.
   boolean holds(SqlToken open, Set<Integer> kinds) {
+    return Each.any(directlyIn(open), it -> kinds.contains(it.kind));
+  }
+
+  /// The tokens that stand directly in the parentheses that open at `open`. Of inner parentheses
+  /// and brackets it has only the opening one.
+  List<SqlToken> directlyIn(SqlToken open) {
+    List<SqlToken> inside = new ArrayList<>();
     for (int i = open.index + 1; i < open.partner; i = Math.max(i, tokens.get(i).partner) + 1) {
-      if (kinds.contains(tokens.get(i).kind)) {
-        return true;
-      }
+      inside.add(tokens.get(i));
     }
-    return false;
+    return inside;
   }
 
   // ---- key words as names

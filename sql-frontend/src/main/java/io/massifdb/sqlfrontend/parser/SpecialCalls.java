@@ -60,7 +60,7 @@ final class SpecialCalls {
           "xmlserialize",
           "xmltable" ->
           true;
-      default -> false;
+      default -> JsonCallParser.ahead(in);
     };
   }
 
@@ -75,6 +75,9 @@ final class SpecialCalls {
   /// Reads from the parenthesis on.
   static Expr read(QueryParser in, SqlToken word) throws ParseException {
     int pos = word.beginColumn;
+    if (word.value.startsWith("json")) {
+      return JsonCallParser.read(in, word);
+    }
     if (word.value.startsWith("xml") || word.is("treat")) {
       throw in.unsupported(word.value.toUpperCase(Locale.ROOT), word);
     }

@@ -143,6 +143,7 @@ public sealed interface Expr extends Node {
   /// A call of a function, an aggregate or a window function.
   ///
   /// @param order within the parentheses, or that of WITHIN GROUP
+  /// @param json null unless the call is a construct of SQL/JSON
   record Call(
       List<String> name,
       List<Expr> arguments,
@@ -150,8 +151,20 @@ public sealed interface Expr extends Node {
       List<SortItem> order,
       @Nullable Expr filter,
       @Nullable WindowSpec over,
+      @Nullable JsonSyntax json,
       int position)
       implements Expr {
+    public Call(
+        List<String> name,
+        List<Expr> arguments,
+        Set<Flag> flags,
+        List<SortItem> order,
+        @Nullable Expr filter,
+        @Nullable WindowSpec over,
+        int position) {
+      this(name, arguments, flags, order, filter, over, null, position);
+    }
+
     public enum Flag {
       /// `count(*)`, which has no arguments.
       STAR,
@@ -179,6 +192,10 @@ public sealed interface Expr extends Node {
           null,
           null,
           position);
+    }
+
+    public Call withJson(@Nullable JsonSyntax syntax) {
+      return new Call(name, arguments, flags, order, filter, over, syntax, position);
     }
 
     public String simpleName() {

@@ -145,6 +145,10 @@ public final class Trees {
         case Expr.NamedArgument it -> add(it.value());
         case Expr.Call it -> {
           nodes.addAll(it.arguments());
+          JsonSyntax json = it.json();
+          if (json != null) {
+            json.defaults().forEach(nodes::add);
+          }
           keys(it.order());
           add(it.filter());
           of(it.over());

@@ -59,7 +59,7 @@ public final class JsonRows {
   }
 
   /// The first element of each level says how long the others are.
-  private ArrayValue array(String json, SqlType type) {
+  public ArrayValue array(String json, SqlType type) {
     List<Integer> dimensions = new ArrayList<>();
     List<String> level = List.of(json);
     do {

@@ -26,6 +26,7 @@ import io.massifdb.sqlfrontend.bind.scope.QueryLevel;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.bind.scope.Value;
 import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.JsonSyntax;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -94,6 +95,10 @@ final class FunctionCalls {
           call,
           new Expr.Cast(call.arguments().getFirst(), SqlType.named(call.name()), call.position()));
     }
+    JsonSyntax json = call.json();
+    if (json != null) {
+      return new JsonCalls(expressions, call).bind(json, arguments);
+    }
     String name = name(call, arguments);
     if (call.has(Expr.Call.Flag.WITHIN_GROUP)) {
       return new AggregateCalls(expressions, call).withinGroup(arguments);
@@ -114,7 +119,7 @@ final class FunctionCalls {
             call.has(Expr.Call.Flag.VARIADIC) ? FunctionLibrary.overArray(name) : name,
             Value.types(arguments),
             call.position());
-    if (!provides(call, resolved.function())) {
+    if (!provides(call, resolved.function()) || FunctionLibrary.isInternal(name)) {
       throw Errors.at(
           call.position(),
           FunctionLibrary.undefined(String.join(".", call.name()), Value.types(arguments)));

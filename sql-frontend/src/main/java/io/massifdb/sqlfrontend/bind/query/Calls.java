@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.bind.query;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.JsonSyntax;
 import io.massifdb.sqlfrontend.tree.Node;
 import io.massifdb.sqlfrontend.tree.Trees;
 import java.util.function.Predicate;
@@ -30,6 +31,9 @@ public final class Calls {
   }
 
   private static boolean is(Expr.Call call, Function.Kind kind) {
+    if (call.json() instanceof JsonSyntax.Constructor json && json.form().isAggregate()) {
+      return kind == Function.Kind.AGGREGATE;
+    }
     return FunctionLibrary.functions(call.simpleName()).stream().anyMatch(it -> it.kind() == kind);
   }
 }

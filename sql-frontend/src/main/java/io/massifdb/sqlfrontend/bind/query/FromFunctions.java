@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.bind.query;
 
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.name.CatalogRoutines;
+import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.RowType;
@@ -12,6 +13,7 @@ import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.context.BindContext;
 import io.massifdb.sqlfrontend.bind.expression.ArrayValues;
 import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
+import io.massifdb.sqlfrontend.bind.expression.JsonTableCall;
 import io.massifdb.sqlfrontend.bind.expression.ResultColumns;
 import io.massifdb.sqlfrontend.bind.expression.RowValues;
 import io.massifdb.sqlfrontend.bind.result.Heading;
@@ -27,6 +29,7 @@ import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.bind.scope.Value;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.FromItem;
+import io.massifdb.sqlfrontend.tree.JsonSyntax;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +62,10 @@ final class FromFunctions {
   }
 
   Source bind(FromItem.Functions item) {
+    JsonSyntax.Table table = JsonSyntax.Table.of(item);
+    if (table != null) {
+      return jsonTable(item, table);
+    }
     List<Called> calls = new ArrayList<>();
     for (int i = 0; i < item.calls().size(); i++) {
       Expr call = item.calls().get(i);
@@ -76,13 +83,36 @@ final class FromFunctions {
       columns.add(scope.column("ordinality", binding.types().type(SqlType.INT8, false)));
     }
     Rows rows = keptForOuterRows(rows(calls, columns, item.ordinality()), name);
-    List<Heading> headings =
-        columns.stream()
-            .map(it -> new Heading(it.name(), TypeFactory.sqlType(it.type()), null))
-            .toList();
-    RangeEntry entry = RangeEntry.of(name, item, headings, columns).renamed(alias);
+    RangeEntry entry = entry(name, item, columns);
     boolean scalar = columns.size() == 1 && calls.getFirst().value().type().row() == null;
     return Source.of(rows, scalar ? entry.asScalar() : entry, scope);
+  }
+
+  private static RangeEntry entry(String name, FromItem item, List<Column> columns) {
+    List<Heading> headings =
+        Each.map(columns, it -> new Heading(it.name(), TypeFactory.sqlType(it.type()), null));
+    return RangeEntry.of(name, item, headings, columns).renamed(item.alias());
+  }
+
+  private Source jsonTable(FromItem.Functions item, JsonSyntax.Table table) {
+    Expr.Call call = (Expr.Call) item.calls().getFirst();
+    JsonTableCall.Bound bound = new JsonTableCall(scope.in(Clause.FROM_FUNCTION)).bind(call, table);
+    if (!scope.level().sets().isEmpty()) {
+      throw nestedSet(call);
+    }
+    FromItem.Alias alias = FromBinder.withoutTypes(item);
+    Rows rows =
+        SetExpansion.scan(null, bound.set(), bound.fields(), false, scope)
+            .compute(bound.values(), bound.columns());
+    String name = alias == null ? call.simpleName() : alias.name();
+    return Source.of(rows, entry(name, item, bound.columns()), scope);
+  }
+
+  private static SqlException nestedSet(Expr call) {
+    return Errors.at(
+        call.position(),
+        SqlState.FEATURE_NOT_SUPPORTED,
+        "set-returning functions must appear at top level of FROM");
   }
 
   /// A sub-query runs for each outer row, but PostgreSQL calls a function in its FROM again only if
@@ -203,10 +233,7 @@ final class FromFunctions {
     Value value = expressions.bind(call);
     QueryLevel.SetUse set = sets.isEmpty() ? null : sets.keySet().iterator().next();
     if (sets.size() > 1 || (set != null && Column.referenceIn(value.rex()) == null)) {
-      throw Errors.at(
-          call.position(),
-          SqlState.FEATURE_NOT_SUPPORTED,
-          "set-returning functions must appear at top level of FROM");
+      throw nestedSet(call);
     }
     sets.clear();
     if (value.type().kind() == TypeKind.RECORD && value.type().row() == null) {

@@ -5,6 +5,7 @@ import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.type.UserType;
 import io.massifdb.sqlfrontend.bind.scope.Attribute;
 import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.JsonSyntax;
 import io.massifdb.sqlfrontend.tree.QueryBody;
 import io.massifdb.sqlfrontend.tree.QueryExpr;
 import io.massifdb.sqlfrontend.tree.Target;
@@ -39,6 +40,7 @@ public final class TargetNames {
           when it.type().kind() == TypeKind.BIT && it.position() == it.operand().position() ->
           null;
       case Expr.Collate it -> name(it.operand());
+      case Expr.Call it when it.json() instanceof JsonSyntax.Test -> null;
       case Expr.Call it -> new Name(it.simpleName(), true);
       case Expr.Row _ -> new Name("row", true);
       case Expr.ArrayOf _ -> new Name("array", true);
