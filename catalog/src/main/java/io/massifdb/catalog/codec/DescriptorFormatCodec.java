@@ -23,6 +23,7 @@ public final class DescriptorFormatCodec {
     return switch (value) {
       case CatalogProto.Type.BuiltIn type ->
           FormatFeature.later(TypeKind.valueOf(type.getKind()).feature(), ofFields(type));
+      case CatalogProto.Collator collator -> TypeCodec.decodeCollation(collator).feature();
       case Message message -> ofFields(message);
       case List<?> values ->
           values.stream()

@@ -16,6 +16,7 @@ import io.massifdb.ddl.role.LoginOptions;
 import io.massifdb.ddl.role.Roles;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collation.BuiltinLocale;
 import io.massifdb.expression.ignored.PostgresSetting;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
@@ -39,6 +40,8 @@ public final class Databases {
           "lc_collate",
           "lc_ctype",
           "icu_locale",
+          "icu_rules",
+          "builtin_locale",
           "locale_provider",
           "collation_version",
           "tablespace",
@@ -56,6 +59,7 @@ public final class Databases {
           SqlState.DUPLICATE_DATABASE, "database \"" + name + "\" already exists");
     }
     String owner = databaseOwner(statement.options(), context);
+    checkLocale(statement.options());
     DatabaseLimits limits = LoginOptions.limits(statement.options(), DatabaseLimits.NONE);
     long id = context.newId().getAsLong();
     return SchemaChange.of(
@@ -70,6 +74,16 @@ public final class Databases {
                     Owner.named(RoleDescriptor.DATABASE_OWNER),
                     Privilege.OF_PUBLIC_SCHEMA,
                     1)));
+  }
+
+  private static void checkLocale(Map<String, String> options) {
+    if (options.containsKey("icu_rules")) {
+      throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "ICU_RULES is not supported");
+    }
+    String locale = options.get("builtin_locale");
+    if (locale != null && !locale.equals("default")) {
+      var _ = BuiltinLocale.require(locale);
+    }
   }
 
   /// Returns the role that OWNER names. The other options are only checked for their names here.

@@ -14,12 +14,14 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collation.BuiltInCollations;
+import io.massifdb.expression.collation.BuiltinLocale;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.tree.TypeChange;
 import io.massifdb.systemcatalog.dependency.DependencyGraph;
+import io.massifdb.systemcatalog.dependency.RecordedVersions;
 import io.massifdb.systemcatalog.dependency.Referenced;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +36,15 @@ import org.jspecify.annotations.Nullable;
 /// CREATE, ALTER and DROP COLLATION.
 public final class CollationDefinitions {
   private static final Set<String> OPTIONS =
-      Set.of("from", "locale", "lc_collate", "lc_ctype", "provider", "deterministic", "version");
+      Set.of(
+          "from",
+          "locale",
+          "lc_collate",
+          "lc_ctype",
+          "provider",
+          "deterministic",
+          "version",
+          "rules");
 
   private CollationDefinitions() {}
 
@@ -46,7 +56,7 @@ public final class CollationDefinitions {
     boolean elsewhere = namesake != null && namesake.schema().id() != schema.id();
     boolean copy =
         namesake != null && elsewhere && namesake.defined().collation().equals(collation);
-    if (!copy && (namesake != null || BuiltInCollations.find(name) != null)) {
+    if (!copy && (namesake != null || isReserved(name, context))) {
       String text = "collation \"" + name + "\" already exists";
       // Skipping would leave the name with different rules, where PostgreSQL creates a second
       // collation.
@@ -76,6 +86,14 @@ public final class CollationDefinitions {
     return SchemaChange.of(with(defined, schema, context.catalog()));
   }
 
+  /// Programs for PostgreSQL 15 may define the names that came later, unless those are in use.
+  private static boolean isReserved(String name, DdlContext context) {
+    if (!BuiltInCollations.isRecent(name)) {
+      return BuiltInCollations.find(name) != null;
+    }
+    return RecordedVersions.of(context.catalog(), context.databaseId()).byName().containsKey(name);
+  }
+
   private static Collation collation(String name, Map<String, String> options, DdlContext context) {
     for (String option : options.keySet()) {
       if (!OPTIONS.contains(option)) {
@@ -90,15 +108,16 @@ public final class CollationDefinitions {
     }
     String provider = options.getOrDefault("provider", "libc").toLowerCase(Locale.ROOT);
     boolean icu = provider.equals("icu");
-    if (!icu && !provider.equals("libc")) {
+    boolean libc = provider.equals("libc");
+    if (!icu && !libc && !provider.equals("builtin")) {
       throw new SqlException(
           SqlState.INVALID_OBJECT_DEFINITION, "unrecognized collation provider: " + provider);
     }
-    String locale = options.getOrDefault("locale", icu ? null : options.get("lc_collate"));
+    String locale = options.getOrDefault("locale", libc ? options.get("lc_collate") : null);
     if (locale == null) {
       throw new SqlException(
           SqlState.INVALID_OBJECT_DEFINITION,
-          "parameter \"" + (icu ? "locale" : "lc_collate") + "\" must be specified");
+          "parameter \"" + (libc ? "lc_collate" : "locale") + "\" must be specified");
     }
     boolean deterministic =
         (Boolean)
@@ -106,6 +125,13 @@ public final class CollationDefinitions {
                 options.getOrDefault("deterministic", "true"),
                 SqlType.BOOLEAN,
                 EvaluationContext.NONE);
+    if (options.containsKey("rules")) {
+      throw icu
+          ? new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "ICU rules are not supported")
+          : new SqlException(
+              SqlState.INVALID_OBJECT_DEFINITION,
+              "ICU rules cannot be specified unless locale provider is ICU");
+    }
     if (icu) {
       return Collation.icu(name, locale.isEmpty() ? "und" : locale, deterministic);
     }
@@ -113,6 +139,9 @@ public final class CollationDefinitions {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED,
           "nondeterministic collations not supported with this provider");
+    }
+    if (!libc) {
+      return BuiltinLocale.require(locale).collation(name);
     }
     Collation same = BuiltInCollations.find(locale);
     if (same == null) {
@@ -151,7 +180,7 @@ public final class CollationDefinitions {
   }
 
   private static SchemaChange renamed(Found found, String name, DdlContext context) {
-    if (known(context).defined(name).isPresent() || BuiltInCollations.find(name) != null) {
+    if (known(context).defined(name).isPresent() || isReserved(name, context)) {
       throw new SqlException(
           SqlState.DUPLICATE_OBJECT, "collation \"" + name + "\" already exists");
     }

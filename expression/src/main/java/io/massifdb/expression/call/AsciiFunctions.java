@@ -1,6 +1,7 @@
 package io.massifdb.expression.call;
 
 import io.massifdb.expression.collation.BuiltInCollations;
+import io.massifdb.expression.collation.BuiltinLocale;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.CollationDerivation;
@@ -17,7 +18,7 @@ import java.util.regex.Pattern;
 public final class AsciiFunctions {
   private static final Pattern DEPENDENT =
       Pattern.compile(
-          "lower|upper|initcap|substring|!?~~\\*|!?~\\*?|similar_to|regexp_.*|pg_collation_for");
+          "lower|upper|initcap|casefold|substring|!?~~\\*|!?~\\*?|similar_to|regexp_.*|pg_collation_for");
 
   private AsciiFunctions() {}
 
@@ -63,8 +64,9 @@ public final class AsciiFunctions {
     Collation stated =
         site.arguments().isEmpty() ? null : site.arguments().getFirst().statedCollation();
     return stated != null
-        && stated.isByCodePoints()
-        && !BuiltInCollations.listedName(stated.name()).isEmpty();
+        && (stated.isByCodePoints()
+            ? !BuiltInCollations.listedName(stated.name()).isEmpty()
+            : stated.builtinLocale() == BuiltinLocale.C);
   }
 
   private static boolean dependsOnLetters(Function function) {

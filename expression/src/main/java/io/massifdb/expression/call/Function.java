@@ -131,6 +131,12 @@ public record Function(
     Accumulator create(List<SqlType> arguments, SqlType result, EvaluationContext context);
   }
 
+  /// The same function, for a call that only nodes with this feature compute correctly.
+  public Function needing(FormatFeature other) {
+    return new Function(
+        name, arguments, optional, result, kind, variadic, flags, implementation, origin, other);
+  }
+
   public boolean isStrict() {
     return flags.contains(Flag.STRICT);
   }

@@ -9,15 +9,16 @@ import org.jspecify.annotations.Nullable;
 
 /// The collations of `pg_catalog`: those by code points, and for each locale of ICU one named as
 /// PostgreSQL names it (`de-AT-x-icu`). The names of the C library's (`de_AT`, `de_AT.utf8`) mean
-/// the same.
+/// the same. PostgreSQL 16 to 18 added `unicode`, `pg_c_utf8` and `pg_unicode_fast`.
 public final class BuiltInCollations {
+  static final String UNICODE = "unicode";
   private static final Set<String> BY_CODE_POINTS =
       Set.of("default", "C", "POSIX", "ucs_basic", "C.UTF-8", "C.utf8");
   private static final Map<String, Long> CODE_POINT_OIDS =
       Map.of("C", 950L, "POSIX", 951L, "ucs_basic", 12_340L);
   private static final long FIRST_OID = 12_342;
 
-  /// A collation of ICU's and its `pg_collation.oid`.
+  /// A collation that has a locale, and its `pg_collation.oid`.
   public record Entry(long oid, Collation collation) {}
 
   /// A holder class, so that ICU is loaded only on first use.
@@ -55,7 +56,13 @@ public final class BuiltInCollations {
   }
 
   public static boolean isIcuOid(long oid) {
-    return oid >= FIRST_OID && oid < FIRST_OID + Icu.BY_NAME.size();
+    return Icu.BY_NAME.values().stream().anyMatch(it -> it.oid() == oid);
+  }
+
+  /// Whether PostgreSQL 15 lacks the name, so that users may have given it to their own collations.
+  public static boolean isRecent(String name) {
+    Entry entry = icu(name);
+    return entry != null && entry.oid() < FIRST_OID;
   }
 
   public static List<Entry> icu() {
@@ -74,6 +81,13 @@ public final class BuiltInCollations {
         add(entries, name + ".utf8", name.replace('_', '-'));
       }
     }
+    // These come last, because the oids of the others follow from their places.
+    entries.put(
+        UNICODE, new Entry(963, new Collation(UNICODE, "und", true, IcuOrder.VERSION, false)));
+    entries.put("pg_c_utf8", new Entry(811, BuiltinLocale.C_UTF8.collation("pg_c_utf8")));
+    entries.put(
+        "pg_unicode_fast",
+        new Entry(6411, BuiltinLocale.PG_UNICODE_FAST.collation("pg_unicode_fast")));
     return entries;
   }
 

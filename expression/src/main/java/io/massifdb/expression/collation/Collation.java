@@ -4,12 +4,15 @@ import com.ibm.icu.lang.UCharacter;
 import com.ibm.icu.util.ULocale;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.FormatFeature;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The rules by which strings are ordered.
 ///
 /// @param name denotes the same rules in all schemas of its database
-/// @param locale the ICU locale; empty for code point order, and until the name is resolved
+/// @param locale the ICU locale or a [BuiltinLocale]; empty for code point order, and until the
+///   name is resolved
 /// @param deterministic whether only identical strings are equal
 /// @param version the version of ICU whose rules are meant; no other may apply them
 /// @param explicit whether a COLLATE clause in the expression set it, which overrides the
@@ -46,6 +49,19 @@ public record Collation(
 
   public boolean isByCodePoints() {
     return locale.isEmpty();
+  }
+
+  /// Null unless the provider is `builtin`.
+  public @Nullable BuiltinLocale builtinLocale() {
+    return BuiltinLocale.ofStored(locale);
+  }
+
+  /// The feature that a node needs to know the rules, and to find a built-in collation by name.
+  public FormatFeature feature() {
+    return builtinLocale() != null
+            || (name.equals(BuiltInCollations.UNICODE) && locale.equals("und"))
+        ? FormatFeature.POSTGRESQL_18
+        : FormatFeature.BASE;
   }
 
   /// The version of this node's ICU. The first call loads ICU.
@@ -94,24 +110,43 @@ public record Collation(
 
   /// @param padded whether trailing blanks do not count
   public KeyOrder order(boolean padded) {
-    return new IcuOrder(this, padded);
+    return builtinLocale() != null ? new CodePointOrder(padded) : new IcuOrder(this, padded);
   }
 
   public String lower(String text) {
-    return UCharacter.toLowerCase(icuLocale(), text);
+    BuiltinLocale builtin = caseRules();
+    return builtin != null
+        ? builtin.lower(text)
+        : UCharacter.toLowerCase(new ULocale(locale), text);
   }
 
   public String upper(String text) {
-    return UCharacter.toUpperCase(icuLocale(), text);
+    BuiltinLocale builtin = caseRules();
+    return builtin != null
+        ? builtin.upper(text)
+        : UCharacter.toUpperCase(new ULocale(locale), text);
   }
 
   public String title(String text) {
-    return UCharacter.toTitleCase(icuLocale(), text, null);
+    BuiltinLocale builtin = caseRules();
+    return builtin != null
+        ? builtin.title(text)
+        : UCharacter.toTitleCase(new ULocale(locale), text, null);
   }
 
-  /// New versions of Unicode give more letters a case, and indexes on expressions hold the results.
-  private ULocale icuLocale() {
+  /// Removes the differences of case. In Turkish and Azeri, `I` and `i` are different letters.
+  public String fold(String text) {
+    BuiltinLocale builtin = caseRules();
+    return builtin != null
+        ? builtin.fold(text)
+        : UCharacter.foldCase(
+            text, !List.of("tr", "az").contains(new ULocale(locale).getLanguage()));
+  }
+
+  /// Returns null if the rules are those of an ICU locale. New versions of Unicode give more
+  /// letters a case, and indexes on expressions hold the results.
+  private @Nullable BuiltinLocale caseRules() {
     requireThisVersion();
-    return new ULocale(locale);
+    return builtinLocale();
   }
 }

@@ -41,6 +41,7 @@ final class LikeKernel extends CompiledExpression {
     if (!(ignoresCase || name.equals("~~") || name.equals("!~~"))
         || !text.type().kind().isText()
         || text.type().kind() == TypeKind.CITEXT
+        || text.type().isNondeterministic()
         || !(Kernels.constant(call.arguments().get(1)) instanceof String pattern)
         || pattern.length() > PATTERN_LENGTH_MAX) {
       return null;

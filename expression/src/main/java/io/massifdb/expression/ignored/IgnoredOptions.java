@@ -66,8 +66,9 @@ public final class IgnoredOptions {
         switch (name) {
           case "encoding" -> unless(isOneOf(plain, "utf8", "unicode", "6"), Ignored.ENCODING);
           case "lc_collate" -> unless(isOneOf(plain, "c", "posix", "cutf8"), Ignored.LOCALE);
-          case "locale", "lc_ctype" -> unless(isOneOf(plain, "cutf8"), Ignored.LOCALE);
-          case "locale_provider" -> unless(isOneOf(value, "libc"), Ignored.LOCALE);
+          case "locale", "lc_ctype", "builtin_locale" ->
+              unless(isOneOf(plain, "cutf8"), Ignored.LOCALE);
+          case "locale_provider" -> unless(isOneOf(value, "libc", "builtin"), Ignored.LOCALE);
           case "icu_locale", "collation_version" -> Ignored.LOCALE;
           case "tablespace" -> unless(tablespace(value).isEmpty(), Ignored.TABLESPACE);
           case "strategy", "oid" -> Ignored.DATABASE_OPTION;

@@ -11,6 +11,7 @@ import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.type.CollationDerivation;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.kvapi.FormatFeature;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,13 +35,16 @@ final class Resolutions {
       Set.copyOf(
           Texts.words(
               """
-              = <> < <= > >= lower upper initcap array_sort greatest least nullif ~~* !~~*
+              = <> < <= > >= lower upper initcap casefold array_sort greatest least nullif ~~* !~~*
               """));
 
-  /// Functions that search for substrings, which is undefined under a nondeterministic collation.
+  /// Searches that are undefined under a nondeterministic collation.
   private static final Pattern SEARCHING =
-      Pattern.compile(
-          "!?~~?\\*?|\\^@|like|similar_to|regexp_.*|strpos|position|replace|split_part|starts_with|string_to_(array|table)");
+      Pattern.compile("!?~\\*?|!?~~\\*|\\^@|similar_to|regexp_.*|starts_with");
+
+  /// Searches that follow a nondeterministic collation. The previous release would ignore it.
+  private static final Pattern COLLATED_SEARCHES =
+      Pattern.compile("!?~~|like|strpos|position|replace|split_part|string_to_(array|table)");
 
   private record Call(String name, List<SqlType> arguments) {}
 
@@ -131,9 +135,12 @@ final class Resolutions {
     if (plain == null || collation == null) {
       return plain;
     }
-    requireSearchable(plain.function(), collation);
+    Function function = plain.function();
+    requireSearchable(function, collation);
     return new ResolvedFunction(
-        plain.function(),
+        !collation.deterministic() && COLLATED_SEARCHES.matcher(function.name()).matches()
+            ? function.needing(FormatFeature.POSTGRESQL_18)
+            : function,
         Each.map(plain.arguments(), type -> CollationDerivation.apply(collation, type)),
         CollationDerivation.apply(collation, plain.result()));
   }
@@ -143,7 +150,7 @@ final class Resolutions {
     if (!collation.deterministic() && SEARCHING.matcher(name).matches()) {
       String what =
           name.contains("~~")
-              ? (name.endsWith("*") ? "ILIKE" : "LIKE")
+              ? "ILIKE"
               : name.contains("~") || name.startsWith("regexp")
                   ? "regular expressions"
                   : "substring searches";

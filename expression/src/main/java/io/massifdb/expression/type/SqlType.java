@@ -421,6 +421,10 @@ public record SqlType(
   /// The feature that a node needs to know the type and all its parts.
   public FormatFeature feature() {
     FormatFeature feature = element == null ? kind.feature() : element.feature();
+    Collation collation = statedCollation();
+    if (collation != null) {
+      feature = FormatFeature.later(feature, collation.feature());
+    }
     RowType row = row();
     for (SqlType field : row == null ? List.<SqlType>of() : row.types()) {
       feature = FormatFeature.later(feature, field.feature());
@@ -439,6 +443,12 @@ public record SqlType(
   public @Nullable Collation collation() {
     Collation said = statedCollation();
     return said == null || said.isByCodePoints() ? null : said.withExplicit(false);
+  }
+
+  /// Whether strings that differ can be equal under the type's collation.
+  public boolean isNondeterministic() {
+    Collation said = statedCollation();
+    return said != null && !said.deterministic();
   }
 
   /// Like [#collation], but keeps what only the parser and binder need: "C", and whether COLLATE

@@ -2,9 +2,11 @@ package io.massifdb.systemcatalog.pgcatalog;
 
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.name.CatalogCollations;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collation.BuiltInCollations;
+import io.massifdb.expression.collation.BuiltinLocale;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.systemcatalog.database.DatabaseView;
@@ -22,6 +24,10 @@ import org.jspecify.annotations.Nullable;
 public final class PgCollation extends CatalogTable {
   private static final FixedTable BY_CODE_POINTS = new FixedTable("pg_collation");
   private static final int UTF8 = 6;
+  private static final String UCS_BASIC = "ucs_basic";
+
+  /// PostgreSQL never changes the order of the provider `builtin`.
+  private static final String BUILTIN_VERSION = "1";
 
   public record Named(long oid, long schema, String name) {}
 
@@ -49,7 +55,8 @@ public final class PgCollation extends CatalogTable {
 
   @Override
   protected void fillBuiltIn(RowSet rows) {
-    rows.addAll(BY_CODE_POINTS.content());
+    rows.addAll(Each.filter(BY_CODE_POINTS.content(), row -> !UCS_BASIC.equals(row.get(1))));
+    describeUcsBasic(rows.add());
     for (BuiltInCollations.Entry it : BuiltInCollations.icu()) {
       describe(rows.add(), it.oid(), it.collation())
           .set("collnamespace", SystemSchemas.PG_CATALOG_OID)
@@ -69,18 +76,37 @@ public final class PgCollation extends CatalogTable {
     }
   }
 
+  /// PostgreSQL 17 moved it from the C library to the provider `builtin`.
+  private static void describeUcsBasic(RowSet.Row row) {
+    describe(row, BuiltInCollations.codePointOid(UCS_BASIC, 0), Collation.named(UCS_BASIC))
+        .set("collnamespace", SystemSchemas.PG_CATALOG_OID)
+        .set("collowner", DatabaseView.BOOTSTRAP_ROLE)
+        .setOnRead("collprovider", it -> isAt15(it) ? "c" : "b")
+        .setOnRead("collcollate", it -> isAt15(it) ? "C" : null)
+        .setOnRead("collctype", it -> isAt15(it) ? "C" : null)
+        .set("colllocale", "C")
+        .setOnRead("collversion", it -> isAt15(it) ? null : BUILTIN_VERSION);
+  }
+
+  private static boolean isAt15(DatabaseView database) {
+    return database.postgresVersion() == PostgresVersion.V15;
+  }
+
   private static RowSet.Row describe(RowSet.Row row, long oid, Collation collation) {
     row.set("oid", oid)
         .set("collname", collation.name())
         .set("collisdeterministic", collation.deterministic());
+    BuiltinLocale builtin = collation.builtinLocale();
+    String locale = builtin == null ? collation.locale() : builtin.sqlName();
     return collation.isByCodePoints()
         ? row.set("collprovider", "c")
             .set("collencoding", UTF8)
             .set("collcollate", "C")
             .set("collctype", "C")
-        : row.set("collprovider", "i")
-            .set("collencoding", -1)
-            .set("colliculocale", collation.locale())
+        : row.set("collprovider", builtin == null ? "i" : "b")
+            .set("collencoding", builtin == null ? -1 : UTF8)
+            .set("colliculocale", locale)
+            .set("colllocale", locale)
             .setOnRead(
                 "collversion",
                 database ->
@@ -97,7 +123,8 @@ public final class PgCollation extends CatalogTable {
       }
     }
     if (Each.any(BY_CODE_POINTS.content(), row -> Objects.equals(row.getFirst(), oid))) {
-      return null;
+      boolean builtin = oid == BuiltInCollations.codePointOid(UCS_BASIC, 0) && !isAt15(database);
+      return builtin ? BUILTIN_VERSION : null;
     }
     if (!BuiltInCollations.isIcuOid(oid)) {
       throw new SqlException(

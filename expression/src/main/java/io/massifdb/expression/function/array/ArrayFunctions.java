@@ -6,15 +6,16 @@ import static io.massifdb.expression.function.Arguments.text;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.call.Function.CallSite;
 import io.massifdb.expression.call.Function.Flag;
 import io.massifdb.expression.datatype.Comparisons;
 import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.function.FunctionRegistry;
+import io.massifdb.expression.function.string.StringFunctions;
 import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.text.LongTexts;
-import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.ElementList;
@@ -344,17 +345,17 @@ public final class ArrayFunctions {
           .with(Flag.STABLE);
     }
     for (String signature : List.of("(text,text) text[]", "(text,text,text) text[]")) {
-      registry.lax("string_to_array" + signature, (a, _) -> toArray(a));
+      registry.lax("string_to_array" + signature, (a, site) -> toArray(a, site));
     }
     registry.laxRows(
         "string_to_table(text,text,text=) text",
-        (a, _) ->
-            toArray(a) instanceof ArrayValue parts
+        (a, site) ->
+            toArray(a, site) instanceof ArrayValue parts
                 ? parts.values().iterator()
                 : Collections.emptyIterator());
   }
 
-  private static @Nullable Object toArray(@Nullable Object[] a) {
+  private static @Nullable Object toArray(@Nullable Object[] a, Function.CallSite site) {
     if (a[0] == null) {
       return null;
     }
@@ -369,10 +370,12 @@ public final class ArrayFunctions {
     } else if (text(a, 1).isEmpty()) {
       parts.add(source);
     } else if (!source.isEmpty()) {
-      parts.addAll(Texts.split(source, text(a, 1)));
+      parts.addAll(StringFunctions.split(source, text(a, 1), site));
     }
     if (a.length > 2 && a[2] != null) {
-      parts.replaceAll(part -> text(a, 2).equals(part) ? null : part);
+      SqlType type = site.arguments().getFirst();
+      parts.replaceAll(
+          part -> part != null && Comparisons.equal(text(a, 2), part, type) ? null : part);
     }
     return ArrayValue.of(SqlType.TEXT, source.isEmpty() ? List.of() : parts);
   }

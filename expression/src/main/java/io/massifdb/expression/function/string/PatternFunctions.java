@@ -6,6 +6,7 @@ import static io.massifdb.expression.function.Arguments.text;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Function;
+import io.massifdb.expression.collation.CollatedSearch;
 import io.massifdb.expression.function.Arguments;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.memory.Headroom;
@@ -33,8 +34,9 @@ public final class PatternFunctions {
     registerReplacing(registry);
   }
 
-  private static boolean like(@Nullable Object[] a) {
-    return LikeMatcher.matches(text(a, 0), text(a, 1));
+  private static boolean like(@Nullable Object[] a, Function.CallSite site) {
+    CollatedSearch search = StringFunctions.collatedSearch(text(a, 0), site);
+    return search != null ? search.isLike(text(a, 1)) : LikeMatcher.matches(text(a, 0), text(a, 1));
   }
 
   private static boolean ilike(@Nullable Object[] a, Function.CallSite site) {
@@ -69,8 +71,8 @@ public final class PatternFunctions {
   private static void registerOperators(FunctionRegistry registry) {
     for (String type : List.of("text", "bpchar", "name")) {
       String signature = "(" + type + ",text) bool";
-      registry.strict("~~" + signature, (a, _) -> like(a));
-      registry.strict("!~~" + signature, (a, _) -> !like(a));
+      registry.strict("~~" + signature, (a, site) -> like(a, site));
+      registry.strict("!~~" + signature, (a, site) -> !like(a, site));
       registry.strict("~~*" + signature, (a, site) -> ilike(a, site));
       registry.strict("!~~*" + signature, (a, site) -> !ilike(a, site));
       registry.strict("~" + signature, (a, site) -> find(text(a, 0), text(a, 1), "", site));
@@ -80,7 +82,7 @@ public final class PatternFunctions {
     }
     registry.strict("~~(bytea,bytea) bool", (a, _) -> bytesLike(a));
     registry.strict("!~~(bytea,bytea) bool", (a, _) -> !bytesLike(a));
-    registry.strict("like(text,text) bool", (a, _) -> like(a));
+    registry.strict("like(text,text) bool", (a, site) -> like(a, site));
     registry.strict(
         "like_escape(text,text) text", (a, _) -> LikeMatcher.withEscape(text(a, 0), text(a, 1)));
   }

@@ -10,6 +10,7 @@ import io.massifdb.expression.call.AsciiFunctions;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.call.Function.CallSite;
 import io.massifdb.expression.call.Function.Flag;
+import io.massifdb.expression.collation.CollatedSearch;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.datatype.Casts;
 import io.massifdb.expression.datatype.TextFormat;
@@ -115,7 +116,7 @@ public final class StringFunctions {
                 Long.MAX_VALUE));
     registry.strict(
         "split_part(text,text,int4) text",
-        (a, _) -> splitPart(text(a, 0), text(a, 1), small(a, 2)));
+        (a, site) -> splitPart(text(a, 0), text(a, 1), small(a, 2), site));
     registry.strict(
         "overlay(text,text,int4) text",
         (a, _) -> overlay(text(a, 0), text(a, 1), small(a, 2), points(text(a, 1)).length));
@@ -142,7 +143,22 @@ public final class StringFunctions {
     return between(text, start - 1L, start - 1L + count);
   }
 
-  private static String splitPart(String text, String delimiter, int field) {
+  /// Returns null unless the call has a nondeterministic collation.
+  static @Nullable CollatedSearch collatedSearch(String text, Function.CallSite site) {
+    Collation collation = site.arguments().getFirst().statedCollation();
+    return collation == null || collation.deterministic()
+        ? null
+        : new CollatedSearch(collation, text);
+  }
+
+  /// Splits at a delimiter that is not empty, under the call's collation.
+  public static List<String> split(String text, String delimiter, Function.CallSite site) {
+    CollatedSearch search = collatedSearch(text, site);
+    return search != null ? search.split(delimiter) : Texts.split(text, delimiter);
+  }
+
+  private static String splitPart(
+      String text, String delimiter, int field, Function.CallSite site) {
     if (field == 0) {
       throw new SqlException(SqlState.INVALID_PARAMETER_VALUE, "field position must not be zero");
     }
@@ -152,7 +168,7 @@ public final class StringFunctions {
     if (delimiter.isEmpty()) {
       return field == 1 || field == -1 ? text : "";
     }
-    List<String> parts = Texts.split(text, delimiter);
+    List<String> parts = split(text, delimiter, site);
     long index = field > 0 ? field - 1L : parts.size() + (long) field;
     return index >= 0 && index < parts.size() ? parts.get((int) index) : "";
   }
@@ -175,9 +191,16 @@ public final class StringFunctions {
     Headroom.require(4 * length);
   }
 
-  private static String replace(String text, String old, String replacement) {
+  private static String replace(
+      String text, String old, String replacement, Function.CallSite site) {
     if (old.isEmpty()) {
       return text;
+    }
+    CollatedSearch search = collatedSearch(text, site);
+    if (search != null) {
+      List<String> kept = search.split(old);
+      requireLength(text.length() + (long) kept.size() * replacement.length());
+      return String.join(replacement, kept);
     }
     long length = text.length();
     LongLoop loop = new LongLoop();
@@ -303,6 +326,15 @@ public final class StringFunctions {
     registry.strict("upper(text) text", (a, site) -> upper(text(a, 0), site));
     registry.strict("lower(text) text", (a, site) -> lower(text(a, 0), site));
     registry.strict("initcap(text) text", (a, site) -> initcap(text(a, 0), site));
+    registry
+        .strict("casefold(text) text", (a, site) -> casefold(text(a, 0), site))
+        .since(FormatFeature.POSTGRESQL_18);
+  }
+
+  /// The C library cannot fold, so under its locales PostgreSQL gives the lower case.
+  private static String casefold(String text, Function.CallSite site) {
+    Collation collation = site.arguments().getFirst().collation();
+    return collation != null ? collation.fold(text) : lower(text, site);
   }
 
   private static void registerJoining(FunctionRegistry registry) {
@@ -370,13 +402,18 @@ public final class StringFunctions {
     for (String name : List.of("strpos", "position")) {
       registry.strict(
           name + "(text,text) int4",
-          (a, _) -> {
-            int at = LongTexts.indexOf(text(a, 0), text(a, 1), 0);
+          (a, site) -> {
+            CollatedSearch search = collatedSearch(text(a, 0), site);
+            int at =
+                search != null
+                    ? search.indexOf(text(a, 1))
+                    : LongTexts.indexOf(text(a, 0), text(a, 1), 0);
             return at < 0 ? 0L : text(a, 0).codePointCount(0, at) + 1L;
           });
     }
     registry.strict(
-        "replace(text,text,text) text", (a, _) -> replace(text(a, 0), text(a, 1), text(a, 2)));
+        "replace(text,text,text) text",
+        (a, site) -> replace(text(a, 0), text(a, 1), text(a, 2), site));
     registry.strict(
         "translate(text,text,text) text",
         (a, _) -> {

@@ -40,8 +40,12 @@ public final class TrigramTerms implements TermScheme {
 
   @Override
   public boolean supports(Operator operator) {
-    return List.of("%", "%>", "%>>", "=", "~~", "~~*", "~", "~*")
-        .contains(operator.nameWithColumnFirst());
+    return switch (operator.nameWithColumnFirst()) {
+      // Under a nondeterministic collation, a matching text may have other trigrams.
+      case "=", "~~" -> !operator.operand().isNondeterministic();
+      case "%", "%>", "%>>", "~~*", "~", "~*" -> true;
+      default -> false;
+    };
   }
 
   @Override

@@ -56,6 +56,7 @@ final class CollateClauses {
                 Errors.withPosition(clause.position(), () -> known.resolve(clause.collation())),
                 scope)
             .withExplicit(true);
+    binding.resolutions().noteFeature(collation.feature());
     SqlType type = operand.type();
     if (collation.isByCodePoints() && type.collation() == null) {
       return type.isCollatable() || operand.isUnknown()
