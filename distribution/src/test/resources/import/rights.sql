@@ -9,6 +9,8 @@ CREATE ROLE analyst LOGIN BYPASSRLS IN ROLE pg_read_all_data;
 \if :has_options
   GRANT payroll TO on_request WITH INHERIT FALSE;
   GRANT payroll TO heir WITH INHERIT TRUE, ADMIN TRUE;
+  GRANT on_request TO analyst WITH SET FALSE;
+  GRANT pg_read_all_data TO deputy WITH INHERIT FALSE, SET FALSE;
   ALTER ROLE shop_owner NOINHERIT;
 \else
   ALTER ROLE on_request NOINHERIT;
@@ -28,7 +30,7 @@ REVOKE TRUNCATE ON salaries FROM shop_owner;
 REVOKE EXECUTE ON FUNCTION spent FROM PUBLIC;
 GRANT EXECUTE ON FUNCTION spent TO payroll;
 \if :has_maintain
-  REVOKE MAINTAIN ON salaries FROM payroll;
+  CREATE ROLE janitor IN ROLE pg_maintain;
 \endif
 
 GRANT CREATE ON SCHEMA public TO payroll WITH GRANT OPTION;

@@ -59,7 +59,7 @@ BEGIN
 END $$;
 CREATE FUNCTION bad_computed(name text) RETURNS void LANGUAGE plpgsql AS $$
 BEGIN EXECUTE format('SELECT xpath(''/a'', doc) FROM %I', name); END $$;
-CREATE FUNCTION bad_column() RETURNS void LANGUAGE plpgsql AS 'BEGIN DELETE FROM items WHERE ctid = ''(0,1)''; END';
+CREATE FUNCTION bad_column() RETURNS void LANGUAGE plpgsql AS 'BEGIN PERFORM cmin FROM items; END';
 CREATE FUNCTION bad_sql() RETURNS text LANGUAGE sql AS 'SELECT pg_read_file(''x'')';
 CREATE TABLE wide (
   id int PRIMARY KEY, first_of_many_columns text, second_of_many_columns text, third_of_many_columns text,
@@ -68,35 +68,37 @@ CREATE TABLE wide (
 \if :is_18
 CREATE FUNCTION bad_trigger() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
-  NEW.token := uuidv7();
+  NEW.name := pg_read_file('x');
   RETURN NEW;
 END $$;
 CREATE TRIGGER stamped BEFORE INSERT ON items FOR EACH ROW EXECUTE FUNCTION bad_trigger();
-CREATE FUNCTION bad_overload() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN NEW.id := random(NEW.id, 9); RETURN NEW; END';
+CREATE FUNCTION bad_overload() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN NEW.id := age(NEW.id::text::xid); RETURN NEW; END';
 CREATE TRIGGER turned BEFORE INSERT ON items FOR EACH ROW EXECUTE FUNCTION bad_overload();
-CREATE FUNCTION bad_arity() RETURNS void LANGUAGE plpgsql AS 'BEGIN CREATE TEMPORARY TABLE t AS SELECT random(1, 6); END';
-CREATE FUNCTION bad_aggregate() RETURNS json LANGUAGE sql AS 'SELECT json_agg_strict(id) FROM items';
-CREATE FUNCTION bad_cast(a int) RETURNS bytea LANGUAGE plpgsql AS 'BEGIN RETURN a::bytea; END';
-CREATE FUNCTION bad_syntax(a text) RETURNS bool LANGUAGE plpgsql AS 'BEGIN RETURN a IS JSON; END';
-CREATE FUNCTION bad_json(a jsonb) RETURNS text LANGUAGE plpgsql AS 'BEGIN RETURN json_value(a, ''$.a''); END';
-CREATE FUNCTION bad_path(a jsonb) RETURNS jsonb LANGUAGE plpgsql AS 'BEGIN RETURN jsonb_path_query_first(a, ''$.bigint()''); END';
-CREATE FUNCTION bad_constant() RETURNS interval LANGUAGE plpgsql AS 'BEGIN RETURN ''infinity''::interval; END';
-CREATE FUNCTION bad_returning(OUT a int) LANGUAGE plpgsql AS 'BEGIN UPDATE items SET id = 1 RETURNING old.id INTO a; END';
+CREATE FUNCTION bad_arity() RETURNS void LANGUAGE plpgsql AS
+  'BEGIN CREATE TEMPORARY TABLE t AS SELECT pg_read_file(''x'', 1, 6); END';
+CREATE FUNCTION bad_aggregate() RETURNS xml LANGUAGE sql AS 'SELECT xmlagg(name::xml) FROM items';
+CREATE FUNCTION bad_cast(a text) RETURNS text LANGUAGE plpgsql AS 'BEGIN RETURN a::pg_snapshot; END';
+CREATE FUNCTION bad_syntax(a xml) RETURNS bool LANGUAGE plpgsql AS 'BEGIN RETURN a IS DOCUMENT; END';
+CREATE FUNCTION bad_constant() RETURNS interval LANGUAGE plpgsql AS 'BEGIN RETURN ''PT0x10S''::interval; END';
 CREATE FUNCTION bad_view() RETURNS bigint LANGUAGE plpgsql AS 'BEGIN RETURN (SELECT count(*) FROM pg_stat_io); END';
 CREATE FUNCTION bad_catalog() RETURNS void LANGUAGE plpgsql AS 'BEGIN PERFORM m.set_option FROM pg_auth_members m; END';
-CREATE FUNCTION bad_setting() RETURNS void LANGUAGE plpgsql AS 'BEGIN SET LOCAL enable_self_join_elimination = off; SHOW io_method; END';
-CREATE FUNCTION bad_keyword() RETURNS text LANGUAGE plpgsql AS 'BEGIN RETURN system_user; END';
-CREATE FUNCTION bad_string() RETURNS void LANGUAGE plpgsql AS 'BEGIN EXECUTE ''SELECT now() AT LOCAL''; END';
-CREATE FUNCTION bad_nested() RETURNS void LANGUAGE plpgsql AS 'BEGIN DO $x$ BEGIN PERFORM array_sort(''{1}''::int[]); END $x$; END';
-CREATE FUNCTION bad_polymorphic(a anyarray) RETURNS anyarray LANGUAGE sql AS 'SELECT array_reverse(a)';
-CREATE FUNCTION bad_standard() RETURNS uuid RETURN uuidv7();
-CREATE FUNCTION bad_parameter(a uuid DEFAULT uuidv7()) RETURNS uuid LANGUAGE sql AS 'SELECT a';
-CREATE DOMAIN bad_domain AS uuid DEFAULT uuidv7();
-CREATE POLICY bad_policy ON items USING (uuid_extract_version(token) = 7);
-CREATE TRIGGER bad_when BEFORE UPDATE ON items FOR EACH ROW WHEN (to_bin(NEW.id) > '') EXECUTE FUNCTION fine_trigger();
-CREATE TABLE bad_default (id uuid PRIMARY KEY DEFAULT uuidv7());
-CREATE TABLE bad_interval (id int PRIMARY KEY, lasts interval DEFAULT 'infinity');
-CREATE VIEW bad_path_view AS SELECT jsonb_path_query('1', '$.bigint()');
-CREATE TABLE bad_check (id text PRIMARY KEY CHECK (casefold(id) = id));
-CREATE TABLE bad_virtual (id int PRIMARY KEY, twice int GENERATED ALWAYS AS (id * 2) VIRTUAL);
+CREATE FUNCTION bad_setting() RETURNS void LANGUAGE plpgsql AS 'BEGIN SHOW shared_memory_type; END';
+CREATE FUNCTION bad_string() RETURNS void LANGUAGE plpgsql AS 'BEGIN EXECUTE ''SELECT NULL::xml IS DOCUMENT''; END';
+CREATE FUNCTION bad_nested() RETURNS void LANGUAGE plpgsql AS 'BEGIN DO $x$ BEGIN PERFORM pg_ls_dir(''.''); END $x$; END';
+CREATE FUNCTION bad_polymorphic(a anyelement) RETURNS text LANGUAGE sql AS 'SELECT pg_read_file(a::text)';
+CREATE FUNCTION bad_standard() RETURNS text RETURN pg_read_file('x');
+CREATE FUNCTION bad_parameter(a text DEFAULT pg_read_file('x')) RETURNS text LANGUAGE sql AS 'SELECT a';
+CREATE DOMAIN bad_domain AS text DEFAULT pg_read_file('x');
+CREATE POLICY bad_policy ON items USING (pg_read_file(name) = '');
+CREATE TRIGGER bad_when BEFORE UPDATE ON items FOR EACH ROW WHEN (pg_read_file(NEW.name) > '') EXECUTE FUNCTION fine_trigger();
+CREATE TABLE bad_default (id text PRIMARY KEY DEFAULT pg_read_file('x'));
+CREATE TABLE bad_check (id text PRIMARY KEY CHECK (pg_read_file(id) = id));
+
+CREATE FUNCTION fine_newer_trigger() RETURNS trigger LANGUAGE plpgsql AS
+  'BEGIN NEW.token := uuidv7(); NEW.id := random(NEW.id, 9); RETURN NEW; END';
+CREATE TRIGGER newer BEFORE INSERT ON items FOR EACH ROW EXECUTE FUNCTION fine_newer_trigger();
+CREATE FUNCTION fine_constant() RETURNS interval LANGUAGE plpgsql AS 'BEGIN RETURN ''infinity''::interval; END';
+CREATE FUNCTION fine_returning(OUT a int) LANGUAGE plpgsql AS 'BEGIN UPDATE items SET id = 1 RETURNING old.id INTO a; END';
+CREATE FUNCTION fine_string() RETURNS void LANGUAGE plpgsql AS 'BEGIN EXECUTE ''SELECT now() AT LOCAL''; END';
+CREATE TABLE fine_virtual (id int PRIMARY KEY, twice int GENERATED ALWAYS AS (id * 2) VIRTUAL);
 \endif

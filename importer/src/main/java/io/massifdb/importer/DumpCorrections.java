@@ -18,12 +18,14 @@ final class DumpCorrections {
 
   private static final String NAME = "(?:\"[^\"]*+\")++|[^\\s\".(]++";
 
-  /// The groups are what precedes the privileges, the privileges, and the rest.
-  private static final Pattern TABLE_PRIVILEGES =
+  /// The groups are what precedes the word ALL and what follows it.
+  private static final Pattern ALL_ON_TABLES =
       Pattern.compile(
-          "((?:ALTER DEFAULT PRIVILEGES FOR ROLE (?:%1$s) (?:IN SCHEMA (?:%1$s) )?)?(?:GRANT|REVOKE) )([A-Z,]+)( +ON TABLES? .*)"
+          "((?:ALTER DEFAULT PRIVILEGES FOR ROLE (?:%1$s) (?:IN SCHEMA (?:%1$s) )?)?(?:GRANT|REVOKE) )ALL( +ON TABLES? .*)"
               .formatted(NAME),
           Pattern.DOTALL);
+
+  private static final int MAINTAIN_SINCE = 17;
 
   private DumpCorrections() {}
 
@@ -33,11 +35,14 @@ final class DumpCorrections {
             .map(Scope.Exclusion::name)
             .collect(Collectors.toSet());
     Set<List<String>> members = membersOfLeftOutExtensions(source);
+    String all =
+        "SELECT,INSERT,UPDATE,DELETE,TRUNCATE,REFERENCES,TRIGGER"
+            + (source.majorVersion() >= MAINTAIN_SINCE ? ",MAINTAIN" : "");
     List<String> corrected = publicSchema(source);
     for (String statement : statements) {
       if (!ABOUT_PUBLIC.matcher(statement).matches()
           && (extensions.isEmpty() || !belongsTo(extensions, members, statement))) {
-        corrected.addAll(withoutMaintain(statement));
+        corrected.add(withAllSpelledOut(statement, all));
       }
     }
     return corrected;
@@ -118,17 +123,10 @@ final class DumpCorrections {
     return false;
   }
 
-  /// At the target an owner maintains its tables without a privilege. [NewerRights] reports the
-  /// other roles that have it.
-  private static List<String> withoutMaintain(String statement) {
-    Matcher parts = TABLE_PRIVILEGES.matcher(statement);
-    if (!parts.matches()) {
-      return List.of(statement);
-    }
-    List<String> privileges = new ArrayList<>(List.of(parts.group(2).split(",", -1)));
-    privileges.remove("MAINTAIN");
-    return privileges.isEmpty()
-        ? List.of()
-        : List.of(parts.group(1) + String.join(",", privileges) + parts.group(3));
+  /// ALL includes MAINTAIN at a source from version 17 on and at a target at 18, so it is replaced
+  /// by what it means at the source.
+  private static String withAllSpelledOut(String statement, String all) {
+    Matcher parts = ALL_ON_TABLES.matcher(statement);
+    return parts.matches() ? parts.group(1) + all + parts.group(2) : statement;
   }
 }

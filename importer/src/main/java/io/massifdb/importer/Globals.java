@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.massifdb.shell.input.SqlToken;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -38,7 +37,12 @@ final class Globals {
   /// @param label names the statement without its password
   /// @param undo empty where a later statement replaces the effect
   /// @param optional whether the import may go on without it
-  record Change(String sql, String label, String undo, boolean optional) {
+  /// @param dependent whether undoing another change may undo this one too, so it must run again
+  record Change(String sql, String label, String undo, boolean optional, boolean dependent) {
+    Change(String sql, String label, String undo, boolean optional) {
+      this(sql, label, undo, optional, false);
+    }
+
     String digest() {
       return HexFormat.of().formatHex(Checksum.sha256().digest(sql.getBytes(UTF_8)));
     }
@@ -81,7 +85,7 @@ final class Globals {
     List<Applied> after = new ArrayList<>();
     for (Change change : wanted) {
       Applied applied = known.get(change.digest());
-      after.add(applied == null ? apply(target, change, warnings) : applied);
+      after.add(applied == null || change.dependent() ? apply(target, change, warnings) : applied);
     }
     state.storeGlobals(after);
   }
@@ -116,13 +120,12 @@ final class Globals {
             new Memberships.Existing(role.get(1).equals("t"), role.get(2).equals("t")));
       }
     }
-    Memberships memberships = new Memberships(source, foreign);
     NewerRights.check(source, report);
     List<Change> changes = new ArrayList<>();
-    Set<String> created = addRoles(changes, foreign.keySet(), memberships, report);
-    memberships.expressible(created, report).forEach(it -> changes.add(grant(it)));
+    Map<String, Boolean> created = addRoles(changes, foreign.keySet(), target, report);
+    changes.addAll(new Memberships(source, target, foreign).grants(created, report));
     addDatabase(changes, Sql.name(target.database()));
-    addSettings(changes, created, Sql.name(target.database()));
+    addSettings(changes, created.keySet(), Sql.name(target.database()));
     return changes;
   }
 
@@ -134,12 +137,17 @@ final class Globals {
     return new Change(sql, sql, undo, false);
   }
 
-  private Set<String> addRoles(
-      List<Change> changes, Set<String> foreign, Memberships memberships, Report report)
+  /// Returns the roles that the changes create, and whether each gets INHERIT.
+  private Map<String, Boolean> addRoles(
+      List<Change> changes, Set<String> foreign, Server target, Report report)
       throws ImportException {
     boolean seesPasswords = seesPasswords(source);
-    boolean limitsCreateRole = source.majorVersion() >= Memberships.OPTIONS_SINCE;
-    Set<String> created = new HashSet<>();
+    boolean newerSource = source.majorVersion() >= Memberships.OPTIONS_SINCE;
+    boolean newerTarget = target.majorVersion() >= Memberships.OPTIONS_SINCE;
+    String owner =
+        source.value(
+            "SELECT pg_get_userbyid(datdba) FROM pg_database WHERE datname = current_database()");
+    Map<String, Boolean> created = new HashMap<>();
     for (List<String> role :
         source.rows(
             """
@@ -155,23 +163,21 @@ final class Globals {
             """
                 .formatted(seesPasswords ? "pg_authid" : "pg_roles"))) {
       if (!foreign.contains(role.get(0))) {
-        created.add(role.get(0));
         changes.add(creation(role.get(0)));
         String name = Sql.name(role.get(0));
         boolean superuser = role.get(4).equals("t");
-        boolean inherits = memberships.inherits(role.get(0), role.get(5).equals("t"));
-        boolean createsRoles = role.get(6).equals("t");
-        if (inherits != role.get(5).equals("t")) {
+        boolean inherits = role.get(5).equals("t");
+        if (!inherits && newerSource && role.get(0).equals(owner)) {
+          inherits = true;
           report.warn(
-              "role %s gets %s, by which the target expresses the INHERIT option of its memberships; this also holds for roles that it is granted later"
-                  .formatted(name, attribute("INHERIT", inherits)));
+              "role %s gets INHERIT, which it needs at the target to have the privileges of pg_database_owner; this also holds for roles that it is granted later"
+                  .formatted(name));
         }
-        if (createsRoles && limitsCreateRole && !superuser) {
-          createsRoles = false;
-          report.lose(
-              "role %s has CREATEROLE, with which it could alter and join every role but the superusers at the target"
-                  .formatted(name),
-              "run ALTER ROLE " + name + " NOCREATEROLE");
+        created.put(role.get(0), inherits);
+        boolean createsRoles = role.get(6).equals("t");
+        if (createsRoles && !superuser && newerSource != newerTarget) {
+          createsRoles = newerTarget;
+          reportCreateRole(name, newerTarget, report);
         }
         String alter =
             String.join(
@@ -191,6 +197,21 @@ final class Globals {
     return created;
   }
 
+  /// PostgreSQL 16 narrowed CREATEROLE, and the target follows the version that it is at.
+  private static void reportCreateRole(String role, boolean newerTarget, Report report) {
+    if (newerTarget) {
+      report.warn(
+          "role %s has CREATEROLE, with which it manages only the roles on which it has ADMIN, since the target is at version 18"
+              .formatted(role));
+    } else {
+      report.lose(
+          "role %s has CREATEROLE, with which it could alter and join every role but the superusers at a target at version 15"
+              .formatted(role),
+          "move the target to 18 with SET CLUSTER SETTING sql.postgresql_version = '18', run ALTER ROLE %s NOCREATEROLE"
+              .formatted(role));
+    }
+  }
+
   private static String attribute(String name, boolean held) {
     return held ? name : "NO" + name;
   }
@@ -205,16 +226,6 @@ final class Globals {
       changes.add(
           new Change(start + " IS " + Sql.literal(comment), start, start + " IS NULL", true));
     }
-  }
-
-  private static Change grant(Memberships.Membership membership) {
-    String role = Sql.name(membership.role());
-    String member = Sql.name(membership.member());
-    String grant =
-        "GRANT " + role + " TO " + member + (membership.admin() ? " WITH ADMIN OPTION" : "");
-    // The target lacks some of the predefined roles.
-    boolean optional = membership.role().startsWith("pg_");
-    return new Change(grant, grant, "REVOKE " + role + " FROM " + member, optional);
   }
 
   private void addDatabase(List<Change> changes, String database) throws ImportException {

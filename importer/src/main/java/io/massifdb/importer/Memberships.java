@@ -1,17 +1,17 @@
 package io.massifdb.importer;
 
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.StringJoiner;
 
 /// Translates the source's memberships into those of the target.
 ///
-/// Since PostgreSQL 16 each membership says whether the member inherits the role's privileges and
-/// whether it may SET ROLE. At the target a member may always SET ROLE, and its own attribute
-/// INHERIT decides for all its memberships. So the translation is exact if all memberships of a
-/// role allow SET ROLE and agree about inheriting. Any other membership is reported and left out.
+/// A target at version 18 gets each grant with its options and its grantor. One at 15 gets a single
+/// membership for each member and role, with the options of all its grants.
 final class Memberships {
   static final int OPTIONS_SINCE = 16;
 
@@ -28,31 +28,30 @@ final class Memberships {
   private static final Set<String> OF_MONITOR =
       Set.of("pg_read_all_settings", "pg_read_all_stats", "pg_stat_scan_tables");
 
+  /// A grant of the bootstrap role depends on no other, and so has no grantor here.
   private static final String QUERY =
       """
-      SELECT pg_get_userbyid(roleid), r.rolname, bool_or(admin_option),
-        bool_or(coalesce((j ->> 'inherit_option')::bool, r.rolinherit)),
-        bool_or(coalesce((j ->> 'set_option')::bool, true)),
+      SELECT pg_get_userbyid(roleid), r.rolname,
+        CASE WHEN j ->> 'set_option' IS NOT NULL AND grantor <> 10 THEN pg_get_userbyid(grantor) END,
+        admin_option, coalesce((j ->> 'inherit_option')::bool, r.rolinherit),
+        coalesce((j ->> 'set_option')::bool, true),
         r.rolsuper AND NOT EXISTS (SELECT FROM pg_auth_members WHERE roleid = m.member)
-      FROM pg_auth_members m JOIN pg_roles r ON r.oid = m.member, to_jsonb(m) j
-      GROUP BY roleid, member, r.rolname, r.rolsuper ORDER BY 1, 2\
+      FROM pg_auth_members m JOIN pg_roles r ON r.oid = m.member, to_jsonb(m) j ORDER BY 1, 2, 3\
       """;
 
   private final Server source;
+  private final boolean targetHasGrantors;
   private final Map<String, Existing> existing;
-  private final List<Membership> all = new ArrayList<>();
-  private final Map<String, List<Membership>> byMember;
-
-  /// It inherits from `pg_database_owner` whatever its attribute is. Empty before version 16.
-  private final String inheritingOwner;
 
   /// A role that the target had before the import, which is never altered.
   record Existing(boolean inherits, boolean superuser) {}
 
-  /// @param ofLoneSuperuser the member is a superuser without members, so the options do not matter
-  record Membership(
+  /// @param grantor the role on whose admin option the grant depends; empty for none
+  /// @param ofLoneSuperuser the member is a superuser without members, so it loses nothing
+  private record Membership(
       String role,
       String member,
+      String grantor,
       boolean admin,
       boolean inherit,
       boolean set,
@@ -61,55 +60,63 @@ final class Memberships {
       return WITHOUT_SUBJECT.contains(role);
     }
 
-    private String subject() {
+    String subject() {
       return "role %s is a member of %s".formatted(Sql.name(member), Sql.name(role));
     }
+
+    Membership withoutGrantor() {
+      return new Membership(role, member, "", admin, inherit, set, ofLoneSuperuser);
+    }
+
+    Membership merged(Membership other) {
+      return new Membership(
+          role,
+          member,
+          grantor,
+          admin || other.admin,
+          inherit || other.inherit,
+          set || other.set,
+          ofLoneSuperuser);
+    }
   }
 
-  Memberships(Server source, Map<String, Existing> existing) throws ImportException {
+  Memberships(Server source, Server target, Map<String, Existing> existing) throws ImportException {
     this.source = source;
+    this.targetHasGrantors = target.majorVersion() >= OPTIONS_SINCE;
     this.existing = existing;
+  }
+
+  /// Returns the grants to make, and reports the memberships that are left out.
+  ///
+  /// @param created the roles that the import creates, and whether each gets INHERIT
+  List<Globals.Change> grants(Map<String, Boolean> created, Report report) throws ImportException {
+    List<Globals.Change> grants = new ArrayList<>();
+    for (Membership it : inOrderOfGrantors(expressible(created.keySet(), report))) {
+      Existing member = existing.get(it.member());
+      grants.add(
+          grant(it, member == null ? created.getOrDefault(it.member(), true) : member.inherits()));
+    }
+    return grants;
+  }
+
+  private List<Membership> expressible(Set<String> created, Report report) throws ImportException {
+    List<Membership> granted = new ArrayList<>();
     for (List<String> row : source.rows(QUERY)) {
       List<Boolean> flags = row.stream().map("t"::equals).toList();
-      all.add(
+      Membership it =
           new Membership(
-              row.get(0), row.get(1), flags.get(2), flags.get(3), flags.get(4), flags.get(5)));
-    }
-    byMember = all.stream().collect(Collectors.groupingBy(Membership::member));
-    inheritingOwner =
-        source.majorVersion() < OPTIONS_SINCE
-            ? ""
-            : source.value(
-                "SELECT pg_get_userbyid(datdba) FROM pg_database WHERE datname ="
-                    + " current_database()");
-  }
-
-  /// Whether a role that the import creates needs INHERIT at the target.
-  ///
-  /// @param attribute what it has at the source
-  boolean inherits(String role, boolean attribute) {
-    List<Membership> deciding =
-        byMember.getOrDefault(role, List.of()).stream()
-            .filter(it -> it.set() && !it.ofLoneSuperuser() && !isMissing(it.role()))
-            .toList();
-    return role.equals(inheritingOwner)
-        || (deciding.isEmpty() ? attribute : deciding.stream().anyMatch(Membership::inherit));
-  }
-
-  private boolean isMissing(String role) {
-    return role.startsWith("pg_") && !existing.containsKey(role);
-  }
-
-  /// Returns those to grant, and reports the others.
-  List<Membership> expressible(Set<String> created, Report report) throws ImportException {
-    List<Membership> granted = new ArrayList<>();
-    for (Membership it : all) {
+              row.get(0),
+              row.get(1),
+              targetHasGrantors ? row.get(2) : "",
+              flags.get(3),
+              flags.get(4),
+              flags.get(5),
+              flags.get(6));
       if (created.contains(it.role()) || created.contains(it.member())) {
-        String obstacle = obstacle(it);
-        if (obstacle.isEmpty()) {
-          granted.add(it);
+        if (isLost(it)) {
+          leaveOut(it, ", a predefined role that the target lacks", report);
         } else {
-          leaveOut(it, obstacle, report);
+          granted.add(it);
         }
       } else if (it.member().startsWith("pg_")
           && !it.isWithoutSubject()
@@ -120,31 +127,71 @@ final class Memberships {
     return granted;
   }
 
-  /// Returns the end of a sentence, or the empty text.
-  private String obstacle(Membership it) {
+  private boolean isLost(Membership it) {
     Existing member = existing.get(it.member());
-    if (it.isWithoutSubject() || (member == null ? it.ofLoneSuperuser() : member.superuser())) {
-      return "";
+    return isMissing(it.role())
+        && !it.isWithoutSubject()
+        && !(member == null ? it.ofLoneSuperuser() : member.superuser());
+  }
+
+  /// A target at version 15 has `pg_maintain` without listing it, and one at 18 lists
+  /// `pg_create_subscription` without granting it.
+  private boolean isMissing(String role) {
+    return role.equals("pg_create_subscription")
+        || (role.startsWith("pg_") && !role.equals("pg_maintain") && !existing.containsKey(role));
+  }
+
+  /// Puts each grant after the one that gives its grantor the admin option. If the import does not
+  /// make that one, the grant loses its grantor.
+  private static List<Membership> inOrderOfGrantors(List<Membership> memberships) {
+    Set<List<String>> administrators = new HashSet<>();
+    Map<List<String>, Membership> ordered = new LinkedHashMap<>();
+    List<Membership> open = memberships;
+    while (!open.isEmpty()) {
+      List<Membership> waiting = new ArrayList<>();
+      for (Membership it : open) {
+        if (it.grantor().isEmpty() || administrators.contains(List.of(it.role(), it.grantor()))) {
+          ordered.merge(List.of(it.role(), it.member(), it.grantor()), it, Membership::merged);
+          if (it.admin()) {
+            administrators.add(List.of(it.role(), it.member()));
+          }
+        } else {
+          waiting.add(it);
+        }
+      }
+      if (waiting.size() == open.size()) {
+        waiting.set(0, waiting.getFirst().withoutGrantor());
+      }
+      open = waiting;
     }
-    if (isMissing(it.role())) {
-      return ", a predefined role that the target lacks";
+    return List.copyOf(ordered.values());
+  }
+
+  /// Names only the options that the target needs, since a cluster refuses them until its upgrade
+  /// is finalized.
+  ///
+  /// @param attribute whether the member has INHERIT at the target
+  private Globals.Change grant(Membership it, boolean attribute) {
+    StringJoiner options = new StringJoiner(", ", " WITH ", "").setEmptyValue("");
+    if (it.admin()) {
+      options.add("ADMIN OPTION");
+    }
+    if (targetHasGrantors || it.inherit() != attribute) {
+      options.add(it.inherit() ? "INHERIT TRUE" : "INHERIT FALSE");
     }
     if (!it.set()) {
-      return " WITH %sSET FALSE, but at the target every member may SET ROLE"
-          .formatted(it.inherit() ? "" : "INHERIT FALSE, ");
+      options.add("SET FALSE");
     }
-    if (member != null) {
-      return member.inherits() == it.inherit()
-          ? ""
-          : " and %s its privileges, but exists at the target with %s"
-              .formatted(
-                  it.inherit() ? "inherits" : "does not inherit",
-                  member.inherits() ? "INHERIT" : "NOINHERIT");
-    }
-    return inherits(it.member(), it.inherit()) == it.inherit()
-        ? ""
-        : " WITH INHERIT FALSE and inherits from %s, but at the target a role inherits from all its roles or from none"
-            .formatted(it.member().equals(inheritingOwner) ? "pg_database_owner" : "other roles");
+    String role = Sql.name(it.role());
+    String member = Sql.name(it.member());
+    String grantor = it.grantor().isEmpty() ? "" : " GRANTED BY " + Sql.name(it.grantor());
+    String grant = "GRANT " + role + " TO " + member + options + grantor;
+    return new Globals.Change(
+        grant,
+        grant,
+        "REVOKE " + role + " FROM " + member + grantor + " CASCADE",
+        isMissing(it.role()),
+        !grantor.isEmpty());
   }
 
   /// A restrictive policy binds the roles that inherit from its own, so a role would see more rows

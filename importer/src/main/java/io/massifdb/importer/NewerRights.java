@@ -8,7 +8,7 @@ final class NewerRights {
   private static final String UNKNOWN =
       """
       privilege_type NOT IN ('SELECT', 'INSERT', 'UPDATE', 'DELETE', 'TRUNCATE', 'REFERENCES',
-        'TRIGGER', 'USAGE', 'EXECUTE', 'CREATE')\
+        'TRIGGER', 'MAINTAIN', 'USAGE', 'EXECUTE', 'CREATE')\
       """;
 
   private static final String GRANTEE =

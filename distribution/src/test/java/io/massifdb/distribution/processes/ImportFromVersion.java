@@ -2,8 +2,10 @@ package io.massifdb.distribution.processes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.massifdb.distribution.harness.Program;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.importer.Import;
 import io.massifdb.server.embedded.EmbeddedCluster;
 import io.massifdb.shell.system.Prompter;
@@ -13,6 +15,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.assertj.core.api.ThrowableAssert;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -153,7 +156,7 @@ abstract class ImportFromVersion {
     Program.Result result = run("code", "--check");
 
     String blockers = String.join("\n", blockers(result));
-    assertThat(faulty).hasSize(version == 18 ? 31 : 4);
+    assertThat(faulty).hasSize(version == 18 ? 24 : 4);
     assertThat(blockers)
         .contains(faulty)
         .contains("line 3: IF rare THEN RETURN txid_current_snapshot(); END IF;")
@@ -189,6 +192,39 @@ abstract class ImportFromVersion {
     assertThat(blockers(run("future", "--check", "--exclude-table=t")).getFirst())
         .contains("table public.u has a foreign key to public.t");
     run("future", "--check", "--exclude-table=t", "--exclude-table=u").succeeded();
+  }
+
+  @Test
+  void aTargetAt18GivesMaintainOnlyToThoseWhoHadIt() throws Exception {
+    source.sql("massif", "CREATE DATABASE tended");
+    source.sql(
+        "tended",
+        """
+        CREATE TABLE old (id int PRIMARY KEY); GRANT ALL ON old TO PUBLIC;
+        ALTER DEFAULT PRIVILEGES GRANT ALL ON TABLES TO PUBLIC\
+        """);
+    atVersion18(() -> {
+      run("tended", "--cut-over").succeeded();
+      target("tended", "CREATE TABLE fresh ()");
+      assertThat(
+              target(
+                  "tended",
+                  "SELECT has_table_privilege('public', 'old', 'MAINTAIN'),"
+                      + " has_table_privilege('public', 'fresh', 'MAINTAIN')"))
+          .isEqualTo(version >= 17 ? "t|t" : "f|f");
+    });
+  }
+
+  /// Runs part of a test with a target of its own, since the version of a cluster never falls.
+  void atVersion18(ThrowableAssert.ThrowingCallable test) throws SQLException {
+    EmbeddedCluster usual = cluster;
+    try (EmbeddedCluster newer = EmbeddedCluster.start(1, 0, 0, null)) {
+      cluster = newer;
+      target("massif", PostgresVersion.V18.statement());
+      assertThatCode(test).doesNotThrowAnyException();
+    } finally {
+      cluster = usual;
+    }
   }
 
   static List<String> blockers(Program.Result result) {

@@ -34,6 +34,7 @@ final class RoleAbilities {
         ('rp', 'DELETE FROM %1$s WHERE false'),
         ('rp', 'TRUNCATE %1$s CASCADE'),
         ('rp', 'LOCK %1$s IN EXCLUSIVE MODE'),
+        ('r', 'REINDEX TABLE %1$s'),
         ('rp', 'COMMENT ON TABLE %1$s IS NULL'),
         ('rpvm', 'SELECT has_table_privilege(%1$L, ''REFERENCES'')::text || has_table_privilege(%1$L, ''TRIGGER'')'
           || ' || has_table_privilege(%1$L, ''SELECT WITH GRANT OPTION'')'),
@@ -111,7 +112,10 @@ final class RoleAbilities {
       ResultSet rows = statement.getResultSet();
       return rows.next() ? "allowed: " + rows.getString(1) : "allowed";
     } catch (SQLException e) {
-      return "42501".equals(e.getSQLState()) ? DENIED : "error " + e.getSQLState();
+      // PostgreSQL raises an internal error if the user does not inherit its admin option.
+      return "42501".equals(e.getSQLState()) || e.toString().contains("no possible grantors")
+          ? DENIED
+          : "error " + e.getSQLState();
     } finally {
       statement.execute("ROLLBACK");
     }

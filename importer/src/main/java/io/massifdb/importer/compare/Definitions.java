@@ -115,11 +115,12 @@ final class Definitions {
   private static Kind memberships() {
     return new Kind(
         "memberships",
-        "admin option",
+        "admin option, inherit option, set option",
         """
         SELECT format('membership of %I in %I', pg_get_userbyid(member), pg_get_userbyid(roleid)),
-          'role ' || quote_ident(pg_get_userbyid(member)), admin_option
-        FROM pg_auth_members\
+          'role ' || quote_ident(pg_get_userbyid(member)), bool_or(admin_option),
+          pg_has_role(member, roleid, 'USAGE'), pg_has_role(member, roleid, 'SET')
+        FROM pg_auth_members GROUP BY member, roleid\
         """);
   }
 

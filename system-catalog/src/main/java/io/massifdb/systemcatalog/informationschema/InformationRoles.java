@@ -8,6 +8,9 @@ import io.massifdb.catalog.grant.Membership;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.table.ListedTable;
 import io.massifdb.systemcatalog.table.RowSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 
 /// `information_schema.applicable_roles`, the memberships of the current user's roles, and
 /// `administrable_role_authorizations`, those with the admin option.
@@ -29,10 +32,11 @@ public final class InformationRoles extends ListedTable {
           .set("is_grantable", "NO");
     }
     for (RoleDescriptor member : database.catalog().allRoles()) {
+      Set<List<Object>> listed = new HashSet<>();
       for (Membership membership : member.memberOf()) {
         boolean shown =
             database.context().rights().has(member.id()) && (membership.admin() || !administrable);
-        if (shown) {
+        if (shown && listed.add(List.of(membership.roleId(), membership.admin()))) {
           rows.add()
               .set("grantee", member.name())
               .set("role_name", database.roleName(Owner.ofRole(membership.roleId())))

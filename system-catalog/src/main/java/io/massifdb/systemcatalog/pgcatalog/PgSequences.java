@@ -3,6 +3,7 @@ package io.massifdb.systemcatalog.pgcatalog;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.SequencePosition;
 import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.RecordValue;
 import io.massifdb.systemcatalog.database.DatabaseView;
@@ -47,6 +48,9 @@ public final class PgSequences extends CatalogTable {
   public static @Nullable Long lastValue(long oid, DatabaseView database) {
     if (database.catalog().relation(oid).orElse(null) instanceof SequenceDescriptor sequence
         && !mayRead(sequence, database)) {
+      if (database.catalog().postgresVersion() != PostgresVersion.V15) {
+        return null;
+      }
       throw Rights.denied("sequence", sequence.name());
     }
     return database.state().lastSequenceValue(oid);

@@ -50,6 +50,14 @@ public final class Authorizer {
             .isPresent();
   }
 
+  /// The warning about a table that ANALYZE or VACUUM may not work on.
+  public static String skipping(Rights user, TableDescriptor table, boolean vacuum) {
+    return user.catalog().postgresVersion() == PostgresVersion.V15
+        ? "skipping \"" + table.name() + "\" --- only table or database owner can analyze it"
+        : "permission denied to %s \"%s\", skipping it"
+            .formatted(vacuum ? "vacuum" : "analyze", table.name());
+  }
+
   /// A job's statement and error can contain values from its table, so they are restricted.
   public static boolean maySeeJob(Rights user, long tableId) {
     return user.isUnrestricted()

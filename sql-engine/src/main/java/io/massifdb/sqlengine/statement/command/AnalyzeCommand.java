@@ -61,8 +61,7 @@ public final class AnalyzeCommand {
     this.catalog = catalogView.catalog();
   }
 
-  /// Skips, with a warning, each table that the user owns neither directly nor as the database's
-  /// owner.
+  /// Skips, with a warning, each table that the user may not analyze.
   public void run(Utility.Analyze analyze, ResultSink results) {
     List<TableDescriptor> tables = new ArrayList<>();
     Set<Long> named = new HashSet<>();
@@ -80,10 +79,7 @@ public final class AnalyzeCommand {
     List<Long> analyzed = new ArrayList<>();
     for (TableDescriptor table : tables) {
       if (!Authorizer.mayAnalyze(rights, table)) {
-        results.notice(
-            "WARNING",
-            "01000",
-            "skipping \"" + table.name() + "\" --- only table or database owner can analyze it");
+        results.notice("WARNING", "01000", Authorizer.skipping(rights, table, analyze.vacuum()));
         continue;
       }
       int mark = locks.owner().mark();

@@ -1,14 +1,19 @@
 package io.massifdb.sqlengine.statement.command;
 
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.statement.MaintenanceTargets;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.execution.portal.TextRows;
+import io.massifdb.sqlengine.state.authorization.Authorizer;
 import io.massifdb.sqlengine.statement.ddl.DdlContexts;
 import io.massifdb.sqlengine.statement.ddl.DdlRunner;
 import io.massifdb.sqlengine.transaction.BlockStatus;
 import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.calcite.sql.SqlIdentifier;
 
 /// ANALYZE, VACUUM, CHECK TABLE, and the upkeep commands that only check their targets.
 public final class MaintenanceCommands {
@@ -52,11 +57,26 @@ public final class MaintenanceCommands {
 
   public void upkeep(Utility.Upkeep upkeep) {
     if (!upkeep.tables().isEmpty()) {
-      MaintenanceTargets.check(upkeep, contexts.current());
+      DdlContext context = contexts.current();
+      // These do nothing, and at version 15 every role may run them.
+      if (context.catalog().postgresVersion() != PostgresVersion.V15) {
+        upkeep.tables().forEach(name -> checkRights(upkeep, name, context));
+      }
+      MaintenanceTargets.check(upkeep, context);
     }
     String index = upkeep.index();
     if (index != null) {
       ddl.markClustered(upkeep.tables().getFirst(), index);
+    }
+  }
+
+  private void checkRights(Utility.Upkeep upkeep, SqlIdentifier name, DdlContext context) {
+    if (context.findRelation(name).orElse(null) instanceof TableDescriptor table) {
+      if (upkeep.command().equals("CLUSTER")) {
+        context.requireMaintenance(table);
+      } else if (!Authorizer.mayAnalyze(context.rights(), table)) {
+        results.notice("WARNING", "01000", Authorizer.skipping(context.rights(), table, true));
+      }
     }
   }
 }

@@ -2,8 +2,10 @@ package io.massifdb.sqlengine.statement.ddl;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
+import io.massifdb.catalog.grant.Privilege;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
@@ -44,13 +46,13 @@ import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.Ddl;
-import io.massifdb.sqlfrontend.tree.Declaration;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.RoutineChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.jspecify.annotations.Nullable;
 
 /// Runs DDL: computes the next catalog, takes the locks that the change needs ([DdlLocks]) and
 /// adapts the rows in the session's transaction. After the commit [DdlCommit] tells all nodes.
@@ -145,18 +147,28 @@ public final class DdlRunner {
             : statement.tag());
   }
 
-  /// Marks the index that CLUSTER names. Any role may run CLUSTER, also in a read-only transaction,
-  /// but only the table's owner changes the catalog by it.
+  /// Marks the index that CLUSTER names. At version 15 any role may run CLUSTER, also in a
+  /// read-only transaction, but only one with MAINTAIN changes the catalog by it.
   public void markClustered(SqlIdentifier table, String index) {
     transaction.status().ensure();
     DdlContext context = contexts.current();
     if (!transaction.characteristics().isReadOnly()
         && context.findRelation(table).orElse(null) instanceof TableDescriptor found
         && !found.isPartitioned()
-        && context.rights().owns(found.owner())) {
-      Ddl.AlterAction mark = new Ddl.AlterAction.Declare(new Declaration.ClusterOn(index));
-      Ddl alter = new Ddl.Alter(Ddl.ObjectKind.TABLE, table, false, List.of(mark));
-      transaction.schema().runDdl(() -> changeCatalog(alter, false, "CLUSTER", Arguments.NONE));
+        && context.rights().may(Privilege.MAINTAIN, found)) {
+      String sql =
+          "ALTER TABLE %s CLUSTER ON %s"
+              .formatted(Names.qualified(found, context.catalog()), Names.quoted(index));
+      Owner role =
+          context.rights().owns(found.owner()) ? Owner.named(context.user()) : found.owner();
+      session
+          .user()
+          .<@Nullable Void>as(
+              role,
+              () -> {
+                runAsPart(sql);
+                return null;
+              });
     }
   }
 

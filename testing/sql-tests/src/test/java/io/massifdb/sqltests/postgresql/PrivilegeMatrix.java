@@ -1,24 +1,36 @@
 package io.massifdb.sqltests.postgresql;
 
+import io.massifdb.expression.PostgresVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.SequencedMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The rows of `matrix.txt`, whose head describes the format, and how they run on a server.
-record PrivilegeMatrix(List<String> lines, List<Row> rows) {
-  static final Path FILE = Path.of("src/test/resources/privileges/matrix.txt");
+/// The rows of a file such as `matrix.txt`, whose head describes the format, and how they run on a
+/// server.
+///
+/// @param objects the script that creates what the rows act on
+record PrivilegeMatrix(Path file, Path objects, List<String> lines, List<Row> rows) {
+  private static final Path FOLDER = Path.of("src/test/resources/privileges");
   private static final String DIFFERS = "# differs: ";
+  private static final String AT_18 = "# at 18: ";
   private static final String BAR = " | ";
   private static final List<String> ROLES =
       List.of("m_owner", "m_grantee", "m_member", "m_stranger", "massif");
 
   /// @param line index in the file
   /// @param differs the outcomes are MassifDB's own and are not recorded
-  record Row(int line, String outcomes, String text, boolean differs) {
+  /// @param at18 the outcomes at version 18, if they are others
+  record Row(int line, String outcomes, String text, boolean differs, @Nullable String at18) {
+    String outcomesAt(PostgresVersion version) {
+      return version == PostgresVersion.V15 || at18 == null ? outcomes : at18;
+    }
+
     List<String> statements() {
       return List.of(text.split(" UNDO ", -1)[0].split("; ", -1));
     }
@@ -30,43 +42,79 @@ record PrivilegeMatrix(List<String> lines, List<Row> rows) {
     }
   }
 
-  static PrivilegeMatrix read() throws IOException {
-    List<String> lines = Files.readAllLines(FILE);
+  /// The statements that PostgreSQL 15 has too, and MassifDB's own.
+  static PrivilegeMatrix common() throws IOException {
+    return read("matrix.txt", "objects.sql");
+  }
+
+  /// The statements of PostgreSQL 16 to 18. They run after the common ones, on the same server.
+  static PrivilegeMatrix newer() throws IOException {
+    return read("newer-matrix.txt", "newer-objects.sql");
+  }
+
+  private static PrivilegeMatrix read(String name, String objects) throws IOException {
+    List<String> lines = Files.readAllLines(FOLDER.resolve(name));
     List<Row> rows = new ArrayList<>();
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i);
       if (!line.isBlank() && !line.startsWith("#")) {
         int bar = line.indexOf(BAR);
+        String above = lines.get(i - 1);
+        boolean has18 = above.startsWith(AT_18);
         rows.add(
             new Row(
                 i,
                 line.substring(0, bar).strip().replaceAll(" +", " "),
                 line.substring(bar + BAR.length()),
-                lines.get(i - 1).startsWith(DIFFERS)));
+                lines.get(has18 ? i - 2 : i - 1).startsWith(DIFFERS),
+                has18 ? above.substring(AT_18.length()) : null));
       }
     }
-    return new PrivilegeMatrix(lines, rows);
+    return new PrivilegeMatrix(FOLDER.resolve(name), FOLDER.resolve(objects), lines, rows);
   }
 
-  /// Writes this server's outcomes into the file.
+  /// Writes this server's outcomes into the rows.
   void record(int port) throws IOException {
+    List<String> changed = new ArrayList<>(lines);
+    recorded(port)
+        .forEach((row, given) -> changed.set(row.line(), words(given, "%-5s") + BAR + row.text()));
+    Files.write(file, changed);
+  }
+
+  /// Writes the outcomes of this PostgreSQL 18 above the rows that have others.
+  void recordAt18(int port) throws IOException {
+    List<String> changed = new ArrayList<>(lines);
+    recorded(port)
+        .reversed()
+        .forEach((row, given) -> {
+          String words = words(given, "%s");
+          if (!words.equals(row.outcomes())) {
+            changed.add(row.line(), AT_18 + words);
+          }
+          if (row.at18() != null) {
+            changed.remove(row.line() - 1);
+          }
+        });
+    Files.write(file, changed);
+  }
+
+  private SequencedMap<Row, List<Outcome>> recorded(int port) throws IOException {
     List<Row> recorded = rows.stream().filter(row -> !row.differs()).toList();
     List<List<Outcome>> outcomes = run(recorded, port);
-    List<String> changed = new ArrayList<>(lines);
+    SequencedMap<Row, List<Outcome>> byRow = new LinkedHashMap<>();
     for (int i = 0; i < recorded.size(); i++) {
-      Row row = recorded.get(i);
-      changed.set(row.line(), words(outcomes.get(i), "%-5s") + BAR + row.text());
+      byRow.put(recorded.get(i), outcomes.get(i));
     }
-    Files.write(FILE, changed);
+    return byRow;
   }
 
-  List<String> differences(int port) throws IOException {
+  List<String> differences(int port, PostgresVersion version) throws IOException {
     List<List<Outcome>> outcomes = run(rows, port);
     List<String> differences = new ArrayList<>();
     for (int i = 0; i < rows.size(); i++) {
       Row row = rows.get(i);
       String actual = words(outcomes.get(i), "%s");
-      if (!actual.equals(row.outcomes())) {
+      if (!actual.equals(row.outcomesAt(version))) {
         List<String> errors =
             outcomes.get(i).stream()
                 .map(Outcome::error)
@@ -74,7 +122,8 @@ record PrivilegeMatrix(List<String> lines, List<Row> rows) {
                 .distinct()
                 .toList();
         differences.add(
-            "%s%n  expected %s, got %s %s".formatted(row.text(), row.outcomes(), actual, errors));
+            "%s%n  expected %s, got %s %s"
+                .formatted(row.text(), row.outcomesAt(version), actual, errors));
       }
     }
     return differences;
@@ -88,11 +137,11 @@ record PrivilegeMatrix(List<String> lines, List<Row> rows) {
         .collect(Collectors.joining(" "));
   }
 
-  private static List<List<Outcome>> run(List<Row> rows, int port) throws IOException {
+  private List<List<Outcome>> run(List<Row> rows, int port) throws IOException {
     List<WireClient> clients = new ArrayList<>();
     // Its session also owns the temporary schema that is foreign to the five roles.
     try (WireClient administrator = new WireClient("127.0.0.1", port, "massif", "massif")) {
-      for (Script.Step step : Script.read(FILE.resolveSibling("objects.sql")).steps()) {
+      for (Script.Step step : Script.read(objects).steps()) {
         require(administrator, step.sql());
       }
       String foreign =
@@ -144,7 +193,7 @@ record PrivilegeMatrix(List<String> lines, List<Row> rows) {
         return new Outcome(line.substring(6, 11), line.substring(12));
       }
     }
-    if (answer.stream().anyMatch(line -> line.matches("WARNING (.*privileges|skipping).*"))) {
+    if (answer.stream().anyMatch(line -> line.matches("WARNING .*(privileges|skipping).*"))) {
       return new Outcome("warn", "");
     }
     boolean shown = answer.size() == 3 && answer.getFirst().startsWith("# shown:");
