@@ -1,17 +1,23 @@
 package io.massifdb.ddl.database;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.Definition;
+import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.definition.VersionMisfits;
 import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.deparse.DefinitionTree;
 import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Expr;
 import org.jspecify.annotations.Nullable;
 
 /// Moves the cluster up to a later version of PostgreSQL.
 public final class PostgresVersionChange {
   private static final String SETTING = PostgresVersion.SETTING.name();
+  private static final String HINT = "Drop them, change the setting, and create them again.";
 
   private PostgresVersionChange() {}
 
@@ -29,7 +35,28 @@ public final class PostgresVersionChange {
           "Every role with CREATEROLE would gain control of the other roles.",
           null);
     }
-    return SchemaChange.of(catalog.at(wanted));
+    CatalogSnapshot moved = catalog.at(wanted);
+    VersionMisfits.requireNone(moved.relations(), moved, HINT);
+    moved.relations().forEach(it -> requireNoStoredQuoting(it, moved));
+    return SchemaChange.of(moved);
+  }
+
+  /// `quote_ident` is immutable, and yet quotes more words at a later version.
+  private static void requireNoStoredQuoting(Relation relation, CatalogSnapshot catalog) {
+    for (Definition definition : Definition.of(relation)) {
+      if ((definition.kind() == Definition.Kind.INDEXED
+              || definition.kind() == Definition.Kind.GENERATED)
+          && DefinitionTree.any(
+              definition,
+              it -> it instanceof Expr.Call call && call.simpleName().equals("quote_ident"))) {
+        throw new SqlException(
+            SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+            "an index or a generated column stores results of quote_ident, which the version"
+                + " changes",
+            VersionMisfits.describe(relation, catalog),
+            HINT);
+      }
+    }
   }
 
   private static PostgresVersion parse(@Nullable String value) {

@@ -60,6 +60,7 @@ import io.massifdb.expression.function.system.LargeObjectFunctions;
 import io.massifdb.expression.function.system.MonitoringFunctions;
 import io.massifdb.expression.function.system.NotificationFunctions;
 import io.massifdb.expression.function.system.SessionFunctions;
+import io.massifdb.expression.function.system.StatisticsImportFunctions;
 import io.massifdb.expression.function.system.TypeMeasures;
 import io.massifdb.expression.function.trigram.TrigramFunctions;
 import io.massifdb.expression.tree.RoutineFunctions;
@@ -111,6 +112,7 @@ public final class FunctionLibrary {
     LargeObjectFunctions.register(registry);
     NotificationFunctions.register(registry);
     CatalogFunctionSignatures.register(registry);
+    StatisticsImportFunctions.register(registry);
     CatalogSetSignatures.register(registry);
     MonitoringFunctions.register(registry);
     HistoryFunctions.register(registry);

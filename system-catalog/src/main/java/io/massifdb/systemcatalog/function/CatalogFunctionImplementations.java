@@ -16,6 +16,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.registry.PostgresSignature.Parameter;
 import io.massifdb.expression.search.Configuration;
 import io.massifdb.expression.search.Dictionary;
+import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -48,6 +49,7 @@ import io.massifdb.systemcatalog.routine.RoutineRows;
 import io.massifdb.systemcatalog.routine.RoutineTexts;
 import io.massifdb.systemcatalog.state.SystemContext;
 import io.massifdb.systemcatalog.statistics.StatisticsFunctions;
+import io.massifdb.systemcatalog.statistics.StatisticsImport;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -124,11 +126,18 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
 
   @Override
   public @Nullable String display(TypeKind kind, long oid) {
-    return names.display(kind, oid);
+    return Quoting.at(database.postgresVersion(), () -> names.display(kind, oid));
   }
 
   @Override
   public @Nullable Object call(String function, List<@Nullable Object> arguments) {
+    return Quoting.at(database.postgresVersion(), () -> value(function, arguments));
+  }
+
+  private @Nullable Object value(String function, List<@Nullable Object> arguments) {
+    if (StatisticsImport.includes(function)) {
+      return StatisticsImport.call(function, arguments, database);
+    }
     if (function.startsWith("pg_stat_")) {
       return StatisticsFunctions.call(function, arguments, database);
     }
@@ -162,7 +171,7 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
               PartitionCatalog.ancestors(oid(arguments, 0), database),
               it -> new RecordValue(List.of(SqlType.of(TypeKind.REGCLASS)), List.of(it)));
       case "pg_get_catalog_foreign_keys" -> CatalogSets.foreignKeys();
-      case "pg_get_keywords" -> CatalogSets.keywords();
+      case "pg_get_keywords" -> CatalogSets.keywords(database.postgresVersion());
       case "pg_stat_statements" -> StatisticsFunctions.statements(flag(arguments, 0), database);
       case "pg_options_to_table" ->
           CatalogSets.options((ArrayValue) requireNonNull(arguments.getFirst()));

@@ -19,11 +19,11 @@ final class CatalogSets {
   private CatalogSets() {}
 
   /// `pg_get_keywords()`: PostgreSQL's own list.
-  static List<RecordValue> keywords() {
+  static List<RecordValue> keywords(PostgresVersion version) {
     List<SqlType> types =
         List.of(SqlType.TEXT, SqlType.INTERNAL_CHAR, SqlType.BOOLEAN, SqlType.TEXT, SqlType.TEXT);
     List<RecordValue> rows = new ArrayList<>();
-    for (String line : ResourceLines.at("keywords.txt", PostgresVersion.DEFAULT)) {
+    for (String line : ResourceLines.at("keywords.txt", version)) {
       String[] fields = line.split("\t", -1);
       rows.add(
           new RecordValue(

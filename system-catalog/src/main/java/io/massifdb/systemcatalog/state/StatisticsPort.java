@@ -57,6 +57,16 @@ public interface StatisticsPort {
     return List.of();
   }
 
+  /// Throws 42501 unless the session's role may replace the statistics of the table.
+  default void requireMaintainer(TableDescriptor table) {}
+
+  /// Replaces the row count, as ANALYZE would. A negative count removes all of the table's
+  /// statistics.
+  default void setRows(TableDescriptor table, double rows) {}
+
+  /// Replaces the statistics of a column of a table that has a row count; null removes them.
+  default void setColumn(TableDescriptor table, int columnId, @Nullable ColumnSummary summary) {}
+
   /// The schema changes that outlast their transactions, running and recent.
   default List<Job> jobs() {
     return List.of();

@@ -10,8 +10,10 @@ import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.zone.Zones;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import java.util.List;
 
 /// The part of [Restoration] that restores a whole cluster, replacing the initial objects of a new
 /// one.
@@ -40,7 +42,23 @@ public final class ClusterRestoration {
       }
       catalog = catalog.with(new DescriptorChange(null, added.withVersion(1)));
     }
+    PostgresVersion saved = selection.source().postgresVersion();
+    catalog = saved.isAtLeast(target.postgresVersion()) ? catalog.at(saved) : catalog;
     return Zones.withClusterDefault(catalog, Zones.clusterDefault(selection.source()));
+  }
+
+  /// The cluster takes the backup's version of PostgreSQL like its other settings, but never falls.
+  static List<String> remarks(Selection selection, CatalogSnapshot target) {
+    PostgresVersion saved = selection.source().postgresVersion();
+    PostgresVersion present = target.postgresVersion();
+    String setting = PostgresVersion.SETTING.name();
+    if (saved == present) {
+      return List.of();
+    }
+    return List.of(
+        saved.isAtLeast(present)
+            ? "%s rises from %s to the backup's %s".formatted(setting, present, saved)
+            : "%s stays %s, though the backup has %s".formatted(setting, present, saved));
   }
 
   /// The backup of an insecure cluster must not lock the operator out of a secure one.

@@ -14,6 +14,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableReplication;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.name.CatalogRoutines;
+import io.massifdb.ddl.definition.VersionMisfits;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -39,7 +40,18 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
   /// @throws SqlException if a name is in use, or an existing object that replaces one of the
   ///   backup is gone or differs
   public static Restoration of(Selection selection, IdMap ids, CatalogSnapshot target) {
-    return RestoredGroups.applied(withOldGroups(selection, ids, target), selection, ids, target);
+    Restoration restoration =
+        RestoredGroups.applied(withOldGroups(selection, ids, target), selection, ids, target);
+    List<Relation> added =
+        restoration.catalog().changesSince(target).stream()
+            .filter(it -> it.before() == null && it.after() instanceof Relation)
+            .map(it -> (Relation) it.descriptor())
+            .toList();
+    VersionMisfits.requireNone(
+        added,
+        restoration.catalog(),
+        "Restore into a cluster whose sql.postgresql_version is that of the backup.");
+    return restoration;
   }
 
   static Restoration withOldGroups(Selection selection, IdMap ids, CatalogSnapshot target) {
@@ -57,6 +69,7 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
     remarks.addAll(bounds.remarks());
     if (selection.request().isOfCluster()) {
       CatalogSnapshot cluster = ClusterRestoration.of(selection, ids, renumbering, target);
+      remarks.addAll(ClusterRestoration.remarks(selection, target));
       return new Restoration(bounds.renumbered(cluster, ids, renumbering), remarks);
     }
     KnownRoles roles = new KnownRoles(selection, ids, target);

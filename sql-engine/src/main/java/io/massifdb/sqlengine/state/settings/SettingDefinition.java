@@ -95,6 +95,7 @@ public record SettingDefinition(
     define("session_authorization", Kind.TEXT, "massif", true, null, "The session's user");
     define("role", Kind.TEXT, "none", false, null, "The current role of the session");
     fixed("max_identifier_length", "63", false, "Longest identifier in bytes");
+    fixed("max_function_args", "100", false, "Kept for clients that ask");
     fixed("max_index_keys", "32", false, "Most columns of an index");
     fixed("block_size", "8192", false, "Kept for clients that ask");
     fixed("lc_collate", "C.UTF-8", false, "Collation: code points");

@@ -1,9 +1,13 @@
 package io.massifdb.sqlengine.statement.lifecycle;
 
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.cluster.job.Job;
 import io.massifdb.cluster.job.Jobs;
+import io.massifdb.planner.statistics.ColumnStatistics;
+import io.massifdb.planner.statistics.TableStatistics;
 import io.massifdb.sqlengine.state.activity.RunningStatement;
+import io.massifdb.sqlengine.state.authorization.Authorizer;
 import io.massifdb.sqlengine.state.monitor.ClusterBackends;
 import io.massifdb.sqlengine.state.peers.NodeQuestions;
 import io.massifdb.sqlengine.state.statistics.ColumnSummaries;
@@ -181,6 +185,30 @@ public final class SessionStatistics implements StatisticsPort {
   @Override
   public List<ColumnSummary> columns(TableDescriptor table) {
     return ColumnSummaries.of(table, statistics.table(table.id()));
+  }
+
+  @Override
+  public void requireMaintainer(TableDescriptor table) {
+    if (!Authorizer.mayAnalyze(session.user().rights(), table)) {
+      throw Rights.denied(table.kindName(), table.name());
+    }
+  }
+
+  @Override
+  public void setRows(TableDescriptor table, double rows) {
+    if (rows < 0) {
+      statistics.remove(table.id());
+    } else {
+      statistics.put(table.id(), new TableStatistics(rows, statistics.table(table.id()).columns()));
+    }
+  }
+
+  @Override
+  public void setColumn(TableDescriptor table, int columnId, @Nullable ColumnSummary summary) {
+    TableStatistics known = statistics.table(table.id());
+    Map<Integer, ColumnStatistics> columns = new HashMap<>(known.columns());
+    columns.compute(columnId, (_, _) -> summary == null ? null : ColumnSummaries.encoded(summary));
+    statistics.put(table.id(), new TableStatistics(known.rows(), columns));
   }
 
   @Override

@@ -1,0 +1,112 @@
+package io.massifdb.ddl.definition;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.Definition;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.Descriptor;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.routine.RoutineParameter;
+import io.massifdb.expression.PostgresVersion;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.RowType;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.bind.context.BindContext;
+import io.massifdb.sqlfrontend.deparse.Deparser;
+import io.massifdb.systemcatalog.database.RelationView;
+import io.massifdb.systemcatalog.database.SystemRelationViews;
+import io.massifdb.systemcatalog.listing.ListedRelations;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Finds the objects that rely on a system table as another version of PostgreSQL has it. They keep
+/// a cluster from moving up, and a backup from being restored into a cluster of the other version.
+public final class VersionMisfits {
+  private static final int NAMED_MAX = 20;
+
+  private VersionMisfits() {}
+
+  /// Throws 55000 if one of these relations of the catalog would not work at the catalog's version.
+  public static void requireNone(
+      Collection<Relation> relations, CatalogSnapshot catalog, String hint) {
+    List<Relation> misfits = relations.stream().filter(it -> isMisfit(it, catalog)).toList();
+    if (!misfits.isEmpty()) {
+      throw new SqlException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "some objects use system tables in a form that PostgreSQL %s does not have"
+              .formatted(catalog.postgresVersion()),
+          misfits.stream()
+                  .limit(NAMED_MAX)
+                  .map(it -> describe(it, catalog))
+                  .collect(Collectors.joining("\n"))
+              + (misfits.size() > NAMED_MAX
+                  ? "\nand " + (misfits.size() - NAMED_MAX) + " others"
+                  : ""),
+          hint);
+    }
+  }
+
+  public static String describe(Relation relation, CatalogSnapshot catalog) {
+    return "%s %s.%s of database %s"
+        .formatted(
+            relation.kindName(),
+            catalog.schema(relation.schemaId()).map(Descriptor::name).orElse(""),
+            relation.name(),
+            catalog.database(relation.databaseId()).map(Descriptor::name).orElse(""));
+  }
+
+  private static boolean isMisfit(Relation relation, CatalogSnapshot catalog) {
+    return typesOf(relation).anyMatch(type -> hasOtherSystemRow(type, catalog.postgresVersion()))
+        || Each.any(Definition.of(relation), it -> bindsOnlyElsewhere(it, catalog));
+  }
+
+  /// An earlier release may have left a definition broken at every version.
+  private static boolean bindsOnlyElsewhere(Definition definition, CatalogSnapshot catalog) {
+    String text = definition.text();
+    return (text.contains("pg_") || text.contains("information_schema"))
+        && !binds(definition, catalog)
+        && Stream.of(PostgresVersion.values())
+            .anyMatch(other -> binds(definition, catalog.at(other)));
+  }
+
+  private static boolean binds(Definition definition, CatalogSnapshot catalog) {
+    BindContext context =
+        BindContext.of(catalog, definition.owner().databaseId(), ListedRelations.ALL);
+    return new Deparser(context, EvaluationContext.NONE).isValid(definition);
+  }
+
+  private static Stream<SqlType> typesOf(Relation relation) {
+    return switch (relation) {
+      case TableDescriptor table -> table.visibleColumns().stream().map(ColumnDescriptor::type);
+      case RoutineDescriptor routine ->
+          Stream.concat(
+              Stream.of(routine.result()),
+              routine.parameters().stream().map(RoutineParameter::type));
+      case TypeDescriptor type -> Stream.of(type.type());
+      case SequenceDescriptor _ -> Stream.empty();
+    };
+  }
+
+  /// A descriptor stores the fields that a system table's row had when it was written.
+  private static boolean hasOtherSystemRow(SqlType type, PostgresVersion version) {
+    RowType row = (type.isArray() ? type.elementType() : type).row();
+    if (row == null) {
+      return false;
+    }
+    if (!row.isOfSystem()) {
+      return Each.any(row.types(), it -> hasOtherSystemRow(it, version));
+    }
+    RelationView table = SystemRelationViews.of(row.oid(), version);
+    return table == null
+        || !Each.map(table.attributes(), it -> it.name() + " " + it.type().kind())
+            .equals(Each.map(row.fields(), it -> it.name() + " " + it.type().kind()));
+  }
+}
