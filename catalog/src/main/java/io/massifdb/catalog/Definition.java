@@ -200,7 +200,7 @@ public record Definition(Relation owner, Kind kind, int number, String text) {
       CheckConstraint old = checks.get(number);
       List<Integer> read =
           StoredText.isResolved(other) ? StoredText.ownColumns(other) : old.columnIds();
-      checks.set(number, new CheckConstraint(old.name(), other, read, old.validated()));
+      checks.set(number, old.withExpression(other, read));
       return table.withChecks(checks);
     }
     List<IndexDescriptor> indexes =

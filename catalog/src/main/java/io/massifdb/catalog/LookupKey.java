@@ -6,6 +6,7 @@ import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.NotNullNames;
 import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
@@ -117,6 +118,7 @@ record LookupKey(Kind kind, long scope, String name) implements Comparable<Looku
         DomainType domain = it.type().domain();
         if (domain != null) {
           domain.checks().forEach(check -> addName(keys, it, check.name()));
+          NotNullNames.of(it).ifPresent(name -> addName(keys, it, name));
         }
       }
       case SequenceDescriptor it -> keys.add(new LookupKey(Kind.OWNED_SEQUENCE, it.ownerTableId()));
@@ -133,6 +135,7 @@ record LookupKey(Kind kind, long scope, String name) implements Comparable<Looku
           addPart(keys, table, key.oid(), key.name());
         }
         table.checks().forEach(it -> addName(keys, table, it.name()));
+        NotNullNames.of(table).values().forEach(name -> addName(keys, table, name));
         table.triggers().list().forEach(it -> addPart(keys, table, it.oid(), it.name()));
         for (Policy policy : table.properties().security().policies()) {
           addPart(keys, table, policy.id(), policy.name());

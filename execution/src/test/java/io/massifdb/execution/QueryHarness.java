@@ -275,6 +275,8 @@ public final class QueryHarness {
         }
         case TableConstraint.Reference _,
             TableConstraint.UsingIndex _,
+            TableConstraint.NotNull _,
+            TableConstraint.TemporalKey _,
             TableConstraint.Exclusion _ -> {}
       }
     }

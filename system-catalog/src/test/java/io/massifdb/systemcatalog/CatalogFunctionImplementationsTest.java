@@ -57,7 +57,7 @@ class CatalogFunctionImplementationsTest {
   private static long constraint(String name) {
     DatabaseView database = new DatabaseView(SampleCatalog.context());
     for (TableDescriptor table : database.tables()) {
-      for (ConstraintView constraint : ConstraintView.of(table)) {
+      for (ConstraintView constraint : ConstraintView.of(table, database.catalog())) {
         if (constraint.name().equals(name)) {
           return constraint.oid();
         }

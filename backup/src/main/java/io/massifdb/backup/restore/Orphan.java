@@ -89,9 +89,10 @@ record Orphan(TableDescriptor old, CatalogSnapshot then) {
   /// Follows DROP NOT NULL of the parent, where the table's own definition allows NULL.
   private TableDescriptor withNullsAllowed(TableDescriptor table, TableDescriptor parent) {
     TableDescriptor result = table;
-    for (ColumnDescriptor was : Each.filter(oldParent().visibleColumns(), it -> !it.nullable())) {
+    for (ColumnDescriptor was :
+        Each.filter(oldParent().visibleColumns(), ColumnDescriptor::rejectsNull)) {
       ColumnDescriptor own = table.column(was.name()).orElseThrow();
-      if (parent.findColumn(was.id()).filter(ColumnDescriptor::nullable).isPresent()
+      if (parent.findColumn(was.id()).filter(it -> !it.rejectsNull()).isPresent()
           && !own.filling().isIdentity()
           && table.primaryKey().filter(it -> it.uses(own.id())).isEmpty()) {
         result = result.withColumn(own.id(), it -> it.withNullable(true));
@@ -134,9 +135,13 @@ record Orphan(TableDescriptor old, CatalogSnapshot then) {
   private static List<String> lackingConstraints(
       TableDescriptor copy, TableDescriptor parent, JobTransaction transaction) {
     List<String> actions = new ArrayList<>();
-    for (ColumnDescriptor column : Each.filter(parent.visibleColumns(), it -> !it.nullable())) {
-      if (copy.column(column.name()).filter(ColumnDescriptor::nullable).isPresent()) {
+    for (ColumnDescriptor column :
+        Each.filter(parent.visibleColumns(), ColumnDescriptor::rejectsNull)) {
+      ColumnDescriptor own = copy.column(column.name()).orElse(column);
+      if (own.nullable() && !column.nullable()) {
         actions.add("ALTER COLUMN " + Names.quoted(column.name()) + " SET NOT NULL");
+      } else if (!own.rejectsNull()) {
+        actions.add("ADD NOT NULL " + Names.quoted(column.name()) + " NOT VALID");
       }
     }
     for (Definition definition :
@@ -148,7 +153,7 @@ record Orphan(TableDescriptor old, CatalogSnapshot then) {
                 .formatted(
                     Names.quoted(check.name()),
                     Definitions.byName(definition, transaction.context()),
-                    check.validated() ? "" : " NOT VALID"));
+                    check.validated() ? "" : check.enforced() ? " NOT VALID" : " NOT ENFORCED"));
       } else if (check.validated()
           && Each.any(copy.checks(), it -> it.name().equals(check.name()) && !it.validated())) {
         actions.add("VALIDATE CONSTRAINT " + Names.quoted(check.name()));

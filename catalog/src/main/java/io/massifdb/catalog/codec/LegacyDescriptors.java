@@ -200,7 +200,8 @@ final class LegacyDescriptors {
         in.readLong(),
         ColumnDescriptor.Filling.valueOf(requiredText(in)),
         text(in),
-        "");
+        "",
+        null);
   }
 
   private static IndexDescriptor readIndex(DataInputStream in) throws IOException {
@@ -225,7 +226,11 @@ final class LegacyDescriptors {
 
   private static CheckConstraint readCheck(DataInputStream in) throws IOException {
     return new CheckConstraint(
-        requiredText(in), requiredText(in), list(DataInputStream::readInt, in), in.readBoolean());
+        requiredText(in),
+        requiredText(in),
+        list(DataInputStream::readInt, in),
+        in.readBoolean(),
+        true);
   }
 
   private static ForeignKey readForeignKey(DataInputStream in) throws IOException {

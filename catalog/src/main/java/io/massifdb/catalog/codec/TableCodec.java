@@ -8,6 +8,7 @@ import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.IndexMethod;
+import io.massifdb.catalog.descriptor.NotNullConstraint;
 import io.massifdb.catalog.descriptor.OptionList;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Partitioning;
@@ -23,6 +24,7 @@ import io.massifdb.catalog.proto.CatalogProto.Check;
 import io.massifdb.catalog.proto.CatalogProto.Column;
 import io.massifdb.catalog.proto.CatalogProto.Index;
 import io.massifdb.catalog.proto.CatalogProto.IndexAccess;
+import io.massifdb.catalog.proto.CatalogProto.NotNull;
 import io.massifdb.catalog.proto.CatalogProto.Reference;
 import io.massifdb.catalog.proto.CatalogProto.State;
 import io.massifdb.catalog.proto.CatalogProto.Stored;
@@ -136,6 +138,10 @@ final class TableCodec {
             .setFilling(Column.Filling.valueOf(column.filling().name()));
     Optional.ofNullable(column.defaultSql()).ifPresent(message::setDefaultSql);
     Optional.ofNullable(column.missing()).ifPresent(message::setMissing);
+    NotNullConstraint notNull = column.notNull();
+    if (notNull != null && (column.nullable() || !notNull.equals(NotNullConstraint.UNNAMED))) {
+      message.setNotNull(encodeNotNull(notNull));
+    }
     return message.build();
   }
 
@@ -151,7 +157,21 @@ final class TableCodec {
         column.getOwnedSequenceId(),
         ColumnDescriptor.Filling.valueOf(column.getFilling().name()),
         column.hasMissing() ? column.getMissing() : null,
-        column.getCodePointCollation());
+        column.getCodePointCollation(),
+        column.hasNotNull() ? decodeNotNull(column.getNotNull()) : null);
+  }
+
+  static NotNull encodeNotNull(NotNullConstraint constraint) {
+    return NotNull.newBuilder()
+        .setName(constraint.name())
+        .setNoInherit(constraint.noInherit())
+        .setStandalone(constraint.standalone())
+        .build();
+  }
+
+  static NotNullConstraint decodeNotNull(NotNull constraint) {
+    return new NotNullConstraint(
+        constraint.getName(), constraint.getNoInherit(), constraint.getStandalone());
   }
 
   private static Index encodeIndex(IndexDescriptor index) {
@@ -185,7 +205,8 @@ final class TableCodec {
           .setMethod(method.name())
           .addAllOperatorClasses(method.classes())
           .addAllOptions(method.options().entries())
-          .addAllExclusionOperators(method.operators());
+          .addAllExclusionOperators(method.operators())
+          .setWithoutOverlaps(method.withoutOverlaps());
     }
     Optional.ofNullable(index.predicateSql()).ifPresent(message::setPredicateSql);
     return message.build();
@@ -223,7 +244,8 @@ final class TableCodec {
         access.getMethod(),
         access.getOperatorClassesList(),
         new OptionList(access.getOptionsList()),
-        access.getExclusionOperatorsList());
+        access.getExclusionOperatorsList(),
+        access.getWithoutOverlaps());
   }
 
   private static Check encodeCheck(CheckConstraint check) {
@@ -232,12 +254,17 @@ final class TableCodec {
         .setExpressionSql(check.expressionSql())
         .addAllColumnIds(check.columnIds())
         .setValidated(check.validated())
+        .setNotEnforced(!check.enforced())
         .build();
   }
 
   private static CheckConstraint decodeCheck(Check check) {
     return new CheckConstraint(
-        check.getName(), check.getExpressionSql(), check.getColumnIdsList(), check.getValidated());
+        check.getName(),
+        check.getExpressionSql(),
+        check.getColumnIdsList(),
+        check.getValidated(),
+        !check.getNotEnforced());
   }
 
   private static Reference encodeForeignKey(ForeignKey key) {
@@ -253,6 +280,8 @@ final class TableCodec {
         .setTiming(Reference.Timing.valueOf(key.timing().name()))
         .setValidated(key.validated())
         .addAllSetOnDelete(key.setOnDelete())
+        .setNotEnforced(!key.enforced())
+        .setPeriod(key.period())
         .build();
   }
 
@@ -268,6 +297,8 @@ final class TableCodec {
         key.getMatchFull(),
         ForeignKey.Timing.valueOf(key.getTiming().name()),
         key.getValidated(),
-        key.getSetOnDeleteList());
+        key.getSetOnDeleteList(),
+        !key.getNotEnforced(),
+        key.getPeriod());
   }
 }

@@ -3,6 +3,7 @@ package io.massifdb.catalog.codec;
 import static io.massifdb.catalog.codec.DescriptorCodec.map;
 
 import com.google.protobuf.ByteString;
+import io.massifdb.catalog.descriptor.NotNullConstraint;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.grant.Privilege;
@@ -31,6 +32,9 @@ final class TypeCodec {
     if (!type.privileges().equals(Privilege.USAGE_FOR_ALL)) {
       message.getUsageBuilder().addAllPrivileges(AccessCodec.encodeGrants(type.privileges()));
     }
+    if (!type.notNull().equals(NotNullConstraint.UNNAMED)) {
+      message.setNotNull(TableCodec.encodeNotNull(type.notNull()));
+    }
     return message
         .setDatabaseId(type.databaseId())
         .setSchemaId(type.schemaId())
@@ -57,7 +61,8 @@ final class TypeCodec {
             : Privilege.USAGE_FOR_ALL,
         type.getBaseDomainId(),
         DeclarationCodec.comments(stored.getCommentsList()),
-        type.getDroppedFieldsList());
+        type.getDroppedFieldsList(),
+        TableCodec.decodeNotNull(type.getNotNull()));
   }
 
   static Type encodeType(SqlType type) {

@@ -9,16 +9,22 @@ import java.util.function.Consumer;
 ///
 /// @param columnIds the columns that the expression reads
 /// @param validated false for NOT VALID: rows that were there before may violate it
+/// @param enforced false for NOT ENFORCED: any row may violate it, so it is not validated either
 public record CheckConstraint(
-    String name, String expressionSql, List<Integer> columnIds, boolean validated) {
+    String name,
+    String expressionSql,
+    List<Integer> columnIds,
+    boolean validated,
+    boolean enforced) {
   public CheckConstraint(String name, String expressionSql, List<Integer> columnIds) {
-    this(name, expressionSql, columnIds, true);
+    this(name, expressionSql, columnIds, true, true);
   }
 
   public CheckConstraint {
     requireNonNull(name);
     requireNonNull(expressionSql);
     columnIds = List.copyOf(columnIds);
+    validated &= enforced;
   }
 
   public CheckConstraint withName(String newName) {
@@ -27,6 +33,14 @@ public record CheckConstraint(
 
   public CheckConstraint withValidated(boolean newValidated) {
     return edit(copy -> copy.validated = newValidated);
+  }
+
+  public CheckConstraint withEnforced(boolean newEnforced) {
+    return edit(copy -> copy.enforced = newEnforced);
+  }
+
+  public CheckConstraint withExpression(String sql, List<Integer> readColumnIds) {
+    return new CheckConstraint(name, sql, readColumnIds, validated, enforced);
   }
 
   private CheckConstraint edit(Consumer<Builder> change) {
@@ -38,9 +52,10 @@ public record CheckConstraint(
   private final class Builder {
     String name = name();
     boolean validated = validated();
+    boolean enforced = enforced();
 
     CheckConstraint build() {
-      return new CheckConstraint(name, expressionSql, columnIds, validated);
+      return new CheckConstraint(name, expressionSql, columnIds, validated, enforced);
     }
   }
 }

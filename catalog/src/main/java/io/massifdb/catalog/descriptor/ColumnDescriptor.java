@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.type.SqlType;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// One column. Immutable.
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 ///   type; null for NULL
 /// @param codePointCollation the name, such as `C`, by which COLLATE asked for the order of code
 ///   points; else empty. That is the default order here, so only catalogs and dumps need it
+/// @param notNull null if new rows may hold NULL. A column that is `nullable` and has the
+///   constraint has it NOT VALID: old rows may hold NULL
 public record ColumnDescriptor(
     int id,
     String name,
@@ -30,7 +33,8 @@ public record ColumnDescriptor(
     long ownedSequenceId,
     Filling filling,
     @Nullable String missing,
-    String codePointCollation) {
+    String codePointCollation,
+    @Nullable NotNullConstraint notNull) {
 
   /// Begins the name under which a user's column stays in its table once it is dropped or replaced.
   public static final String DROPPED = "........dropped.";
@@ -68,12 +72,26 @@ public record ColumnDescriptor(
     if (id <= 0) {
       throw new IllegalArgumentException("column id must be positive: " + id);
     }
+    if (!nullable && notNull == null) {
+      notNull = NotNullConstraint.UNNAMED;
+    }
   }
 
   /// A public, visible column without default.
   public static ColumnDescriptor of(int id, String name, SqlType type, boolean nullable) {
     return new ColumnDescriptor(
-        id, name, type, nullable, null, false, SchemaState.PUBLIC, 0, Filling.DEFAULT, null, "");
+        id,
+        name,
+        type,
+        nullable,
+        null,
+        false,
+        SchemaState.PUBLIC,
+        0,
+        Filling.DEFAULT,
+        null,
+        "",
+        null);
   }
 
   public boolean isGenerated() {
@@ -128,8 +146,30 @@ public record ColumnDescriptor(
     });
   }
 
+  /// Drops the NOT NULL constraint, or makes it valid.
   public ColumnDescriptor withNullable(boolean newNullable) {
-    return edit(copy -> copy.nullable = newNullable);
+    return withNotNull(newNullable ? null : notNull, !newNullable);
+  }
+
+  public ColumnDescriptor withNotNull(@Nullable NotNullConstraint constraint, boolean validated) {
+    return edit(copy -> {
+      copy.notNull = constraint;
+      copy.nullable = !validated;
+    });
+  }
+
+  /// Changes the properties of the NOT NULL constraint, which must exist.
+  public ColumnDescriptor withNotNull(UnaryOperator<NotNullConstraint> change) {
+    return withNotNull(change.apply(requireNonNull(notNull)), !nullable);
+  }
+
+  /// Whether writers must refuse NULL. Only [#nullable] tells what readers can rely on.
+  public boolean rejectsNull() {
+    return notNull != null;
+  }
+
+  public boolean hasUnvalidatedNotNull() {
+    return nullable && notNull != null;
   }
 
   public ColumnDescriptor withDefault(@Nullable String newDefaultSql) {
@@ -174,6 +214,7 @@ public record ColumnDescriptor(
     Filling filling = filling();
     @Nullable String missing = missing();
     String codePointCollation = codePointCollation();
+    @Nullable NotNullConstraint notNull = notNull();
 
     ColumnDescriptor build() {
       return new ColumnDescriptor(
@@ -187,7 +228,8 @@ public record ColumnDescriptor(
           ownedSequenceId,
           filling,
           missing,
-          codePointCollation);
+          codePointCollation,
+          notNull);
     }
   }
 }

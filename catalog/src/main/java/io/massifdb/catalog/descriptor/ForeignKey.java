@@ -15,6 +15,8 @@ import java.util.function.IntUnaryOperator;
 /// @param timing whether it can wait for COMMIT
 /// @param validated false for NOT VALID: rows that were there before may violate it
 /// @param setOnDelete the columns of ON DELETE SET NULL or SET DEFAULT; empty for all
+/// @param enforced false for NOT ENFORCED: writers ignore it, so it is not validated either
+/// @param period whether the last column is a PERIOD, which the referenced rows must cover together
 public record ForeignKey(
     long oid,
     String name,
@@ -26,7 +28,38 @@ public record ForeignKey(
     boolean matchFull,
     Timing timing,
     boolean validated,
-    List<Integer> setOnDelete) {
+    List<Integer> setOnDelete,
+    boolean enforced,
+    boolean period) {
+
+  /// An enforced key without a period.
+  public ForeignKey(
+      long oid,
+      String name,
+      List<Integer> columnIds,
+      long referencedTableId,
+      List<Integer> referencedColumnIds,
+      Action onDelete,
+      Action onUpdate,
+      boolean matchFull,
+      Timing timing,
+      boolean validated,
+      List<Integer> setOnDelete) {
+    this(
+        oid,
+        name,
+        columnIds,
+        referencedTableId,
+        referencedColumnIds,
+        onDelete,
+        onUpdate,
+        matchFull,
+        timing,
+        validated,
+        setOnDelete,
+        true,
+        false);
+  }
 
   public ForeignKey {
     requireNonNull(name);
@@ -36,6 +69,7 @@ public record ForeignKey(
     setOnDelete = List.copyOf(setOnDelete);
     columnIds = List.copyOf(columnIds);
     referencedColumnIds = List.copyOf(referencedColumnIds);
+    validated &= enforced;
   }
 
   public ForeignKey withOid(long newOid) {
@@ -56,6 +90,10 @@ public record ForeignKey(
 
   public ForeignKey withValidated(boolean newValidated) {
     return edit(copy -> copy.validated = newValidated);
+  }
+
+  public ForeignKey withEnforced(boolean newEnforced) {
+    return edit(copy -> copy.enforced = newEnforced);
   }
 
   /// Maps the ids of the referencing and the referenced columns.
@@ -99,6 +137,7 @@ public record ForeignKey(
     List<Integer> referencedColumnIds = referencedColumnIds();
     Timing timing = timing();
     boolean validated = validated();
+    boolean enforced = enforced();
     List<Integer> setOnDelete = setOnDelete();
 
     ForeignKey build() {
@@ -113,7 +152,9 @@ public record ForeignKey(
           matchFull,
           timing,
           validated,
-          setOnDelete);
+          setOnDelete,
+          enforced,
+          period);
     }
   }
 
@@ -121,10 +162,19 @@ public record ForeignKey(
   public Optional<IndexDescriptor> indexIn(TableDescriptor parent) {
     return parent.allIndexes().stream()
         .filter(index ->
-            index.unique()
-                && index.predicateSql() == null
-                && index.columnIds().size() == referencedColumnIds.size()
-                && index.columnIds().containsAll(referencedColumnIds))
+            matches(index)
+                && (period ? !index.isDeferrableKey() : index.unique())
+                && index.predicateSql() == null)
         .findFirst();
+  }
+
+  /// Whether the index has the referenced columns, and their period if they have one.
+  public boolean matches(IndexDescriptor index) {
+    List<Integer> keys = index.columnIds();
+    return keys.size() == referencedColumnIds.size()
+        && keys.containsAll(referencedColumnIds)
+        && (period
+            ? index.isTemporalKey() && keys.getLast().equals(referencedColumnIds.getLast())
+            : !index.excludes());
   }
 }

@@ -108,6 +108,11 @@ public record IndexDescriptor(
     return constraint && method != null && method.excludes();
   }
 
+  /// Whether it backs a key WITHOUT OVERLAPS, which is enforced as an exclusion constraint.
+  public boolean isTemporalKey() {
+    return constraint && method != null && method.withoutOverlaps();
+  }
+
   public IndexDescriptor withName(String newName) {
     return edit(copy -> copy.name = newName);
   }
@@ -135,7 +140,7 @@ public record IndexDescriptor(
 
   /// Whether the catalogs call it unique, as they do the index of a deferrable key.
   public boolean isDeclaredUnique() {
-    return unique || (isDeferrableKey() && !excludes());
+    return unique || isTemporalKey() || (isDeferrableKey() && !excludes());
   }
 
   public boolean isDeferrableKey() {

@@ -13,8 +13,13 @@ import org.jspecify.annotations.Nullable;
 /// @param classes the operator class of each key column; empty for `btree` and `hash`
 /// @param options storage parameters, which are shown but have no effect
 /// @param operators one for each key column of an exclusion constraint; otherwise empty
+/// @param withoutOverlaps whether the exclusion constraint is a key whose last column is a period
 public record IndexMethod(
-    String name, List<String> classes, OptionList options, List<String> operators) {
+    String name,
+    List<String> classes,
+    OptionList options,
+    List<String> operators,
+    boolean withoutOverlaps) {
   public IndexMethod {
     classes = List.copyOf(classes);
 
@@ -26,7 +31,15 @@ public record IndexMethod(
   }
 
   public IndexMethod withOptions(OptionList changed) {
-    return new IndexMethod(name, classes, changed, operators);
+    return new IndexMethod(name, classes, changed, operators, withoutOverlaps);
+  }
+
+  public IndexMethod withClasses(List<String> changed) {
+    return new IndexMethod(name, changed, options, operators, withoutOverlaps);
+  }
+
+  public IndexMethod asTemporalKey() {
+    return new IndexMethod(name, classes, options, operators, true);
   }
 
   public boolean excludes() {

@@ -379,6 +379,12 @@ public record TableDescriptor(
     return edit(copy -> copy.checks = newChecks);
   }
 
+  /// Drops the NOT NULL constraints that old rows may violate, so that those rows can be rewritten.
+  public TableDescriptor withoutUnvalidatedNotNulls() {
+    return withColumns(
+        Each.map(columns, it -> it.hasUnvalidatedNotNull() ? it.withNullable(true) : it));
+  }
+
   public TableDescriptor withForeignKeys(List<ForeignKey> newForeignKeys) {
     return edit(copy -> copy.foreignKeys = newForeignKeys);
   }

@@ -19,6 +19,7 @@ import java.util.List;
 /// @param baseDomainId the domain over which this domain was declared, or 0. The type holds copies
 ///   of that domain's constraints
 /// @param droppedFields the numbers that a composite type's dropped fields had, ascending
+/// @param notNull the name of a domain's NOT NULL, if it has one
 public record TypeDescriptor(
     long id,
     long databaseId,
@@ -30,7 +31,8 @@ public record TypeDescriptor(
     List<Privilege> privileges,
     long baseDomainId,
     ObjectComments comments,
-    List<Integer> droppedFields)
+    List<Integer> droppedFields,
+    NotNullConstraint notNull)
     implements Relation, Commented {
 
   public TypeDescriptor {
@@ -66,7 +68,8 @@ public record TypeDescriptor(
         privileges,
         baseDomainId,
         comments,
-        List.of());
+        List.of(),
+        NotNullConstraint.UNNAMED);
   }
 
   /// A type that everybody may use.
@@ -103,7 +106,8 @@ public record TypeDescriptor(
         changed,
         baseDomainId,
         comments,
-        droppedFields);
+        droppedFields,
+        notNull);
   }
 
   public TypeDescriptor withBaseDomain(long baseId) {
@@ -118,7 +122,8 @@ public record TypeDescriptor(
         privileges,
         baseId,
         comments,
-        droppedFields);
+        droppedFields,
+        notNull);
   }
 
   @Override
@@ -134,7 +139,8 @@ public record TypeDescriptor(
         privileges,
         baseDomainId,
         changed,
-        droppedFields);
+        droppedFields,
+        notNull);
   }
 
   public TypeDescriptor withDroppedFields(List<Integer> numbers) {
@@ -149,7 +155,24 @@ public record TypeDescriptor(
         privileges,
         baseDomainId,
         comments,
-        numbers.stream().sorted().toList());
+        numbers.stream().sorted().toList(),
+        notNull);
+  }
+
+  public TypeDescriptor withNotNull(NotNullConstraint changed) {
+    return new TypeDescriptor(
+        id,
+        databaseId,
+        schemaId,
+        name,
+        type,
+        version,
+        owner,
+        privileges,
+        baseDomainId,
+        comments,
+        droppedFields,
+        changed);
   }
 
   /// The `attnum` of a composite type's field.
@@ -184,7 +207,8 @@ public record TypeDescriptor(
         privileges,
         baseDomainId,
         comments,
-        droppedFields);
+        droppedFields,
+        notNull);
   }
 
   @Override
@@ -200,7 +224,8 @@ public record TypeDescriptor(
         privileges,
         baseDomainId,
         comments,
-        droppedFields);
+        droppedFields,
+        notNull);
   }
 
   public TypeDescriptor withType(SqlType newType) {

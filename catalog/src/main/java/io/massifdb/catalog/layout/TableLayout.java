@@ -48,6 +48,7 @@ public record TableLayout(
               column.type(),
               // A check of the expression enforces NOT NULL on a virtual generated column.
               column.nullable() || column.isComputedOnRead(),
+              column.rejectsNull() && !column.isComputedOnRead(),
               column.hidden(),
               column.state(),
               !column.isStored()));
@@ -82,7 +83,14 @@ public record TableLayout(
           column.isExpression() && text != null ? readable(text, table, catalog) : it.name();
       named.add(
           new TableColumn(
-              it.id(), shown, it.type(), it.nullable(), it.hidden(), it.state(), it.virtual()));
+              it.id(),
+              shown,
+              it.type(),
+              it.nullable(),
+              it.rejectsNull(),
+              it.hidden(),
+              it.state(),
+              it.virtual()));
     }
     return new TableLayout(
         tableId, version, schemaName, name, named, primary, secondaries, expressions);

@@ -2,6 +2,7 @@ package io.massifdb.catalog.name;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.StoredText;
+import io.massifdb.catalog.descriptor.NotNullNames;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -251,5 +252,14 @@ public final class CatalogTypes {
     return catalog.relation(type.baseDomainId()).orElse(null) instanceof TypeDescriptor base
         ? domain.checksBeyond(Objects.requireNonNull(base.type().domain()))
         : domain.checks();
+  }
+
+  /// The name of a domain's NOT NULL, unless it only has that of the domain below it.
+  public static Optional<String> ownNotNull(TypeDescriptor type, CatalogSnapshot catalog) {
+    boolean isCopy =
+        !type.notNull().isNamed()
+            && catalog.relation(type.baseDomainId()).orElse(null) instanceof TypeDescriptor base
+            && NotNullNames.of(base).isPresent();
+    return isCopy ? Optional.empty() : NotNullNames.of(type);
   }
 }

@@ -23,6 +23,9 @@ public record KeyComparison(SqlType child, SqlType parent) {
   /// operator.
   public static final String EQUALS = " OPERATOR(pg_catalog.=) ";
 
+  /// Takes the place of [#EQUALS] for the PERIOD of a key.
+  public static final String OVERLAPS = " OPERATOR(pg_catalog.&&) ";
+
   private static final Set<TypeKind> PLAIN_TEXT = Set.of(TypeKind.TEXT, TypeKind.VARCHAR);
 
   /// One for each column of the key.
@@ -116,15 +119,19 @@ public record KeyComparison(SqlType child, SqlType parent) {
       equal.add(
           "parent_row."
               + referenced
-              + EQUALS
+              + (key.period() && i == values.size() - 1 ? OVERLAPS : EQUALS)
               + comparisons.get(i).operand(values.get(i), extensions));
     }
+    String parents =
+        "FROM %s AS parent_row WHERE %s".formatted(parentSql, String.join(" AND ", equal));
+    String period = Quoting.identifier(parent.column(key.referencedColumnIds().getLast()).name());
+    String lacksParent =
+        key.period()
+            ? "((SELECT pg_catalog.range_agg(parent_row.%s) %s) OPERATOR(pg_catalog.@>) %s) IS NOT TRUE"
+                .formatted(period, parents, values.getLast())
+            : "NOT EXISTS (SELECT 1 " + parents + ")";
     // IS NOT NULL would look into the fields of a composite value.
-    return "pg_catalog.num_nulls(%s) OPERATOR(pg_catalog.<) %s AND NOT EXISTS (SELECT 1 FROM %s AS parent_row WHERE %s)"
-        .formatted(
-            String.join(", ", values),
-            key.matchFull() ? values.size() : 1,
-            parentSql,
-            String.join(" AND ", equal));
+    return "pg_catalog.num_nulls(%s) OPERATOR(pg_catalog.<) %s AND %s"
+        .formatted(String.join(", ", values), key.matchFull() ? values.size() : 1, lacksParent);
   }
 }

@@ -149,6 +149,14 @@ public final class PartitionTree {
                 && Each.any(foreignKeys(catalog, parent), it -> it.name().equals(constraint))));
   }
 
+  /// Whether the column of a partition has its NOT NULL constraint from the parent.
+  public static boolean inheritsNotNull(
+      CatalogSnapshot catalog, TableDescriptor table, ColumnDescriptor column) {
+    TableDescriptor parent = parent(catalog, table);
+    return parent != null
+        && parent.column(column.name()).filter(ColumnDescriptor::rejectsNull).isPresent();
+  }
+
   /// The trigger of a partition's parent that one of the partition is a clone of.
   public static Optional<Trigger> original(TableDescriptor parent, Trigger trigger) {
     return parent.triggers().named(trigger.name()).filter(Trigger::forEachRow);
@@ -195,6 +203,7 @@ public final class PartitionTree {
         && own.onUpdate() == key.onUpdate()
         && own.timing() == key.timing()
         && own.matchFull() == key.matchFull()
+        && own.enforced() == key.enforced()
         && Each.map(own.columnIds(), id -> leaving.column(id).name())
             .equals(Each.map(key.columnIds(), id -> ancestor.column(id).name()));
   }

@@ -6,6 +6,7 @@ import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Commented;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
+import io.massifdb.catalog.descriptor.NotNullNames;
 import io.massifdb.catalog.descriptor.ObjectComments;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.StatisticsObject;
@@ -16,6 +17,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.RowType;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Runs after DDL, so that no statement has to mind comments and declarations itself.
@@ -75,7 +77,9 @@ public final class DeclarationUpkeep {
             case "index" -> table.index(name).isPresent();
             case StatisticsObject.COMMENT_KIND -> table.declarations().statistics(name).isPresent();
             case "constraint" ->
-                table.hasConstraint(name) || table.triggers().named(name).isPresent();
+                table.hasConstraint(name)
+                    || NotNullNames.column(table, name).isPresent()
+                    || table.triggers().named(name).isPresent();
             default -> true;
           };
       case TypeDescriptor type -> {
@@ -84,7 +88,9 @@ public final class DeclarationUpkeep {
         yield switch (part.kind()) {
           case "column" -> row != null && row.indexOf(name) >= 0;
           case "constraint" ->
-              domain != null && Each.any(domain.checks(), it -> it.name().equals(name));
+              domain != null
+                  && (Each.any(domain.checks(), it -> it.name().equals(name))
+                      || NotNullNames.of(type).equals(Optional.of(name)));
           default -> true;
         };
       }

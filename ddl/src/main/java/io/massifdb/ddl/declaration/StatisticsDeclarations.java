@@ -3,12 +3,12 @@ package io.massifdb.ddl.declaration;
 import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.descriptor.Declarations;
+import io.massifdb.catalog.descriptor.GeneratedNames;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.StatisticsObject;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.name.SearchOrder;
 import io.massifdb.ddl.DdlContext;
-import io.massifdb.ddl.GeneratedNames;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;

@@ -223,9 +223,14 @@ public final class TypeUses {
         || (old.size() == now.size()
             && IntStream.range(0, old.size())
                 .allMatch(i ->
-                    old.get(i)
+                    validated(old.get(i), now.get(i))
                         .withType(extended(old.get(i).type(), now.get(i).type()))
                         .equals(now.get(i))));
+  }
+
+  /// Neither the validation of a NOT NULL nor a new name changes what its writers do.
+  private static ColumnDescriptor validated(ColumnDescriptor old, ColumnDescriptor now) {
+    return old.rejectsNull() && !now.nullable() ? old.withNotNull(now.notNull(), true) : old;
   }
 
   private static SqlType extended(SqlType old, SqlType now) {

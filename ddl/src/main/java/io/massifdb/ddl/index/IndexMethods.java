@@ -7,6 +7,7 @@ import io.massifdb.catalog.name.CatalogExtensions;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Extension;
+import io.massifdb.expression.datatype.range.RangeType;
 import io.massifdb.expression.inverted.OperatorClass;
 import io.massifdb.expression.inverted.ScalarTerms;
 import io.massifdb.expression.inverted.TermScheme;
@@ -60,7 +61,7 @@ public final class IndexMethods {
       }
     }
 
-    IndexMethod method = new IndexMethod(name, classes, OptionList.NONE, operators);
+    IndexMethod method = new IndexMethod(name, classes, OptionList.NONE, operators, false);
     for (int place = 0; place < operators.size(); place++) {
       checkOperator(method, place, types.get(place));
     }
@@ -88,13 +89,21 @@ public final class IndexMethods {
                 .name());
       }
     }
-    IndexMethod changed =
-        new IndexMethod(method.name(), classes, method.options(), method.operators());
+    IndexMethod changed = method.withClasses(classes);
     int place = index.columnIds().indexOf(columnId);
     if (place >= 0 && changed.excludes()) {
       checkOperator(changed, place, type);
     }
     return index.withMethod(changed);
+  }
+
+  /// Checks the type of the column that a key marks WITHOUT OVERLAPS.
+  public static void requirePeriod(String column, SqlType type) {
+    if (RangeType.of(type) == null) {
+      throw new SqlException(
+          SqlState.DATATYPE_MISMATCH,
+          "column \"" + column + "\" in WITHOUT OVERLAPS is not a range or multirange type");
+    }
   }
 
   private static void checkAbilities(Ddl.CreateIndex statement, boolean excludes) {

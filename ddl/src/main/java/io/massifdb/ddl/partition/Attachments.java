@@ -8,6 +8,7 @@ import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.catalog.descriptor.GeneratedNames;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.PartitionBound;
 import io.massifdb.catalog.descriptor.Partitioning;
@@ -18,11 +19,11 @@ import io.massifdb.catalog.partition.PartitionConstraint;
 import io.massifdb.catalog.partition.PartitionScheme;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.DdlContext;
-import io.massifdb.ddl.GeneratedNames;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.column.GeneratedColumnRules;
 import io.massifdb.ddl.definition.Definitions;
 import io.massifdb.ddl.table.ForeignKeyDefinition;
+import io.massifdb.ddl.table.NotNullConstraints;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -149,13 +150,14 @@ final class Attachments {
   }
 
   /// An ancestor's foreign key replaces an equal key of the table. If there is none, the table's
-  /// rows are checked.
+  /// rows are checked, unless the key is NOT VALID.
   private static SchemaChange withReferences(long tableId, DdlContext context) {
     TableDescriptor table = context.catalog().table(tableId).orElseThrow();
     List<ForeignKey> own = new ArrayList<>(table.foreignKeys());
     SchemaChange change = SchemaChange.of(context.catalog());
     for (ForeignKey key : inheritedKeys(table, context.catalog())) {
-      if (!own.removeIf(it -> isAlike(it, key))) {
+      requireSameEnforcement(table, key);
+      if (!own.removeIf(it -> isAlike(it, key)) && key.validated()) {
         change = change.then(ForeignKeyDefinition.checked(context.catalog(), table, key));
       }
     }
@@ -165,12 +167,27 @@ final class Attachments {
   /// Removes the table's own foreign keys that an ancestor also has.
   static TableDescriptor withoutRepeatedKeys(TableDescriptor table, CatalogSnapshot catalog) {
     List<ForeignKey> inherited = inheritedKeys(table, catalog);
+    inherited.forEach(key -> requireSameEnforcement(table, key));
     return table.withForeignKeys(
         Each.filter(table.foreignKeys(), own -> !Each.any(inherited, it -> isAlike(own, it))));
   }
 
-  private static boolean isAlike(ForeignKey one, ForeignKey other) {
-    return one.equals(other.withOid(one.oid()).withName(one.name()));
+  /// A valid key of the table is as good as an inherited one that is NOT VALID.
+  private static boolean isAlike(ForeignKey own, ForeignKey inherited) {
+    return own.withValidated(own.validated() && inherited.validated())
+        .equals(inherited.withOid(own.oid()).withName(own.name()));
+  }
+
+  private static void requireSameEnforcement(TableDescriptor table, ForeignKey inherited) {
+    for (ForeignKey own : table.foreignKeys()) {
+      if (own.enforced() != inherited.enforced()
+          && isAlike(own.withEnforced(false), inherited.withEnforced(false))) {
+        throw new SqlException(
+            SqlState.INVALID_OBJECT_DEFINITION,
+            "constraint \"%s\" enforceability conflicts with constraint \"%s\" on relation \"%s\""
+                .formatted(inherited.name(), own.name(), table.name()));
+      }
+    }
   }
 
   private static List<ForeignKey> inheritedKeys(TableDescriptor table, CatalogSnapshot catalog) {
@@ -225,7 +242,9 @@ final class Attachments {
     for (TableDescriptor ancestor : PartitionTree.ancestors(context.catalog(), table)) {
       for (TableDescriptor child : catalog.referencing(ancestor.id())) {
         for (ForeignKey key :
-            Each.filter(child.foreignKeys(), it -> it.referencedTableId() == ancestor.id())) {
+            Each.filter(
+                child.foreignKeys(),
+                it -> it.enforced() && it.referencedTableId() == ancestor.id())) {
           SchemaChange.NewCheck check =
               ForeignKeyDefinition.checked(catalog, child, key).checks().getFirst();
           change =
@@ -289,9 +308,7 @@ final class Attachments {
             "child table \"%s\" has different type for column \"%s\""
                 .formatted(table.name(), column.name()));
       }
-      if (column.nullable() && !wanted.nullable()) {
-        throw mismatch("column \"" + column.name() + "\" in child table must be marked NOT NULL");
-      }
+      NotNullConstraints.requireAttachable(table, column, wanted);
       if (wanted.isGenerated() && !column.isGenerated()) {
         throw mismatch(
             "column \"" + column.name() + "\" in child table must be a generated column");
@@ -336,12 +353,23 @@ final class Attachments {
             "child table \"%s\" has different definition for check constraint \"%s\""
                 .formatted(table.name(), check.name()));
       }
+      requireAsEnforced(wanted, table, check);
       if (wanted.validated() && !check.validated()) {
         throw new SqlException(
             SqlState.INVALID_OBJECT_DEFINITION,
             "constraint \"%s\" conflicts with NOT VALID constraint on child table \"%s\""
                 .formatted(check.name(), table.name()));
       }
+    }
+  }
+
+  static void requireAsEnforced(
+      CheckConstraint wanted, TableDescriptor table, CheckConstraint check) {
+    if (wanted.enforced() && !check.enforced()) {
+      throw new SqlException(
+          SqlState.INVALID_OBJECT_DEFINITION,
+          "constraint \"%s\" conflicts with NOT ENFORCED constraint on child table \"%s\""
+              .formatted(check.name(), table.name()));
     }
   }
 

@@ -7,6 +7,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.NotNullNames;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.DdlContext;
@@ -110,8 +111,12 @@ public final class PartitionAlterations {
           AlterAction.SetExpression _,
           AlterAction.DropExpression _ ->
           true;
-      case AlterAction.AddConstraint add -> add.constraint() instanceof Ddl.TableConstraint.Check;
-      case AlterAction.RenameConstraint rename -> hasCheck(table, rename.constraint());
+      case AlterAction.AddConstraint add ->
+          add.constraint() instanceof Ddl.TableConstraint.Check
+              || add.constraint() instanceof Ddl.TableConstraint.NotNull;
+      case AlterAction.RenameConstraint rename ->
+          hasCheck(table, rename.constraint())
+              || NotNullNames.column(table, last(rename.constraint())).isPresent();
       case AlterAction.DropConstraint drop -> hasCheck(table, drop.constraint());
       default -> false;
     };
@@ -129,11 +134,7 @@ public final class PartitionAlterations {
             .toList();
     return below.withChecks(
         Each.map(
-            below.checks(),
-            it ->
-                notValid.contains(it.name())
-                    ? new CheckConstraint(it.name(), it.expressionSql(), it.columnIds(), false)
-                    : it));
+            below.checks(), it -> notValid.contains(it.name()) ? it.withValidated(false) : it));
   }
 
   private static boolean hasCheck(TableDescriptor table, SqlIdentifier name) {
@@ -227,7 +228,10 @@ public final class PartitionAlterations {
           throw invalid("cannot drop generation expression from inherited column");
       case AlterAction.SetNotNull set
           when !set.notNull()
-              && parent.column(last(set.column())).filter(it -> !it.nullable()).isPresent() ->
+              && parent
+                  .column(last(set.column()))
+                  .filter(ColumnDescriptor::rejectsNull)
+                  .isPresent() ->
           throw invalid("column \"" + last(set.column()) + "\" is marked NOT NULL in parent table");
       case AlterAction.DropConstraint drop
           when PartitionTree.isInherited(catalog, table, last(drop.constraint())) ->
@@ -270,12 +274,11 @@ public final class PartitionAlterations {
       TableDescriptor table, AlterAction action, boolean only, boolean hasPartitions) {
     if (action instanceof AlterAction.AddConstraint add
         && add.constraint() instanceof Ddl.TableConstraint.Reference reference
-        && (only || add.notValid())) {
+        && only) {
       throw new SqlException(
           SqlState.WRONG_OBJECT_TYPE,
-          "cannot %s foreign key on partitioned table \"%s\" referencing relation \"%s\""
-              .formatted(
-                  only ? "use ONLY for" : "add NOT VALID", table.name(), last(reference.table())));
+          "cannot use ONLY for foreign key on partitioned table \"%s\" referencing relation \"%s\""
+              .formatted(table.name(), last(reference.table())));
     }
     if (action instanceof AlterAction.AddConstraint add
         && add.constraint() instanceof Ddl.TableConstraint.UsingIndex) {
@@ -296,10 +299,6 @@ public final class PartitionAlterations {
               "type of inherited column \""
                   + last(set.column())
                   + "\" must be changed in child tables too";
-          case AlterAction.SetNotNull set when !set.notNull() ->
-              "cannot remove constraint from only the partitioned table when partitions exist";
-          case AlterAction.DropConstraint drop when hasCheck(table, drop.constraint()) ->
-              "cannot remove constraint from only the partitioned table when partitions exist";
           case AlterAction.DropExpression _ ->
               "cannot remove constraint from only the partitioned table when partitions exist";
           default -> null;

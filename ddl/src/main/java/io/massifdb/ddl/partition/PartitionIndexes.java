@@ -136,16 +136,14 @@ public final class PartitionIndexes {
     return catalog;
   }
 
-  /// A unique index must contain the partition key, so that duplicates land in one partition, whose
-  /// index detects them.
+  /// A unique index or an exclusion constraint must compare the partition key for equality, so that
+  /// conflicting rows land in one partition, whose index detects them.
   static void requireKeyColumns(TableDescriptor table, IndexDescriptor index) {
     IndexMethod method = index.method();
-    if (method != null && method.excludes()) {
-      throw new SqlException(
-          SqlState.FEATURE_NOT_SUPPORTED,
-          "exclusion constraints are not supported on partitioned tables");
-    }
-    String kind = index.primaryKey() ? "PRIMARY KEY" : "UNIQUE";
+    String kind =
+        index.primaryKey()
+            ? "PRIMARY KEY"
+            : index.excludes() && !index.isTemporalKey() ? "EXCLUDE" : "UNIQUE";
     for (int id : table.partitioning().keyColumnIds()) {
       if (table.column(id).hidden()) {
         throw new SqlException(
@@ -161,6 +159,15 @@ public final class PartitionIndexes {
             .withDetail(
                 "%s constraint on table \"%s\" lacks column \"%s\" which is part of the partition key."
                     .formatted(kind, table.name(), table.column(id).name()));
+      }
+      if (method != null && method.excludes()) {
+        String operator = method.operators().get(index.columnIds().indexOf(id));
+        if (!operator.equals("=")) {
+          throw new SqlException(
+              SqlState.FEATURE_NOT_SUPPORTED,
+              "cannot match partition key to index on column \"%s\" using non-equal operator \"%s\""
+                  .formatted(table.column(id).name(), operator));
+        }
       }
     }
   }

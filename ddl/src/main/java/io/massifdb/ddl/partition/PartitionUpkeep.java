@@ -3,12 +3,12 @@ package io.massifdb.ddl.partition;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.CheckConstraint;
-import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.table.NotNullConstraints;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -109,7 +109,7 @@ public final class PartitionUpkeep {
     for (TableDescriptor below :
         PartitionTree.subtree(change.catalog(), table).stream().skip(1).toList()) {
       TableDescriptor constrained =
-          withConstraints(below, old, table, context.with(change.catalog()));
+          withConstraints(below, old, table, only, context.with(change.catalog()));
       if (only && !constrained.equals(below)) {
         throw new SqlException(
             SqlState.INVALID_TABLE_DEFINITION, "constraint must be added to child tables too");
@@ -132,12 +132,18 @@ public final class PartitionUpkeep {
 
   /// Copies an ancestor's checks and NOT NULL constraints. The ancestor's validation already reads
   /// the rows of all leaves.
+  ///
+  /// @param only whether the partitions keep the checks that the ancestor has lost
   private static TableDescriptor withConstraints(
-      TableDescriptor table, TableDescriptor old, TableDescriptor ancestor, DdlContext context) {
+      TableDescriptor table,
+      TableDescriptor old,
+      TableDescriptor ancestor,
+      boolean only,
+      DdlContext context) {
     Map<String, CheckConstraint> checks = new LinkedHashMap<>();
     table.checks().forEach(it -> checks.put(it.name(), it));
     old.checks().stream()
-        .filter(it -> !ancestor.hasConstraint(it.name()))
+        .filter(it -> !only && !ancestor.hasConstraint(it.name()))
         .forEach(it -> checks.remove(it.name()));
     for (CheckConstraint check : ancestor.checks()) {
       String text = PartitionTree.text(ancestor, check.expressionSql(), table);
@@ -151,21 +157,20 @@ public final class PartitionUpkeep {
             "constraint \"%s\" for relation \"%s\" already exists"
                 .formatted(check.name(), table.name()));
       }
+      if (present != null) {
+        Attachments.requireAsEnforced(check, table, present);
+      }
       checks.put(
           check.name(),
           new CheckConstraint(
               check.name(),
               text,
               StoredText.ownColumns(text),
-              check.validated() || (present != null && present.validated())));
+              check.validated() || (present != null && present.validated()),
+              check.enforced() || (present != null && present.enforced())));
     }
-    TableDescriptor result = table.withChecks(List.copyOf(checks.values()));
-    for (ColumnDescriptor column : Each.filter(ancestor.visibleColumns(), it -> !it.nullable())) {
-      result =
-          result.withColumn(
-              table.column(column.name()).orElseThrow().id(), it -> it.withNullable(false));
-    }
-    return result;
+    return NotNullConstraints.inherited(
+        table.withChecks(List.copyOf(checks.values())), old, ancestor, context);
   }
 
   private static void requireSound(
@@ -182,6 +187,7 @@ public final class PartitionUpkeep {
           .filter(it -> it.unique() || it.constraint())
           .forEach(it -> PartitionIndexes.requireKeyColumns(table, it));
     }
+    NotNullConstraints.requireInheritable(table, catalog);
     TableDescriptor parent = PartitionTree.parent(catalog, table);
     PartitionTriggers.requireSound(table, old, parent);
     for (IndexDescriptor index : old.allIndexes()) {

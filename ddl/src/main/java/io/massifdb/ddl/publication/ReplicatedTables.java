@@ -45,7 +45,7 @@ public final class ReplicatedTables {
                     SqlState.UNDEFINED_OBJECT,
                     "index \"%s\" for table \"%s\" does not exist".formatted(name, table.name())));
     String refusal = "cannot use %s index \"%s\" as replica identity";
-    if (!index.unique()) {
+    if (!index.unique() && !(index.isTemporalKey() && !index.isDeferrableKey())) {
       throw new SqlException(SqlState.WRONG_OBJECT_TYPE, refusal.formatted("non-unique", name));
     }
     if (index.predicateSql() != null) {

@@ -4,6 +4,7 @@ import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.descriptor.Commented;
 import io.massifdb.catalog.descriptor.Descriptor;
+import io.massifdb.catalog.descriptor.NotNullNames;
 import io.massifdb.catalog.descriptor.ObjectComments;
 import io.massifdb.catalog.descriptor.ObjectComments.Target;
 import io.massifdb.catalog.descriptor.Relation;
@@ -37,6 +38,7 @@ import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import java.util.Objects;
+import java.util.Optional;
 import org.apache.calcite.sql.SqlIdentifier;
 
 /// Implements COMMENT. Earlier releases accepted a comment on many kinds of objects without looking
@@ -148,6 +150,7 @@ public final class Comments {
   private SchemaChange constraint() {
     TableDescriptor table = table(name.skipLast(1));
     if (!table.hasConstraint(last(name))
+        && NotNullNames.column(table, last(name)).isEmpty()
         && table.triggers().named(last(name)).filter(it -> it.constraint() != null).isEmpty()) {
       throw new SqlException(
           SqlState.UNDEFINED_OBJECT,
@@ -159,7 +162,8 @@ public final class Comments {
   private SchemaChange domainConstraint() {
     TypeDescriptor type = TypeDefinitions.type(name.skipLast(1), true, context);
     if (!Each.any(
-        CatalogTypes.ownChecks(type, context.catalog()), it -> it.name().equals(last(name)))) {
+            CatalogTypes.ownChecks(type, context.catalog()), it -> it.name().equals(last(name)))
+        && !CatalogTypes.ownNotNull(type, context.catalog()).equals(Optional.of(last(name)))) {
       throw new SqlException(
           SqlState.UNDEFINED_OBJECT,
           "constraint \"%s\" for domain %s does not exist".formatted(last(name), type.name()));

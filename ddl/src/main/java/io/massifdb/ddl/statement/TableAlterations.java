@@ -35,6 +35,8 @@ import io.massifdb.ddl.table.ColumnChanges;
 import io.massifdb.ddl.table.ColumnTypeChange;
 import io.massifdb.ddl.table.ConstraintChanges;
 import io.massifdb.ddl.table.GenerationChanges;
+import io.massifdb.ddl.table.NotNullConstraints;
+import io.massifdb.ddl.table.NotNullUpkeep;
 import io.massifdb.ddl.table.StorageKeys;
 import io.massifdb.ddl.trigger.Triggers;
 import io.massifdb.expression.SqlException;
@@ -57,7 +59,9 @@ public final class TableAlterations {
     for (AlterAction action : statement.actions()) {
       DdlContext next = context.with(change.catalog());
       SchemaChange step = Definitions.resolveChanged(alter(statement, name, action, next), next);
-      change = change.then(DeclarationUpkeep.withoutOrphans(step, next.catalog()));
+      change =
+          change.then(
+              DeclarationUpkeep.withoutOrphans(NotNullUpkeep.settle(step, next), next.catalog()));
       if (action instanceof AlterAction.SetType(_, _, var using)
           && using != null
           && next.findRelation(name).orElse(null) instanceof TableDescriptor table) {
@@ -144,7 +148,11 @@ public final class TableAlterations {
     return switch (found.get()) {
       case TableDescriptor table ->
           PartitionAlterations.alter(
-              table, action, statement.name() instanceof Only, TableAlterations::table, context);
+              table,
+              NotNullConstraints.resolved(table, action, context),
+              statement.name() instanceof Only,
+              TableAlterations::table,
+              context);
       case SequenceDescriptor sequence -> sequence(sequence, action, context);
       case TypeDescriptor _, RoutineDescriptor _ ->
           throw new AssertionError("types have statements of their own");
@@ -203,8 +211,7 @@ public final class TableAlterations {
       case AlterAction.SetReplicaIdentity set -> ReplicatedTables.setIdentity(table, set, context);
       case AlterAction.ValidateConstraint(var constraint) ->
           ConstraintChanges.validate(table, last(constraint), context);
-      case AlterAction.AlterConstraint(var constraint, var timing) ->
-          ConstraintChanges.setTiming(table, last(constraint), timing, context);
+      case AlterAction.AlterConstraint alter -> ConstraintChanges.alter(table, alter, context);
       case AlterAction.RenameConstraint(var constraint, var newName) ->
           ConstraintChanges.rename(table, last(constraint), last(newName), context);
       case AlterAction.RenameTo(var newName) -> {

@@ -10,6 +10,7 @@ import io.massifdb.ddl.collation.CollationRefresh;
 import io.massifdb.ddl.type.CastDefinitions;
 import io.massifdb.ddl.type.CollationDefinitions;
 import io.massifdb.ddl.type.CompositeFields;
+import io.massifdb.ddl.type.DomainNotNulls;
 import io.massifdb.ddl.type.Domains;
 import io.massifdb.ddl.type.RangeTypes;
 import io.massifdb.ddl.type.TypeDefinitions;
@@ -37,7 +38,12 @@ public final class TypeStatements {
       case TypeChange.Rename(var name, boolean domain, String newName) -> {
         TypeDescriptor type = TypeDefinitions.type(name, domain, context);
         TypeDefinitions.requireFree(type.schemaId(), newName, context);
-        yield TypeDefinitions.store(type, newName, type.schemaId(), type.owner(), context);
+        yield TypeDefinitions.store(
+            DomainNotNulls.beforeRename(type, context),
+            newName,
+            type.schemaId(),
+            type.owner(),
+            context);
       }
       case TypeChange.SetSchema(var name, boolean domain, var schema) -> {
         TypeDescriptor type = TypeDefinitions.type(name, domain, context);

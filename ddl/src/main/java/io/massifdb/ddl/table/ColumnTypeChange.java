@@ -306,6 +306,9 @@ public final class ColumnTypeChange {
     List<IndexDescriptor> indexes = new ArrayList<>();
     int nextIndexId = table.nextIndexId();
     for (IndexDescriptor index : table.indexes()) {
+      if (index.isTemporalKey() && index.columnIds().getLast() == from) {
+        IndexMethods.requirePeriod(table.column(to).name(), type);
+      }
       indexes.add(
           index.uses(from)
               ? moved(IndexMethods.retyped(index, from, type), nextIndexId++, from, to)
@@ -388,10 +391,7 @@ public final class ColumnTypeChange {
   }
 
   private static CheckConstraint moved(CheckConstraint check, int from, int to) {
-    return new CheckConstraint(
-        check.name(),
-        check.expressionSql(),
-        check.columnIds().stream().map(id -> id == from ? to : id).toList(),
-        check.validated());
+    return check.withExpression(
+        check.expressionSql(), Each.map(check.columnIds(), id -> id == from ? to : id));
   }
 }

@@ -11,8 +11,10 @@ import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.HashSharding;
 import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.NotNullNames;
 import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.column.ColumnTypes;
@@ -26,6 +28,7 @@ import io.massifdb.sqlfrontend.tree.Ddl.TableConstraint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.calcite.sql.SqlIdentifier;
 
@@ -36,16 +39,16 @@ public final class ConstraintChanges {
   public static SchemaChange add(
       TableDescriptor table, TableConstraint constraint, boolean notValid, DdlContext context) {
     SqlIdentifier given = constraint.name();
-    if (given != null && table.hasConstraint(last(given))) {
+    if (given != null
+        && table.hasConstraint(last(given))
+        && !(constraint instanceof TableConstraint.NotNull)) {
       if ((constraint instanceof TableConstraint.Unique
+              || constraint instanceof TableConstraint.TemporalKey
               || constraint instanceof TableConstraint.Exclusion)
           && table.index(last(given)).isPresent()) {
         context.requireFree(table.schemaId(), last(given));
       }
-      throw new SqlException(
-          SqlState.DUPLICATE_OBJECT,
-          "constraint \"%s\" for relation \"%s\" already exists"
-              .formatted(last(given), table.name()));
+      throw duplicate(table, last(given));
     }
 
     if (notValid && constraint instanceof TableConstraint.Exclusion) {
@@ -54,6 +57,9 @@ public final class ConstraintChanges {
     }
     return switch (constraint) {
       case TableConstraint.Check check -> addCheck(table, check, notValid, context);
+      case TableConstraint.NotNull notNull ->
+          NotNullConstraints.add(table, notNull, notValid, context);
+      case TableConstraint.TemporalKey key -> TemporalKeys.add(table, key, context);
       case TableConstraint.Unique unique -> addKey(table, unique, false, context);
       case TableConstraint.PrimaryKey(var name, var keys, var include, var options, var timing) ->
           addPrimaryKey(
@@ -81,11 +87,12 @@ public final class ConstraintChanges {
                 table.name(),
                 table.columns(),
                 table.checks())
-            .withValidated(!notValid);
+            .withValidated(!notValid)
+            .withEnforced(definition.enforced());
     List<CheckConstraint> checks = new ArrayList<>(table.checks());
     checks.add(check);
     SchemaChange stored = context.store(table.withChecks(checks));
-    return notValid ? stored : stored.with(violations(table, check));
+    return check.validated() ? stored.with(violations(table, check)) : stored;
   }
 
   public static SchemaChange.NewCheck violations(TableDescriptor table, CheckConstraint check) {
@@ -103,19 +110,14 @@ public final class ConstraintChanges {
   private static SchemaChange addPrimaryKey(
       TableDescriptor table, TableConstraint.Unique definition, DdlContext context) {
     requireNoPrimaryKey(table);
-    TableDescriptor required = table;
-    SchemaChange checks = SchemaChange.of(context.catalog());
-    for (SqlIdentifier key : definition.columns()) {
-      ColumnDescriptor column = column(table, key);
-      if (column.nullable()) {
-        required = required.withColumn(column.id(), it -> it.withNullable(false));
-        checks = checks.with(ColumnChanges.notNullCheck(table, column));
-      }
-    }
-    return checks.then(addKey(required, definition, true, context));
+    SchemaChange required =
+        NotNullConstraints.forPrimaryKey(
+            table, Each.map(definition.columns(), it -> column(table, it)), context);
+    return required.then(
+        addKey(required.catalog().table(table.id()).orElseThrow(), definition, true, context));
   }
 
-  private static void requireNoPrimaryKey(TableDescriptor table) {
+  static void requireNoPrimaryKey(TableDescriptor table) {
     if (table.primaryKey().isPresent()) {
       throw new SqlException(
           SqlState.INVALID_TABLE_DEFINITION,
@@ -209,12 +211,10 @@ public final class ConstraintChanges {
     SchemaChange checks = SchemaChange.of(context.catalog());
     if (using.primaryKey()) {
       requireNoPrimaryKey(table);
-      for (int id : index.columnIds()) {
-        if (table.column(id).nullable()) {
-          checks = checks.with(ColumnChanges.notNullCheck(table, table.column(id)));
-          result = result.withColumn(id, it -> it.withNullable(false));
-        }
-      }
+      checks =
+          NotNullConstraints.forPrimaryKey(
+              result, Each.map(index.columnIds(), table::column), context);
+      result = checks.catalog().table(table.id()).orElseThrow();
     }
     if (using.timing().isDeferrable()) {
       // A deferrable key's entries have another layout, so the index is rebuilt.
@@ -290,10 +290,8 @@ public final class ConstraintChanges {
     CatalogSnapshot catalog = before;
     for (TableDescriptor child : catalog.referencing(table.id())) {
       for (ForeignKey key : child.foreignKeys()) {
-        if (!index.excludes()
-            && key.referencedTableId() == table.id()
-            && key.referencedColumnIds().size() == index.columnIds().size()
-            && key.referencedColumnIds().containsAll(index.columnIds())
+        if (key.referencedTableId() == table.id()
+            && key.matches(index)
             && (index.constraint() || isLastKey(index, table, key))) {
           if (!cascade) {
             throw new SqlException(
@@ -329,8 +327,18 @@ public final class ConstraintChanges {
   }
 
   public static SchemaChange validate(TableDescriptor table, String name, DdlContext context) {
-    for (ForeignKey key : table.foreignKeys()) {
+    for (ForeignKey key : PartitionTree.foreignKeys(context.catalog(), table)) {
       if (key.name().equals(name)) {
+        requireEnforced(key.enforced());
+        if (!key.validated() && !table.foreignKeys().contains(key)) {
+          // Only the ancestor stores the key, so the partition cannot be marked.
+          return ForeignKeyDefinition.checked(context.catalog(), table, key)
+              .with(
+                  new SchemaChange.Notice(
+                      "00000",
+                      "constraint \"%s\" stays NOT VALID until it is validated on the partitioned table"
+                          .formatted(name)));
+        }
         SchemaChange stored =
             context.store(
                 table.withForeignKeys(
@@ -344,6 +352,7 @@ public final class ConstraintChanges {
     }
     for (CheckConstraint check : table.checks()) {
       if (check.name().equals(name)) {
+        requireEnforced(check.enforced());
         return check.validated()
             ? SchemaChange.of(context.catalog())
             : context
@@ -358,22 +367,58 @@ public final class ConstraintChanges {
     throw undefined(table, name);
   }
 
-  public static SchemaChange setTiming(
-      TableDescriptor table, String name, ForeignKey.Timing timing, DdlContext context) {
-    if (table.foreignKeys().stream().noneMatch(key -> key.name().equals(name))) {
-      if (table.hasConstraint(name)) {
+  private static void requireEnforced(boolean enforced) {
+    if (!enforced) {
+      throw new SqlException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, "cannot validate NOT ENFORCED constraint");
+    }
+  }
+
+  public static SchemaChange alter(
+      TableDescriptor table, AlterAction.AlterConstraint alter, DdlContext context) {
+    String name = last(alter.constraint());
+    ForeignKey key =
+        table.foreignKeys().stream().filter(it -> it.name().equals(name)).findFirst().orElse(null);
+    ColumnDescriptor notNull = NotNullNames.column(table, name).orElse(null);
+    if (notNull == null && !table.hasConstraint(name)) {
+      if (PartitionTree.isInherited(context.catalog(), table, name)) {
         throw new SqlException(
-            SqlState.WRONG_OBJECT_TYPE,
-            "constraint \"%s\" of relation \"%s\" is not a foreign key constraint"
-                .formatted(name, table.name()));
+                SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+                "cannot alter constraint \"%s\" on relation \"%s\"".formatted(name, table.name()))
+            .withHint("You may alter the constraint it derives from instead.");
       }
       throw undefined(table, name);
     }
-    return context.store(
-        table.withForeignKeys(
-            table.foreignKeys().stream()
-                .map(key -> key.name().equals(name) ? key.withTiming(timing) : key)
-                .toList()));
+    if (key == null && alter.timing() != null) {
+      throw notA("foreign key", table, name);
+    }
+    if (key == null && alter.enforced() != null) {
+      throw new SqlException(
+          SqlState.WRONG_OBJECT_TYPE,
+          "cannot alter enforceability of constraint \"%s\" of relation \"%s\""
+              .formatted(name, table.name()));
+    }
+    Boolean inherit = alter.inherit();
+    if (inherit == null) {
+      return ForeignKeyDefinition.alter(table, Objects.requireNonNull(key), alter, context);
+    }
+    if (notNull == null) {
+      throw notA("not-null", table, name);
+    }
+    return NotNullConstraints.setInherit(table, notNull, inherit, context);
+  }
+
+  private static SqlException notA(String kind, TableDescriptor table, String name) {
+    return new SqlException(
+        SqlState.WRONG_OBJECT_TYPE,
+        "constraint \"%s\" of relation \"%s\" is not a %s constraint"
+            .formatted(name, table.name(), kind));
+  }
+
+  static SqlException duplicate(TableDescriptor table, String name) {
+    return new SqlException(
+        SqlState.DUPLICATE_OBJECT,
+        "constraint \"%s\" for relation \"%s\" already exists".formatted(name, table.name()));
   }
 
   private static SqlException undefined(TableDescriptor table, String name) {
@@ -385,9 +430,11 @@ public final class ConstraintChanges {
   public static SchemaChange rename(
       TableDescriptor table, String name, String newName, DdlContext context) {
     if (table.hasConstraint(newName)) {
-      throw new SqlException(
-          SqlState.DUPLICATE_OBJECT,
-          "constraint \"%s\" for relation \"%s\" already exists".formatted(newName, table.name()));
+      throw duplicate(table, newName);
+    }
+    Optional<ColumnDescriptor> notNull = NotNullNames.column(table, name);
+    if (notNull.isPresent()) {
+      return NotNullConstraints.rename(table, notNull.get(), newName, context);
     }
     Optional<IndexDescriptor> index =
         table.allIndexes().stream()

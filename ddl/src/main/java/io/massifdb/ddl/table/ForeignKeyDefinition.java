@@ -5,13 +5,13 @@ import static io.massifdb.ddl.DdlContext.last;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.catalog.descriptor.GeneratedNames;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.name.KeyComparison;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.DdlContext;
-import io.massifdb.ddl.GeneratedNames;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.ShownValues;
@@ -21,11 +21,13 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
 import io.massifdb.sqlfrontend.tree.Ddl.TableConstraint;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.TreeSet;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -71,9 +73,7 @@ public final class ForeignKeyDefinition {
           SqlState.INVALID_FOREIGN_KEY,
           "number of referencing and referenced columns for foreign key disagree");
     }
-    requireKey(parent, referenced);
     String name = name(columns);
-    requireComparable(name, columns, referenced);
     ForeignKey key =
         new ForeignKey(
             context.newId().getAsLong(),
@@ -86,7 +86,12 @@ public final class ForeignKeyDefinition {
             definition.matchFull(),
             definition.timing(),
             !notValid,
-            setOnDelete(columns));
+            setOnDelete(columns),
+            definition.enforced(),
+            definition.period());
+    requireKey(parent, key);
+    requireComparable(key, table, parent);
+    requireNoAction(key);
     TableDescriptor changed = table.withForeignKey(key).withVersion(table.version() + 1);
     CatalogSnapshot catalog = context.catalog().with(changed);
     if (parent.id() != table.id()) {
@@ -95,6 +100,38 @@ public final class ForeignKeyDefinition {
     }
     SchemaChange change = SchemaChange.of(catalog);
     return notValid ? change : change.then(checked(catalog, changed, key));
+  }
+
+  private static void requireNoAction(ForeignKey key) {
+    if (key.period()
+        && (key.onUpdate() != ForeignKey.Action.NO_ACTION
+            || key.onDelete() != ForeignKey.Action.NO_ACTION)) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "unsupported ON %s action for foreign key constraint using PERIOD"
+              .formatted(key.onUpdate() != ForeignKey.Action.NO_ACTION ? "UPDATE" : "DELETE"));
+    }
+  }
+
+  /// Implements ALTER CONSTRAINT. A key that becomes enforced is validated.
+  static SchemaChange alter(
+      TableDescriptor table,
+      ForeignKey old,
+      AlterAction.AlterConstraint alter,
+      DdlContext context) {
+    boolean enforced = Objects.requireNonNullElse(alter.enforced(), old.enforced());
+    boolean validates = enforced && !old.enforced();
+    ForeignKey key =
+        old.withTiming(Objects.requireNonNullElse(alter.timing(), old.timing()))
+            .withEnforced(enforced)
+            .withValidated(validates || old.validated());
+    if (enforced == old.enforced()) {
+      return context.store(
+          table.withForeignKeys(
+              Each.map(table.foreignKeys(), it -> it.oid() == key.oid() ? key : it)));
+    }
+    CatalogSnapshot catalog = replaced(context.catalog(), table.id(), key);
+    return checked(catalog, table, key);
   }
 
   private TableDescriptor parent() {
@@ -139,6 +176,13 @@ public final class ForeignKeyDefinition {
     if (key.isDeferrableKey()) {
       throw deferrable("primary key", parent);
     }
+    if (key.isTemporalKey() != definition.period()) {
+      throw new SqlException(
+          SqlState.INVALID_FOREIGN_KEY,
+          definition.period()
+              ? "foreign key uses PERIOD on the referencing table but not the referenced table"
+              : "foreign key uses PERIOD on the referenced table but not the referencing table");
+    }
     return key.columnIds().stream().map(parent::column).toList();
   }
 
@@ -148,25 +192,12 @@ public final class ForeignKeyDefinition {
         "cannot use a deferrable %s for referenced table \"%s\"".formatted(kind, parent.name()));
   }
 
-  private static void requireKey(TableDescriptor parent, List<ColumnDescriptor> referenced) {
-    TreeSet<Integer> wanted = new TreeSet<>();
-    referenced.forEach(column -> wanted.add(column.id()));
-    boolean found =
-        parent.allIndexes().stream()
-            .anyMatch(index ->
-                index.unique()
-                    && index.predicateSql() == null
-                    && index.columnIds().size() == wanted.size()
-                    && new TreeSet<>(index.columnIds()).equals(wanted));
-    if (!found
-        && parent.indexes().stream()
-            .anyMatch(it ->
-                it.isDeferrableKey()
-                    && !it.excludes()
-                    && new TreeSet<>(it.columnIds()).equals(wanted))) {
+  private static void requireKey(TableDescriptor parent, ForeignKey key) {
+    boolean found = key.indexIn(parent).isPresent();
+    if (!found && Each.any(parent.indexes(), it -> it.isDeferrableKey() && key.matches(it))) {
       throw deferrable("unique constraint", parent);
     }
-    if (!found || wanted.size() < referenced.size()) {
+    if (!found || Set.copyOf(key.referencedColumnIds()).size() < key.referencedColumnIds().size()) {
       throw new SqlException(
           SqlState.INVALID_FOREIGN_KEY,
           "there is no unique constraint matching given keys for referenced table \""
@@ -176,14 +207,16 @@ public final class ForeignKeyDefinition {
   }
 
   private static void requireComparable(
-      String name, List<ColumnDescriptor> columns, List<ColumnDescriptor> referenced) {
+      ForeignKey key, TableDescriptor table, TableDescriptor target) {
+    List<ColumnDescriptor> columns = Each.map(key.columnIds(), table::column);
+    List<ColumnDescriptor> referenced = Each.map(key.referencedColumnIds(), target::column);
     for (int i = 0; i < columns.size(); i++) {
       SqlType child = columns.get(i).type();
       SqlType parent = referenced.get(i).type();
       if (!child.sameKind(parent) && !comparable(child, parent)) {
         throw new SqlException(
             SqlState.DATATYPE_MISMATCH,
-            "foreign key constraint \"" + name + "\" cannot be implemented",
+            "foreign key constraint \"" + key.name() + "\" cannot be implemented",
             "Key columns \"%s\" and \"%s\" are of incompatible types: %s and %s."
                 .formatted(
                     columns.get(i).name(),
@@ -243,10 +276,7 @@ public final class ForeignKeyDefinition {
     for (TableDescriptor child : withChildren(table, catalog)) {
       for (ForeignKey key : keysWith(table, columnId, child)) {
         TableDescriptor parent = catalog.table(key.referencedTableId()).orElseThrow();
-        requireComparable(
-            key.name(),
-            key.columnIds().stream().map(child::column).toList(),
-            key.referencedColumnIds().stream().map(parent::column).toList());
+        requireComparable(key, child, parent);
         if (key.validated()) {
           change = change.then(checked(catalog, child, key));
         }
@@ -285,9 +315,12 @@ public final class ForeignKeyDefinition {
     return before.with(child).with(parent.withVersion(parent.version() + 1));
   }
 
-  /// Returns the check of all existing rows against the key.
+  /// Returns the check of all existing rows against the key, or none if the key is not enforced.
   public static SchemaChange checked(
       CatalogSnapshot catalog, TableDescriptor table, ForeignKey key) {
+    if (!key.enforced()) {
+      return SchemaChange.of(catalog);
+    }
     TableDescriptor parent = catalog.table(key.referencedTableId()).orElseThrow();
     String violated = KeyComparison.violation(key, table, SchemaChange.ROW, catalog);
     return SchemaChange.of(catalog)

@@ -79,7 +79,8 @@ final class IndexColumnNames {
   private static String nameFor(
       TableDescriptor table, IndexDescriptor index, List<String> columns, DdlContext context) {
 
-    String label = index.excludes() ? "excl" : index.constraint() ? "key" : "idx";
+    String label =
+        index.excludes() && !index.isTemporalKey() ? "excl" : index.constraint() ? "key" : "idx";
     return context
         .with(context.catalog().with(table.withoutIndex(index.id())))
         .freeName(table.schemaId(), table.name(), columns, label, List.of());

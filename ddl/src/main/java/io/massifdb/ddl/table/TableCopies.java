@@ -2,6 +2,7 @@ package io.massifdb.ddl.table;
 
 import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.dependency.StoredText;
+import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ColumnDescriptor.Filling;
 import io.massifdb.catalog.descriptor.Declarations;
@@ -9,6 +10,7 @@ import io.massifdb.catalog.descriptor.HashSharding;
 import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.IndexMethod;
+import io.massifdb.catalog.descriptor.NotNullNames;
 import io.massifdb.catalog.descriptor.ObjectComments;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
@@ -110,7 +112,7 @@ final class TableCopies {
         identity && filled,
         (identity || generated) && filled ? column.filling() : Filling.DEFAULT,
         identity && filled ? options(column) : null,
-        column.nullable(),
+        !column.rejectsNull(),
         hasDefault && column.defaultSql() != null
             ? copied(Definition.of(copy.source(), column.id()))
             : null,
@@ -167,39 +169,42 @@ final class TableCopies {
     if (copy.has(Including.CONSTRAINTS)) {
       for (Definition check : Definition.of(source)) {
         if (check.kind() == Definition.Kind.CHECK) {
+          CheckConstraint original = source.checks().get(check.number());
           constraints.add(
-              new TableConstraint.Check(
-                  name(source.checks().get(check.number()).name()), copied(check)));
+              new TableConstraint.Check(name(original.name()), copied(check), original.enforced()));
         }
       }
     }
     if (!copy.has(Including.INDEXES)) {
       return;
     }
-    for (IndexDescriptor index : indexes(source)) {
-      IndexMethod method = index.method();
-      if (method != null && method.excludes()) {
-        Ddl.CreateIndex like = index(source, index);
-        constraints.add(
-            new TableConstraint.Exclusion(
-                null,
-                like.method(),
-                like.elements(),
-                method.operators(),
-                like.include(),
-                like.options(),
-                like.where(),
-                index.timing()));
-      } else if (index.constraint()) {
-        constraints.add(key(source, index));
-      }
+    for (IndexDescriptor index : Each.filter(indexes(source), IndexDescriptor::constraint)) {
+      constraints.add(constraint(source, index));
     }
   }
 
-  static TableConstraint key(TableDescriptor source, IndexDescriptor index) {
+  /// Returns the key or the exclusion constraint that the index backs, without its name.
+  TableConstraint constraint(TableDescriptor source, IndexDescriptor index) {
+    IndexMethod method = index.method();
+    if (method != null && !method.withoutOverlaps()) {
+      Ddl.CreateIndex like = index(source, index);
+      return new TableConstraint.Exclusion(
+          null,
+          like.method(),
+          like.elements(),
+          method.operators(),
+          like.include(),
+          like.options(),
+          like.where(),
+          index.timing());
+    }
     List<SqlIdentifier> keys = columnNames(source, index.columnIds());
     List<SqlIdentifier> stored = columnNames(source, index.storedColumnIds());
     Map<String, String> options = source.declarations().parameters(index).values();
+    if (index.isTemporalKey()) {
+      return new TableConstraint.TemporalKey(
+          null, index.primaryKey(), keys, stored, options, index.timing());
+    }
     return index.primaryKey() || index.id() == source.primary().id()
         ? new TableConstraint.PrimaryKey(null, keys, stored, options, index.timing())
         : new TableConstraint.Unique(
@@ -239,6 +244,7 @@ final class TableCopies {
               copy.source(),
               copy.has(Including.STORAGE),
               copy.has(Including.COMPRESSION));
+      table = NotNullConstraints.like(table, copy.source(), context);
       if (copy.has(Including.STATISTICS)) {
         table = StatisticsDeclarations.like(table, copy.source(), context.with(change.catalog()));
       }
@@ -295,6 +301,8 @@ final class TableCopies {
     for (ObjectComments.Comment comment : source.comments().list()) {
       ObjectComments.Target part = comment.target();
       if ((part.kind().equals("column") && table.column(part.name()).isPresent())
+          || (part.kind().equals("constraint")
+              && NotNullNames.column(source, part.name()).isPresent())
           || (part.kind().equals("constraint")
               && copy.has(Including.CONSTRAINTS)
               && Each.any(source.checks(), it -> it.name().equals(part.name())))) {

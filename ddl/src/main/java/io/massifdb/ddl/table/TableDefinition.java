@@ -5,6 +5,7 @@ import static io.massifdb.ddl.DdlContext.last;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.GeneratedNames;
 import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Owner;
@@ -14,7 +15,6 @@ import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableProperties;
 import io.massifdb.ddl.DdlContext;
-import io.massifdb.ddl.GeneratedNames;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.column.ColumnTypes;
 import io.massifdb.ddl.column.GeneratedColumnRules;
@@ -28,6 +28,7 @@ import io.massifdb.ddl.index.IndexDefinition;
 import io.massifdb.ddl.sequence.Sequences;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -99,6 +100,7 @@ public final class TableDefinition {
     statement.columns().forEach(definition::addColumn);
     // The parser lists the constraints of columns among those of the table.
     statement.constraints().forEach(definition::addConstraint);
+    definition.requireAgreeingNotNulls(statement);
     definition.columns.forEach(column -> GeneratedColumnRules.check(column, definition.columns));
     Warnings warnings = new Warnings();
     SchemaChange change =
@@ -110,14 +112,22 @@ public final class TableDefinition {
                     table.withProperties(table.properties().withOnCommit(statement.onCommit())),
                     statement,
                     warnings)));
+    for (TableConstraint constraint : statement.constraints()) {
+      if (constraint instanceof TableConstraint.TemporalKey key) {
+        TableDescriptor table = change.catalog().table(definition.tableId).orElseThrow();
+        change = change.then(TemporalKeys.add(table, key, context.with(change.catalog())));
+      }
+    }
     // Foreign keys are added once the table exists, because they may refer to it.
     for (TableConstraint constraint : statement.constraints()) {
       if (constraint instanceof TableConstraint.Reference reference) {
         TableDescriptor table = change.catalog().table(definition.tableId).orElseThrow();
         change =
-            SchemaChange.of(
-                ForeignKeyDefinition.add(table, reference, false, context.with(change.catalog()))
-                    .catalog());
+            change.then(
+                SchemaChange.of(
+                    ForeignKeyDefinition.add(
+                            table, reference, false, context.with(change.catalog()))
+                        .catalog()));
       }
     }
     for (TableConstraint constraint : statement.constraints()) {
@@ -295,12 +305,37 @@ public final class TableDefinition {
                 .withTiming(timing));
         keyParameters.put(indexes.getLast().oid(), options);
       }
-      case TableConstraint.Check(var given, var condition) ->
-          checks.add(check(given == null ? null : last(given), condition, name, columns, checks));
-      case TableConstraint.Reference _, TableConstraint.Exclusion _ -> {}
+      case TableConstraint.Check(var given, var condition, boolean enforced) ->
+          checks.add(
+              check(given == null ? null : last(given), condition, name, columns, checks)
+                  .withEnforced(enforced));
+      case TableConstraint.NotNull notNull -> {
+        int place = columnId(notNull.column()) - 1;
+        columns.set(place, NotNullConstraints.declared(columns.get(place), notNull, context));
+      }
+      case TableConstraint.Reference _,
+          TableConstraint.Exclusion _,
+          TableConstraint.TemporalKey _ -> {}
       case TableConstraint.UsingIndex _ ->
           throw new SqlException(
               SqlState.FEATURE_NOT_SUPPORTED, "USING INDEX belongs to ALTER TABLE");
+    }
+  }
+
+  /// NO INHERIT contradicts the NOT NULL that a key or a sequence implies, and a plain one.
+  private void requireAgreeingNotNulls(Ddl.CreateTable statement) {
+    for (TableConstraint constraint : statement.constraints()) {
+      if (constraint instanceof TableConstraint.NotNull notNull && notNull.noInherit()) {
+        int id = columnId(notNull.column());
+        ColumnDefinition written = statement.columns().get(id - 1);
+        if (written.serial()
+            || (notNull.standalone()
+                && Boolean.FALSE.equals(written.nullable())
+                && !Each.any(written.constraints(), TableConstraint.NotNull.class::isInstance))
+            || (primary != null && primary.columnIds().contains(id))) {
+          throw NotNullConstraints.conflictingInheritance(last(notNull.column()));
+        }
+      }
     }
   }
 

@@ -24,7 +24,7 @@ public final class TableParts {
     TableCopies copies = copies(table, context);
     SchemaChange change =
         index.constraint()
-            ? ConstraintChanges.add(table, TableCopies.key(source, index), false, context)
+            ? ConstraintChanges.add(table, copies.constraint(source, index), false, context)
             : IndexDefinition.create(copies.index(source, index), context);
     TableDescriptor indexed = change.catalog().table(table.id()).orElseThrow();
     return change.then(
@@ -52,10 +52,11 @@ public final class TableParts {
   private static String text(TableCopies copies, TableDescriptor table, IndexDescriptor index) {
     IndexMethod method = index.method();
     return copies
-        .index(
-            table.declaring(_ -> Declarations.NONE),
-            method == null ? index : index.withMethod(method.withOptions(OptionList.NONE)))
-        .toString();
+            .index(
+                table.declaring(_ -> Declarations.NONE),
+                method == null ? index : index.withMethod(method.withOptions(OptionList.NONE)))
+            .toString()
+        + (method == null ? "" : method.operators() + " " + method.withoutOverlaps());
   }
 
   static TableCopies copies(TableDescriptor table, DdlContext context) {

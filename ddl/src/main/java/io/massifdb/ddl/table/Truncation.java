@@ -78,7 +78,12 @@ public final class Truncation {
   /// A foreign key to a partitioned table refers to rows of each partition.
   private static List<TableDescriptor> referencing(TableDescriptor table, CatalogSnapshot catalog) {
     return PartitionTree.lineage(catalog, table).stream()
-        .flatMap(it -> catalog.referencing(it.id()).stream())
+        .flatMap(parent ->
+            catalog.referencing(parent.id()).stream()
+                .filter(child ->
+                    Each.any(
+                        child.foreignKeys(),
+                        it -> it.enforced() && it.referencedTableId() == parent.id())))
         .toList();
   }
 

@@ -4,16 +4,19 @@ import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.GeneratedNames;
+import io.massifdb.catalog.descriptor.NotNullConstraint;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.DdlContext;
-import io.massifdb.ddl.GeneratedNames;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.definition.TypeUses;
+import io.massifdb.ddl.table.NotNullUpkeep;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.AsciiFunctions;
@@ -33,6 +36,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /// Implements CREATE and ALTER DOMAIN. Conditions are bound once, here, and evaluated by casts to
@@ -79,6 +84,7 @@ public final class Domains {
     SchemaChange added =
         warned(
             TypeDefinitions.added(schema, name, SqlType.domain(domain), context), create.checks());
+    added = DomainNotNulls.named(added, domain.oid(), create.notNullName(), false, context);
     if (below == null) {
       return added;
     }
@@ -248,12 +254,19 @@ public final class Domains {
 
   public static SchemaChange setNotNull(TypeChange.SetDomainNotNull set, DdlContext context) {
     TypeDescriptor type = TypeDefinitions.type(set.name(), true, context);
+    SchemaChange change = setNotNull(type, set.notNull(), context);
+    return CatalogTypes.ownNotNull(type, context.catalog()).isPresent()
+        ? change
+        : DomainNotNulls.named(change, type.id(), set.constraint(), true, context);
+  }
+
+  private static SchemaChange setNotNull(TypeDescriptor type, boolean wanted, DdlContext context) {
     DomainType base = baseDomain(type, context);
-    boolean notNull = set.notNull() || (base != null && base.notNull());
+    boolean notNull = wanted || (base != null && base.notNull());
     UnaryOperator<DomainType> edit = it -> changed(it, notNull, it.defaultSql(), it.checks());
-    if (!set.notNull()) {
+    if (!wanted) {
       // The domains over this one keep NOT NULL, because they may have declared it themselves.
-      return change(type, edit, context);
+      return change(type.withNotNull(NotNullConstraint.UNNAMED), edit, context);
     }
     return tightened(
         type,
@@ -274,7 +287,7 @@ public final class Domains {
         with(definition(type), type.name(), add.check(), context).checks().getLast();
     SchemaChange added =
         tightened(
-            type,
+            DomainNotNulls.yielding(type, check.name(), context),
             context,
             (each, current) -> {
               SchemaChange change = change(each, domain -> withCopy(domain, check), current);
@@ -288,6 +301,12 @@ public final class Domains {
   public static SchemaChange validateCheck(
       TypeChange.ValidateDomainCheck validate, DdlContext context) {
     TypeDescriptor type = TypeDefinitions.type(validate.name(), true, context);
+    if (DomainNotNulls.isNamed(type, validate.constraint(), context)) {
+      throw new SqlException(
+          SqlState.WRONG_OBJECT_TYPE,
+          "constraint \"%s\" of domain \"%s\" is not a check constraint"
+              .formatted(validate.constraint(), type.name()));
+    }
     String condition = existing(type, validate.constraint()).sql();
     return withDerived(
         type,
@@ -298,10 +317,22 @@ public final class Domains {
 
   public static SchemaChange renameCheck(TypeChange.RenameDomainCheck rename, DdlContext context) {
     TypeDescriptor type = TypeDefinitions.type(rename.name(), true, context);
+    if (DomainNotNulls.isNamed(type, rename.constraint(), context)) {
+      TypeDescriptor commented =
+          type.withComments(
+              type.comments().renamed("constraint", rename.constraint(), rename.newName()));
+      return DomainNotNulls.named(
+          change(commented, UnaryOperator.identity(), context),
+          type.id(),
+          new SqlIdentifier(rename.newName(), SqlParserPos.ZERO),
+          true,
+          context);
+    }
     DomainType.Check old = existing(type, rename.constraint());
     DomainType.Check renamed = new DomainType.Check(rename.newName(), old.sql(), old.condition());
     return change(
-        type.withComments(type.comments().renamed("constraint", old.name(), renamed.name())),
+        DomainNotNulls.yielding(type, renamed.name(), context)
+            .withComments(type.comments().renamed("constraint", old.name(), renamed.name())),
         domain -> {
           requireFree(domain, type.name(), rename.newName());
           List<DomainType.Check> checks = new ArrayList<>(domain.checks());
@@ -325,10 +356,18 @@ public final class Domains {
 
   private static void requireFree(DomainType domain, String name, String constraint) {
     if (find(domain, constraint) != null) {
-      throw new SqlException(
-          SqlState.DUPLICATE_OBJECT,
-          "constraint \"" + constraint + "\" for domain \"" + name + "\" already exists");
+      throw duplicate(name, constraint);
     }
+  }
+
+  static SqlException duplicate(String domain, String constraint) {
+    return new SqlException(
+        SqlState.DUPLICATE_OBJECT,
+        "constraint \"" + constraint + "\" for domain \"" + domain + "\" already exists");
+  }
+
+  static boolean hasCheck(TypeDescriptor type, String name) {
+    return find(definition(type), name) != null;
   }
 
   private static SchemaChange verified(
@@ -384,6 +423,10 @@ public final class Domains {
   public static SchemaChange dropCheck(TypeChange.DropDomainCheck drop, DdlContext context) {
     TypeDescriptor type = TypeDefinitions.type(drop.name(), true, context);
     DomainType domain = Objects.requireNonNull(type.type().domain());
+    if (DomainNotNulls.isNamed(type, drop.constraint(), context)
+        && (!drop.ifExists() || NotNullUpkeep.ownsName(type.notNull(), context))) {
+      return setNotNull(type, false, context);
+    }
     if (drop.ifExists() && find(domain, drop.constraint()) == null) {
       return SchemaChange.nothing(
           context.catalog(), "00000", missing(type, drop.constraint()) + ", skipping");

@@ -76,6 +76,7 @@ public final class IndexBackfill {
             layout.keys(target, row).forEach(key -> data.put(key, target.value(row)));
           }
           if (exclusion != null) {
+            ExclusionCheck.requirePeriod(layout, target, row);
             exclusion.note(row);
           }
           rows++;

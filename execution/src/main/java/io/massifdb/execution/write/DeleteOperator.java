@@ -32,7 +32,7 @@ public final class DeleteOperator extends WritingOperator {
     this.writer = new RowWriter(table, context.data(), context.evaluation());
     this.references =
         new ForeignKeyChecker(
-            table, java.util.List.of(), plan.referenced(), plan.duties().keys(), context);
+            table, java.util.List.of(), plan.referenced(), plan.duties(), context);
   }
 
   @Override

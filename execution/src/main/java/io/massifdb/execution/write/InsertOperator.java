@@ -90,8 +90,7 @@ public final class InsertOperator extends WritingOperator {
     this.indexValues = new IndexValues(table, context.evaluation());
     this.writer = new RowWriter(table, this.context.data(), context.evaluation());
     this.references =
-        new ForeignKeyChecker(
-            table, plan.references(), plan.referenced(), plan.duties().keys(), context);
+        new ForeignKeyChecker(table, plan.references(), plan.referenced(), plan.duties(), context);
   }
 
   @Override

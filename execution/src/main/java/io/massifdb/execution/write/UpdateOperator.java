@@ -63,8 +63,7 @@ public final class UpdateOperator extends WritingOperator {
     this.writer = new RowWriter(table, this.context.data(), context.evaluation());
     this.generated = new GeneratedColumns(plan.generated(), context.evaluation());
     this.references =
-        new ForeignKeyChecker(
-            table, plan.references(), plan.referenced(), plan.duties().keys(), context);
+        new ForeignKeyChecker(table, plan.references(), plan.referenced(), plan.duties(), context);
     boolean readCommitted = context.data().isReadCommitted();
     this.findsKeyChanges =
         readCommitted && KeyChanges.assignsKey(plan) && KeyChanges.ownsLocks(plan.input());

@@ -1,5 +1,6 @@
 package io.massifdb.planner.dml;
 
+import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
@@ -7,6 +8,8 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.name.CatalogTypes;
+import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.plan.WriteDuties;
@@ -19,8 +22,8 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the triggers and deferrable keys that a write to a table involves. The row triggers of a
-/// partitioned table fire as their clones in its leaves.
+/// Finds the triggers, deferrable keys and temporal foreign keys that a write to a table involves.
+/// The row triggers of a partitioned table fire as their clones in its leaves.
 final class Duties {
   private Duties() {}
 
@@ -54,9 +57,24 @@ final class Duties {
                 index.nullsNotDistinct()));
       }
     }
-    return triggers.isEmpty() && keys.isEmpty() && !table.isView()
+    List<WriteDuties.PeriodReference> periods =
+        events.contains(Trigger.Event.INSERT) || events.contains(Trigger.Event.UPDATE)
+            ? periods(table, layout, definitions.catalog())
+            : List.of();
+    return triggers.isEmpty() && keys.isEmpty() && periods.isEmpty() && !table.isView()
         ? WriteDuties.NONE
-        : new WriteDuties(triggers, SqlType.row(CatalogTypes.rowType(table)), table.isView(), keys);
+        : new WriteDuties(
+            triggers, SqlType.row(CatalogTypes.rowType(table)), table.isView(), keys, periods);
+  }
+
+  private static List<WriteDuties.PeriodReference> periods(
+      TableDescriptor table, TableLayout layout, CatalogSnapshot catalog) {
+    return PartitionTree.foreignKeys(catalog, table).stream()
+        .filter(it -> it.period() && it.enforced() && !table.triggers().foreignKeysDisabled())
+        .map(it ->
+            new WriteDuties.PeriodReference(
+                it.oid(), Each.map(it.columnIds(), layout::ordinal), it.matchFull()))
+        .toList();
   }
 
   /// UPDATE OF a generated column fires when a column that it reads is set.

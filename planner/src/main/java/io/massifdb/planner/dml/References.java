@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
 public final class References {
   private References() {}
 
-  /// Returns the checks of the table's own foreign keys.
+  /// Returns the checks of the table's own foreign keys. One with a period has no key to look up,
+  /// and is among the [Duties].
   ///
   /// @param changed ids of the columns that the statement assigns; null for a new row
   static List<ReferenceCheck> checks(
@@ -46,7 +47,9 @@ public final class References {
     CatalogSnapshot catalog = definitions.catalog();
     List<ReferenceCheck> checks = new ArrayList<>();
     for (ForeignKey key : PartitionTree.foreignKeys(catalog, table)) {
-      if (changed == null || key.columnIds().stream().anyMatch(changed::contains)) {
+      if (key.enforced()
+          && !key.period()
+          && (changed == null || key.columnIds().stream().anyMatch(changed::contains))) {
         // If the referenced table was dropped, so were the constraints that refer to it.
         catalog
             .table(key.referencedTableId())
@@ -103,6 +106,7 @@ public final class References {
       TableDescriptor parent,
       BiFunction<TableDescriptor, IndexDescriptor, PartitionedKey> partitions) {
     return key.indexIn(parent)
+        .filter(_ -> key.enforced() && !key.period())
         .map(index -> {
           IndexLayout target = TableLayout.of(parent, "").index(index.id());
           List<Expression> values = new ArrayList<>();
@@ -169,7 +173,7 @@ public final class References {
     for (TableDescriptor whole : PartitionTree.lineage(catalog, table)) {
       for (TableDescriptor child : catalog.referencing(whole.id())) {
         for (ForeignKey key : child.foreignKeys()) {
-          if (key.referencedTableId() != whole.id()) {
+          if (key.referencedTableId() != whole.id() || !key.enforced()) {
             continue;
           }
           List<Integer> columns = PartitionTree.columnIds(whole, key.referencedColumnIds(), table);

@@ -20,23 +20,29 @@ import org.jspecify.annotations.Nullable;
 /// passed as parameters, so the plan is cached. Many keys are joined from their spool, so one
 /// statement handles any number and scans an unindexed table only once.
 public final class KeyMatch {
-  /// A column of `child_row` that must equal a value of the events.
+  /// A column of `child_row` that must equal a value of the events, or overlap it.
   ///
   /// @param column the quoted column name
   /// @param place the index of the value in an event
   /// @param operand wraps the SQL of either side for the comparison
   /// @param prunes whether the column is in the table's partition key
-  record Part(String column, int place, UnaryOperator<String> operand, boolean prunes) {
+  record Part(
+      String column, int place, UnaryOperator<String> operand, boolean prunes, String operator) {
     Part(String column, int place, UnaryOperator<String> operand) {
-      this(column, place, operand, false);
+      this(column, place, operand, false, KeyComparison.EQUALS);
+    }
+
+    /// Matches the periods that overlap the event's.
+    Part overlapping() {
+      return new Part(column, place, operand, false, KeyComparison.OVERLAPS);
     }
 
     String own() {
       return operand.apply("child_row." + column);
     }
 
-    String equalTo(String value) {
-      return own() + KeyComparison.EQUALS + operand.apply(value);
+    String matching(String value) {
+      return own() + operator + operand.apply(value);
     }
   }
 
@@ -74,6 +80,18 @@ public final class KeyMatch {
     return match;
   }
 
+  /// Presents the events themselves as `child_row`, with these column names.
+  static KeyMatch asRows(KeyEvents keys, List<String> columns) {
+    KeyMatch match = new KeyMatch(keys);
+    List<@Nullable Object[]> few = keys.few();
+    match.source =
+        "(SELECT * FROM %s) AS child_row (%s)"
+            .formatted(
+                few == null ? storedName() : match.values(padded(few)), String.join(", ", columns));
+    match.condition = "true";
+    return match;
+  }
+
   /// Whether the columns still have the types of the events. If not, ALTER COLUMN TYPE has
   /// rewritten and validated the rows since.
   static boolean fits(KeyEvents keys, TableDescriptor table, List<Integer> columnIds) {
@@ -98,7 +116,7 @@ public final class KeyMatch {
     source = rows;
     condition =
         columns.stream()
-            .map(it -> it.equalTo(column(it.place())))
+            .map(it -> it.matching(column(it.place())))
             .collect(Collectors.joining(" AND "));
     addPruning(columns);
   }
@@ -153,7 +171,7 @@ public final class KeyMatch {
       List<String> parts = new ArrayList<>();
       for (Part part : columns) {
         String value = parameter(row[part.place()], part.place());
-        parts.add(single ? part.operand().apply(value) : part.equalTo(value));
+        parts.add(single ? part.operand().apply(value) : part.matching(value));
       }
       all.add(single ? parts.getFirst() : "(" + String.join(" AND ", parts) + ")");
     }

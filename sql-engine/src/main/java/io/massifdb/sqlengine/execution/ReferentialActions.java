@@ -232,7 +232,7 @@ public final class ReferentialActions {
       key = firstReferenced(reference, keys, false);
     }
     if (key != null) {
-      throw stillReferenced(reference, key);
+      throw stillReferenced(reference, texts(reference, key));
     }
   }
 
@@ -348,14 +348,53 @@ public final class ReferentialActions {
     if (keys.kind() == KeyEvents.Kind.PARTLY_NULL) {
       requireNotPartlyNull(reference, keys);
     } else if (!keys.kind().removes()) {
-      requirePresent(reference, keys);
+      // The child is searched only for a gap, since that search conflicts with its other writers.
+      if (!reference.key().period() || hasGap(reference, keys)) {
+        requirePresent(reference, keys);
+      }
+    } else if (reference.key().period()) {
+      requireStillCovered(reference, keys, locks);
     } else if (referenced(reference, keys, false, false) != null) {
       List<Object> key =
           locks ? firstReferenced(reference, keys, true) : referenced(reference, keys, true, false);
       if (key != null) {
-        throw stillReferenced(reference, key);
+        throw stillReferenced(reference, texts(reference, key));
       }
     }
+  }
+
+  /// Whether the referenced rows leave a part of one of the new periods uncovered.
+  private boolean hasGap(Reference reference, KeyEvents keys) {
+    KeyMatch match = KeyMatch.asRows(keys, reference.childColumns());
+    String sql =
+        "SELECT 1%s AND %s LIMIT 1".formatted(match.clauses(" FROM "), violation(reference));
+    return firstRow(reference, sql, 1, match) != null;
+  }
+
+  /// Fails if a child's period overlaps a removed one, and the remaining rows do not cover it.
+  private void requireStillCovered(Reference reference, KeyEvents keys, boolean locks) {
+    List<KeyMatch.Part> parts = parts(reference);
+    parts.add(parts.removeLast().overlapping());
+    KeyMatch match = KeyMatch.joining(keys, parts);
+    String sql =
+        "SELECT %s FROM %s AS child_row%s AND %s LIMIT 1"
+            .formatted(
+                String.join(", ", Each.map(parts, it -> KeyMatch.column(it.place()))),
+                child(reference),
+                match.clauses(", "),
+                violation(reference));
+    List<Object> key = firstRow(reference, sql, parts.size(), match);
+    if (key != null && locks) {
+      key = firstRow(reference, sql + " FOR KEY SHARE OF child_row", parts.size(), match);
+    }
+    if (key != null) {
+      throw stillReferenced(reference, texts(keys.types(), key.subList(0, parts.size())));
+    }
+  }
+
+  private String violation(Reference reference) {
+    return KeyComparison.violation(
+        reference.key(), reference.child(), "child_row", catalogView.catalog());
   }
 
   private static boolean isRetyped(Reference reference, KeyEvents keys) {
@@ -379,7 +418,12 @@ public final class ReferentialActions {
               .keyColumnIds()
               .contains(reference.key().columnIds().get(place));
       parts.add(
-          new KeyMatch.Part(columns.get(place), place, it -> each.operand(it, extensions), prunes));
+          new KeyMatch.Part(
+              columns.get(place),
+              place,
+              it -> each.operand(it, extensions),
+              prunes,
+              KeyComparison.EQUALS));
     }
     return parts;
   }
@@ -444,12 +488,7 @@ public final class ReferentialActions {
     List<String> own = new ArrayList<>(Each.map(reference.childColumns(), it -> "child_row." + it));
     own.add(holder(reference));
     KeyMatch match = KeyMatch.ofOldKeys(keys, parts(reference));
-    String absent =
-        missing
-            ? " AND "
-                + KeyComparison.violation(
-                    reference.key(), reference.child(), "child_row", catalogView.catalog())
-            : "";
+    String absent = missing ? " AND " + violation(reference) : "";
     String sql =
         "SELECT %s FROM %s AS child_row%s%s LIMIT 1%s"
             .formatted(
@@ -496,7 +535,7 @@ public final class ReferentialActions {
     TableDescriptor child = catalog.tableOfForeignKey(keyOid).orElse(null);
     if (child != null) {
       for (ForeignKey key : child.foreignKeys()) {
-        if (key.oid() == keyOid) {
+        if (key.oid() == keyOid && key.enforced()) {
           TableDescriptor parent = catalog.table(key.referencedTableId()).orElse(null);
           return parent == null ? null : new Reference(key, child, parent);
         }
@@ -529,7 +568,7 @@ public final class ReferentialActions {
         reference);
   }
 
-  private SqlException stillReferenced(Reference reference, List<Object> values) {
+  private SqlException stillReferenced(Reference reference, String values) {
     return violation(
             "update or delete on table \"%s\" violates foreign key constraint \"%s\" on table \"%s\""
                 .formatted(
@@ -537,7 +576,7 @@ public final class ReferentialActions {
             "Key (%s)=(%s) is still referenced from table \"%s\"."
                 .formatted(
                     names(reference.parent(), reference.key().referencedColumnIds()),
-                    texts(reference, values),
+                    values,
                     reference.child().name()),
             reference.child(),
             reference)
@@ -561,10 +600,15 @@ public final class ReferentialActions {
   }
 
   private String texts(Reference reference, List<Object> values) {
+    List<SqlType> types =
+        Each.map(reference.key().columnIds(), id -> reference.child().column(id).type());
+    return texts(types, values.subList(0, types.size()));
+  }
+
+  private String texts(List<SqlType> types, List<Object> values) {
     List<String> texts = new ArrayList<>();
-    for (int i = 0; i < reference.key().columnIds().size(); i++) {
-      SqlType type = reference.child().column(reference.key().columnIds().get(i)).type();
-      texts.add(TextFormat.format(values.get(i), type, statements.evaluation()));
+    for (int i = 0; i < values.size(); i++) {
+      texts.add(TextFormat.format(values.get(i), types.get(i), statements.evaluation()));
     }
     return String.join(", ", texts);
   }

@@ -104,14 +104,20 @@ record CatalogGap(
   private boolean writesAlike(TableDescriptor old, TableDescriptor table) {
     return keptTriggers(old, table).equals(table.triggers())
         && old.properties().checkOption() == table.properties().checkOption()
-        && Set.copyOf(Each.map(old.checks(), CheckConstraint::expressionSql))
-            .equals(Set.copyOf(Each.map(table.checks(), CheckConstraint::expressionSql)))
+        && enforcedChecks(old).equals(enforcedChecks(table))
         && Each.all(old.indexes(), it -> isMaintainedAlike(it, table.findIndex(it.id()).orElse(it)))
         && (leftSince(table) != 0
             ? keepsPartitions(leftSince(table))
                 && foreignKeys(used, old).containsAll(foreignKeys(newest, table))
             : foreignKeys(used, old).equals(foreignKeys(newest, table)))
         && Objects.equals(PartitionConstraint.of(used, old), PartitionConstraint.of(newest, table));
+  }
+
+  private static Set<String> enforcedChecks(TableDescriptor table) {
+    return Set.copyOf(
+        Each.map(
+            Each.filter(table.checks(), CheckConstraint::enforced),
+            CheckConstraint::expressionSql));
   }
 
   /// A detached table loses its parent's triggers, which still fire for the parent's older users.
@@ -153,7 +159,9 @@ record CatalogGap(
         key.onUpdate(),
         key.matchFull(),
         key.timing(),
-        key.setOnDelete());
+        key.setOnDelete(),
+        key.enforced(),
+        key.period());
   }
 
   private static int indexGap(TableDescriptor old, TableDescriptor table) {

@@ -231,14 +231,12 @@ final class AlterParser {
   }
 
   private AlterAction add() throws ParseException {
-    TableParser tables = new TableParser(statements);
-    if (tables.constraintAhead()) {
-      Ddl.TableConstraint added = tables.tableConstraint();
-      return new AlterAction.AddConstraint(added, tables.isNotValid());
+    if (ConstraintParser.isAhead(in)) {
+      return ConstraintParser.ofTable(statements);
     }
     in.accept(COLUMN);
     boolean ifNotExists = statements.ifNotExists();
-    return new AlterAction.AddColumn(tables.column(), ifNotExists);
+    return new AlterAction.AddColumn(new TableParser(statements).column(), ifNotExists);
   }
 
   private AlterAction drop() throws ParseException {
@@ -273,8 +271,7 @@ final class AlterParser {
       return new AlterAction.AlterPrimaryKey(statements.columnList());
     }
     if (in.accept(CONSTRAINT)) {
-      SqlIdentifier constraint = in.SimpleIdentifier();
-      return new AlterAction.AlterConstraint(constraint, new TableParser(statements).timing());
+      return ConstraintParser.alteration(in);
     }
     in.accept(COLUMN);
     if (in.at(ICONST) && in.word(2, "set") && in.word(3, "statistics")) {

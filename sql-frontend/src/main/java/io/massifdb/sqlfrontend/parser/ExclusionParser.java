@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.parser;
 
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
+import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexMethod;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
@@ -10,6 +11,7 @@ import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +20,8 @@ final class ExclusionParser {
   private ExclusionParser() {}
 
   static Ddl.TableConstraint.Exclusion parse(
-      @Nullable SqlIdentifier name, StatementParser statements) throws ParseException {
+      @Nullable SqlIdentifier name, StatementParser statements, Supplier<ForeignKey.Timing> timing)
+      throws ParseException {
     QueryParser in = statements.in;
     DdlParser ddl = new DdlParser(statements);
     in.expect("exclude");
@@ -47,14 +50,7 @@ final class ExclusionParser {
       in.expect(RPAREN);
     }
     return new Ddl.TableConstraint.Exclusion(
-        name,
-        method,
-        elements,
-        operators,
-        include,
-        options,
-        where,
-        new TableParser(statements).timing());
+        name, method, elements, operators, include, options, where, timing.get());
   }
 
   /// A symbol, or OPERATOR(schema.symbol).

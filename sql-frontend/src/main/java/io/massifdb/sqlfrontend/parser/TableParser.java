@@ -3,13 +3,13 @@ package io.massifdb.sqlfrontend.parser;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
-import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.TableProperties;
 import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
 import io.massifdb.sqlfrontend.tree.Ddl.ColumnDefinition;
 import io.massifdb.sqlfrontend.tree.Ddl.TableConstraint;
 import io.massifdb.sqlfrontend.tree.Ddl.TableLike;
@@ -31,10 +31,6 @@ final class TableParser {
   private final StatementParser statements;
   private final QueryParser in;
   private TableProperties.OnCommit onCommit = TableProperties.OnCommit.KEEP;
-  private boolean notValid;
-
-  /// Whether a constraint of the table is being read, and not one of a column.
-  private boolean ofTable;
 
   TableParser(StatementParser statements) {
     this.statements = statements;
@@ -63,13 +59,8 @@ final class TableParser {
     while (listed && !in.at(RPAREN)) {
       if (parent == null && in.accept(LIKE)) {
         likes.add(like(columns.size()));
-      } else if (constraintAhead()) {
+      } else if (ConstraintParser.isAhead(in)) {
         constraints.add(tableConstraint());
-        if (notValid
-            && !(constraints.getLast() instanceof TableConstraint.Check
-                || constraints.getLast() instanceof TableConstraint.Reference)) {
-          throw in.unsupported("NOT VALID for a key or an exclusion constraint", in.peek(0));
-        }
       } else {
         ColumnDefinition column = parent == null ? column() : columnOptions();
         columns.add(column);
@@ -231,11 +222,16 @@ final class TableParser {
     return withData;
   }
 
-  boolean constraintAhead() {
-    return switch (in.peek(1).kind) {
-      case CONSTRAINT, CHECK, UNIQUE, PRIMARY, FOREIGN -> true;
-      default -> in.word(1, "exclude") && (in.peek(2).kind == USING || in.peek(2).kind == LPAREN);
-    };
+  /// A new table has no rows, so NOT VALID means nothing where it is allowed.
+  private TableConstraint tableConstraint() throws ParseException {
+    AlterAction.AddConstraint added = ConstraintParser.ofTable(statements);
+    if (added.notValid()
+        && !(added.constraint() instanceof TableConstraint.Check
+            || added.constraint() instanceof TableConstraint.Reference
+            || added.constraint() instanceof TableConstraint.NotNull)) {
+      throw in.unsupported("NOT VALID for a key or an exclusion constraint", in.peek(0));
+    }
+    return added.constraint();
   }
 
   /// A column of CREATE TABLE or ADD COLUMN.
@@ -292,7 +288,7 @@ final class TableParser {
 
   private boolean constraint(ColumnState column) throws ParseException {
     SqlIdentifier name = in.accept(CONSTRAINT) ? in.SimpleIdentifier() : null;
-    List<SqlIdentifier> self = List.of(column.name);
+
     SqlToken first = in.peek(1);
     switch (first.kind) {
       case NOT -> {
@@ -302,6 +298,11 @@ final class TableParser {
         }
         in.expect(NULL);
         column.nullable = nullability(column, false, first);
+        boolean noInherit = in.accept("no", "inherit");
+        if (name != null || noInherit) {
+          column.constraints.add(
+              new TableConstraint.NotNull(name, column.name, noInherit, /* standalone= */ false));
+        }
       }
       case NULL -> {
         in.next();
@@ -322,24 +323,17 @@ final class TableParser {
         }
         column.defaultValue = statements.defaultValue(column.type);
       }
-      case PRIMARY -> {
-        in.next();
-        in.expect("key");
-        column.constraints.add(primaryKey(name, self));
-      }
-      case UNIQUE -> {
-        in.next();
-        boolean notDistinct = nullsNotDistinct();
-        column.constraints.add(unique(name, self, notDistinct));
-      }
-      case CHECK -> column.constraints.add(check(name));
-      case REFERENCES -> column.constraints.add(reference(name, self));
+      case PRIMARY, UNIQUE, CHECK, REFERENCES ->
+          column.constraints.add(ConstraintParser.ofColumn(statements, name, column.name));
       case COLLATE -> {
         in.next();
         column.type = CollationParser.collated(column.type, in);
       }
       case DEFERRABLE, INITIALLY -> {
-        if (timing().isDeferrable()) {
+        if (ConstraintAttributes.read(in, false)
+            .refuseEnforcement("DEFERRABLE")
+            .timingOrDefault()
+            .isDeferrable()) {
           statements.ignored.add(Ignored.DEFERRAL.of(in.textSince(first)));
         }
       }
@@ -429,209 +423,5 @@ final class TableParser {
     }
     in.expect(RPAREN);
     return options;
-  }
-
-  private boolean nullsNotDistinct() {
-    if (!in.accept("nulls")) {
-      return false;
-    }
-    boolean not = in.accept(NOT);
-    in.expect(DISTINCT);
-    return not;
-  }
-
-  /// CONSTRAINT name and what follows, or the constraint alone.
-  TableConstraint tableConstraint() throws ParseException {
-    notValid = false;
-    ofTable = true;
-    TableConstraint constraint = constraintWithTiming();
-    notValid |= in.accept("not", "valid");
-    ofTable = false;
-    return constraint;
-  }
-
-  /// Whether the last table constraint has NOT VALID. That means nothing for a new table.
-  boolean isNotValid() {
-    return notValid;
-  }
-
-  private TableConstraint constraintWithTiming() throws ParseException {
-    SqlIdentifier name = in.accept(CONSTRAINT) ? in.SimpleIdentifier() : null;
-    SqlToken first = in.peek(1);
-    return switch (first.kind) {
-      case PRIMARY -> {
-        in.next();
-        in.expect("key");
-        if (in.at(USING)) {
-          yield usingIndex(name, true);
-        }
-        List<SqlIdentifier> columns = statements.columnList();
-        yield primaryKey(name, columns);
-      }
-      case UNIQUE -> {
-        in.next();
-        if (in.at(USING)) {
-          yield usingIndex(name, false);
-        }
-        boolean notDistinct = nullsNotDistinct();
-        List<SqlIdentifier> columns = statements.columnList();
-        yield unique(name, columns, notDistinct);
-      }
-      case CHECK -> {
-        TableConstraint check = check(name);
-        do {
-          if (timing().isDeferrable()) {
-            throw in.unsupported("a DEFERRABLE check constraint", first);
-          }
-        } while (in.accept("no", "inherit"));
-        yield check;
-      }
-      case FOREIGN -> {
-        in.next();
-        in.expect("key");
-        List<SqlIdentifier> columns = statements.columnList();
-        yield reference(name, columns);
-      }
-      default -> {
-        if (in.word(1, "exclude")) {
-          yield ExclusionParser.parse(name, statements);
-        }
-        throw in.syntaxError(first);
-      }
-    };
-  }
-
-  private TableConstraint usingIndex(@Nullable SqlIdentifier name, boolean primaryKey)
-      throws ParseException {
-    in.expect(USING);
-    in.expect("index");
-    SqlIdentifier index = in.SimpleIdentifier();
-    return new TableConstraint.UsingIndex(name, index, primaryKey, timing());
-  }
-
-  private TableConstraint primaryKey(@Nullable SqlIdentifier name, List<SqlIdentifier> columns)
-      throws ParseException {
-    return new TableConstraint.PrimaryKey(name, columns, included(), indexOptions(), timing());
-  }
-
-  private TableConstraint unique(
-      @Nullable SqlIdentifier name, List<SqlIdentifier> columns, boolean notDistinct)
-      throws ParseException {
-    return new TableConstraint.Unique(
-        name, columns, included(), indexOptions(), notDistinct, timing());
-  }
-
-  private List<SqlIdentifier> included() throws ParseException {
-    return in.accept("include") ? statements.columnList() : List.of();
-  }
-
-  private Map<String, String> indexOptions() throws ParseException {
-    Map<String, String> options =
-        in.accept(WITH) ? statements.ignored.storageParameters() : Map.of();
-    if (in.at(USING)) {
-      in.next();
-      in.expect("index");
-      in.expect("tablespace");
-      statements.ignored.tablespace();
-    }
-    return options;
-  }
-
-  /// NOT DEFERRABLE, DEFERRABLE, INITIALLY ..., in any order.
-  ForeignKey.Timing timing() {
-    Boolean deferrable = null;
-    Boolean deferred = null;
-    while (true) {
-      if (in.at(NOT) && in.peek(2).kind == DEFERRABLE) {
-        in.next();
-        in.next();
-        deferrable = StatementParser.requireNoConflict(deferrable, false);
-      } else if (ofTable && in.accept("not", "valid")) {
-        notValid = true;
-      } else if (in.accept(DEFERRABLE)) {
-        deferrable = StatementParser.requireNoConflict(deferrable, true);
-      } else if (in.accept(INITIALLY)) {
-        deferred = StatementParser.requireNoConflict(deferred, in.accept("deferred"));
-        if (deferred) {
-          deferrable = StatementParser.requireNoConflict(deferrable, true);
-        } else {
-          in.expect("immediate");
-        }
-      } else {
-        return Boolean.TRUE.equals(deferred)
-            ? ForeignKey.Timing.INITIALLY_DEFERRED
-            : Boolean.TRUE.equals(deferrable)
-                ? ForeignKey.Timing.INITIALLY_IMMEDIATE
-                : ForeignKey.Timing.NOT_DEFERRABLE;
-      }
-    }
-  }
-
-  private TableConstraint check(@Nullable SqlIdentifier name) throws ParseException {
-    in.expect(CHECK);
-    in.expect(LPAREN);
-    Statement.Expression condition = statements.expression("check constraint");
-    in.expect(RPAREN);
-    if (in.accept("no")) {
-      in.expect("inherit");
-    }
-    return new TableConstraint.Check(name, condition);
-  }
-
-  private TableConstraint reference(@Nullable SqlIdentifier name, List<SqlIdentifier> columns)
-      throws ParseException {
-    in.expect(REFERENCES);
-    SqlIdentifier table = statements.name();
-    List<SqlIdentifier> referenced = statements.optionalColumnList();
-    boolean matchFull = false;
-    if (in.accept("match")) {
-      matchFull = in.accept("full");
-      if (!matchFull && !in.accept("simple")) {
-        throw in.unsupported("MATCH PARTIAL", in.peek(1));
-      }
-    }
-    ForeignKey.Action onDelete = null;
-    ForeignKey.Action onUpdate = null;
-    List<SqlIdentifier> setOnDelete = List.of();
-    while (in.accept(ON)) {
-      if (in.accept("delete")) {
-        onDelete = StatementParser.requireNoConflict(onDelete, action());
-        if (onDelete == ForeignKey.Action.SET_NULL || onDelete == ForeignKey.Action.SET_DEFAULT) {
-          setOnDelete = statements.optionalColumnList();
-        }
-      } else {
-        in.expect("update");
-        onUpdate = StatementParser.requireNoConflict(onUpdate, action());
-      }
-    }
-    return new TableConstraint.Reference(
-        name,
-        columns,
-        table,
-        referenced,
-        onDelete == null ? ForeignKey.Action.NO_ACTION : onDelete,
-        onUpdate == null ? ForeignKey.Action.NO_ACTION : onUpdate,
-        matchFull,
-        timing(),
-        setOnDelete);
-  }
-
-  private ForeignKey.Action action() {
-    if (in.accept("cascade")) {
-      return ForeignKey.Action.CASCADE;
-    }
-    if (in.accept("restrict")) {
-      return ForeignKey.Action.RESTRICT;
-    }
-    if (in.accept("no")) {
-      in.expect("action");
-      return ForeignKey.Action.NO_ACTION;
-    }
-    in.expect("set");
-    if (in.accept(NULL)) {
-      return ForeignKey.Action.SET_NULL;
-    }
-    in.expect(DEFAULT_);
-    return ForeignKey.Action.SET_DEFAULT;
   }
 }

@@ -41,7 +41,10 @@ final class TriggerParser {
     in.expect("on");
     SqlIdentifier table = statements.name();
     SqlIdentifier referenced = constraint && in.accept("from") ? statements.name() : null;
-    ForeignKey.Timing timing = constraint ? new TableParser(statements).timing() : null;
+    ForeignKey.Timing timing =
+        constraint
+            ? ConstraintAttributes.read(in, false).refuseEnforcement("TRIGGER").timingOrDefault()
+            : null;
     List<TriggerChange.Transition> transitions = constraint ? List.of() : transitions();
     boolean forEachRow = forEachRow(constraint);
     Statement.Expression condition = condition();

@@ -82,6 +82,7 @@ final class TypeParser {
     in.accept(AS);
     SqlType base = TypeNames.read(in).type();
     Boolean notNull = null;
+    SqlIdentifier notNullName = null;
     String defaultText = null;
     Statement.Expression defaultValue = null;
     List<TableConstraint.Check> checks = new ArrayList<>();
@@ -101,6 +102,7 @@ final class TypeParser {
         if (in.accept(NOT)) {
           in.expect(NULL);
           notNull = StatementParser.requireNoConflict(notNull, true);
+          notNullName = notNullName == null ? constraint : notNullName;
         } else if (in.accept(NULL)) {
           notNull = StatementParser.requireNoConflict(notNull, false);
         } else {
@@ -110,7 +112,7 @@ final class TypeParser {
     }
     return new Ddl.DefineType(
         new TypeChange.CreateDomain(
-            name, base, Boolean.TRUE.equals(notNull), defaultValue, checks));
+            name, base, Boolean.TRUE.equals(notNull), notNullName, defaultValue, checks));
   }
 
   private TableConstraint.Check check(@org.jspecify.annotations.Nullable SqlIdentifier name)
@@ -122,7 +124,10 @@ final class TypeParser {
     in.expect(LPAREN);
     Statement.Expression condition = statements.expression("check constraint");
     in.expect(RPAREN);
-    return new TableConstraint.Check(name, condition);
+    if (ConstraintAttributes.isEnforcementAhead(in)) {
+      throw in.unsupported("ENFORCED or NOT ENFORCED for a constraint of a domain", in.peek(1));
+    }
+    return new TableConstraint.Check(name, condition, true);
   }
 
   Statement alterType() throws ParseException {
@@ -225,6 +230,15 @@ final class TypeParser {
           case "owner" -> setOwner(name, true);
           case "add" -> {
             SqlIdentifier constraint = in.accept(CONSTRAINT) ? in.SimpleIdentifier() : null;
+            if (in.accept(NOT)) {
+              in.expect(NULL);
+              ConstraintAttributes.read(in, true)
+                  .refuseDeferral("NOT NULL")
+                  .refuseNotValid("NOT NULL")
+                  .refuseNoInherit("NOT NULL")
+                  .refuseEnforcement("NOT NULL");
+              yield new TypeChange.SetDomainNotNull(name, true, constraint);
+            }
             TableConstraint.Check check = check(constraint);
             boolean notValid = in.accept(NOT);
             if (notValid) {
@@ -249,7 +263,7 @@ final class TypeParser {
     }
     if (in.accept(NOT)) {
       in.expect(NULL);
-      return new TypeChange.SetDomainNotNull(name, true);
+      return new TypeChange.SetDomainNotNull(name, true, null);
     }
     return setSchema(name, true);
   }
@@ -260,7 +274,7 @@ final class TypeParser {
     }
     if (in.accept(NOT)) {
       in.expect(NULL);
-      return new TypeChange.SetDomainNotNull(name, false);
+      return new TypeChange.SetDomainNotNull(name, false, null);
     }
     in.expect(CONSTRAINT);
     boolean ifExists = statements.ifExists();

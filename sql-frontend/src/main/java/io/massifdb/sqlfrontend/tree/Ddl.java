@@ -172,9 +172,26 @@ public sealed interface Ddl extends Statement {
         ForeignKey.Timing timing)
         implements TableConstraint {}
 
-    record Check(@Nullable SqlIdentifier name, Expression condition) implements TableConstraint {}
+    /// A PRIMARY KEY or UNIQUE whose last column is marked WITHOUT OVERLAPS.
+    record TemporalKey(
+        @Nullable SqlIdentifier name,
+        boolean primary,
+        List<SqlIdentifier> columns,
+        List<SqlIdentifier> include,
+        Map<String, String> options,
+        ForeignKey.Timing timing)
+        implements TableConstraint {}
+
+    /// @param standalone false within a column's definition
+    record NotNull(
+        @Nullable SqlIdentifier name, SqlIdentifier column, boolean noInherit, boolean standalone)
+        implements TableConstraint {}
+
+    record Check(@Nullable SqlIdentifier name, Expression condition, boolean enforced)
+        implements TableConstraint {}
 
     /// @param referencedColumns empty for the primary key of the referenced table
+    /// @param period whether the last column, and the last referenced one, is marked PERIOD
     record Reference(
         @Nullable SqlIdentifier name,
         List<SqlIdentifier> columns,
@@ -184,7 +201,9 @@ public sealed interface Ddl extends Statement {
         ForeignKey.Action onUpdate,
         boolean matchFull,
         ForeignKey.Timing timing,
-        List<SqlIdentifier> setOnDelete)
+        List<SqlIdentifier> setOnDelete,
+        boolean enforced,
+        boolean period)
         implements TableConstraint {}
 
     /// EXCLUDE, with an operator for each element.
@@ -401,8 +420,15 @@ public sealed interface Ddl extends Statement {
 
     record ValidateConstraint(SqlIdentifier constraint) implements AlterAction {}
 
-    /// ALTER CONSTRAINT, which changes when a foreign key is checked.
-    record AlterConstraint(SqlIdentifier constraint, ForeignKey.Timing timing)
+    /// ALTER CONSTRAINT. What is null stays as it is.
+    ///
+    /// @param timing of a foreign key, as is `enforced`
+    /// @param inherit of a NOT NULL constraint
+    record AlterConstraint(
+        SqlIdentifier constraint,
+        ForeignKey.@Nullable Timing timing,
+        @Nullable Boolean enforced,
+        @Nullable Boolean inherit)
         implements AlterAction {}
 
     record DropConstraint(SqlIdentifier constraint, boolean ifExists, boolean cascade)

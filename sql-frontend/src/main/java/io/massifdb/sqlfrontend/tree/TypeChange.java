@@ -48,6 +48,7 @@ public sealed interface TypeChange {
       SqlIdentifier name,
       SqlType base,
       boolean notNull,
+      @Nullable SqlIdentifier notNullName,
       Statement.@Nullable Expression defaultValue,
       List<TableConstraint.Check> checks)
       implements TypeChange {}
@@ -84,8 +85,11 @@ public sealed interface TypeChange {
   record SetDomainDefault(SqlIdentifier name, Statement.@Nullable Expression value)
       implements TypeChange {}
 
-  /// ALTER DOMAIN ... SET or DROP NOT NULL.
-  record SetDomainNotNull(SqlIdentifier name, boolean notNull) implements TypeChange {}
+  /// ALTER DOMAIN ... SET, ADD or DROP NOT NULL.
+  ///
+  /// @param constraint the name that ADD CONSTRAINT gives
+  record SetDomainNotNull(SqlIdentifier name, boolean notNull, @Nullable SqlIdentifier constraint)
+      implements TypeChange {}
 
   record AddDomainCheck(SqlIdentifier name, TableConstraint.Check check, boolean notValid)
       implements TypeChange {}

@@ -3,12 +3,17 @@ package io.massifdb.systemcatalog.database;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.descriptor.CheckConstraint;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.catalog.descriptor.NotNullNames;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.collect.Each;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
 /// One row of `pg_constraint`.
 public sealed interface ConstraintView {
@@ -27,6 +32,23 @@ public sealed interface ConstraintView {
     return this instanceof Reference reference
         ? reference.foreignKey().timing()
         : ForeignKey.Timing.NOT_DEFERRABLE;
+  }
+
+  default boolean isEnforced() {
+    return switch (this) {
+      case KeyConstraint _, NotNull _ -> true;
+      case Check check -> check.check().enforced();
+      case Reference reference -> reference.foreignKey().enforced();
+    };
+  }
+
+  default boolean isValidated() {
+    return switch (this) {
+      case KeyConstraint _ -> true;
+      case NotNull notNull -> !notNull.column().nullable();
+      case Check check -> check.check().validated();
+      case Reference reference -> reference.foreignKey().validated();
+    };
   }
 
   /// A PRIMARY KEY, UNIQUE or EXCLUDE constraint. It has the oid of its index.
@@ -69,6 +91,40 @@ public sealed interface ConstraintView {
     }
   }
 
+  record NotNull(long oid, TableDescriptor table, String name, ColumnDescriptor column)
+      implements ConstraintView {
+    /// The numbers of their oids lie between those of the checks and of the inherited foreign keys.
+    private static final int FIRST_NUMBER = 256;
+
+    @Override
+    public List<Integer> columnIds() {
+      return List.of(column.id());
+    }
+
+    public boolean noInherit() {
+      return Objects.requireNonNull(column.notNull()).noInherit();
+    }
+
+    /// Version 15 lists only those that are NOT VALID, which `attnotnull` cannot tell there.
+    public static List<NotNull> of(TableDescriptor table, PostgresVersion version) {
+      boolean listsAll = version.isAtLeast(PostgresVersion.V18);
+      if (!listsAll && !Each.any(table.columns(), ColumnDescriptor::hasUnvalidatedNotNull)) {
+        return List.of();
+      }
+      Map<Integer, String> names = NotNullNames.of(table);
+      List<NotNull> listed = new ArrayList<>();
+      int number = Math.max(FIRST_NUMBER, table.checks().size());
+      for (ColumnDescriptor column : table.numberedColumns()) {
+        String name = names.get(column.id());
+        if (name != null && (listsAll || column.nullable())) {
+          listed.add(new NotNull(SyntheticOids.of(table.id(), number), table, name, column));
+        }
+        number++;
+      }
+      return listed;
+    }
+  }
+
   /// @param parentOid of the parent's constraint if a partition has the key from there; else 0
   record Reference(long oid, TableDescriptor table, ForeignKey foreignKey, long parentOid)
       implements ConstraintView {
@@ -86,13 +142,16 @@ public sealed interface ConstraintView {
   /// Returns the constraints that the SQL standard knows: all but EXCLUDE.
   static List<ConstraintView> standardOf(TableDescriptor table, CatalogSnapshot catalog) {
     return withInherited(table, catalog).stream()
-        .filter(it -> !(it instanceof KeyConstraint key && key.key().index().excludes()))
+        .filter(it ->
+            !(it instanceof KeyConstraint key
+                && key.key().index().excludes()
+                && !key.key().index().isTemporalKey()))
         .toList();
   }
 
   /// Also returns the foreign keys that a partition has from its ancestors. Only those store them.
   static List<ConstraintView> withInherited(TableDescriptor table, CatalogSnapshot catalog) {
-    List<ConstraintView> constraints = of(table);
+    List<ConstraintView> constraints = of(table, catalog);
     TableDescriptor parent = PartitionTree.parent(catalog, table);
     if (parent == null) {
       return constraints;
@@ -115,7 +174,7 @@ public sealed interface ConstraintView {
     return constraints;
   }
 
-  static List<ConstraintView> of(TableDescriptor table) {
+  static List<ConstraintView> of(TableDescriptor table, CatalogSnapshot catalog) {
     List<ConstraintView> constraints = new ArrayList<>();
     for (TableIndex index : DatabaseView.indexes(table)) {
       if (index.isConstraint()) {
@@ -129,6 +188,7 @@ public sealed interface ConstraintView {
     for (ForeignKey foreignKey : table.foreignKeys()) {
       constraints.add(new Reference(foreignKey.oid(), table, foreignKey, 0));
     }
+    constraints.addAll(NotNull.of(table, catalog.postgresVersion()));
     return constraints;
   }
 }

@@ -407,7 +407,9 @@ public final class DatabaseView {
               table.columnNumber(column.id()),
               column.name(),
               column.type(),
-              !column.nullable(),
+              postgresVersion().isAtLeast(PostgresVersion.V18)
+                  ? column.rejectsNull()
+                  : !column.nullable(),
               column.defaultSql() == null || column.filling().isIdentity()
                   ? null
                   : Definition.of(table, column.id()),

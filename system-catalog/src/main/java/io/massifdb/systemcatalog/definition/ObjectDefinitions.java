@@ -90,7 +90,9 @@ public final class ObjectDefinitions {
 
   public String constraint(ConstraintView constraint, boolean pretty) {
     return switch (constraint) {
-      case KeyConstraint key when key.key().index().excludes() -> exclusion(key.key(), pretty);
+      case KeyConstraint key
+          when key.key().index().excludes() && !key.key().index().isTemporalKey() ->
+          exclusion(key.key(), pretty);
       case KeyConstraint key ->
           (key.key().isPrimary()
                   ? "PRIMARY KEY ("
@@ -98,11 +100,17 @@ public final class ObjectDefinitions {
                       ? "UNIQUE NULLS NOT DISTINCT ("
                       : "UNIQUE (")
               + columnNames(key.table(), key.columnIds())
-              + ")"
+              + (key.key().index().isTemporalKey() ? " WITHOUT OVERLAPS)" : ")")
               + included(key.key())
               + timing(key.timing());
       case Check check ->
-          check(check.condition(), pretty) + (check.check().validated() ? "" : " NOT VALID");
+          check(check.condition(), pretty)
+              + validity(check.check().enforced(), check.check().validated());
+      case ConstraintView.NotNull notNull ->
+          "NOT NULL "
+              + Quoting.identifier(notNull.column().name())
+              + (notNull.noInherit() ? " NO INHERIT" : "")
+              + validity(true, notNull.isValidated());
       case Reference reference -> foreignKey(reference.table(), reference.foreignKey());
     };
   }
@@ -155,13 +163,13 @@ public final class ObjectDefinitions {
   private String foreignKey(TableDescriptor table, ForeignKey key) {
     StringBuilder text =
         new StringBuilder("FOREIGN KEY (")
-            .append(columnNames(table, key.columnIds()))
+            .append(referenceColumns(table, key.columnIds(), key.period()))
             .append(") REFERENCES ");
     Optional<TableDescriptor> referenced = database.table(key.referencedTableId());
     referenced.ifPresent(target ->
         text.append(visibleName(database.schemaName(target.schemaId()), target.name()))
             .append('(')
-            .append(columnNames(target, key.referencedColumnIds()))
+            .append(referenceColumns(target, key.referencedColumnIds(), key.period()))
             .append(')'));
     if (key.matchFull()) {
       text.append(" MATCH FULL");
@@ -175,11 +183,21 @@ public final class ObjectDefinitions {
     if (!key.setOnDelete().isEmpty()) {
       text.append(" (").append(columnNames(table, key.setOnDelete())).append(')');
     }
-    text.append(timing(key.timing()));
-    if (!key.validated()) {
-      text.append(" NOT VALID");
-    }
-    return text.toString();
+    return text + timing(key.timing()) + validity(key.enforced(), key.validated());
+  }
+
+  private static String referenceColumns(
+      TableDescriptor table, List<Integer> columnIds, boolean period) {
+    int last = columnIds.size() - 1;
+    return period
+        ? columnNames(table, columnIds.subList(0, last))
+            + ", PERIOD "
+            + columnNames(table, columnIds.subList(last, last + 1))
+        : columnNames(table, columnIds);
+  }
+
+  private static String validity(boolean enforced, boolean validated) {
+    return validated ? "" : enforced ? " NOT VALID" : " NOT ENFORCED";
   }
 
   static String timing(ForeignKey.Timing timing) {

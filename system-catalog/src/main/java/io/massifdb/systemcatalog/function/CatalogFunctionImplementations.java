@@ -27,6 +27,7 @@ import io.massifdb.systemcatalog.builtin.FunctionCatalog;
 import io.massifdb.systemcatalog.database.AclItems;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.database.DomainConstraint;
+import io.massifdb.systemcatalog.database.DomainNotNull;
 import io.massifdb.systemcatalog.database.NodeTrees;
 import io.massifdb.systemcatalog.database.RelationView;
 import io.massifdb.systemcatalog.database.SyntheticOids;
@@ -400,6 +401,11 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
             DomainConstraint.of(database.owners(oid), database).stream()
                 .filter(found -> found.oid() == oid)
                 .map(found -> definitions.check(found.condition(), pretty))
+                .findFirst())
+        .or(() ->
+            DomainNotNull.of(database.owners(oid), database).stream()
+                .filter(found -> found.oid() == oid)
+                .map(_ -> "NOT NULL")
                 .findFirst())
         .or(() -> TriggerTexts.constraint(database, oid))
         .orElse(null);

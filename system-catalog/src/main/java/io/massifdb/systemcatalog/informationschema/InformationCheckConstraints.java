@@ -1,13 +1,16 @@
 package io.massifdb.systemcatalog.informationschema;
 
+import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.systemcatalog.database.ConstraintView;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.database.DomainConstraint;
+import io.massifdb.systemcatalog.database.DomainNotNull;
 import io.massifdb.systemcatalog.definition.ObjectDefinitions;
 import io.massifdb.systemcatalog.table.ListedTable;
 import io.massifdb.systemcatalog.table.RowSet;
@@ -31,23 +34,32 @@ public final class InformationCheckConstraints extends ListedTable {
         DomainConstraint.of(Each.filter(database.types(), rights::ownsRelation), database)) {
       checks.add(
           new Check(
-              check.type().schemaId(),
-              check.check().name(),
-              "(" + database.text(check.condition()) + ")"));
+              check.type().schemaId(), check.check().name(), clause(check.condition(), database)));
+    }
+    for (DomainNotNull notNull :
+        DomainNotNull.of(Each.filter(database.types(), rights::ownsRelation), database)) {
+      checks.add(new Check(notNull.type().schemaId(), notNull.name(), "VALUE IS NOT NULL"));
     }
     for (TableDescriptor table : Each.filter(database.tables(), rights::ownsRelation)) {
-      for (ConstraintView constraint : ConstraintView.of(table)) {
+      for (ConstraintView constraint : ConstraintView.of(table, database.catalog())) {
         if (constraint instanceof ConstraintView.Check check) {
-          String definition = new ObjectDefinitions(database).constraint(check, false);
+          boolean marked =
+              !check.isValidated() && !database.postgresVersion().isAtLeast(PostgresVersion.V18);
           checks.add(
-              new Check(table.schemaId(), check.name(), definition.substring("CHECK ".length())));
+              new Check(
+                  table.schemaId(),
+                  check.name(),
+                  clause(check.condition(), database) + (marked ? " NOT VALID" : "")));
+        } else if (constraint instanceof ConstraintView.NotNull notNull) {
+          checks.add(
+              new Check(
+                  table.schemaId(), notNull.name(), notNull.column().name() + " IS NOT NULL"));
         }
       }
-      for (ColumnDescriptor column : table.visibleColumns()) {
-        if (!column.nullable()) {
-          String name = InformationTableConstraints.notNullName(table, column);
-          checks.add(new Check(table.schemaId(), name, column.name() + " IS NOT NULL"));
-        }
+      for (ColumnDescriptor column :
+          InformationTableConstraints.unlistedNotNulls(table, database)) {
+        String name = InformationTableConstraints.notNullName(table, column);
+        checks.add(new Check(table.schemaId(), name, column.name() + " IS NOT NULL"));
       }
     }
     for (Check check : checks) {
@@ -59,5 +71,10 @@ public final class InformationCheckConstraints extends ListedTable {
               database)
           .set("check_clause", check.clause());
     }
+  }
+
+  private static String clause(Definition condition, DatabaseView database) {
+    String text = new ObjectDefinitions(database).expression(condition, false);
+    return database.postgresVersion().isAtLeast(PostgresVersion.V18) ? text : "(" + text + ")";
   }
 }

@@ -43,8 +43,8 @@ public final class InformationConstraintUsage extends CatalogTable {
                           constraint,
                           target,
                           reference.foreignKey().referencedColumnIds()));
-          case Check _ when !byColumn -> {}
-          case KeyConstraint _, Check _ ->
+          case Check _, ConstraintView.NotNull _ when !byColumn -> {}
+          case KeyConstraint _, Check _, ConstraintView.NotNull _ ->
               add(rows, database, constraint, table, constraint.columnIds());
         }
       }

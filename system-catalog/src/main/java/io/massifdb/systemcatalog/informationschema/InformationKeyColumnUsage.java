@@ -29,7 +29,8 @@ public final class InformationKeyColumnUsage extends CatalogTable {
 
     for (TableDescriptor table : rows.wantedTables(database)) {
       for (ConstraintView constraint : ConstraintView.standardOf(table, database.catalog())) {
-        if (!(constraint instanceof ConstraintView.Check)) {
+        if (constraint instanceof ConstraintView.KeyConstraint
+            || constraint instanceof ConstraintView.Reference) {
           add(rows, database, constraint);
         }
       }

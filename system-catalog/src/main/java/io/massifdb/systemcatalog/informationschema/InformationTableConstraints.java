@@ -4,11 +4,14 @@ import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.PostgresVersion;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.systemcatalog.database.ConstraintView;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.table.CatalogTable;
 import io.massifdb.systemcatalog.table.RowSet;
 import io.massifdb.systemcatalog.table.SystemKey;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// `information_schema.table_constraints`: constraints, NOT NULL among them, in the standard's
@@ -29,23 +32,29 @@ public final class InformationTableConstraints extends CatalogTable {
     for (TableDescriptor table : rows.wantedTables(database)) {
       for (ConstraintView constraint : ConstraintView.standardOf(table, database.catalog())) {
         add(rows, database, table, constraint.name(), type(constraint), constraint.timing())
+            .set("enforced", StandardView.yesOrNo(constraint.isEnforced()))
             .set("nulls_distinct", nullsDistinct(constraint));
       }
-      for (ColumnDescriptor column : table.visibleColumns()) {
-        if (!column.nullable()) {
-          add(
-              rows,
-              database,
-              table,
-              notNullName(table, column),
-              "CHECK",
-              ForeignKey.Timing.NOT_DEFERRABLE);
-        }
+      for (ColumnDescriptor column : unlistedNotNulls(table, database)) {
+        add(
+            rows,
+            database,
+            table,
+            notNullName(table, column),
+            "CHECK",
+            ForeignKey.Timing.NOT_DEFERRABLE);
       }
     }
   }
 
-  /// The name that the standard's views give a NOT NULL.
+  /// The columns whose NOT NULL has no row in `pg_constraint`.
+  static List<ColumnDescriptor> unlistedNotNulls(TableDescriptor table, DatabaseView database) {
+    return database.postgresVersion().isAtLeast(PostgresVersion.V18)
+        ? List.of()
+        : Each.filter(table.visibleColumns(), it -> !it.nullable());
+  }
+
+  /// The name that the standard's views give one of the [#unlistedNotNulls].
   static String notNullName(TableDescriptor table, ColumnDescriptor column) {
     return table.schemaId()
         + "_"
@@ -85,7 +94,7 @@ public final class InformationTableConstraints extends CatalogTable {
   private static String type(ConstraintView constraint) {
     return switch (constraint) {
       case ConstraintView.KeyConstraint key -> key.key().isPrimary() ? "PRIMARY KEY" : "UNIQUE";
-      case ConstraintView.Check _ -> "CHECK";
+      case ConstraintView.Check _, ConstraintView.NotNull _ -> "CHECK";
       case ConstraintView.Reference _ -> "FOREIGN KEY";
     };
   }

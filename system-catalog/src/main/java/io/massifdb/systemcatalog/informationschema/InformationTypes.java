@@ -5,6 +5,7 @@ import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.database.DomainConstraint;
+import io.massifdb.systemcatalog.database.DomainNotNull;
 import io.massifdb.systemcatalog.database.RelationView;
 import io.massifdb.systemcatalog.table.RowSet;
 import io.massifdb.systemcatalog.table.SystemTable;
@@ -52,17 +53,18 @@ public final class InformationTypes {
   }
 
   private static void domainConstraints(RowSet rows, DatabaseView database) {
-    for (DomainConstraint check : DomainConstraint.of(shownDomains(database), database)) {
-      RowSet.Row row = StandardView.name(rows.add(), "domain", check.type(), database);
-      StandardView.name(
-              row,
-              "constraint",
-              database.schemaName(check.type().schemaId()),
-              check.check().name(),
-              database)
-          .set("is_deferrable", "NO")
-          .set("initially_deferred", "NO");
-    }
+    DomainConstraint.of(shownDomains(database), database)
+        .forEach(it -> domainConstraint(rows, it.type(), it.check().name(), database));
+    DomainNotNull.of(shownDomains(database), database)
+        .forEach(it -> domainConstraint(rows, it.type(), it.name(), database));
+  }
+
+  private static void domainConstraint(
+      RowSet rows, TypeDescriptor domain, String name, DatabaseView database) {
+    RowSet.Row row = StandardView.name(rows.add(), "domain", domain, database);
+    StandardView.name(row, "constraint", database.schemaName(domain.schemaId()), name, database)
+        .set("is_deferrable", "NO")
+        .set("initially_deferred", "NO");
   }
 
   private static void domainBases(RowSet rows, DatabaseView database) {

@@ -8,11 +8,13 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.grant.Privilege;
 import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.systemcatalog.builtin.AccessMethods;
 import io.massifdb.systemcatalog.builtin.TypeCatalog;
 import io.massifdb.systemcatalog.database.AclItems;
+import io.massifdb.systemcatalog.database.ConstraintView;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.database.RelationView;
 import io.massifdb.systemcatalog.database.RelationView.Kind;
@@ -101,7 +103,7 @@ public final class PgClass extends CatalogTable {
               "relreplident", String.valueOf(table.properties().replication().identity().letter()));
         }
         row.set("relhasindex", !DatabaseView.indexes(table).isEmpty())
-            .set("relchecks", table.checks().size())
+            .set("relchecks", checkCount(table, database.postgresVersion()))
             .set("relhastriggers", hasTriggers(table, database));
       }
     }
@@ -161,6 +163,14 @@ public final class PgClass extends CatalogTable {
       return AccessMethods.oid(AccessMethods.of(table, index));
     }
     return relation.kind() == Kind.TABLE || relation.kind() == Kind.MATERIALIZED_VIEW ? HEAP : 0;
+  }
+
+  /// `pg_dump` expects this many rows of type `c` in `pg_constraint`.
+  private static int checkCount(TableDescriptor table, PostgresVersion version) {
+    return table.checks().size()
+        + (version.isAtLeast(PostgresVersion.V18)
+            ? 0
+            : ConstraintView.NotNull.of(table, version).size());
   }
 
   /// PostgreSQL checks foreign keys by triggers, and psql asks for references only of tables that

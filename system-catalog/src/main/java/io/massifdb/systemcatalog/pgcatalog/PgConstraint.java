@@ -4,7 +4,9 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.systemcatalog.builtin.AccessMethods;
@@ -14,6 +16,7 @@ import io.massifdb.systemcatalog.database.ConstraintView.KeyConstraint;
 import io.massifdb.systemcatalog.database.ConstraintView.Reference;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.database.DomainConstraint;
+import io.massifdb.systemcatalog.database.DomainNotNull;
 import io.massifdb.systemcatalog.database.NodeTrees;
 import io.massifdb.systemcatalog.table.CatalogTable;
 import io.massifdb.systemcatalog.table.ObjectLookup;
@@ -21,8 +24,7 @@ import io.massifdb.systemcatalog.table.RowSet;
 import io.massifdb.systemcatalog.table.SystemKey;
 import java.util.List;
 
-/// `pg_catalog.pg_constraint`: primary keys, UNIQUE, CHECK and FOREIGN KEY constraints of tables,
-/// and the CHECKs of domains.
+/// `pg_catalog.pg_constraint`: the constraints of tables and domains.
 public final class PgConstraint extends CatalogTable {
   static final long OID = 2606;
 
@@ -48,33 +50,41 @@ public final class PgConstraint extends CatalogTable {
       }
     }
     DomainConstraint.of(rows.wantedTypes(database), database)
-        .forEach(constraint -> add(rows, constraint));
+        .forEach(it ->
+            add(rows, it.oid(), it.type(), it.check().name())
+                .set("contype", "c")
+                .set("conbin", NodeTrees.of(it.condition())));
+    DomainNotNull.of(rows.wantedTypes(database), database)
+        .forEach(it -> add(rows, it.oid(), it.type(), it.name()).set("contype", "n"));
   }
 
-  private static void add(RowSet rows, DomainConstraint constraint) {
-    rows.add()
-        .set("oid", constraint.oid())
-        .set("conname", constraint.check().name())
-        .set("connamespace", constraint.type().schemaId())
-        .set("contype", "c")
+  private static RowSet.Row add(RowSet rows, long oid, TypeDescriptor domain, String name) {
+    return rows.add()
+        .set("oid", oid)
+        .set("conname", name)
+        .set("connamespace", domain.schemaId())
+        .set("conenforced", true)
         .set("convalidated", true)
-        .set("contypid", constraint.type().id())
+        .set("contypid", domain.id())
         .set("conislocal", true)
         .set("confupdtype", " ")
         .set("confdeltype", " ")
-        .set("confmatchtype", " ")
-        .set("conbin", NodeTrees.of(constraint.condition()));
+        .set("confmatchtype", " ");
   }
 
   private static void add(RowSet rows, ConstraintView constraint, DatabaseView database) {
     boolean inherited =
-        PartitionTree.isInherited(database.catalog(), constraint.table(), constraint.name());
+        constraint instanceof ConstraintView.NotNull notNull
+            ? PartitionTree.inheritsNotNull(database.catalog(), notNull.table(), notNull.column())
+            : PartitionTree.isInherited(database.catalog(), constraint.table(), constraint.name());
     RowSet.Row row =
         rows.add()
             .set("oid", constraint.oid())
             .set("conname", constraint.name())
             .set("connamespace", constraint.table().schemaId())
-            .set("convalidated", isValidated(constraint))
+            .set("contype", type(constraint, database.postgresVersion()))
+            .set("conenforced", constraint.isEnforced())
+            .set("convalidated", constraint.isValidated())
             .set("condeferrable", constraint.timing().isDeferrable())
             .set("condeferred", constraint.timing() == ForeignKey.Timing.INITIALLY_DEFERRED)
             .set("conrelid", constraint.table().id())
@@ -91,11 +101,12 @@ public final class PgConstraint extends CatalogTable {
             .set("conkey", numbers(constraint.table(), constraint.columnIds()));
     switch (constraint) {
       case KeyConstraint key ->
-          row.set("contype", key.key().isPrimary() ? "p" : key.key().index().excludes() ? "x" : "u")
+          row.set("conperiod", key.key().index().isTemporalKey())
               .set("conindid", key.key().index().oid())
               .set("conexclop", AccessMethods.exclusionOperators(key.key()))
               .set("conparentid", PartitionTree.parentIndex(key.table(), key.key().index()));
-      case Check check -> row.set("contype", "c").set("conbin", NodeTrees.of(check.condition()));
+      case ConstraintView.NotNull notNull -> row.set("connoinherit", notNull.noInherit());
+      case Check check -> row.set("conbin", NodeTrees.of(check.condition()));
       case Reference reference ->
           reference(
               row.set(
@@ -120,16 +131,23 @@ public final class PgConstraint extends CatalogTable {
         .orElse(0);
   }
 
-  private static boolean isValidated(ConstraintView constraint) {
+  /// `pg_dump` 15 rebuilds a key from its columns, and knows no NOT NULL constraints. It copies the
+  /// definitions of exclusion constraints and checks, so version 15 lists the newer kinds as those.
+  private static String type(ConstraintView constraint, PostgresVersion version) {
+    boolean knowsNewer = version.isAtLeast(PostgresVersion.V18);
     return switch (constraint) {
-      case KeyConstraint _ -> true;
-      case Check check -> check.check().validated();
-      case Reference reference -> reference.foreignKey().validated();
+      case KeyConstraint(var key)
+          when key.index().excludes() && !(knowsNewer && key.index().isTemporalKey()) ->
+          "x";
+      case KeyConstraint(var key) -> key.isPrimary() ? "p" : "u";
+      case ConstraintView.NotNull _ -> knowsNewer ? "n" : "c";
+      case Check _ -> "c";
+      case Reference _ -> "f";
     };
   }
 
   private static void reference(RowSet.Row row, ForeignKey key, DatabaseView database) {
-    row.set("contype", "f")
+    row.set("conperiod", key.period())
         .set("confrelid", key.referencedTableId())
         .set("conindid", referencedKey(key, database))
         .set("confupdtype", letter(key.onUpdate()))

@@ -19,6 +19,7 @@ import io.massifdb.expression.type.RowType;
 import io.massifdb.systemcatalog.database.ConstraintView;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.database.DomainConstraint;
+import io.massifdb.systemcatalog.database.DomainNotNull;
 import io.massifdb.systemcatalog.database.SyntheticOids;
 import io.massifdb.systemcatalog.extension.ExtensionCatalog;
 import io.massifdb.systemcatalog.routine.RoutineRows;
@@ -141,14 +142,14 @@ public final class PgDescription extends CatalogTable {
             .ifPresent(text -> found.add(new Description(trigger.oid(), PgTrigger.OID, 0, text)));
       }
       for (ObjectComments.Comment comment : table.comments().list()) {
-        describe(table, comment).ifPresent(found::add);
+        describe(table, comment, database).ifPresent(found::add);
       }
     }
     return found;
   }
 
   private static Optional<Description> describe(
-      TableDescriptor table, ObjectComments.Comment comment) {
+      TableDescriptor table, ObjectComments.Comment comment, DatabaseView database) {
     String name = comment.target().name();
     return switch (comment.target().kind()) {
       case "type" -> Optional.of(new Description(table.id(), TYPES, 0, comment.text()));
@@ -181,7 +182,7 @@ public final class PgDescription extends CatalogTable {
               .map(IndexDescriptor::oid)
               .map(oid -> new Description(oid, PgClass.OID, 0, comment.text()));
       default ->
-          ConstraintView.of(table).stream()
+          ConstraintView.of(table, database.catalog()).stream()
               .filter(constraint -> constraint.name().equals(name))
               .map(ConstraintView::oid)
               .findFirst()
@@ -203,6 +204,11 @@ public final class PgDescription extends CatalogTable {
     for (DomainConstraint each : DomainConstraint.of(List.of(type), database)) {
       type.comments()
           .on(ObjectComments.Target.named("constraint", each.check().name()))
+          .ifPresent(text -> found.add(new Description(each.oid(), PgConstraint.OID, 0, text)));
+    }
+    for (DomainNotNull each : DomainNotNull.of(List.of(type), database)) {
+      type.comments()
+          .on(ObjectComments.Target.named("constraint", each.name()))
           .ifPresent(text -> found.add(new Description(each.oid(), PgConstraint.OID, 0, text)));
     }
     RowType row = type.type().row();

@@ -30,6 +30,7 @@ import io.massifdb.systemcatalog.database.Address;
 import io.massifdb.systemcatalog.database.ConstraintView;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.database.DomainConstraint;
+import io.massifdb.systemcatalog.database.DomainNotNull;
 import io.massifdb.systemcatalog.database.SyntheticOids;
 import io.massifdb.systemcatalog.database.TableIndex;
 import io.massifdb.systemcatalog.extension.ExtensionCatalog;
@@ -126,6 +127,8 @@ record StructuralDependencies(RowSet rows, DatabaseView database) {
     for (DomainConstraint check : DomainConstraint.of(List.of(type), database)) {
       add(new Address(PgConstraint.OID, check.oid()), typeOf(type.id()), "a");
     }
+    DomainNotNull.of(List.of(type), database)
+        .forEach(it -> add(new Address(PgConstraint.OID, it.oid()), typeOf(type.id()), "a"));
   }
 
   private void table(TableDescriptor table) {
@@ -147,7 +150,7 @@ record StructuralDependencies(RowSet rows, DatabaseView database) {
       }
     }
     DatabaseView.indexes(table).forEach(this::index);
-    ConstraintView.of(table).forEach(this::constraint);
+    ConstraintView.of(table, database.catalog()).forEach(this::constraint);
     table.triggers().list().forEach(it -> trigger(table, it));
     for (StatisticsObject each : table.declarations().statistics()) {
       Address statistics = new Address(PgStatisticExt.OID, PgStatisticExt.oid(table, each));

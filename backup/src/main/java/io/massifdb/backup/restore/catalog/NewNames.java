@@ -2,6 +2,7 @@ package io.massifdb.backup.restore.catalog;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.Descriptor;
+import io.massifdb.catalog.descriptor.GeneratedNames;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.ObjectComments;
 import io.massifdb.catalog.descriptor.Relation;
@@ -9,7 +10,6 @@ import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableProperties;
 import io.massifdb.catalog.descriptor.TableReplication;
-import io.massifdb.ddl.GeneratedNames;
 import io.massifdb.expression.collect.Each;
 import java.util.HashSet;
 import java.util.List;

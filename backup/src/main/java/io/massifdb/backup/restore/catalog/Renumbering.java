@@ -52,7 +52,8 @@ final class Renumbering {
           Each.map(type.privileges(), it -> it.renumbered(ids)),
           oid(Math.toIntExact(type.baseDomainId())),
           type.comments(),
-          type.droppedFields());
+          type.droppedFields(),
+          type.notNull());
     }
     Descriptor renumbered = DescriptorIdCodec.renumbered(descriptor, ids);
     if (renumbered instanceof RoutineDescriptor routine) {

@@ -38,6 +38,8 @@ final class TruncatedTables {
       for (TableDescriptor parent : PartitionTree.lineage(catalog, unvisited.remove())) {
         for (TableDescriptor child : catalog.referencing(parent.id())) {
           if (!emptied.contains(child.id())
+              && Each.any(
+                  child.foreignKeys(), it -> it.enforced() && it.referencedTableId() == parent.id())
               && Each.all(PartitionTree.leaves(catalog, child), it -> emptied.contains(it.id()))) {
             tables.add(child);
             empty.accept(child);

@@ -104,7 +104,7 @@ public record PointWrite(
     List<Integer> notNull = new ArrayList<>();
     for (int i = 0; i < width; i++) {
       TableColumn column = table.columns().get(i);
-      if (!column.nullable() && column.state().isWritten()) {
+      if (column.rejectsNull() && column.state().isWritten()) {
         notNull.add(i);
       }
     }

@@ -27,6 +27,7 @@ import io.massifdb.planner.plan.PhysicalPlan.Delete;
 import io.massifdb.planner.plan.PhysicalPlan.Insert;
 import io.massifdb.planner.plan.PhysicalPlan.Update;
 import io.massifdb.planner.plan.RowCheck;
+import io.massifdb.planner.plan.WriteDuties;
 import io.massifdb.sqlfrontend.bind.result.CheckKind;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -350,7 +351,7 @@ public final class PartitionedWriteOperator extends WritingOperator {
   private Batch moveIn(Update update, Batch pairs) {
     Batch inserted = insert(new Batch(pairs.size(), Arrays.copyOf(pairs.columns(), width)));
     ForeignKeyChecker references =
-        new ForeignKeyChecker(table, List.of(), update.referenced(), List.of(), context);
+        new ForeignKeyChecker(table, List.of(), update.referenced(), WriteDuties.NONE, context);
     if (inserted.size() == 0) {
       // A trigger skipped the insert of the only row, so the row is deleted.
       references.removed(pairs.datums(0, width, 2 * width), null);

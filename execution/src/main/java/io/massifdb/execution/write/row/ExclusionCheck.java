@@ -10,6 +10,7 @@ import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.Comparisons;
+import io.massifdb.expression.datatype.range.RangeType;
 import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
@@ -85,6 +86,22 @@ public final class ExclusionCheck {
         (Function.Scalar) FunctionLibrary.resolveOrThrow(name, types).function().implementation();
     Function.CallSite site = new Function.CallSite(context, types, SqlType.BOOLEAN);
     return (left, right) -> Boolean.TRUE.equals(code.call(new Object[] {left, right}, site));
+  }
+
+  /// Refuses an empty period in a key WITHOUT OVERLAPS. It would overlap nothing, not even itself.
+  public static void requirePeriod(TableLayout table, IndexLayout index, @Nullable Object[] row) {
+    InvertedLayout layout = index.inverted();
+    if (layout == null || !layout.method().withoutOverlaps()) {
+      return;
+    }
+    InvertedLayout.Part period = layout.parts().getLast();
+    Object value = row[period.ordinal()];
+    if (value != null && RangeType.required(period.type()).ranges(value).isEmpty()) {
+      throw new SqlException(
+          SqlState.CHECK_VIOLATION,
+          "empty WITHOUT OVERLAPS value found in column \"%s\" in relation \"%s\""
+              .formatted(table.columns().get(period.ordinal()).name(), table.name()));
+    }
   }
 
   public IndexLayout index() {

@@ -35,17 +35,20 @@ public final class ForeignKeyChecker {
   private final List<ReferenceCheck> checks;
   private final List<ReferencedKey> referenced;
   private final List<WriteDuties.DeferrableKey> keys;
+  private final List<WriteDuties.PeriodReference> periods;
   private final ExecutionContext context;
 
   public ForeignKeyChecker(
       TableLayout table,
       List<ReferenceCheck> checks,
       List<ReferencedKey> referenced,
-      List<WriteDuties.DeferrableKey> keys,
+      WriteDuties duties,
       ExecutionContext context) {
     boolean off =
-        !(checks.isEmpty() && referenced.isEmpty()) && context.references().session().isReplica();
-    this.keys = keys;
+        !(checks.isEmpty() && referenced.isEmpty() && duties.periods().isEmpty())
+            && context.references().session().isReplica();
+    this.keys = duties.keys();
+    this.periods = off ? List.of() : duties.periods();
     this.table = table;
     this.checks = off ? List.of() : checks;
     this.referenced = off ? List.of() : referenced;
@@ -70,13 +73,18 @@ public final class ForeignKeyChecker {
     }
   }
 
-  /// Notes new values of deferrable keys, and the references that a part of a statement makes.
-  /// `before` is null for an inserted row.
+  /// Notes new values of deferrable keys and of references with a period, and the references that a
+  /// part of a statement makes. `before` is null for an inserted row.
   public void written(@Nullable Object @Nullable [] before, @Nullable Object[] after) {
     for (WriteDuties.DeferrableKey key : keys) {
       if (key.covers(after)
           && (before == null || !key.covers(before) || !same(key.columns(), before, after))) {
         note(key.oid(), Kind.CLAIMED, key.columns(), after);
+      }
+    }
+    for (WriteDuties.PeriodReference key : periods) {
+      if (before == null || !same(key.columns(), before, after)) {
+        notePeriod(key, after);
       }
     }
     if (!context.references().notesWritten()) {
@@ -88,6 +96,14 @@ public final class ForeignKeyChecker {
           && (before == null || !same(columns, before, after))) {
         note(check.keyOid(), Kind.WRITTEN, columns, after);
       }
+    }
+  }
+
+  private void notePeriod(WriteDuties.PeriodReference key, @Nullable Object[] row) {
+    if (Each.all(key.columns(), ordinal -> row[ordinal] != null)) {
+      note(key.keyOid(), Kind.MISSING, key.columns(), row);
+    } else if (key.matchFull() && Each.any(key.columns(), ordinal -> row[ordinal] != null)) {
+      note(key.keyOid(), Kind.PARTLY_NULL, key.columns(), row);
     }
   }
 

@@ -51,6 +51,7 @@ final class InvertedEntries {
   void add(@Nullable Object @Nullable [] oldRow, @Nullable Object[] newRow) {
     for (IndexLayout index : indexes) {
       if (index.state().isWritten()) {
+        ExclusionCheck.requirePeriod(table, index, newRow);
         byte[] value = index.value(newRow);
         only(index, newRow, oldRow).forEach(key -> write(index, key, value));
       }

@@ -120,7 +120,9 @@ public final class RowConstraints {
   private void testNotNull(Batch rows, int i) {
     for (int c = 0; c < table.columns().size(); c++) {
       TableColumn column = table.columns().get(c);
-      if (!column.nullable() && column.state().isWritten() && rows.column(c).isNull(rows.row(i))) {
+      if (column.rejectsNull()
+          && column.state().isWritten()
+          && rows.column(c).isNull(rows.row(i))) {
         throw nullIn(column.name(), failingRow(rows, i)).showing(table.shown(shownOrdinals()));
       }
     }

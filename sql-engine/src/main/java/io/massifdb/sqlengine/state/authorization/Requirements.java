@@ -263,6 +263,7 @@ public final class Requirements {
         case AlterAction.AddConstraint add
             when add.constraint() instanceof TableConstraint.PrimaryKey
                 || add.constraint() instanceof TableConstraint.Unique
+                || add.constraint() instanceof TableConstraint.TemporalKey
                 || add.constraint() instanceof TableConstraint.Exclusion ->
             createIn(schemaOf(relation), rights);
         default -> {} // ownership is enough

@@ -153,7 +153,12 @@ final class DdlLocks {
     });
     if (old != null) {
       old.foreignKeys().stream()
-          .filter(it -> !keys.containsKey(it.oid()))
+          .filter(it ->
+              !keys.containsKey(it.oid())
+                  || (table != null
+                      && Each.any(
+                          table.foreignKeys(),
+                          now -> now.oid() == it.oid() && now.enforced() != it.enforced())))
           .forEach(it -> {
             addTree(old.id(), LockMode.ACCESS_EXCLUSIVE);
             addTree(it.referencedTableId(), LockMode.ACCESS_EXCLUSIVE);

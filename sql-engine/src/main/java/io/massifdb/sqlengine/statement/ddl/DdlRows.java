@@ -3,6 +3,8 @@ package io.massifdb.sqlengine.statement.ddl;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.CheckConstraint;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
@@ -301,9 +303,17 @@ public final class DdlRows {
   }
 
   private static Set<String> constraints(TableDescriptor table) {
-    return Stream.concat(
-            table.checks().stream().map(CheckConstraint::expressionSql),
-            table.foreignKeys().stream().map(it -> Long.toString(it.oid())))
+    return Stream.of(
+            table.checks().stream()
+                .filter(CheckConstraint::enforced)
+                .map(CheckConstraint::expressionSql),
+            table.foreignKeys().stream()
+                .filter(ForeignKey::enforced)
+                .map(it -> Long.toString(it.oid())),
+            table.columns().stream()
+                .filter(ColumnDescriptor::rejectsNull)
+                .map(it -> "NOT NULL " + it.id()))
+        .flatMap(it -> it)
         .collect(Collectors.toSet());
   }
 

@@ -20,6 +20,7 @@ import io.massifdb.ddl.index.IndexIds;
 import io.massifdb.ddl.partition.PartitionUpkeep;
 import io.massifdb.ddl.publication.ReplicatedTables;
 import io.massifdb.ddl.table.KeyChange;
+import io.massifdb.ddl.table.NotNullUpkeep;
 import io.massifdb.ddl.table.Truncation;
 import io.massifdb.ddl.type.DroppedFields;
 import io.massifdb.ddl.type.TableRowTypes;
@@ -288,7 +289,7 @@ public final class DdlRunner {
         TableRowTypes.followChanges(
             CollationRefresh.withVersionsRecorded(computed, before), context);
     change = ReplicatedTables.followChanges(change, statement, before);
-    change = DeclarationUpkeep.withoutOrphans(change, before);
+    change = DeclarationUpkeep.withoutOrphans(NotNullUpkeep.settle(change, context), before);
     VirtualColumnRules.check(before, change.catalog());
     ReplicationDdl.check(before, change.catalog(), planner);
     largeObjects.follow(statement, context, change.catalog());

@@ -159,9 +159,10 @@ public record SessionJobTransaction(
     for (TableDescriptor ancestor : PartitionTree.ancestors(catalog, table)) {
       plain = plain.with(ancestor.withForeignKeys(List.of()));
     }
-    // Old rows may violate a check that is NOT VALID.
+    // Old rows may violate a constraint that is NOT VALID.
     TableDescriptor target =
         table
+            .withoutUnvalidatedNotNulls()
             .withChecks(Each.filter(table.checks(), CheckConstraint::validated))
             .withForeignKeys(List.of())
             .withTriggers(TableTriggers.NONE);

@@ -121,7 +121,7 @@ public final class TableExpressions {
     }
     List<BoundStatement.Check> checks = new ArrayList<>();
     for (ColumnDescriptor column : table.columns()) {
-      if (column.isComputedOnRead() && !column.nullable()) {
+      if (column.isComputedOnRead() && column.rejectsNull()) {
         Expr present = parse(StoredText.column(column.id()) + " IS NOT NULL");
         checks.add(
             new BoundStatement.Check(
@@ -132,7 +132,10 @@ public final class TableExpressions {
     }
     // PostgreSQL documents this order, and applications tell errors by the constraint's name.
     for (CheckConstraint check :
-        table.checks().stream().sorted(Comparator.comparing(CheckConstraint::name)).toList()) {
+        table.checks().stream()
+            .filter(CheckConstraint::enforced)
+            .sorted(Comparator.comparing(CheckConstraint::name))
+            .toList()) {
       Expr condition = parse(check.expressionSql());
       checks.add(
           new BoundStatement.Check(

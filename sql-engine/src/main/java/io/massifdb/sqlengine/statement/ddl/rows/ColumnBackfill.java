@@ -169,7 +169,10 @@ public final class ColumnBackfill {
     TableTriggers triggers =
         new TableTriggers(List.of(), /* foreignKeysDisabled= */ !regenerated.isEmpty());
     TableDescriptor table =
-        RowCopy.withNullableVirtuals(table()).withChecks(List.of()).withTriggers(triggers);
+        RowCopy.withNullableVirtuals(table())
+            .withoutUnvalidatedNotNulls()
+            .withChecks(List.of())
+            .withTriggers(triggers);
     if (computed.isEmpty()) {
       return;
     }

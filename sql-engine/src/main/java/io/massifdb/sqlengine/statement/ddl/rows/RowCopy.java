@@ -76,6 +76,7 @@ final class RowCopy {
     CatalogSnapshot unchecked =
         targetCatalog.with(
             withNullableVirtuals(target)
+                .withoutUnvalidatedNotNulls()
                 .withChecks(List.of())
                 .withForeignKeys(List.of())
                 .withTriggers(TableTriggers.NONE));

@@ -1,14 +1,16 @@
-package io.massifdb.ddl;
+package io.massifdb.catalog.descriptor;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.massifdb.sqlfrontend.lexer.Lexer;
 import java.util.List;
 import java.util.function.Predicate;
 
 /// Names the indexes, constraints and sequences that a statement leaves unnamed. Migration tools
 /// refer to them later, so the names match PostgreSQL's, including its truncation.
 public final class GeneratedNames {
+  /// PostgreSQL cuts longer names.
+  public static final int NAME_BYTES_MAX = 63;
+
   private GeneratedNames() {}
 
   /// Returns `owner_columns_label`, with the smallest numeric suffix that makes it unused.
@@ -25,7 +27,7 @@ public final class GeneratedNames {
   /// Shortens the longer of the first two parts until the name fits. The label is never cut.
   private static String join(String owner, String columns, String label) {
     int separators = columns.isEmpty() ? 1 : 2;
-    int room = Lexer.IDENTIFIER_BYTES_MAX - bytes(label) - separators;
+    int room = NAME_BYTES_MAX - bytes(label) - separators;
     int ownerBytes = bytes(owner);
     int columnBytes = bytes(columns);
     while (ownerBytes + columnBytes > room) {

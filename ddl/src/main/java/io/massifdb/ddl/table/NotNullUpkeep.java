@@ -1,0 +1,107 @@
+package io.massifdb.ddl.table;
+
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.NotNullConstraint;
+import io.massifdb.catalog.descriptor.NotNullNames;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.expression.PostgresVersion;
+import io.massifdb.kvapi.FormatFeature;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/// Runs after DDL, so that no statement has to mind the names of NOT NULL constraints itself. A
+/// default name is stored once a change would derive another one, as a rename of the table does.
+public final class NotNullUpkeep {
+  private NotNullUpkeep() {}
+
+  /// Whether the constraint's name is reserved for it. If not, it gives way to any other use, as it
+  /// does in PostgreSQL 15.
+  public static boolean ownsName(NotNullConstraint constraint, DdlContext context) {
+    return constraint.standalone()
+        || context.catalog().postgresVersion().isAtLeast(PostgresVersion.V18);
+  }
+
+  /// The previous release accepts names in the definitions of columns, but cannot store them.
+  public static boolean storesNames(DdlContext context) {
+    return context.values().isActive(FormatFeature.POSTGRESQL_18);
+  }
+
+  /// Says that a name was not stored, because the upgrade is not finalized.
+  public static SchemaChange.Notice notKept(String name) {
+    return new SchemaChange.Notice(
+        "00000",
+        "the name \"" + name + "\" of a not-null constraint is not kept",
+        "Such names are kept once the upgrade is finalized.");
+  }
+
+  /// @param context the context before the change
+  public static SchemaChange settle(SchemaChange given, DdlContext context) {
+    SchemaChange change = given;
+    for (TableDescriptor table : given.catalog().tablesChangedSince(context.catalog())) {
+      TableDescriptor settled = table;
+      Set<String> seen = new HashSet<>();
+      for (ColumnDescriptor column : table.visibleColumns()) {
+        NotNullConstraint constraint = column.notNull();
+        if (constraint == null || !constraint.isNamed()) {
+          continue;
+        }
+        if (!constraint.standalone() && !storesNames(context)) {
+          change = change.with(notKept(constraint.name()));
+          settled = named(settled, column, "");
+        } else if (table.hasConstraint(constraint.name()) || !seen.add(constraint.name())) {
+          requireYielding(table, constraint, constraint.name(), context);
+          settled = named(settled, column, "");
+        }
+      }
+      TableDescriptor old = context.catalog().table(table.id()).orElse(null);
+      if (old != null) {
+        settled = withDefaultNamesKept(old, settled, seen, context);
+      }
+      if (!settled.equals(table)) {
+        change = change.then(SchemaChange.of(change.catalog().with(settled)));
+      }
+    }
+    return change;
+  }
+
+  /// @param stored the names that the table's NOT NULL constraints have stored
+  private static TableDescriptor withDefaultNamesKept(
+      TableDescriptor old, TableDescriptor table, Set<String> stored, DdlContext context) {
+    Map<Integer, String> oldNames = NotNullNames.of(old);
+    TableDescriptor result = table;
+    for (Map.Entry<Integer, String> each : NotNullNames.of(table).entrySet()) {
+      String name = oldNames.get(each.getKey());
+      if (name == null || name.equals(each.getValue())) {
+        continue;
+      }
+      ColumnDescriptor column = table.column(each.getKey());
+      NotNullConstraint constraint = requireNonNull(column.notNull());
+      if (constraint.isNamed() || requireNonNull(old.column(column.id()).notNull()).isNamed()) {
+        continue;
+      }
+      if (table.hasConstraint(name) || stored.contains(name)) {
+        requireYielding(table, constraint, name, context);
+      } else if (storesNames(context)) {
+        result = named(result, column, name);
+      }
+    }
+    return result;
+  }
+
+  private static void requireYielding(
+      TableDescriptor table, NotNullConstraint constraint, String name, DdlContext context) {
+    if (ownsName(constraint, context)) {
+      throw ConstraintChanges.duplicate(table, name);
+    }
+  }
+
+  private static TableDescriptor named(
+      TableDescriptor table, ColumnDescriptor column, String name) {
+    return table.withColumn(column.id(), it -> it.withNotNull(old -> old.withName(name)));
+  }
+}

@@ -1,0 +1,70 @@
+package io.massifdb.ddl.type;
+
+import static io.massifdb.ddl.DdlContext.last;
+
+import io.massifdb.catalog.descriptor.NotNullConstraint;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.name.CatalogTypes;
+import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.table.NotNullUpkeep;
+import java.util.Optional;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.jspecify.annotations.Nullable;
+
+/// Names the NOT NULL constraints of domains, by the rules that [NotNullUpkeep] applies to tables.
+public final class DomainNotNulls {
+  private DomainNotNulls() {}
+
+  /// Stores the name that a statement gives the domain's new NOT NULL.
+  ///
+  /// @param standalone false for a name in CREATE DOMAIN
+  static SchemaChange named(
+      SchemaChange change,
+      long domainId,
+      @Nullable SqlIdentifier given,
+      boolean standalone,
+      DdlContext context) {
+    if (given == null) {
+      return change;
+    }
+    if (!standalone && !NotNullUpkeep.storesNames(context)) {
+      return change.with(NotNullUpkeep.notKept(last(given)));
+    }
+    TypeDescriptor type = (TypeDescriptor) change.catalog().relation(domainId).orElseThrow();
+    NotNullConstraint constraint = new NotNullConstraint(last(given), false, standalone);
+    if (Domains.hasCheck(type, constraint.name())) {
+      requireYielding(type, constraint, constraint.name(), context);
+      return change;
+    }
+    return change.then(SchemaChange.of(change.catalog().with(type.withNotNull(constraint))));
+  }
+
+  static boolean isNamed(TypeDescriptor type, String name, DdlContext context) {
+    return CatalogTypes.ownNotNull(type, context.catalog()).equals(Optional.of(name));
+  }
+
+  /// Frees the name for a check, if the NOT NULL has it and may give it up.
+  static TypeDescriptor yielding(TypeDescriptor type, String name, DdlContext context) {
+    if (!isNamed(type, name, context)) {
+      return type;
+    }
+    requireYielding(type, type.notNull(), name, context);
+    return type.withNotNull(NotNullConstraint.UNNAMED);
+  }
+
+  private static void requireYielding(
+      TypeDescriptor type, NotNullConstraint constraint, String name, DdlContext context) {
+    if (NotNullUpkeep.ownsName(constraint, context)) {
+      throw Domains.duplicate(type.name(), name);
+    }
+  }
+
+  /// Stores a default name, which is derived from the domain's, before the domain is renamed.
+  public static TypeDescriptor beforeRename(TypeDescriptor type, DdlContext context) {
+    return CatalogTypes.ownNotNull(type, context.catalog())
+        .filter(_ -> NotNullUpkeep.storesNames(context))
+        .map(name -> type.withNotNull(type.notNull().withName(name)))
+        .orElse(type);
+  }
+}
