@@ -98,7 +98,10 @@ public final class VirtualColumnRules {
       if (index.uses(column.id())
           || Each.any(table.expressionsOf(index), it -> GeneratedColumnRules.reads(it, column))) {
         boolean key = table.primaryKey().filter(index::equals).isPresent();
-        String kind = key ? "primary keys" : index.constraint() ? "unique constraints" : "indexes";
+        String kind =
+            key
+                ? "primary keys"
+                : index.constraint() && !index.excludes() ? "unique constraints" : "indexes";
         throw unsupported(kind + " on virtual generated columns are not supported");
       }
     }

@@ -56,7 +56,7 @@ public final class Explainer {
     this.costs = isOn(explain.options().getOrDefault("costs", "true"));
     this.summary =
         isOn(explain.options().getOrDefault("summary", Boolean.toString(explain.analyze())));
-    this.generic = isOn(explain.options().getOrDefault("generic_plan", "false"));
+    this.generic = isGeneric(explain);
     this.serialize = serializedAs(explain.options().getOrDefault("serialize", "none"));
     if (generic && explain.analyze()) {
       throw SqlException.invalidParameter(
@@ -112,6 +112,11 @@ public final class Explainer {
       case "false", "off", "0" -> false;
       default -> true;
     };
+  }
+
+  /// Whether the statement is planned without the values of its parameters.
+  public static boolean isGeneric(Utility.Explain explain) {
+    return isOn(explain.options().getOrDefault("generic_plan", "false"));
   }
 
   private static boolean isJson(Utility.Explain explain) {

@@ -13,6 +13,7 @@ import io.massifdb.sqlengine.execution.plan.SessionPlans;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
 import io.massifdb.sqlengine.statement.command.CallCommand;
 import io.massifdb.sqlengine.statement.explain.ExplainText;
+import io.massifdb.sqlengine.statement.explain.Explainer;
 import io.massifdb.sqlengine.statement.job.JobArguments;
 import io.massifdb.sqlengine.statement.lifecycle.StatementLifecycle;
 import io.massifdb.sqlfrontend.parser.SqlParser;
@@ -126,6 +127,8 @@ public final class StatementPreparer {
     return switch (holder) {
       case Utility.Call it ->
           opener.withoutBeginning(() -> planArguments(it, parsed, given)).parameterTypes();
+      // A client that declares no parameters binds none for a generic plan.
+      case Utility.Explain it when Explainer.isGeneric(it) && given.isEmpty() -> List.of();
       case Utility.Explain it ->
           it.statement() instanceof Statement.Planned
               ? parametersOf(ExplainText.withoutExplain(parsed.sql()), parsed, given)

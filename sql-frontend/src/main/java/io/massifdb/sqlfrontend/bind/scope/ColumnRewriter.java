@@ -35,9 +35,11 @@ public abstract class ColumnRewriter extends RexShuttle {
 
   @Override
   public RexNode visitCall(RexCall call) {
-    return call.getOperator() instanceof Column.Reference reference
-        ? replace(call, reference)
-        : super.visitCall(call);
+    return switch (call.getOperator()) {
+      case Column.Reference reference -> replace(call, reference);
+      case VirtualValue virtual -> virtual.afterRewrite((RexCall) super.visitCall(call));
+      default -> super.visitCall(call);
+    };
   }
 
   @Override

@@ -39,14 +39,6 @@ final class Lowering extends ColumnRewriter {
   }
 
   @Override
-  public RexNode visitCall(RexCall call) {
-    return call.getOperator() instanceof VirtualValue virtual
-            && places.containsKey(virtual.anchor())
-        ? VirtualValue.expression(call).accept(this)
-        : super.visitCall(call);
-  }
-
-  @Override
   protected RexNode replace(RexCall node, Column.Reference reference) {
     Integer place = places.get(reference.column());
     if (!isInSubQuery()) {

@@ -34,8 +34,10 @@ public final class VirtualValue extends SqlSpecialOperator {
     return position;
   }
 
-  /// The call's operands are a reference to the anchor and the expression.
-  static RexNode expression(RexCall call) {
-    return call.getOperands().getLast();
+  /// Removes the mark if a rewrite has replaced the row's columns. The call's operands are the
+  /// anchor and the expression.
+  RexNode afterRewrite(RexCall call) {
+    Column.Reference first = Column.referenceIn(call.getOperands().getFirst());
+    return first != null && first.column().equals(anchor) ? call : call.getOperands().getLast();
   }
 }
