@@ -29,6 +29,17 @@ MERGE INTO stock USING moves ON id = item WHEN MATCHED AND merge_action() = 'DEL
 SELECT merge_action();
 UPDATE stock SET n = 1 RETURNING merge_action();
 
+BEGIN;
+CREATE FUNCTION count_stock() RETURNS bigint LANGUAGE plpgsql AS $$ BEGIN RETURN (SELECT count(*) FROM stock); END $$;
+MERGE INTO stock USING generate_series(10, 12) k ON false WHEN NOT MATCHED THEN INSERT VALUES (k) RETURNING k, count_stock(), (SELECT count(*) FROM stock);
+MERGE INTO stock USING (VALUES (22), (21), (20)) x (k) ON false WHEN NOT MATCHED AND k = 21 THEN INSERT VALUES (k, 0) WHEN NOT MATCHED THEN INSERT VALUES (k)
+RETURNING k, (SELECT note FROM moves WHERE item = k - 20);
+CREATE SEQUENCE drawn;
+-- unordered
+MERGE INTO stock USING (SELECT nextval('drawn') AS k FROM generate_series(1, 2)) x ON id = k AND n > (SELECT 0)
+WHEN MATCHED THEN UPDATE SET n = 0 WHEN NOT MATCHED THEN INSERT VALUES (k) WHEN NOT MATCHED BY SOURCE THEN DELETE RETURNING merge_action(), k, id;
+ROLLBACK;
+
 -- section: BY SOURCE
 BEGIN;
 -- unordered
@@ -207,13 +218,11 @@ $$ MERGE INTO stock USING (SELECT) x ON id = k WHEN MATCHED THEN UPDATE SET n = 
 SELECT * FROM plain(1);
 CREATE FUNCTION kept(k int) RETURNS TABLE (action text, before int, after int) LANGUAGE sql
 BEGIN ATOMIC
-  WITH m AS (MERGE INTO stock USING moves ON id = item WHEN NOT MATCHED BY TARGET THEN DO NOTHING RETURNING *) SELECT count(*) FROM m;
-  MERGE INTO small s USING moves m ON s.id = m.item AND s.id = k
+  WITH m AS (MERGE INTO stock USING moves ON id = item WHEN NOT MATCHED BY TARGET THEN DO NOTHING RETURNING *) SELECT count(*) FROM m; MERGE INTO small s USING moves m ON s.id = m.item AND s.id = k
   WHEN MATCHED THEN UPDATE SET amount = amount + 1
   WHEN NOT MATCHED BY SOURCE AND s.id < 0 THEN DELETE
   WHEN NOT MATCHED THEN DO NOTHING
-  RETURNING WITH (OLD AS o) merge_action() AS action, o.amount, new.amount;
-END;
+  RETURNING WITH (OLD AS o) merge_action() AS action, o.amount, new.amount; END;
 SELECT * FROM kept(1);
 SELECT pg_get_functiondef('kept'::regproc);
 DROP VIEW small;

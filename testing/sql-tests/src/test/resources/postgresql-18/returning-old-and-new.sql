@@ -12,6 +12,10 @@ UPDATE stock SET n = 1 WHERE id = 5 RETURNING old.tableoid::regclass, new.tableo
 INSERT INTO stock VALUES (6) RETURNING old.tableoid::regclass, new.tableoid::regclass;
 DELETE FROM stock WHERE id = 6 RETURNING old.tableoid::regclass, new.tableoid::regclass, pg_typeof(new), pg_typeof(new.name), to_json(old), to_json(new);
 UPDATE stock SET n = 2 WHERE id = 5 RETURNING old = new, old IS DISTINCT FROM new, ROW(old.*), to_jsonb(old) - 'id';
+UPDATE stock SET n = 2 WHERE id = 5 RETURNING xmax = 0, new.xmax = 0;
+CREATE TABLE bare ();
+INSERT INTO bare DEFAULT VALUES RETURNING old.*, new.*, *;
+INSERT INTO bare DEFAULT VALUES RETURNING old, new;
 CREATE TABLE loose (a int, b text);
 INSERT INTO loose VALUES (NULL, NULL) RETURNING old, new, old::text, new::text;
 UPDATE loose SET a = 1 RETURNING old, new;
@@ -54,6 +58,12 @@ UPDATE stock SET n = 10 FROM deliveries new WHERE stock.id = 1 AND new.id = 1 RE
 CREATE TABLE old (old int, new int);
 INSERT INTO old VALUES (1, 2) RETURNING old, new, old.old, new.old;
 UPDATE old AS t SET old = 3 RETURNING old, new, old.old, new.old;
+
+CREATE TABLE computed (a int, b int GENERATED ALWAYS AS (coalesce(a, 0) + 1) VIRTUAL);
+INSERT INTO computed VALUES (1) RETURNING old.b, new.b, old, new;
+UPDATE computed SET a = 5 RETURNING old.b, new.b, old, new;
+MERGE INTO computed USING (VALUES (7)) x (k) ON a = k WHEN NOT MATCHED THEN INSERT VALUES (k) RETURNING old.b, new.b, old, new;
+DELETE FROM computed WHERE a = 7 RETURNING old.b, new.b, old, new;
 
 -- section: triggers and partitions
 CREATE TABLE parts (id int, region text, n int, PRIMARY KEY (id, region)) PARTITION BY LIST (region);
@@ -110,10 +120,7 @@ UPDATE stock SET n = 4 WHERE id = 1;
 TABLE loose;
 CREATE FUNCTION kept() RETURNS TABLE (a int, b int, c text) LANGUAGE sql
 BEGIN ATOMIC
-  INSERT INTO stock (id) VALUES (30) RETURNING old.*, new;
-  DELETE FROM stock s WHERE id = 30 RETURNING WITH (OLD AS o) o.n, new.*, (SELECT o.id FROM deliveries LIMIT 1);
-  UPDATE stock SET n = n + 1 WHERE id = 1 RETURNING old.n, new.n, old::text;
-END;
+  INSERT INTO stock (id) VALUES (30) RETURNING old.*, new; DELETE FROM stock s WHERE id = 30 RETURNING WITH (OLD AS o) o.n, new.*, o.id + 1, (SELECT o.id FROM deliveries LIMIT 1); UPDATE stock SET n = n + 1 WHERE id = 1 RETURNING old.n, new.n, concat(old); END;
 SELECT * FROM kept();
 ALTER TABLE stock RENAME n TO amount;
 SELECT pg_get_functiondef('kept'::regproc);

@@ -201,15 +201,22 @@ final class OrderAnalysis {
     for (Mutation clause : clauses) {
       total = total.and(visit(clause).total());
     }
+    boolean writesRowByRow =
+        Each.any(nodes.subList(before, nodes.size()), Mutation.class::isInstance);
+    Effects returned = merge.body() instanceof Mutation ? Effects.NONE : visit(merge.body());
+    // RETURNING may look at the session or the tables after each row.
+    if (returned.total().isAtLeast(Effect.SESSION)) {
+      writesRowByRow = true;
+      nodes.add(merge.body());
+    }
     boolean clausesInteract = MergeClauses.interact(clauses, routines);
     orderMatters |= clausesInteract;
-    if (clausesInteract
-        || Each.any(nodes.subList(before, nodes.size()), Mutation.class::isInstance)) {
+    if (clausesInteract || writesRowByRow) {
       nodes.add(merge);
       clauses.forEach(it -> nodes.addAll(NodeCalls.writers(it)));
       keepSourceOrder(join.plan());
     }
-    return new Effects(Effect.NONE, total);
+    return new Effects(Effect.NONE, total.and(returned.total()));
   }
 
   /// Makes the source's joins work row by row, because a batched outer join delivers the unmatched

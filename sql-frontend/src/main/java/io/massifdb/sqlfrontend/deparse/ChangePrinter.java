@@ -8,15 +8,12 @@ import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.bind.scope.Resolutions;
 import io.massifdb.sqlfrontend.tree.CurrentOf;
-import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.FromItem;
-import io.massifdb.sqlfrontend.tree.JobStatement;
 import io.massifdb.sqlfrontend.tree.QueryBody;
 import io.massifdb.sqlfrontend.tree.QueryExpr;
 import io.massifdb.sqlfrontend.tree.ReturningClause;
 import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.sqlfrontend.tree.Utility;
 import io.massifdb.sqlfrontend.tree.With;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -33,26 +30,27 @@ final class ChangePrinter {
   private final Printer printer;
   private final Layout layout;
   private final Resolutions.ChangedTable target;
+  private final boolean namesMatter;
   private final StringBuilder text = new StringBuilder();
 
-  private ChangePrinter(Printer printer, SqlIdentifier table) {
+  private ChangePrinter(Printer printer, SqlIdentifier table, boolean namesMatter) {
+    this.namesMatter = namesMatter;
     this.printer = printer;
     this.layout = printer.layout;
     this.target = printer.resolutions.changedTable(table);
   }
 
-  static String print(Statement statement, Printer printer) {
-
+  /// @param namesMatter whether a query reads the columns of RETURNING by their names
+  static String print(Statement.Change statement, boolean namesMatter, Printer printer) {
     int level = printer.layout.level();
     int ctes = printer.ctes.size();
+    ChangePrinter change = new ChangePrinter(printer, statement.table(), namesMatter);
     String text =
         switch (statement) {
-          case Statement.Insert it -> new ChangePrinter(printer, it.table()).insert(it);
-          case Statement.Update it -> new ChangePrinter(printer, it.table()).update(it);
-          case Statement.Delete it -> new ChangePrinter(printer, it.table()).delete(it);
-          case Statement.Merge it -> new ChangePrinter(printer, it.table()).merge(it);
-          case Statement.Query _, Ddl _, Utility _, JobStatement _ ->
-              throw new AssertionError("not a change of rows: " + statement.tag());
+          case Statement.Insert it -> change.insert(it);
+          case Statement.Update it -> change.update(it);
+          case Statement.Delete it -> change.delete(it);
+          case Statement.Merge it -> change.merge(it);
         };
     printer.entries.leave();
     printer.ctes.subList(ctes, printer.ctes.size()).clear();
@@ -284,7 +282,7 @@ final class ChangePrinter {
     if (!aliases.isEmpty()) {
       text.append(" WITH (").append(String.join(", ", aliases)).append(')');
     }
-    return new QueryPrinter(printer).returning(text, clause.targets());
+    return new QueryPrinter(printer).returning(text, clause.targets(), namesMatter);
   }
 
   /// The stored text always gives the row an alias, so that no parameter can hide it.

@@ -256,7 +256,8 @@ public final class Deparser {
                   tree.statement() instanceof Statement.Query query
                       ? new QueryPrinter(printer)
                           .print(query.node(), names(definition, style), !definition.isBody())
-                      : ChangePrinter.print(requireNonNull(tree.statement()), printer),
+                      : ChangePrinter.print(
+                          (Statement.Change) requireNonNull(tree.statement()), false, printer),
                   Shape.OPEN);
       return new Printed(layout.finish(printed.text()), printed.shape());
     } catch (StackOverflowError e) {

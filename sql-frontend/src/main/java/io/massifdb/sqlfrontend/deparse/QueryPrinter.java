@@ -86,10 +86,10 @@ final class QueryPrinter {
   }
 
   /// @param statement the text that precedes the targets
-  String returning(CharSequence statement, List<Target> targets) {
+  String returning(CharSequence statement, List<Target> targets, boolean visible) {
     text.append(statement);
     addResults(targets);
-    targets(List.of(), true);
+    targets(List.of(), visible);
     return text.toString();
   }
 
@@ -115,7 +115,7 @@ final class QueryPrinter {
         .append(
             cte.statement() instanceof Statement.Query query
                 ? new QueryPrinter(printer).inFrom(query.node())
-                : ChangePrinter.print(cte.statement(), printer))
+                : ChangePrinter.print((Statement.Change) cte.statement(), true, printer))
         .append(layout.line(")"));
     With.Search search = cte.search();
     if (search != null) {

@@ -5,6 +5,7 @@ import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.operator.SingleRows;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.execution.write.MutationOperator;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.PhysicalPlan;
 import java.util.ArrayList;
@@ -19,8 +20,14 @@ public final class MergeOperator implements MutationOperator {
   private final List<StepsOperator.Part> clauses;
 
   /// The query over the rows that the clauses return; null without RETURNING.
-  private final @Nullable Operator result;
+  private final @Nullable Operator returning;
 
+  /// Whether that query runs after each row, because its functions could notice.
+  private final boolean returnsEachRow;
+
+  private final List<SqlType> types;
+  private final StepRows returned = new StepRows();
+  private final Operator result = returned.reader();
   private final long tableId;
   private final ExecutionContext context;
   private boolean done;
@@ -36,8 +43,10 @@ public final class MergeOperator implements MutationOperator {
       ExecutionContext context) {
     this.join = steps.getFirst();
     this.clauses = new ArrayList<>(steps.subList(1, steps.size()));
-    this.result = plan.body() instanceof PhysicalPlan.Mutation ? null : body;
-    if (result == null) {
+    this.returning = plan.body() instanceof PhysicalPlan.Mutation ? null : body;
+    this.returnsEachRow = returning != null && context.isRowByRow(plan.body());
+    this.types = plan.types();
+    if (returning == null) {
       PhysicalPlan.Step last = new PhysicalPlan.Step("", plan.body(), null);
       clauses.add(new StepsOperator.Part(last, body, new StepRows(), Set.of()));
     }
@@ -55,24 +64,41 @@ public final class MergeOperator implements MutationOperator {
   public @Nullable Batch next() {
     if (!done) {
       done = true;
-      clauses.forEach(
-          it -> it.rows().set(new RowSpool(it.step().plan().types(), context.workspace())));
-      context.references().session().using(tableId, this::merge);
-      if (result != null) {
-        result.open();
-      }
+      RowSpool rows = new RowSpool(types, context.workspace());
+      returned.set(rows);
+      context.references().session().using(tableId, () -> merge(rows));
+      result.open();
     }
-    return result == null ? null : result.next();
+    return result.next();
   }
 
-  private void merge() {
+  private void merge(RowSpool results) {
+    emptyClauses();
     runClauses(null); // Statement triggers fire before the first row, and also without one.
     try (Operator rows = new SingleRows(join.operator())) {
       rows.open();
       for (Batch row = rows.next(); row != null; row = rows.next()) {
         context.evaluation().checkCancelled();
         runClauses(row);
+        if (returnsEachRow) {
+          computeReturning(results);
+        }
       }
+    }
+    computeReturning(results);
+  }
+
+  private void computeReturning(RowSpool results) {
+    if (returning != null) {
+      results.drain(returning);
+      emptyClauses();
+    }
+  }
+
+  private void emptyClauses() {
+    for (StepsOperator.Part clause : clauses) {
+      clause.rows().discard();
+      clause.rows().set(new RowSpool(clause.step().plan().types(), context.workspace()));
     }
   }
 
@@ -89,9 +115,9 @@ public final class MergeOperator implements MutationOperator {
   private void run(StepsOperator.Part clause) {
     try (Operator write = clause.operator()) {
       write.open();
-      Batch returned = write.next();
-      if (returned != null) {
-        clause.rows().append(returned);
+      Batch row = write.next();
+      if (row != null) {
+        clause.rows().append(row);
       }
       affected += StepsOperator.rows(write, 0);
     }
@@ -104,12 +130,8 @@ public final class MergeOperator implements MutationOperator {
 
   @Override
   public void close() {
-    try {
-      if (result != null) {
-        result.close();
-      }
-    } finally {
-      clauses.forEach(it -> it.rows().discard());
-    }
+    result.close();
+    returned.discard();
+    clauses.forEach(it -> it.rows().discard());
   }
 }

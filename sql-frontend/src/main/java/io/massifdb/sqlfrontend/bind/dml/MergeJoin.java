@@ -3,12 +3,14 @@ package io.massifdb.sqlfrontend.bind.dml;
 import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.algebra.SharedScan;
 import io.massifdb.sqlfrontend.bind.expression.Windows;
 import io.massifdb.sqlfrontend.bind.query.FromBinder;
 import io.massifdb.sqlfrontend.bind.query.Joins;
 import io.massifdb.sqlfrontend.bind.query.Source;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Column;
+import io.massifdb.sqlfrontend.bind.scope.ExpressionSummary;
 import io.massifdb.sqlfrontend.bind.scope.Namespace;
 import io.massifdb.sqlfrontend.bind.scope.Rows;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
@@ -56,21 +58,24 @@ final class MergeJoin {
     Rows right = key.isEmpty() ? marked(visible.rows()) : visible.rows();
     this.inTarget = key.isEmpty() ? right.columns().getLast() : key.getFirst();
 
+    Joins joins = new Joins(scope, Namespace.EMPTY);
+    RexNode condition = joins.condition(merge.condition(), names(MergeMatch.BOTH));
+    JoinRelType type = type(merge);
     Rows left = source.rows();
+    if (type.generatesNullsOnLeft() && ExpressionSummary.of(condition).hasSubQuery()) {
+      left = computedOnce(left);
+    }
     if (!merge.returning().isEmpty()) {
       left = numbered(left);
       order.add(left.columns().getLast());
     }
-    JoinRelType type = type(merge);
     if (type.generatesNullsOnLeft()) {
       left = marked(left);
       order.addAll(key);
     }
     this.inSource = type.generatesNullsOnLeft() ? left.columns().getLast() : null;
 
-    Joins joins = new Joins(scope, Namespace.EMPTY);
-    this.rows =
-        joins.rows(left, right, joins.condition(merge.condition(), names(MergeMatch.BOTH)), type);
+    this.rows = joins.rows(left, right, condition, type);
   }
 
   private static JoinRelType type(Statement.Merge merge) {
@@ -80,6 +85,14 @@ final class MergeJoin {
     return Each.any(merge.clauses(), it -> it.match() == MergeMatch.SOURCE_ONLY)
         ? JoinRelType.FULL
         : JoinRelType.RIGHT;
+  }
+
+  /// A join with a sub-query in its condition may read the source several times.
+  private Rows computedOnce(Rows source) {
+    return ExpressionSummary.of(source.node()).isVolatile()
+        ? source.over(
+            new SharedScan(new SharedScan.Query(binding.newId(), "source", source.node())))
+        : source;
   }
 
   /// Appends a column that is true until an outer join pads it.

@@ -2,17 +2,25 @@ package io.massifdb.sqlfrontend.bind.dml;
 
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.bind.expression.Coercion;
+import io.massifdb.sqlfrontend.bind.query.OpenQuery;
+import io.massifdb.sqlfrontend.bind.query.Output;
+import io.massifdb.sqlfrontend.bind.result.BoundQuery;
 import io.massifdb.sqlfrontend.bind.result.BoundStatement;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Column;
 import io.massifdb.sqlfrontend.bind.scope.Namespace;
 import io.massifdb.sqlfrontend.bind.scope.Rows;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
+import io.massifdb.sqlfrontend.bind.scope.Value;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.MergeAction;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
@@ -96,13 +104,33 @@ final class MergeReturning {
         clauses.size() == 1
             ? first.node()
             : LogicalUnion.create(Each.map(clauses, Rows::node), true);
+    Rows rows = first.over(all);
+    BoundQuery result =
+        returning.hasSubQuery() ? sortedLast(rows) : returning.over(sorted(rows)).finish();
+    return new BoundStatement.WithSteps(
+        steps, new BoundStatement.Select(result), BoundStatement.Outcome.MERGE);
+  }
+
+  /// A sub-query may become a join, which loses the order of its input.
+  private BoundQuery sortedLast(Rows rows) {
+    OpenQuery query = returning.over(rows);
+    Map<Column, RexNode> computed = new LinkedHashMap<>();
+    UnaryOperator<RexNode> first = Assignments.into(computed, query.scope());
+    Coercion coercion = new Coercion(binding);
+    List<Output> outputs =
+        Each.map(
+            query.outputs(),
+            it ->
+                new Output(
+                    it.name(),
+                    Value.of(first.apply(coercion.resolveUnknown(it.value()))),
+                    it.origin()));
+    return new OpenQuery(query.scope(), sorted(rows.extend(computed)), outputs).finish();
+  }
+
+  private Rows sorted(Rows rows) {
     List<RelFieldCollation> keys =
-        Each.map(order, it -> new RelFieldCollation(first.columns().indexOf(it)));
-    Rows sorted = first.over(LogicalSort.create(all, RelCollations.of(keys), null, null));
-    return returning.after(
-        new BoundStatement.WithSteps(
-            steps,
-            new BoundStatement.Select(UpdateBinder.query(sorted, sorted.readAll())),
-            BoundStatement.Outcome.MERGE));
+        Each.map(order, it -> new RelFieldCollation(rows.columns().indexOf(it)));
+    return rows.over(LogicalSort.create(rows.node(), RelCollations.of(keys), null, null));
   }
 }

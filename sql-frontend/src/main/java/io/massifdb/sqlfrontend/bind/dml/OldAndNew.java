@@ -14,6 +14,7 @@ import io.massifdb.sqlfrontend.bind.scope.Namespace;
 import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
 import io.massifdb.sqlfrontend.bind.scope.Resolutions;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
+import io.massifdb.sqlfrontend.bind.scope.VirtualValue;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.FromItem;
 import io.massifdb.sqlfrontend.tree.ReturningClause;
@@ -93,6 +94,14 @@ final class OldAndNew {
     }
     ColumnRewriter derivation =
         new ColumnRewriter() {
+          @Override
+          public RexNode visitCall(RexCall call) {
+            return call.getOperator() instanceof VirtualValue virtual
+                    && derived.containsKey(virtual.anchor())
+                ? call.getOperands().getLast().accept(this)
+                : super.visitCall(call);
+          }
+
           @Override
           protected RexNode replace(RexCall node, Column.Reference reference) {
             return derived.getOrDefault(reference.column(), node);

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.bind.dml;
 
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.algebra.InputRow;
 import io.massifdb.sqlfrontend.algebra.Scans;
@@ -11,6 +12,7 @@ import io.massifdb.sqlfrontend.bind.result.BoundStatement;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.bind.scope.Column;
 import io.massifdb.sqlfrontend.bind.scope.ColumnRewriter;
+import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.bind.scope.ExpressionSummary;
 import io.massifdb.sqlfrontend.bind.scope.Namespace;
 import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
@@ -67,6 +69,12 @@ final class Returning {
         versions.complete(
             TargetList.bind(
                 clause.targets(), versions.scope(tables.apply(entry)).in(Clause.RETURNING)));
+    if (outputs.isEmpty()) {
+      throw Errors.at(
+          clause.targets().getFirst().value().position(),
+          SqlState.SYNTAX_ERROR,
+          "RETURNING must have at least one column");
+    }
     outputs.forEach(it ->
         alsoRead(Each.map(ColumnRewriter.references(it.value().rex()), Column.Reference::column)));
   }
@@ -108,11 +116,15 @@ final class Returning {
     if (row.isEmpty()) {
       return change.apply(null);
     }
-    if (Each.any(outputs, it -> ExpressionSummary.of(it.value().rex()).hasSubQuery())) {
-      return after(change.apply(readColumns()));
+    if (hasSubQuery()) {
+      String name = scope.binding().stepName("returned");
+      return new BoundStatement.WithSteps(
+          List.of(new BoundStatement.Step(name, change.apply(readColumns()), null)),
+          new BoundStatement.Select(over(scan(name)).finish()),
+          BoundStatement.Outcome.FIRST_STEP);
     }
     Rows input = input(row, joined, scope);
-    OpenQuery query = new OpenQuery(scope, input, outputs);
+    OpenQuery query = over(input);
     List<RexNode> values = Each.map(query.values(), new Coercion(scope.binding())::resolveUnknown);
     return change.apply(
         new BoundStatement.RowExpressions(
@@ -135,12 +147,12 @@ final class Returning {
     return kept.over(Scans.of(scope.binding().cluster(), step, kept.node().getRowType()));
   }
 
-  /// Computes the outputs after a change that returns the [#readColumns].
-  BoundStatement after(BoundStatement change) {
-    String name = scope.binding().stepName("returned");
-    return new BoundStatement.WithSteps(
-        List.of(new BoundStatement.Step(name, change, null)),
-        new BoundStatement.Select(new OpenQuery(scope, scan(name), outputs).finish()),
-        BoundStatement.Outcome.FIRST_STEP);
+  boolean hasSubQuery() {
+    return Each.any(outputs, it -> ExpressionSummary.of(it.value().rex()).hasSubQuery());
+  }
+
+  /// The outputs over rows that have the columns which they read.
+  OpenQuery over(Rows rows) {
+    return new OpenQuery(scope, rows, outputs);
   }
 }

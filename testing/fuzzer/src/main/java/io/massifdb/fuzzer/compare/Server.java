@@ -45,6 +45,11 @@ public final class Server implements AutoCloseable {
     open.execute("SET TimeZone = '" + timeZone + "'");
   }
 
+  /// The version of PostgreSQL that the server reports, such as 18.
+  public int majorVersion() throws SQLException {
+    return open().getConnection().getMetaData().getDatabaseMajorVersion();
+  }
+
   /// Chooses whether MassifDB puts the partitioned tables that this connection creates into tenant
   /// groups. A release without them goes on as before.
   public void useTenantGroups(boolean grouped) {

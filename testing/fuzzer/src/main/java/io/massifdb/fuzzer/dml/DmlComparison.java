@@ -17,7 +17,8 @@ import java.util.stream.Collectors;
 /// the rows of all tables, and runs CHECK TABLE on MassifDB.
 public final class DmlComparison {
   /// Which of these a statement with several faults reports depends on the order of rows.
-  private static final Set<String> VIOLATIONS = Set.of("21000", "23502", "23503", "23505", "23514");
+  private static final Set<String> VIOLATIONS =
+      Set.of("21000", "23001", "23502", "23503", "23505", "23514");
 
   private final Server expected;
   private final Server actual;
@@ -50,10 +51,12 @@ public final class DmlComparison {
     List<DmlTable> tables = DmlTable.schema(Choices.of(seed, batch * 1000L));
     create(expected, tables);
     create(actual, tables);
+    boolean newerSql = expected.majorVersion() >= 18;
     DmlContents contents = new DmlContents(List.of());
     for (int i = 0; i < cases; i++) {
       Choices choices = Choices.of(seed, batch * 1000L + i + 1);
-      DmlGenerator.Generated change = new DmlGenerator(choices, tables, contents, i).statement();
+      DmlGenerator.Generated change =
+          new DmlGenerator(choices, tables, contents, i, newerSql).statement();
       List<String> script = inTransaction(change.sql(), choices);
       List<Difference> differences = new ArrayList<>();
       compareOutcomes(change.kind(), script, differences);

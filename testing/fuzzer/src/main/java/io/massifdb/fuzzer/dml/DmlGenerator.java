@@ -31,6 +31,9 @@ final class DmlGenerator {
 
   private final String focus;
 
+  /// Whether statements may use the SQL of PostgreSQL 17 and 18.
+  private final boolean newerSql;
+
   /// A statement and the name of its kind.
   record Generated(String kind, String sql) {}
 
@@ -44,7 +47,9 @@ final class DmlGenerator {
     FRESH
   }
 
-  DmlGenerator(Choices choices, List<DmlTable> tables, DmlContents contents, int number) {
+  DmlGenerator(
+      Choices choices, List<DmlTable> tables, DmlContents contents, int number, boolean newerSql) {
+    this.newerSql = newerSql;
     this.choices = choices;
     this.tables = tables;
     this.contents = contents;
@@ -67,13 +72,28 @@ final class DmlGenerator {
       case 1, 2 -> new Generated("UPDATE", returning(update(main, "")));
       case 3 -> new Generated("DELETE", returning(delete(main, "")));
       case 4, 5 -> new Generated("upsert", returning(upsert(main)));
-      case 6, 7 -> new Generated("MERGE", merge(main));
+      case 6, 7 -> new Generated("MERGE", returning(merge(main)));
       default -> new Generated("CTE", withCtes());
     };
   }
 
   private String returning(String change) {
-    return choices.percent(40) ? change + " RETURNING t.*" : change;
+    boolean merges = change.startsWith("MERGE");
+    if ((merges && !newerSql) || !choices.percent(newerSql ? 70 : 40)) {
+      return change;
+    }
+    if (!newerSql) {
+      return change + " RETURNING t.*";
+    }
+    return change
+        + " RETURNING "
+        + choices.any(
+            "t.*",
+            "old.*, new.*",
+            "old::text, new::text, t.id",
+            "WITH (OLD AS a, NEW AS b) a.id, b.id, b.g - a.g",
+            "old IS NULL, new.s, (SELECT count(*) FROM t0 WHERE t0.v = old.v OR t0.id = new.id)")
+        + (merges ? choices.any(", merge_action()", ", merge_action(), o.*", ", o::text") : "");
   }
 
   // ---- data-modifying CTEs
@@ -95,7 +115,7 @@ final class DmlGenerator {
           case 0 -> String.join(" UNION ALL ", reads);
           case 1 -> returning(choices.percent(70) ? update(near(), gate) : delete(near(), gate));
           case 2 -> returning(part(false));
-          default -> choices.percent(50) ? merge(near()) : returning(part(false));
+          default -> returning(choices.percent(50) ? merge(near()) : part(false));
         };
     return "WITH " + String.join(", ", ctes) + " " + body;
   }
@@ -107,6 +127,9 @@ final class DmlGenerator {
   /// A plain INSERT that nobody reads runs last in MassifDB, so it takes fresh keys only.
   private String part(boolean read) {
     DmlTable table = near();
+    if (newerSql && choices.percent(15)) {
+      return merge(table);
+    }
     return switch (choices.below(8)) {
       case 0 -> read ? insert(table) : insert(table, 2, column -> freshOrConstant(table, column));
       case 1, 2 -> upsert(table);
@@ -239,7 +262,8 @@ final class DmlGenerator {
   }
 
   private String merge(DmlTable table) {
-    Keys keys = choices.any(Keys.values());
+    boolean bySource = newerSql && choices.percent(40);
+    Keys keys = bySource ? choices.any(Keys.KEPT, Keys.FRESH) : choices.any(Keys.values());
     String rows =
         rows(sourceRows(keys), column -> typed(column, source(table, column, "id", keys)));
     StringBuilder merge =
@@ -250,20 +274,31 @@ final class DmlGenerator {
       boolean always = left == 1 && choices.percent(70);
       merge.append(" WHEN MATCHED");
       merge.append(always ? "" : choices.any(" AND t.flag", " AND o.v > t.v", " AND o.v < 4"));
-      int action = choices.below(10);
-      if (action == 0) {
-        merge.append(" THEN DO NOTHING");
-      } else if (action < 4 && keys != Keys.KEPT) {
-        merge.append(" THEN DELETE");
-      } else {
-        merge.append(" THEN UPDATE SET ").append(assignments(table, keys, "o"));
-      }
+      merge.append(" THEN ").append(action(table, keys, "o"));
+    }
+    for (int left = bySource ? choices.between(1, 2) : 0; left > 0; left--) {
+      boolean always = left == 1 && choices.percent(15);
+      merge.append(" WHEN NOT MATCHED BY SOURCE");
+      merge.append(always ? "" : " AND " + condition(table, "t"));
+      merge.append(" THEN ").append(action(table, keys, ""));
     }
     if (choices.percent(80)) {
-      merge.append(" WHEN NOT MATCHED").append(choices.any("", "", " AND o.flag"));
+      merge.append(" WHEN NOT MATCHED").append(bySource ? choices.any("", " BY TARGET") : "");
+      merge.append(choices.any("", "", " AND o.flag"));
       merge.append(" THEN INSERT VALUES (").append(row(column -> "o." + column)).append(')');
     }
     return merge.toString();
+  }
+
+  /// What a MERGE does with a row of its target.
+  private String action(DmlTable table, Keys keys, String source) {
+    int action = choices.below(10);
+    if (action == 0) {
+      return "DO NOTHING";
+    }
+    return action < 4 && keys != Keys.KEPT
+        ? "DELETE"
+        : "UPDATE SET " + assignments(table, keys, source);
   }
 
   private static String typed(String column, String value) {

@@ -46,7 +46,8 @@ class ReadCommittedTest {
             scenariosOf("read-committed.txt"),
             scenariosOf("row-locks.txt"),
             scenariosOf("key-changes.txt"),
-            scenariosOf("second-tests.txt"))
+            scenariosOf("second-tests.txt"),
+            scenariosOf("merges.txt"))
         .flatMap(it -> it);
   }
 
