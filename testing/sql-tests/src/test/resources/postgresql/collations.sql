@@ -56,6 +56,7 @@ INSERT INTO members VALUES ('x', 'a@B') ON CONFLICT (m) DO UPDATE SET m = exclud
 SELECT 'ROOT'::mail;
 SELECT * FROM members WHERE name = 'oTTer' OR m IN ('C@d', 'z') ORDER BY name;
 SELECT * FROM members WHERE name = 'oTTer' COLLATE "C";
+-- differs: PostgreSQL 18 added LIKE under a nondeterministic collation
 SELECT * FROM members WHERE name LIKE 'o%';
 CREATE TABLE visits (who text REFERENCES members, n int);
 INSERT INTO visits VALUES ('otter', 1), ('OTTER', 2), ('Beaver', 3);

@@ -69,7 +69,7 @@ public final class ColumnTypes {
         column.nullable(),
         column.defaultValue(),
         column.constraints(),
-        column.compression());
+        column.storage());
   }
 
   public static void requireKeyType(ColumnDescriptor column) {

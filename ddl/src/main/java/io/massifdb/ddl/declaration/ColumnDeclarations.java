@@ -51,16 +51,14 @@ public final class ColumnDeclarations {
     return table.declaring(it -> it.withColumn(column.id(), _ -> changed));
   }
 
-  /// Keeps the COMPRESSION of a column that the table has just got.
+  /// Keeps the STORAGE and the COMPRESSION of a column that the table has just got.
   public static TableDescriptor ofNew(
       TableDescriptor table, Ddl.ColumnDefinition column, Warnings warnings) {
-    String method = column.compression();
-    return method == null
-        ? table
-        : alter(
-            table,
-            new Declaration.OfColumn(column.name(), new Declaration.Compression(method)),
-            warnings);
+    TableDescriptor declared = table;
+    for (Declaration.ColumnOption option : column.storage()) {
+      declared = alter(declared, new Declaration.OfColumn(column.name(), option), warnings);
+    }
+    return declared;
   }
 
   /// As in PostgreSQL, ALTER COLUMN TYPE resets storage and compression, and keeps the rest.
@@ -98,8 +96,9 @@ public final class ColumnDeclarations {
 
   private static Declarations.OfColumn storage(
       Declarations.OfColumn old, String kind, SqlType type, Warnings warnings) {
-    String letter = STORAGE.get(kind.toLowerCase(Locale.ROOT));
     String usual = TypeCatalog.of(type).storage();
+    String letter =
+        kind.equalsIgnoreCase("default") ? usual : STORAGE.get(kind.toLowerCase(Locale.ROOT));
     if (letter == null) {
       warnings.add("invalid storage type \"" + kind + "\"");
       return old;
@@ -133,6 +132,9 @@ public final class ColumnDeclarations {
 
   /// Returns the written statistics target, or the old one if that is not valid.
   static int target(String written, int old, Warnings warnings) {
+    if (written.equals("default")) {
+      return Declarations.DEFAULT_TARGET;
+    }
     if (!written.matches("-?[0-9]{1,9}")) {
       warnings.add("statistics target " + written + " is not an integer");
       return old;

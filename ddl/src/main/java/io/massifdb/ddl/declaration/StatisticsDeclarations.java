@@ -53,7 +53,11 @@ public final class StatisticsDeclarations {
   private static SchemaChange create(StatisticsChange.Create create, DdlContext context) {
     TableDescriptor table = context.table(create.table());
     context.requireOwner(table);
-    String name = last(create.name());
+    SqlIdentifier written = create.name();
+    String name =
+        written != null
+            ? last(written)
+            : freeName(table, Each.map(create.columns(), DdlContext::last), context);
     if (create.ifNotExists() && find(table.schemaId(), name, context).isPresent()) {
       return SchemaChange.nothing(context.catalog(), "42710", exists(name) + ", skipping");
     }
@@ -71,6 +75,16 @@ public final class StatisticsDeclarations {
     }
     return context.store(
         with(table, name, columns, kinds(Each.map(create.kinds(), DdlContext::last))));
+  }
+
+  private static String freeName(TableDescriptor table, List<String> columns, DdlContext context) {
+    return GeneratedNames.choose(
+        table.name(),
+        columns,
+        "stat",
+        it ->
+            table.declarations().statistics(it).isPresent()
+                || find(table.schemaId(), it, context).isPresent());
   }
 
   private static String kinds(List<String> names) {
@@ -103,15 +117,7 @@ public final class StatisticsDeclarations {
     TableDescriptor result = table;
     for (StatisticsObject each : source.declarations().statistics()) {
       List<String> columns = Each.map(each.columnIds(), id -> source.column(id).name());
-      Declarations own = result.declarations();
-      String name =
-          GeneratedNames.choose(
-              table.name(),
-              columns,
-              "stat",
-              it ->
-                  own.statistics(it).isPresent()
-                      || find(table.schemaId(), it, context).isPresent());
+      String name = freeName(result, columns, context);
       result =
           with(
               result,

@@ -210,7 +210,7 @@ public final class PartitionAlterations {
         added.nullable(),
         value,
         List.of(),
-        column.compression());
+        column.storage());
   }
 
   /// Refuses to change what a partition inherits from its parent.

@@ -50,7 +50,7 @@ public final class IdentityChanges {
                 false,
                 null,
                 List.of(),
-                null),
+                List.of()),
             schema,
             context.freeName(schema.id(), table.name(), List.of(column.name()), "seq", List.of()),
             table.id(),

@@ -117,7 +117,7 @@ final class TableCopies {
             ? copied(Definition.of(copy.source(), column.id()))
             : null,
         List.of(),
-        null);
+        List.of());
   }
 
   private Ddl.@Nullable SequenceOptions options(ColumnDescriptor column) {

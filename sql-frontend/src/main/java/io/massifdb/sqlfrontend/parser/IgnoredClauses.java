@@ -14,6 +14,7 @@ import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
 import io.massifdb.sqlfrontend.tree.Declaration;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Utility;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -136,7 +137,9 @@ final class IgnoredClauses {
     if (in.accept("tablespace")) {
       tablespace();
     } else if (in.accept("access", "method")) {
-      accessMethod();
+      if (!in.accept("default")) {
+        accessMethod();
+      }
     } else if (!in.accept("without", "oids")) {
       throw in.syntaxError(in.peek(1));
     }
@@ -152,13 +155,18 @@ final class IgnoredClauses {
     return found;
   }
 
-  /// Reads the COMPRESSION of a new column; null if there is none.
-  @Nullable String compression() {
-    if (!in.accept("compression")) {
-      return null;
+  /// Reads the STORAGE and the COMPRESSION of a new column.
+  List<Declaration.ColumnOption> columnStorage() {
+    List<Declaration.ColumnOption> options = new ArrayList<>();
+    if (in.accept("storage")) {
+      add(Ignored.STORAGE_PARAMETER.of("STORAGE"));
+      options.add(new Declaration.Storage(statements.optionValue()));
     }
-    add(Ignored.STORAGE_PARAMETER.of("COMPRESSION"));
-    return statements.optionValue();
+    if (in.accept("compression")) {
+      add(Ignored.STORAGE_PARAMETER.of("COMPRESSION"));
+      options.add(new Declaration.Compression(statements.optionValue()));
+    }
+    return List.copyOf(options);
   }
 
   private void enableOrDisable(SqlToken verb) throws ParseException {

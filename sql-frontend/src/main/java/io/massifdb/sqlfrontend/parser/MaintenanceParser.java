@@ -4,7 +4,9 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.CO
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.EOF;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.LPAREN;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.ON;
+import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.ONLY;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.RPAREN;
+import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.STAR;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.USING;
 
 import io.massifdb.expression.ignored.Ignored;
@@ -23,6 +25,9 @@ final class MaintenanceParser {
   private final StatementParser statements;
   private final QueryParser in;
 
+  /// The tables that ONLY stands before.
+  private final List<SqlIdentifier> alone = new ArrayList<>();
+
   MaintenanceParser(StatementParser statements) {
     this.statements = statements;
     this.in = statements.in;
@@ -33,7 +38,7 @@ final class MaintenanceParser {
     boolean skipsLocked = options.remove("skip_locked");
     options.forEach(
         name -> statements.ignored.add(Ignored.STATISTICS_OPTION.of("ANALYZE option", name)));
-    return new Utility.Analyze(tables(), false, skipsLocked);
+    return new Utility.Analyze(tables(), alone, false, skipsLocked);
   }
 
   Statement vacuum() throws ParseException {
@@ -43,7 +48,7 @@ final class MaintenanceParser {
         Ignored.VACUUM.of(analyzes ? "VACUUM, apart from its ANALYZE," : "VACUUM"));
     List<SqlIdentifier> tables = tables();
     return analyzes
-        ? new Utility.Analyze(tables, true, options.contains("skip_locked"))
+        ? new Utility.Analyze(tables, alone, true, options.contains("skip_locked"))
         : new Utility.Upkeep("VACUUM", tables, null);
   }
 
@@ -86,11 +91,22 @@ final class MaintenanceParser {
     return on;
   }
 
+  private SqlIdentifier table() throws ParseException {
+    if (!in.accept(ONLY)) {
+      SqlIdentifier name = statements.name();
+      in.accept(STAR);
+      return name;
+    }
+    SqlIdentifier name = in.TableName(true);
+    alone.add(name);
+    return name;
+  }
+
   private List<SqlIdentifier> tables() throws ParseException {
     List<SqlIdentifier> tables = new ArrayList<>();
     if (!in.at(EOF)) {
       do {
-        tables.add(statements.name());
+        tables.add(table());
         if (!statements.optionalColumnList().isEmpty()) {
           statements.ignored.add(Ignored.STATISTICS_OPTION.of("a list of columns"));
         }

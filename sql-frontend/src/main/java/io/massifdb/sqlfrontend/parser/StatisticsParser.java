@@ -1,6 +1,8 @@
 package io.massifdb.sqlfrontend.parser;
 
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.EOF;
+import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.LPAREN;
+import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.ON;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
@@ -37,7 +39,8 @@ final class StatisticsParser {
 
   private static StatisticsChange create(StatementParser statements) throws ParseException {
     boolean ifNotExists = statements.ifNotExists();
-    SqlIdentifier name = statements.name();
+    boolean unnamed = !ifNotExists && (statements.in.at(ON) || statements.in.at(LPAREN));
+    SqlIdentifier name = unnamed ? null : statements.name();
     List<SqlIdentifier> kinds = statements.optionalColumnList();
     statements.in.expect("on");
     List<SqlIdentifier> columns = statements.names();

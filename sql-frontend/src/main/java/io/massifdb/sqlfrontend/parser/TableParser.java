@@ -13,6 +13,7 @@ import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
 import io.massifdb.sqlfrontend.tree.Ddl.ColumnDefinition;
 import io.massifdb.sqlfrontend.tree.Ddl.TableConstraint;
 import io.massifdb.sqlfrontend.tree.Ddl.TableLike;
+import io.massifdb.sqlfrontend.tree.Declaration;
 import io.massifdb.sqlfrontend.tree.PartitionClauses;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.Query;
@@ -239,7 +240,7 @@ final class TableParser {
     SqlIdentifier name = in.SimpleIdentifier();
     TypeNames.Read type = TypeNames.read(in);
     ColumnState state = new ColumnState(name, type.type(), type.serial());
-    state.compression = statements.ignored.compression();
+    state.storage = statements.ignored.columnStorage();
     return column(state);
   }
 
@@ -265,7 +266,7 @@ final class TableParser {
         state.serial ? Boolean.FALSE : state.nullable,
         state.defaultValue,
         List.copyOf(state.constraints),
-        state.compression);
+        state.storage);
   }
 
   private static final class ColumnState {
@@ -274,7 +275,7 @@ final class TableParser {
     boolean serial;
     ColumnDescriptor.Filling filling = ColumnDescriptor.Filling.DEFAULT;
     Ddl.@Nullable SequenceOptions sequence;
-    @Nullable String compression;
+    List<Declaration.ColumnOption> storage = List.of();
     @Nullable Boolean nullable;
     Statement.@Nullable Expression defaultValue;
     final List<TableConstraint> constraints = new ArrayList<>();

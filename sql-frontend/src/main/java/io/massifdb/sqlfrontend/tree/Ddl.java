@@ -149,7 +149,7 @@ public sealed interface Ddl extends Statement {
       @Nullable Boolean nullable,
       @Nullable Expression defaultValue,
       List<TableConstraint> constraints,
-      @Nullable String compression) {}
+      List<Declaration.ColumnOption> storage) {}
 
   /// A constraint of a table; the name is null if the system chooses it.
   sealed interface TableConstraint {

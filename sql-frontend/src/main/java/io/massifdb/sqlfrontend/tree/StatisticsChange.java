@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.tree;
 
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.jspecify.annotations.Nullable;
 
 /// CREATE, ALTER and DROP STATISTICS.
 public sealed interface StatisticsChange {
@@ -14,9 +15,10 @@ public sealed interface StatisticsChange {
     };
   }
 
+  /// @param name null if the system chooses it
   /// @param kinds empty for all
   record Create(
-      SqlIdentifier name,
+      @Nullable SqlIdentifier name,
       boolean ifNotExists,
       List<SqlIdentifier> kinds,
       List<SqlIdentifier> columns,

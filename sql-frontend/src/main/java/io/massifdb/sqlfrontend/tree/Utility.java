@@ -143,7 +143,10 @@ public sealed interface Utility extends Statement {
   // ---- upkeep and messages
 
   /// ANALYZE; no table means all.
-  record Analyze(List<SqlIdentifier> tables, boolean vacuum, boolean skipsLocked)
+  ///
+  /// @param alone those of the tables that are meant without their partitions
+  record Analyze(
+      List<SqlIdentifier> tables, List<SqlIdentifier> alone, boolean vacuum, boolean skipsLocked)
       implements Utility {}
 
   record CheckTable(List<SqlIdentifier> tables) implements Utility {}

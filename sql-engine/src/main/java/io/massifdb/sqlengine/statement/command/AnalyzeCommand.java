@@ -68,7 +68,11 @@ public final class AnalyzeCommand {
     for (SqlIdentifier name : analyze.tables()) {
       if (!isSystemTable(name)) {
         named.add(session.searchPath().table(name).id());
-        tables.addAll(PartitionTree.subtree(catalog, session.searchPath().table(name)));
+        TableDescriptor table = session.searchPath().table(name);
+        tables.addAll(
+            analyze.alone().contains(name)
+                ? List.of(table)
+                : PartitionTree.subtree(catalog, table));
       }
     }
     if (analyze.tables().isEmpty()) {
