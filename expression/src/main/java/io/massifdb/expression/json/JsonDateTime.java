@@ -115,9 +115,9 @@ public record JsonDateTime(TypeKind kind, long value, int offset) {
       end--;
     }
     Zone zone = Abbreviations.find(text.substring(end));
-    return zone == null || !zone.isFixed()
+    return zone == null || !zone.isFixed() || text.startsWith(" ", end - 1)
         ? text
-        : text.substring(0, end).stripTrailing() + Offsets.format(zone.offsetAt(0));
+        : text.substring(0, end) + Offsets.format(zone.offsetAt(0));
   }
 
   /// Returns null if the value lacks a part of the other type.

@@ -5,6 +5,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.value.Numeric;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -91,12 +92,18 @@ public record JsonPath(boolean strict, Node root) {
 
   /// Whether the path has a method of PostgreSQL 17, which release 0.2.0 cannot parse.
   public boolean hasConversion() {
-    return hasConversion(root);
+    return any(
+        root,
+        it -> it instanceof Method method && JsonPathParser.CONVERSIONS.contains(method.name()));
   }
 
-  private static boolean hasConversion(Node node) {
-    return (node instanceof Method method && JsonPathParser.CONVERSIONS.contains(method.name()))
-        || Each.any(operands(node), JsonPath::hasConversion);
+  /// Whether the path makes times of strings by `.datetime()`.
+  public boolean hasDateTime() {
+    return any(root, DateTime.class::isInstance);
+  }
+
+  private static boolean any(Node node, Predicate<Node> wanted) {
+    return wanted.test(node) || Each.any(operands(node), it -> any(it, wanted));
   }
 
   /// The node's direct parts. What a step is applied to comes first.

@@ -11,6 +11,7 @@ import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.value.Numeric;
 import io.massifdb.expression.value.NumericArithmetic;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -64,6 +65,13 @@ public final class JsonPathSteps {
   /// Follows the path through stored bytes, which it parses only as far as it needs them.
   public JsonPathSteps(JsonPath path, JsonbReader reader, int root, EvaluationContext context) {
     this(path, reader.parseLazily(root), Map.of(), context);
+  }
+
+  /// Makes a document of a jsonb value, whose objects are parsed only as far as a path reads them.
+  public static Object lazily(String jsonb) {
+    byte[] bytes = jsonb.getBytes(StandardCharsets.UTF_8);
+    JsonbReader reader = new JsonbReader(bytes);
+    return reader.parseLazily(reader.open(0, bytes.length));
   }
 
   /// Lets the path compare times with and without a zone, by the zone of the session.

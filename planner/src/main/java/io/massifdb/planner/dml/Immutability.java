@@ -21,7 +21,7 @@ final class Immutability {
   /// @throws SqlException 42P17
   static void require(Expression value, ColumnDescriptor column) {
     if (ExpressionTree.any(value, node -> readsSession(node) && ExpressionTree.hasColumns(node))
-        || ExpressionTree.any(value, Immutability::isMutableRoutine)) {
+        || ExpressionTree.any(value, Immutability::isDeclaredMutable)) {
       throw new SqlException(
           SqlState.INVALID_OBJECT_DEFINITION,
           column.hidden()
@@ -30,15 +30,15 @@ final class Immutability {
     }
   }
 
-  private static boolean isMutableRoutine(Expression node) {
+  private static boolean isDeclaredMutable(Expression node) {
     return node instanceof Expression.Call call
-        && RoutineFunctions.idOf(call.function()) != 0
+        && (RoutineFunctions.idOf(call.function()) != 0
+            || Dependence.MUTABLE.marks(call.function()))
         && (call.function().isVolatile() || call.function().isStable());
   }
 
   private static boolean readsSession(Expression node) {
     return switch (node) {
-      case Expression.Call call when Dependence.MUTABLE.marks(call.function()) -> true;
       case Expression.Call call when Dependence.SESSION.marks(call.function()) -> false;
       case Expression.Call call when SearchFunctions.readsSession(call.function()) -> true;
       case Expression.Call call ->

@@ -128,7 +128,7 @@ final class Conversions {
     return cast(own, from, type, name);
   }
 
-  private Printed constant(Expr.Literal literal, SqlType type, String name) {
+  Printed constant(Expr.Literal literal, SqlType type, String name) {
     boolean domain = type.domain() != null;
     if (!printer.stores() && domain) {
       return cast(printer.literals.untyped(literal, type, true), type.base(), type, name);

@@ -25,19 +25,22 @@ final class JsonPrinter {
   private final Printer printer;
   private final Layout layout;
   private final CallPrinter calls;
+  private final Conversions conversions;
   private final Expr.Call call;
 
   JsonPrinter(Printer printer, CallPrinter calls, Expr.Call call) {
     this.printer = printer;
     this.layout = printer.layout;
     this.calls = calls;
+    this.conversions = new Conversions(printer);
     this.call = call;
   }
 
   Printed print(JsonSyntax syntax) {
     return switch (syntax) {
       case JsonSyntax.Test test -> test(test);
-      case Constructor constructor -> new Printed(constructor(constructor), Shape.CALL);
+      // Like a conversion, it stands in parentheses as a key of an index and of an order.
+      case Constructor constructor -> new Printed(constructor(constructor), Shape.CONVERSION);
       case JsonSyntax.ArrayOfQuery _ -> printer.expressions.print(call.arguments().getFirst());
       case JsonSyntax.Query query -> new Printed(query(query), Shape.KEYWORD_CALL);
       case JsonSyntax.Table table -> new Printed(table(table), Shape.CALL);
@@ -46,11 +49,17 @@ final class JsonPrinter {
 
   private Printed test(JsonSyntax.Test test) {
     return printer.operation(
-        printer.operand(printer.expressions.print(call.arguments().getFirst()))
+        printer.operand(tested(call.arguments().getFirst()))
             + " IS JSON"
             + (test.kind().equals("value") ? "" : " " + test.kind().toUpperCase(Locale.ROOT))
             + (test.unique() ? " WITH UNIQUE KEYS" : ""),
         Shape.OPERATION);
+  }
+
+  private Printed tested(Expr operand) {
+    return printer.resolutions.conversion(operand) == null
+        ? printer.expressions.print(operand)
+        : conversions.shown(operand);
   }
 
   private String constructor(Constructor constructor) {
@@ -113,7 +122,7 @@ final class JsonPrinter {
             path(call.arguments().get(1)),
             passing,
             clauses.kind() == JsonQuery.Kind.EXISTS ? "" : returning(clauses.returning()),
-            behaviors(clauses));
+            behaviors(clauses, printer.type(call)));
   }
 
   private String path(Expr path) {
@@ -123,7 +132,7 @@ final class JsonPrinter {
         : printer.expressions.argument(path);
   }
 
-  private String behaviors(JsonSyntax.Extraction clauses) {
+  private String behaviors(JsonSyntax.Extraction clauses, SqlType type) {
     String shape = "";
     if (clauses.kind() == JsonQuery.Kind.QUERY) {
       JsonQuery.Wrapper wrapper = requireNonNullElse(clauses.wrapper(), JsonQuery.Wrapper.NONE);
@@ -134,20 +143,35 @@ final class JsonPrinter {
               + " QUOTES";
     }
     return shape
-        + behavior(clauses.onEmpty(), clauses.kind(), " ON EMPTY")
-        + behavior(clauses.onError(), clauses.kind(), " ON ERROR");
+        + behavior(clauses.onEmpty(), clauses.kind(), type, " ON EMPTY")
+        + behavior(clauses.onError(), clauses.kind(), type, " ON ERROR");
   }
 
   private String behavior(
-      JsonSyntax.@Nullable Behavior behavior, JsonQuery.Kind kind, String event) {
+      JsonSyntax.@Nullable Behavior behavior, JsonQuery.Kind kind, SqlType type, String event) {
     if (behavior == null || behavior.kind() == kind.implied()) {
       return "";
     }
     Expr value = behavior.value();
     return " "
         + CallPrinter.words(behavior.kind())
-        + (value == null ? "" : " " + printer.expressions.text(value))
+        + (value == null ? "" : " " + converted(value, type).text())
         + event;
+  }
+
+  /// PostgreSQL shows the conversion of a default as a cast.
+  private Printed converted(Expr value, SqlType type) {
+    SqlType own = printer.type(value);
+    Printed printed = printer.expressions.print(value);
+    if (printer.stores() || own.equals(type) || own.equals(SqlType.JSONB)) {
+      return printed;
+    }
+    String name = printer.objects.of(type);
+    // The stored text gives a string its type without the modifiers.
+    Expr bare = value instanceof Expr.Cast cast && own.sameKind(type) ? cast.operand() : value;
+    return Literals.isUntyped(bare)
+        ? conversions.constant((Expr.Literal) bare, type, name)
+        : conversions.cast(printed, own, type, name);
   }
 
   private String table(JsonSyntax.Table table) {
@@ -206,6 +230,6 @@ final class JsonPrinter {
         }
         + " PATH "
         + path(column.path())
-        + behaviors(clauses);
+        + behaviors(clauses, type);
   }
 }

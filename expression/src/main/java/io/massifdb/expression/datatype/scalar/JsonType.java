@@ -7,6 +7,7 @@ import io.massifdb.expression.bytes.ByteWriter;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.codec.BinaryFormat;
 import io.massifdb.expression.datatype.DataType;
+import io.massifdb.expression.json.JsonPath;
 import io.massifdb.expression.json.JsonPathParser;
 import io.massifdb.expression.json.JsonPathText;
 import io.massifdb.expression.json.JsonText;
@@ -15,6 +16,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.NumberText;
 import io.massifdb.expression.value.Numeric;
+import io.massifdb.kvapi.FormatFeature;
 import java.util.List;
 import java.util.Map;
 
@@ -26,9 +28,18 @@ public final class JsonType implements DataType {
       JsonText.check(text);
       return text;
     }
-    return type.kind() == TypeKind.JSONB
-        ? JsonText.canonical(text)
-        : JsonPathText.of(JsonPathParser.parse(text));
+    if (type.kind() == TypeKind.JSONB) {
+      return JsonText.canonical(text);
+    }
+    JsonPath path = JsonPathParser.parse(text);
+    if (!context.isActive(FormatFeature.POSTGRESQL_18) && path.hasConversion()) {
+      throw new SqlException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "a method of this JSON path is not available until the upgrade is finalized",
+          null,
+          "When all nodes run this build, finalize the upgrade with: massif node finalize");
+    }
+    return JsonPathText.of(path);
   }
 
   @Override

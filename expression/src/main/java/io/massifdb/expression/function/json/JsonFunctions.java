@@ -121,9 +121,12 @@ public final class JsonFunctions {
   public static String collected(ArrayValue array, EvaluationContext context) {
     SqlType element = array.element();
     boolean structured = element.kind().category() == 'A' || element.kind() == TypeKind.RECORD;
-    List<String> texts = new ArrayList<>();
-    array.values().forEach(value -> texts.add(write(value, element, context)));
-    return "[" + String.join(structured ? ", \n " : ", ", texts) + "]";
+    StringBuilder out = new StringBuilder("[");
+    for (Object value : array.values()) {
+      out.append(out.length() == 1 ? "" : structured && value != null ? ", \n " : ", ");
+      out.append(write(value, element, context));
+    }
+    return out.append("]").toString();
   }
 
   static String elements(ArrayValue array, String separator, EvaluationContext context) {

@@ -36,18 +36,11 @@ public enum Dependence {
     return Stream.of(this, other).max(Comparator.naturalOrder()).orElseThrow();
   }
 
-  /// For writing a value of the type as JSON.
+  /// For writing a value of the type as JSON. PostgreSQL does not look into arrays and rows.
   public static Dependence ofWriting(SqlType type) {
-    RowType row = type.row();
-    if (row != null || type.isArray()) {
-      return (row != null ? row.types().stream() : Stream.of(type.elementType()))
-          .map(Dependence::ofWriting)
-          .reduce(NONE, Dependence::and);
-    }
     return switch (type.kind()) {
-      case DATE, TIMESTAMP, TIMESTAMPTZ, INTERVAL, ENUM, RECORD -> MUTABLE;
-      default ->
-          type.kind().isRegistered() || DataTypes.of(type.kind()).hasStyledText() ? MUTABLE : NONE;
+      case DATE, TIMESTAMP, TIMESTAMPTZ, INTERVAL, MONEY, ENUM, RECORD, ARRAY -> MUTABLE;
+      default -> type.kind().category() == 'R' || isStyled(type) ? MUTABLE : NONE;
     };
   }
 
@@ -66,8 +59,10 @@ public enum Dependence {
           ? Each.all(row.types(), Dependence::isReadAlike)
           : isReadAlike(type.elementWithDomain());
     }
-    return "DT".indexOf(type.kind().category()) < 0
-        && !type.kind().isRegistered()
-        && !DataTypes.of(type.kind()).hasStyledText();
+    return "DT".indexOf(type.kind().category()) < 0 && !isStyled(type);
+  }
+
+  private static boolean isStyled(SqlType type) {
+    return type.kind().isRegistered() || DataTypes.of(type.kind()).hasStyledText();
   }
 }

@@ -30,6 +30,7 @@ public enum SqlJsonFunctions {
   UNIQUE("json_unique", "(text) json"),
   /// The text of bytes in UTF-8.
   DECODE("json_decode", "(bytea) text"),
+  ENCODE("json_encode", "(text) bytea"),
   SCALAR("json_scalar", "(any) json"),
   OBJECT("json_object", "(bool,bool,variadic any) json"),
   ARRAY("json_array", "(bool,variadic any) json"),
@@ -76,6 +77,7 @@ public enum SqlJsonFunctions {
               });
       case DECODE ->
           registry.strict(signature, (a, _) -> TextEncoding.UTF8.decode(Arguments.bytes(a, 0)));
+      case ENCODE -> registry.strict(signature, (a, _) -> TextEncoding.UTF8.encode(text(a, 0)));
       case SCALAR -> registry.lax(signature, JsonConstructors::scalar);
       case OBJECT -> registry.lax(signature, JsonConstructors::object);
       case ARRAY -> registry.lax(signature, JsonConstructors::array);
@@ -107,7 +109,7 @@ public enum SqlJsonFunctions {
         a[0] == null || a[1] == null
             ? null
             : new PathVariables(a, 3, site)
-                .steps(JsonPathParser.parse(text(a, 1)), JsonText.parse(text(a, 0)));
+                .steps(JsonPathParser.parse(text(a, 1)), JsonPathSteps.lazily(text(a, 0)));
     if (!query.hasDefault()) {
       return new QueryEvaluation(query, site.result(), site.context()).of(steps).value();
     }
@@ -123,7 +125,7 @@ public enum SqlJsonFunctions {
         ? Collections.emptyIterator()
         : new JsonTableRows(
             JsonTableLevel.of(text(a, 1)),
-            JsonText.parse(text(a, 0)),
+            JsonPathSteps.lazily(text(a, 0)),
             new PathVariables(a, 3, site),
             truth(a, 2),
             fields(site),

@@ -164,9 +164,13 @@ final class JsonBehaviors {
     if (keepsLength || Casts.context(value.type(), type) == null) {
       throw Errors.at(
           value.position(),
-          SqlState.CANNOT_COERCE,
-          "cannot cast behavior expression of type %s to %s"
-              .formatted(value.type().displayName(), type.displayName()));
+          new SqlException(
+                  SqlState.CANNOT_COERCE,
+                  "cannot cast behavior expression of type %s to %s"
+                      .formatted(value.type().displayName(), type.displayName()))
+              .withHint(
+                  "You will need to explicitly cast the expression to type %s."
+                      .formatted(type.displayName())));
     }
     return coercion.explicit(value, type, value.position());
   }

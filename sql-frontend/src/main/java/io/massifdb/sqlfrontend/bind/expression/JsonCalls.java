@@ -6,11 +6,9 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.Casts;
 import io.massifdb.expression.function.sqljson.Dependence;
 import io.massifdb.expression.function.sqljson.SqlJsonFunctions;
-import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.kvapi.FormatFeature;
-import io.massifdb.sqlfrontend.algebra.ResolvedOperator;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.bind.scope.Value;
@@ -75,6 +73,9 @@ final class JsonCalls {
       throw new SqlException(
           SqlState.DATATYPE_MISMATCH,
           "cannot use type " + value.type().displayName() + " in IS JSON predicate");
+    }
+    if (JsonOperands.isString(operand.type())) {
+      binding.resolutions().noteConversion(operand.source(), SqlType.TEXT);
     }
     return operands.call(
         SqlJsonFunctions.IS_JSON,
@@ -195,14 +196,10 @@ final class JsonCalls {
   /// A text that is too long for the type is an error, as in an assignment.
   private Value returned(Value json, SqlType type) {
     if (type.kind() == TypeKind.BYTEA) {
-      Value utf8 = Constants.string("UTF8", binding);
-      RexNode bytes =
-          binding.call(
-              SqlType.BYTEA,
-              true,
-              new ResolvedOperator(FunctionLibrary.functions("convert_to").getFirst()),
-              List.of(text(json), expressions.coercion().implicit(utf8, SqlType.NAME)));
-      return operands.cast(Value.of(bytes), type, call.position());
+      Value bytes =
+          operands.call(
+              SqlJsonFunctions.ENCODE, Dependence.MUTABLE, SqlType.BYTEA, List.of(text(json)));
+      return operands.cast(bytes, type, call.position());
     }
     if (!Casts.isAssignable(json.type(), type)) {
       throw Errors.at(

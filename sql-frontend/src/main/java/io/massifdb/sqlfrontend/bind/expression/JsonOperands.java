@@ -65,7 +65,7 @@ final class JsonOperands {
   Value decoded(Value value, Format format) {
     if (value.type().kind() == TypeKind.BYTEA) {
       requireUtf8(format);
-      return call(SqlJsonFunctions.DECODE, Dependence.NONE, SqlType.TEXT, List.of(value.rex()));
+      return call(SqlJsonFunctions.DECODE, Dependence.MUTABLE, SqlType.TEXT, List.of(value.rex()));
     }
     if (!format.encoding().isEmpty()) {
       throw Errors.at(

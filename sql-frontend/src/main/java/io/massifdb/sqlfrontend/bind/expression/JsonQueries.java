@@ -1,6 +1,7 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.Casts;
 import io.massifdb.expression.function.sqljson.Dependence;
 import io.massifdb.expression.function.sqljson.JsonQuery;
@@ -153,6 +154,10 @@ final class JsonQueries {
     JsonPath path = Errors.withPosition(text.position(), () -> JsonPathParser.parse(text.text()));
     if (JsonPathMutability.isMutable(path, variables)) {
       dependence = Dependence.MUTABLE;
+    }
+    // JSON_VALUE converts a time by its text, which the session's zone and style decide.
+    if (path.hasDateTime() || Each.any(variables.values(), it -> it.category() == 'D')) {
+      dependence = dependence.and(Dependence.SESSION);
     }
     return path;
   }
