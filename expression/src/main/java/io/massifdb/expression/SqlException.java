@@ -166,7 +166,16 @@ public final class SqlException extends RuntimeException {
     return context;
   }
 
-  /// An error with the SQLSTATE 22023.
+  /// An error with the SQLSTATE 22023. Refuses what the nodes of the previous release would not
+  /// understand.
+  public static SqlException notFinalized(String subject) {
+    return new SqlException(
+        SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+        subject + " is not available until the upgrade is finalized",
+        null,
+        "When all nodes run this build, finalize the upgrade with: massif node finalize");
+  }
+
   public static SqlException invalidParameter(String message) {
     return new SqlException(SqlState.INVALID_PARAMETER_VALUE, message);
   }

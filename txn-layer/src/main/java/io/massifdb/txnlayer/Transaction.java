@@ -273,10 +273,6 @@ public interface Transaction {
   /// Declares that the row which the running statement deleted at the key has moved elsewhere.
   void moved(Key from, RowOutcome outcome);
 
-  /// Declares that an update left the locked row unchanged. Other transactions wait for it as for a
-  /// written row.
-  void touched(Key key);
-
   /// Upgrades the locks of the `leaving` rows to exclusive, at READ COMMITTED. While it waits for
   /// one row, it releases the locks taken after the step on that row and all later ones.
   ///

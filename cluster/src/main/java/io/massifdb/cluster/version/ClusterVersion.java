@@ -205,12 +205,10 @@ public final class ClusterVersion {
   /// @throws SqlException 55000
   public void require(FormatFeature feature, String request) {
     if (!confirmActive(feature)) {
-      throw new SqlException(
-          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-          request + " is not available until the upgrade is finalized",
-          "It needs format version %d, and the cluster's active version is %d."
-              .formatted(feature.version(), active()),
-          "When all nodes run this build, finalize the upgrade with: massif node finalize");
+      throw SqlException.notFinalized(request)
+          .withDetail(
+              "It needs format version %d, and the cluster's active version is %d."
+                  .formatted(feature.version(), active()));
     }
   }
 

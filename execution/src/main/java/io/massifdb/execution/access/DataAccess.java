@@ -219,9 +219,6 @@ public interface DataAccess {
   /// See [Transaction#moved]. An access that wraps another must pass it on.
   default void moved(Key from, RowOutcome outcome) {}
 
-  /// See [Transaction#touched].
-  default void touched(Key key) {}
-
   /// Writes a secondary index entry, or deletes it if the value is null. The write of the row is
   /// validated in its place, so a version that an index backfill has added meanwhile is no
   /// conflict.

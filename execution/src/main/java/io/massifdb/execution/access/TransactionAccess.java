@@ -330,11 +330,6 @@ public record TransactionAccess(
   }
 
   @Override
-  public void touched(Key key) {
-    transaction.touched(key);
-  }
-
-  @Override
   public void writeEntry(Key key, byte @Nullable [] value) {
     if (value == null) {
       transaction.delete(key, null);

@@ -7,6 +7,8 @@ import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.write.row.DuplicateKeys;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.codec.RowReader;
+import io.massifdb.expression.value.RowStamps;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.admission.Work;
@@ -64,6 +66,7 @@ public final class RowMove {
 
   private long copy(DataAccess data, BulkLoad load, Runnable cancelled) {
     long rows = 0;
+    RowReader stamps = new RowReader(source.primary().valueLayout(), new int[0]);
     try (DataAccess.Chunks chunks =
         data.scan(KeySpans.of(source.primary().span()), false, null, 0, Locking.NONE)) {
       for (DataAccess.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
@@ -71,7 +74,9 @@ public final class RowMove {
           Work.checkpoint();
           @Nullable Object[] row = decode(pair);
           if (hasKey(row)) {
-            var _ = load.insert(List.of(target.primary().entry(row)));
+            long stamp = stamps.stamp(requireNonNull(pair.value()));
+            byte[] value = RowStamps.stamped(target.primary().value(row), stamp);
+            var _ = load.insert(List.of(new KeyValue(target.primary().key(row), value)));
           }
         }
         rows += chunk.pairs().size();

@@ -29,6 +29,7 @@ public final class AggregateFunctions {
     registry.mergeable("count(any) int8", (_, _) -> new CountAccumulator(true));
     registerSums(registry);
     ORDERED.forEach(type -> registerExtremes(registry, type));
+    registerExtremes(registry, "tid");
     // A range cannot send a row whose type says nothing about its fields, so these do not merge.
     registry
         .aggregate("min(record) record", (types, _) -> extreme(-1, types.getFirst()))

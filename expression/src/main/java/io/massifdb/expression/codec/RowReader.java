@@ -5,6 +5,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.bytes.ByteReader;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.Interval;
+import io.massifdb.expression.value.RowStamps;
 import io.massifdb.expression.vector.BytesVector;
 import io.massifdb.expression.vector.DoubleVector;
 import io.massifdb.expression.vector.LongVector;
@@ -181,7 +182,9 @@ public final class RowReader {
   private void set(byte[] row, int which, Vector vector, int at) {
     int column = wanted[which];
     if (column >= columns) {
-      vector.set(at, layout.columns().get(column).missing());
+      RowColumn absent = layout.columns().get(column);
+      vector.set(
+          at, absent.id() == RowStamps.COLUMN_ID ? (Object) openStamp(row) : absent.missing());
     } else if ((row[nulls + (column >> 3)] & (1 << (column & 7))) != 0) {
       vector.setNull(at);
     } else if (widths[which] != 0) {
@@ -195,6 +198,20 @@ public final class RowReader {
       }
       setVariable(row, bytes + start, bytes + end, vector, at);
     }
+  }
+
+  /// Returns the row's stamp, as [RowStamps] describes it.
+  public long stamp(byte[] row) {
+    open(row);
+    return openStamp(row);
+  }
+
+  /// The same for the row that was opened last.
+  private long openStamp(byte[] row) {
+    int end = bytes + start(row, variableCount[columns]);
+    return limit - end == RowStamps.BYTES
+        ? Integer.toUnsignedLong(ByteReader.intAt(row, end))
+        : RowStamps.NONE;
   }
 
   private static int end(byte[] row, int ends, int index, int width) {

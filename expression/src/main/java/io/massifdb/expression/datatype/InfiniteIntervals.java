@@ -1,7 +1,6 @@
 package io.massifdb.expression.datatype;
 
 import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
@@ -19,11 +18,7 @@ public final class InfiniteIntervals {
   /// @throws SqlException 55000 if it is infinite and the upgrade is not finalized
   public static Interval admitted(Interval interval, EvaluationContext context) {
     if (interval.infinite() && !context.isActive(FormatFeature.POSTGRESQL_18)) {
-      throw new SqlException(
-          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-          "an infinite interval is not available until the upgrade is finalized",
-          null,
-          "When all nodes run this build, finalize the upgrade with: massif node finalize");
+      throw SqlException.notFinalized("an infinite interval");
     }
     return interval;
   }

@@ -87,6 +87,10 @@ public final class EntryReader {
     }
   }
 
+  long stamp(byte[] value) {
+    return rowReader.stamp(value);
+  }
+
   /// Whether the column comes from the key; all such columns are read together.
   public boolean isOfKey(int column) {
     return program.columns().get(column) instanceof ScanProgram.Source.KeyPart;

@@ -7,6 +7,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.CompiledExpression;
 import io.massifdb.expression.eval.Evaluator;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.RowStamps;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.LongVector;
 import io.massifdb.expression.vector.Vector;
@@ -43,7 +44,8 @@ final class WriteEvaluation {
   }
 
   RowChange change(byte[] key, byte[] value) {
-    Vector[] old = decode(key, value);
+    EntryReader reader = new EntryReader(pattern);
+    Vector[] old = decode(reader, key, value);
     Batch one = new Batch(1, old);
 
     if (filter != null && filter.filter(one, new int[1], context) == 0) {
@@ -59,15 +61,17 @@ final class WriteEvaluation {
     for (int ordinal : program.valueOrdinals()) {
       values.add(changed.column(ordinal).get(0));
     }
-    return new RowChange(true, RowCodec.encode(program.layout(), values), output(changed));
+    long stamp = RowStamps.after(reader.stamp(value), key);
+    return new RowChange(
+        true, RowStamps.stamped(RowCodec.encode(program.layout(), values), stamp), output(changed));
   }
 
-  private Vector[] decode(byte[] key, byte[] value) {
+  private Vector[] decode(EntryReader reader, byte[] key, byte[] value) {
     Vector[] vectors = Batch.vectors(types, 1);
     for (Vector vector : vectors) {
       vector.resize(1);
     }
-    new EntryReader(pattern).read(key, value, vectors, 0);
+    reader.read(key, value, vectors, 0);
     return vectors;
   }
 

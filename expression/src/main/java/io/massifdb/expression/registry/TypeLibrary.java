@@ -31,6 +31,7 @@ import io.massifdb.expression.datatype.scalar.LsnType;
 import io.massifdb.expression.datatype.scalar.NumericType;
 import io.massifdb.expression.datatype.scalar.OidType;
 import io.massifdb.expression.datatype.scalar.StringType;
+import io.massifdb.expression.datatype.scalar.TidType;
 import io.massifdb.expression.datatype.scalar.UuidType;
 import io.massifdb.expression.datatype.search.TsQueryType;
 import io.massifdb.expression.datatype.search.TsVectorType;
@@ -53,6 +54,7 @@ public final class TypeLibrary implements BuiltIns {
       case CITEXT -> new CitextType();
       case BYTEA -> new ByteaType();
       case UUID -> new UuidType();
+      case TID -> new TidType();
       case PG_LSN -> new LsnType();
       case OID, XID, REGPROC, REGPROCEDURE, REGOPER, REGOPERATOR, REGCOLLATION -> new OidType();
       case REGCONFIG, REGDICTIONARY, REGCLASS, REGTYPE, REGROLE, REGNAMESPACE -> new OidType();

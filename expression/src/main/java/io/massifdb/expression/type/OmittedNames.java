@@ -44,7 +44,6 @@ public final class OmittedNames {
               "pg_ndistinct",
               "pg_snapshot",
               "table_am_handler",
-              "tid",
               "tsm_handler",
               "txid_snapshot"),
           "information_schema",

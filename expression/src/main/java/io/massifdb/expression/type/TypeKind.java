@@ -38,6 +38,7 @@ public enum TypeKind {
   UUID(2950, 2951, "uuid", 'U', 16, Datum.UUID),
   OID(26, 1028, "oid", "oid", 'N', true, 4, Datum.LONG),
   XID(28, 1011, "xid", 'U', 4, Datum.LONG),
+  TID(27, 1010, "tid", 'U', 6, Datum.BYTES, FormatFeature.POSTGRESQL_18),
   REGPROC(24, 1008, "regproc", 'N', 4, Datum.LONG),
   REGPROCEDURE(2202, 2207, "regprocedure", 'N', 4, Datum.LONG),
   REGOPER(2203, 2208, "regoper", 'N', 4, Datum.LONG),

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Partitioning;
+import io.massifdb.catalog.descriptor.StampColumn;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.partition.PartitionScheme;
@@ -114,7 +115,7 @@ public final class PartitionKeys {
   /// @param columns the leaf's columns, by name
   public static Expression shown(
       ColumnDescriptor column, TableDescriptor leaf, Function<String, Expression> columns) {
-    if (!column.hidden() && column.state().isPublic()) {
+    if ((!column.hidden() && column.state().isPublic()) || column.name().equals(StampColumn.NAME)) {
       return columns.apply(column.name());
     }
     if (column.name().equals(Partitioning.TABLE_OID)) {

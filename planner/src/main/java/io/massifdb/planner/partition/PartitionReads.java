@@ -2,6 +2,7 @@ package io.massifdb.planner.partition;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Partitioning;
+import io.massifdb.catalog.descriptor.StampColumn;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionScheme;
 import io.massifdb.expression.collect.Each;
@@ -163,7 +164,7 @@ public final class PartitionReads {
   private PartitionChoice choice(
       TableDescriptor node, List<Expression> conditions, List<TableDescriptor> leaves) {
     if (!node.isPartitioned()) {
-      leaves.add(node);
+      leaves.add(StampColumn.passDown(table, node));
       return new PartitionChoice.Input(leaves.size() - 1);
     }
     PartitionScheme scheme = PartitionScheme.of(node);

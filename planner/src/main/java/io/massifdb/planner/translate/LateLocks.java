@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Partitioning;
+import io.massifdb.catalog.descriptor.StampColumn;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.partition.PartitionTree;
@@ -166,7 +167,9 @@ record LateLocks(LockedRows node, RelTranslator translator, Leaves leaves) {
 
   private List<TableDescriptor> stores(TableDescriptor table) {
     return table.isPartitioned()
-        ? PartitionTree.leaves(leaves.definitions().catalog(), table)
+        ? Each.map(
+            PartitionTree.leaves(leaves.definitions().catalog(), table),
+            it -> StampColumn.passDown(table, it))
         : List.of(table);
   }
 

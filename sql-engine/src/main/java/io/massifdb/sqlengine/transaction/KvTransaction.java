@@ -1,8 +1,10 @@
 package io.massifdb.sqlengine.transaction;
 
+import io.massifdb.expression.value.RowStamps;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.admission.StopSignal;
 import io.massifdb.kvapi.admission.Work;
+import io.massifdb.kvapi.seam.RandomSource;
 import io.massifdb.sqlengine.state.settings.SessionSettings;
 import io.massifdb.sqlfrontend.tree.AsOf;
 import io.massifdb.txnlayer.ExportedSnapshot;
@@ -35,6 +37,7 @@ public final class KvTransaction {
 
   private boolean exported;
   private boolean idShown;
+  private long rowStamp = RowStamps.NONE;
 
   /// @param clause null for an imported snapshot
   private record Past(Supplier<Transaction> begin, @Nullable AsOf clause) {}
@@ -101,6 +104,15 @@ public final class KvTransaction {
   public long showId() {
     idShown = true;
     return open().id().begin().value();
+  }
+
+  /// Returns the stamp of the rows that this attempt writes. It is random because a transaction
+  /// that only inserts has no id before its commit.
+  public long rowStamp(RandomSource random) {
+    if (rowStamp == RowStamps.NONE) {
+      rowStamp = RowStamps.from(random.nextLong());
+    }
+    return rowStamp;
   }
 
   /// Whether the transaction has written or shown its id, after which PostgreSQL has assigned one.
@@ -255,6 +267,7 @@ public final class KvTransaction {
     own = null;
     exported = false;
     idShown = false;
+    rowStamp = RowStamps.NONE;
   }
 
   void end() {

@@ -111,7 +111,8 @@ final class ExpressionPrinter {
         return column(entry.attributes().getFirst()).value();
       }
       if (wholeRow(name) == null) {
-        return new Printed((entry.item() == null ? "" : row + ".") + "tableoid", Shape.NAME);
+        String system = ((Expr.ColumnRef) name).parts().getLast();
+        return new Printed((entry.item() == null ? "" : row + ".") + system, Shape.NAME);
       }
       // Add no star that the author did not write, since it might be expanded.
       return new Printed(

@@ -659,11 +659,6 @@ final class BufferedTransaction implements Transaction {
   }
 
   @Override
-  public void touched(Key key) {
-    locks.changes(key);
-  }
-
-  @Override
   public boolean upgradeLocks(List<Key> rows, Set<Key> leaving, long step) {
     return timestamps.atPresent(
         () -> new LockUpgrade(this, timestamps, locks, leaving, step).run(rows));

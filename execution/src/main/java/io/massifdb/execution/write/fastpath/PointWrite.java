@@ -15,6 +15,7 @@ import io.massifdb.expression.program.WriteProgram;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.RowStamps;
 import io.massifdb.kvapi.Key;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.OlderNodes;
@@ -184,6 +185,8 @@ public record PointWrite(
       if (row == null
           || row.get.index().indexId() != table.primary().indexId()
           || row.get.index().tableId() != table.tableId()
+          // A statement that names xmin may return the transaction's stamp, which a program lacks.
+          || row.get.index().covers(RowStamps.COLUMN_ID)
           || row.columns.size() < table.columns().size()) {
         return null;
       }

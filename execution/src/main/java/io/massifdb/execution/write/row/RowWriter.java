@@ -6,6 +6,7 @@ import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.access.RowMoves;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.value.RowStamps;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.RowOutcome;
@@ -92,14 +93,14 @@ public final class RowWriter {
   private void insert(IndexLayout index, @Nullable Object[] row) {
     flushRemovals();
     if (numbered && index.primary()) {
-      data.putNumbered(index.key(row), index.value(row));
+      data.putNumbered(index.key(row), stored(index, row));
       return;
     }
     if (!index.mayConflict(row)) {
-      write(index, row, index.key(row), index.value(row));
+      write(index, row, index.key(row), stored(index, row));
       return;
     }
-    KeyValue entry = index.entry(row);
+    KeyValue entry = new KeyValue(index.key(row), stored(index, row));
     WaitingEntries waiting = waiting(index, row);
     if (waiting != null) {
       waiting.insert(table, index, entry);
@@ -109,6 +110,12 @@ public final class RowWriter {
     if (pending.size() >= PENDING_MAX) {
       insertPending();
     }
+  }
+
+  /// Returns the value to write, which in the primary index carries the transaction's stamp.
+  private byte[] stored(IndexLayout index, @Nullable Object[] row) {
+    byte[] value = index.value(row);
+    return index.primary() ? RowStamps.stamped(value, RowStamps.NONE) : value;
   }
 
   /// Returns where the row's entry waits, or null if it must be written now, as a check may read
@@ -284,11 +291,12 @@ public final class RowWriter {
       if (!index.primary() && index.valueOrdinals().isEmpty()) {
         continue;
       }
-      byte[] value = index.value(newRow);
-      if (surelyDiffer(index, oldRow, newRow) || !Arrays.equals(value, index.value(oldRow))) {
+      // The row itself is written even with the same values, because it gets a new stamp.
+      byte[] value = stored(index, newRow);
+      if (index.primary()
+          || surelyDiffer(index, oldRow, newRow)
+          || !Arrays.equals(value, index.value(oldRow))) {
         write(index, newRow, index.key(newRow), value);
-      } else if (index.primary()) {
-        data.touched(index.key(newRow));
       }
     }
   }

@@ -1,11 +1,14 @@
 package io.massifdb.sqlfrontend.bind.dml;
 
+import static java.util.Objects.requireNonNull;
+
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.catalog.descriptor.Publication;
 import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.StampColumn;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableProperties;
 import io.massifdb.catalog.publication.ReplicaIdentity;
@@ -16,6 +19,7 @@ import io.massifdb.sqlfrontend.algebra.InputRow;
 import io.massifdb.sqlfrontend.algebra.LockingScan;
 import io.massifdb.sqlfrontend.algebra.Scans;
 import io.massifdb.sqlfrontend.algebra.SecurityBarrier;
+import io.massifdb.sqlfrontend.bind.expression.SystemColumns;
 import io.massifdb.sqlfrontend.bind.expression.TableEntries;
 import io.massifdb.sqlfrontend.bind.query.RelationLookup;
 import io.massifdb.sqlfrontend.bind.query.Relations;
@@ -27,6 +31,7 @@ import io.massifdb.sqlfrontend.bind.result.Heading;
 import io.massifdb.sqlfrontend.bind.scope.AccessLog;
 import io.massifdb.sqlfrontend.bind.scope.Attribute;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
+import io.massifdb.sqlfrontend.bind.scope.Column;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
 import io.massifdb.sqlfrontend.bind.scope.Resolutions;
@@ -38,6 +43,7 @@ import io.massifdb.sqlfrontend.tree.RowLock;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rex.RexNode;
@@ -52,7 +58,12 @@ final class DmlTarget {
   ///
   /// @param entry of the relation that the statement names
   /// @param views the scope of each view's own expressions, the innermost view first
-  record Row(Rows rows, RangeEntry entry, List<Scope> views) {}
+  record Row(Rows rows, RangeEntry entry, List<Scope> views) {
+    /// The table's columns, without the stamp that a scan may add.
+    List<Column> stored() {
+      return Each.filter(rows.columns(), it -> !it.name().equals(StampColumn.NAME));
+    }
+  }
 
   private final Scope scope;
   private final Binding binding;
@@ -77,6 +88,9 @@ final class DmlTarget {
   private String schema;
   private AccessLog access;
 
+  /// Gives `xmin` of the [#written] row. It is null in a MERGE, which both stores and deletes rows.
+  private @Nullable Supplier<RexNode> writtenStamp;
+
   /// Notes what the statement does with the relation that it names.
   private final AccessLog namedAccess;
 
@@ -86,6 +100,7 @@ final class DmlTarget {
     this.merges = change instanceof Statement.Merge;
     this.scope = scope;
     this.binding = scope.binding();
+    this.writtenStamp = merges ? null : () -> SystemColumns.ownStamp(binding);
     this.namedAccess = scope.access().withOwnReadFlag();
     this.access = namedAccess;
     RelationLookup.Found found = RelationLookup.find(name.names, Errors.position(name), scope);
@@ -189,9 +204,24 @@ final class DmlTarget {
           alias,
           scope);
     }
-    TableScan scan = Scans.of(binding.cluster(), schema, table);
-    return row(
-        new LockingScan(scan, deletes ? RowLock.OF_DELETE : RowLock.OF_UPDATE), alias, scope);
+    TableScan scan = Scans.of(binding.cluster(), schema, binding.systemColumns().scanned(table));
+    Row row =
+        row(new LockingScan(scan, deletes ? RowLock.OF_DELETE : RowLock.OF_UPDATE), alias, scope);
+    if (deletes && !merges) {
+      writtenStamp = requireNonNull(row.entry().relation()).stamp();
+    }
+    return row;
+  }
+
+  /// The row that the statement stores or deletes, as RETURNING sees it.
+  Row written(Scope reader) {
+    Row row = input(reader);
+    RangeEntry entry = row.entry();
+    RangeEntry.Stored stamped = requireNonNull(entry.relation()).withStamp(writtenStamp);
+    return new Row(
+        row.rows(),
+        RangeEntry.of(entry.name(), entry.item(), entry.attributes(), entry.columns(), stamped),
+        row.views());
   }
 
   /// A row that the executor supplies.

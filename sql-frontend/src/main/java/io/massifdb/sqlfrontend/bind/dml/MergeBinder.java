@@ -81,7 +81,7 @@ final class MergeBinder {
     }
     this.action = scope.column("action", binding.types().type(SqlType.INT4, false));
     this.join = new MergeJoin(merge, target, scope);
-    this.oldRow = join.oldRow().row().rows().columns();
+    this.oldRow = join.oldRow().row().stored();
     // RETURNING comes before the clauses, whose policies depend on whether it reads the target.
     this.returning =
         merge.returning().isEmpty() ? null : new MergeReturning(merge, target, join, action, scope);

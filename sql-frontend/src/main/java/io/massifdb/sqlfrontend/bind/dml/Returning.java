@@ -54,7 +54,7 @@ final class Returning {
       this.row = List.of();
       return;
     }
-    DmlTarget.Row written = target.input(scope);
+    DmlTarget.Row written = target.written(scope);
     this.row = written.rows().columns();
     RangeEntry entry = xmax.addedTo(written.entry(), before, clause.targets(), target, scope);
     OldAndNew versions =

@@ -37,6 +37,9 @@ public final class StatementBinder implements Ctes.Steps {
     if (statement instanceof Utility.DeclareCursor cursor) {
       return new BoundStatement.Select(QueryBinder.ofCursor(cursor.query().node(), scope));
     }
+    if (statement instanceof Statement.Change) {
+      scope.binding().systemColumns().announce(Trees.parts(statement));
+    }
     boolean plain =
         statement instanceof Statement.Query query
             && (query.node().with() == null

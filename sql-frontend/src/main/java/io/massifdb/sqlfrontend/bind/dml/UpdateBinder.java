@@ -40,7 +40,7 @@ final class UpdateBinder {
             .bind(
                 target.visible(row, deletes ? Policy.Command.DELETE : Policy.Command.UPDATE),
                 others);
-    this.old = row.rows().columns();
+    this.old = row.stored();
     this.scope = own.seeing(from.names());
     this.rows = where == null ? from.rows() : from.rows().filter(condition(where));
     this.returning =

@@ -1,10 +1,7 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
-import static java.util.Objects.requireNonNull;
-
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
-import io.massifdb.catalog.descriptor.Partitioning;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.name.CatalogTypes;
@@ -12,7 +9,6 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.sqlfrontend.algebra.Operators;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.context.BindContext;
 import io.massifdb.sqlfrontend.bind.scope.Attribute;
@@ -33,8 +29,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Resolves the names of columns and of whole rows, from the innermost scope outwards.
 public final class ColumnNames {
-  private static final String TABLE_OID = "tableoid";
-
   private final Scope scope;
   private final Binding binding;
 
@@ -89,7 +83,7 @@ public final class ColumnNames {
     return found.isEmpty() ? null : found.getFirst();
   }
 
-  private static SqlException ambiguous(Expr.ColumnRef name) {
+  static SqlException ambiguous(Expr.ColumnRef name) {
     return Errors.at(
         name.position(),
         SqlState.AMBIGUOUS_COLUMN,
@@ -111,15 +105,22 @@ public final class ColumnNames {
     }
     Attribute attribute = find(name);
     if (attribute != null) {
+      Value column = Value.of(attribute.read(position));
+      if (name.parts().size() == 1 && SystemColumns.includes(name)) {
+        SystemColumns system = new SystemColumns(name, scope);
+        RangeEntry nearer = system.ownerInsteadOf(attribute, column);
+        if (nearer != null) {
+          return system.of(nearer);
+        }
+      }
       binding.resolutions().noteColumns(name, List.of(attribute));
-      return Value.of(attribute.read(position));
+      return column;
     }
     List<String> qualifier = name.parts().subList(0, name.parts().size() - 1);
     String last = name.parts().getLast();
-    RangeEntry table = last.equals(TABLE_OID) ? withTableOid(name, qualifier) : null;
-    if (table != null) {
-      binding.resolutions().noteEntry(name, table);
-      return Value.of(tableOid(table, position));
+    Value system = systemColumn(name, qualifier);
+    if (system != null) {
+      return system;
     }
     Value hidden = qualifier.isEmpty() ? null : hiddenColumn(qualifier, last, position);
     if (hidden != null) {
@@ -243,47 +244,13 @@ public final class ColumnNames {
         List.of(new Comparisons(binding).and(missing), binding.nullOf(type), value));
   }
 
-  private @Nullable RangeEntry withTableOid(Expr.ColumnRef name, List<String> qualifier) {
-    if (!qualifier.isEmpty()) {
-      RangeEntry entry = required(qualifier, name.position());
-      return hasTableOid(entry) ? entry : null;
+  private @Nullable Value systemColumn(Expr.ColumnRef name, List<String> qualifier) {
+    if (!SystemColumns.includes(name)) {
+      return null;
     }
-    for (Scope around = scope; around != null; around = around.parent()) {
-      List<RangeEntry> tables =
-          around.names().entries().stream().filter(ColumnNames::hasTableOid).toList();
-      if (tables.size() > 1) {
-        throw ambiguous(name);
-      }
-      if (!tables.isEmpty()) {
-        return tables.getFirst();
-      }
-    }
-    return null;
-  }
-
-  private static boolean hasTableOid(RangeEntry entry) {
-    TableDescriptor table = entry.table();
-    return entry.relation() != null && !(table != null && table.isView());
-  }
-
-  private RexNode tableOid(RangeEntry entry, int position) {
-    RangeEntry.Stored relation = requireNonNull(entry.relation());
-    TableDescriptor table = relation.table();
-    if (table != null) {
-      // Privileges cannot be granted on a system column alone.
-      relation.access().reads(table, 0);
-    }
-    if (table != null && table.isPartitioned()) {
-      return entry
-          .columns()
-          .get(table.publicColumns().indexOf(table.column(Partitioning.TABLE_OID).orElseThrow()))
-          .read(position);
-    }
-    // Calcite's rules compute with literals and casts of them, and know nothing of our types.
-    RexNode oid =
-        binding.call(
-            SqlType.OID, Operators.ASSIGN, List.of(binding.integer(relation.oid(), SqlType.INT8)));
-    return orNull(oid, entry, position);
+    SystemColumns system = new SystemColumns(name, scope);
+    RangeEntry table = qualifier.isEmpty() ? system.owner() : required(qualifier, name.position());
+    return table != null && SystemColumns.hasThem(table) ? system.of(table) : null;
   }
 
   private record Found(Namespace names, RangeEntry entry) {}

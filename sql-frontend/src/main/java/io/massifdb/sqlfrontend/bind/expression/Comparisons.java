@@ -58,6 +58,9 @@ public final class Comparisons {
       return rows(symbol, requireNonNull(left.fields()), requireNonNull(right.fields()), position);
     }
     List<Value> values = List.of(left, right);
+    if (binding.systemColumns().readsCtid() && symbol.matches("[<>]=?")) {
+      CtidConditions.refuseBound(left, right);
+    }
     String name = symbol.equals("-") && areLogPositions(left, right) ? "pg_wal_lsn_diff" : symbol;
     ResolvedFunction resolved = resolve(name, operandTypes(left, right), position);
     binding.resolutions().noteFunction(left.source(), resolved.function());

@@ -72,7 +72,11 @@ public final class ExpressionBinder {
 
   /// @param construct as an error calls it: `WHERE`
   public RexNode condition(Expr expression, String construct) {
-    return coercion().condition(bind(expression), construct);
+    RexNode condition = coercion().condition(bind(expression), construct);
+    boolean filters = construct.equals("WHERE") || construct.equals("JOIN/ON");
+    return filters && binding().systemColumns().readsCtid()
+        ? new CtidConditions(binding()).byKey(condition)
+        : condition;
   }
 
   private Value meaning(Expr expression) {

@@ -41,6 +41,7 @@ public final class QueryBinder {
 
   /// Binds a SELECT and appends the [CursorKeys] columns.
   public static BoundQuery ofCursor(QueryExpr query, Scope outer) {
+    outer.binding().systemColumns().announce(List.of(query));
     try {
       Scope scope = Ctes.define(query.with(), List.of(query), outer, Ctes.Steps.NONE).child();
       return new SelectBinder(
@@ -64,6 +65,9 @@ public final class QueryBinder {
 
   /// @param inherited from the locking clauses of the query in whose FROM it stands
   static OpenQuery bind(QueryExpr query, Scope outer, RowLocks inherited, Ctes.Steps steps) {
+    if (outer.parent() == null) {
+      outer.binding().systemColumns().announce(List.of(query));
+    }
     return outer
         .binding()
         .nested(() -> {

@@ -147,7 +147,7 @@ public final class Relations {
             item,
             attributes,
             rows.columns(),
-            new RangeEntry.Stored(table.oid(), table.schema(), null, table, scope.access()));
+            new RangeEntry.Stored(table, scope.access()));
     return Source.of(rows, entry.renamed(alias), scope);
   }
 
@@ -159,7 +159,7 @@ public final class Relations {
           null,
           "Use the REFRESH MATERIALIZED VIEW command.");
     }
-    TableScan scan = Scans.of(binding.cluster(), schema, table);
+    TableScan scan = Scans.of(binding.cluster(), schema, binding.systemColumns().scanned(table));
     return lock == null ? scan : new LockingScan(scan, lock);
   }
 

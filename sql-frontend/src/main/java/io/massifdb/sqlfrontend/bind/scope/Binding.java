@@ -30,6 +30,7 @@ public final class Binding {
   private final Set<Long> openPolicies = new HashSet<>();
   private final RoutineUses routines = new RoutineUses();
   private final CodePointCollations codePointCollations = new CodePointCollations();
+  private final SystemColumnUses systemColumns = new SystemColumnUses();
   private boolean callsWritingFunction;
   private boolean lenient;
   private @Nullable QueryLevel statement;
@@ -68,6 +69,10 @@ public final class Binding {
 
   public CodePointCollations codePointCollations() {
     return codePointCollations;
+  }
+
+  public SystemColumnUses systemColumns() {
+    return systemColumns;
   }
 
   public Parameters parameters() {

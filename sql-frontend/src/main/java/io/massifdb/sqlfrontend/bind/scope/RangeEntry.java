@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.StampColumn;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -14,6 +15,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
+import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 
 /// An item of FROM as qualified names find it.
@@ -36,14 +39,24 @@ public record RangeEntry(
   /// @param table null for a system table
   /// @param system null for a user's table or view
   /// @param access in whose name it is read
+  /// @param stamp gives `xmin`; null where the row has none
   public record Stored(
       long oid,
       String schema,
       @Nullable TableDescriptor table,
       @Nullable SystemRelation system,
-      AccessLog access) {
+      AccessLog access,
+      @Nullable Supplier<RexNode> stamp) {
     public Stored(long oid, String schema, TableDescriptor table, AccessLog access) {
-      this(oid, schema, table, null, access);
+      this(oid, schema, table, null, access, null);
+    }
+
+    public Stored(SystemRelation system, AccessLog access) {
+      this(system.oid(), system.schema(), null, system, access, null);
+    }
+
+    public Stored withStamp(@Nullable Supplier<RexNode> other) {
+      return new Stored(oid, schema, table, system, access, other);
     }
   }
 
@@ -65,7 +78,8 @@ public record RangeEntry(
     return null;
   }
 
-  /// Creates the entry of a table or view; `columns` are its public columns.
+  /// Creates the entry of a table or view. `columns` are its public columns, which the rows' stamp
+  /// may follow.
   public static RangeEntry of(
       String name, @Nullable FromItem item, List<Column> columns, Stored relation) {
     TableDescriptor table = requireNonNull(relation.table());
@@ -88,7 +102,15 @@ public record RangeEntry(
                 }));
       }
     }
-    return of(name, item, attributes, columns, relation);
+    boolean stamped =
+        columns.size() > descriptors.size()
+            && columns.get(descriptors.size()).name().equals(StampColumn.NAME);
+    return of(
+        name,
+        item,
+        attributes,
+        columns,
+        stamped ? relation.withStamp(columns.get(descriptors.size())::read) : relation);
   }
 
   /// Creates the entry of a query, whose rows begin with the columns of `headings`.

@@ -1,0 +1,26 @@
+package io.massifdb.expression.value;
+
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+
+/// Values of `tid`. One is a number of any size, whose lowest 16 bits are PostgreSQL's offset and
+/// whose other bits are the block. The datum is its length and its bytes, so datums sort as the
+/// numbers do.
+public final class Tids {
+  public static final int OFFSET_BITS = 16;
+
+  private Tids() {}
+
+  /// @param number not negative
+  public static byte[] datum(BigInteger number) {
+    byte[] bytes = number.toByteArray();
+    return ByteBuffer.allocate(Integer.BYTES + bytes.length)
+        .putInt(bytes.length)
+        .put(bytes)
+        .array();
+  }
+
+  public static BigInteger number(byte[] datum) {
+    return new BigInteger(datum, Integer.BYTES, datum.length - Integer.BYTES);
+  }
+}
