@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.bind.query;
 
 import io.massifdb.catalog.name.CatalogRoutines;
 import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.bind.context.BindContext;
 import io.massifdb.sqlfrontend.bind.result.BoundQuery;
 import io.massifdb.sqlfrontend.bind.result.Heading;
@@ -151,6 +152,9 @@ public final class Ctes {
           cte.position(),
           Errors.INVALID_RECURSION,
           "recursive query \"" + cte.name() + "\" must not contain data-modifying statements");
+    }
+    if (cte.statement() instanceof Statement.Merge) {
+      scope.binding().resolutions().noteFeature(FormatFeature.POSTGRESQL_18);
     }
     NamedQuery step = steps.run(cte, scope, isVolatile && !recursive);
     if (step != null) {
