@@ -26,7 +26,8 @@ INSERT INTO t VALUES (3, 3);
 RESET ROLE;
 SELECT relname, relacl[2] FROM pg_class WHERE relname IN ('t', 'v') ORDER BY 1;
 SELECT privilege_type, is_grantable FROM pg_class, aclexplode(relacl) WHERE relname = 'v' AND grantee <> relowner;
-SELECT makeaclitem('mt_keeper'::regrole, 'mt_owner'::regrole, 'MAINTAIN', true);
+SELECT makeaclitem('mt_keeper'::regrole, 'mt_owner'::regrole, 'select, MAINTAIN', true);
+SELECT has_any_column_privilege('t', 'MAINTAIN');
 SELECT r, has_table_privilege(r, 't', 'MAINTAIN') AS t, has_table_privilege(r, 'v', 'maintain with grant option') AS v, has_table_privilege(r, 't', 'SELECT') AS reads FROM unnest('{mt_owner,mt_keeper,mt_deputy,mt_all}'::name[]) r;
 SELECT count(*) FROM information_schema.table_privileges WHERE grantee = 'mt_keeper';
 -- section: what MAINTAIN allows

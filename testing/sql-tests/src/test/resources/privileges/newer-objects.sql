@@ -13,3 +13,8 @@ CREATE INDEX tended_a ON tended (a);
 CREATE MATERIALIZED VIEW tended_view AS TABLE tended;
 GRANT MAINTAIN ON tended, tended_view TO m_grantee;
 RESET ROLE;
+CREATE TABLE half_open (id int PRIMARY KEY, hidden int, shown int GENERATED ALWAYS AS (hidden + 1) VIRTUAL);
+INSERT INTO half_open VALUES (1, 1);
+GRANT SELECT (id), INSERT, UPDATE, DELETE ON half_open TO m_owner;
+GRANT SELECT (id, shown), UPDATE ON half_open TO m_grantee;
+CREATE TYPE closed.hidden AS ENUM ('a');

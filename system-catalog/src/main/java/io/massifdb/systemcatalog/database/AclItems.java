@@ -175,15 +175,23 @@ public final class AclItems {
   }
 
   /// `makeaclitem`; the grantee 0 is PUBLIC.
+  ///
+  /// @param privileges their names, separated by commas
   public static String make(
-      long grantee, long grantor, String privilege, boolean grantable, DatabaseView database) {
-    String name = privilege.toLowerCase(Locale.ROOT);
-    String letters = spelled(Map.of(name.equals("temp") ? "temporary" : name, grantable));
-    if (letters.isEmpty() && !name.equals("rule")) {
-      throw new SqlException(
-          SqlState.INVALID_PARAMETER_VALUE, "unrecognized privilege type: \"" + privilege + "\"");
+      long grantee, long grantor, String privileges, boolean grantable, DatabaseView database) {
+    Map<String, Boolean> options = new LinkedHashMap<>();
+    for (String written : privileges.split(",", -1)) {
+      String upper = written.strip().toUpperCase(Locale.ROOT);
+      String name = upper.equals("TEMP") ? "TEMPORARY" : upper;
+      if (!LETTERS.containsValue(name) && !name.equals("RULE")) {
+        throw new SqlException(
+            SqlState.INVALID_PARAMETER_VALUE,
+            "unrecognized privilege type: \"" + written.strip() + "\"");
+      }
+      options.put(name.toLowerCase(Locale.ROOT), grantable);
     }
-    return item(grantee == 0 ? "" : role(grantee, database), letters, role(grantor, database));
+    return item(
+        grantee == 0 ? "" : role(grantee, database), spelled(options), role(grantor, database));
   }
 
   /// `aclexplode(items)`: a row for each privilege.

@@ -90,7 +90,7 @@ final class PrivilegeFunctions {
 
   /// The arguments are: optionally a role, the object by oid or name, (a column,) the privilege.
   @Nullable Boolean call(String function, List<@Nullable Object> arguments) {
-    List<RequestedPrivilege> asked = asked(text(arguments, arguments.size() - 1));
+    List<RequestedPrivilege> asked = asked(function, text(arguments, arguments.size() - 1));
     int objectParts = function.equals("has_column_privilege") ? 2 : 1;
     boolean named = arguments.size() == objectParts + 2;
     Rights rights = named ? rightsOf(arguments.getFirst()) : database.context().rights();
@@ -178,13 +178,14 @@ final class PrivilegeFunctions {
     return database.context().rights().catalog();
   }
 
-  private static List<RequestedPrivilege> asked(String list) {
+  private static List<RequestedPrivilege> asked(String function, String list) {
     List<RequestedPrivilege> all = new ArrayList<>();
     for (String part : list.split(",", -1)) {
       String name = part.strip().toUpperCase(Locale.ROOT);
       boolean option = name.endsWith(" WITH GRANT OPTION") || name.endsWith(" WITH ADMIN OPTION");
       String plain = option ? name.substring(0, name.indexOf(" WITH ")) : name;
-      if (!PRIVILEGES.contains(plain)) {
+      if (!PRIVILEGES.contains(plain)
+          || (plain.equals("MAINTAIN") && !function.equals("has_table_privilege"))) {
         throw new SqlException(
             SqlState.INVALID_PARAMETER_VALUE,
             "unrecognized privilege type: \"" + part.strip() + "\"");
