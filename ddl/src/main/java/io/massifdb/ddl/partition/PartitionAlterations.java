@@ -12,6 +12,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -193,7 +194,13 @@ public final class PartitionAlterations {
   private static Ddl.ColumnDefinition inherited(
       Ddl.ColumnDefinition column, TableDescriptor table, DdlContext after) {
     if (column.filling().isIdentity() && !table.partitioning().partitions().isEmpty()) {
-      throw invalid("cannot recursively add identity column to table that has child tables");
+      throw after.catalog().postgresVersion() == PostgresVersion.V15
+          ? invalid("cannot recursively add identity column to table that has child tables")
+          : new SqlException(
+                  SqlState.FEATURE_NOT_SUPPORTED,
+                  "adding an identity column to a table that has partitions is not supported")
+              .withHint(
+                  "Add a plain column, fill it, and then use ALTER COLUMN ... ADD GENERATED.");
     }
     ColumnDescriptor added =
         after.catalog().table(table.id()).orElseThrow().column(last(column.name())).orElseThrow();

@@ -1,6 +1,7 @@
 package io.massifdb.sqlfrontend.plpgsql;
 
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants;
 import java.util.List;
 
 /// Reads what stands before LOOP, and declares the loop's own variable.
@@ -26,7 +27,7 @@ final class LoopHeads {
     List<Place> targets = in.targets();
     int slice = 0;
     if (in.accept("slice")) {
-      if (!in.peek(0).image.matches("\\d{1,9}")) {
+      if (in.peek(0).kind != MassifGrammarConstants.ICONST || in.peek(0).value.length() > 9) {
         throw in.unexpected();
       }
       slice = Integer.parseInt(in.next().value);

@@ -420,7 +420,7 @@ public final class Fuzz implements Callable<Integer> {
       Case tested =
           !forms.isEmpty() || i % CASES_PER_FORM == 0
               ? new FormGenerator(choices, dialect, schema.tables())
-                  .of(choices.of(forms.isEmpty() ? List.of(Form.values()) : forms))
+                  .of(choices.of(forms.isEmpty() ? Form.knownTo(pair.expectedVersion()) : forms))
               : new QueryGenerator(choices, dialect, schema.tables(), choices.percent(10)).top();
       run++;
       Optional<Finding> finding = pair.run(tested);

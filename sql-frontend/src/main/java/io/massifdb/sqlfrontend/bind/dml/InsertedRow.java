@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.bind.dml;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.InheritedIdentity;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
@@ -118,7 +119,7 @@ final class InsertedRow {
     if (value != null && target.isDefinition()) {
       return TableExpressions.assigned(value, column, binding);
     }
-    boolean identity = column.filling().isIdentity();
+    boolean identity = filled(column).filling().isIdentity();
     if (value == null || (identity && overriding.equals("user"))) {
       return defaultOf(column);
     }
@@ -140,7 +141,11 @@ final class InsertedRow {
   }
 
   private RexNode defaultOf(ColumnDescriptor column) {
-    return defaults.computeIfAbsent(column.id(), _ -> target.defaultOf(column));
+    return defaults.computeIfAbsent(column.id(), _ -> target.defaultOf(filled(column)));
+  }
+
+  private ColumnDescriptor filled(ColumnDescriptor column) {
+    return InheritedIdentity.of(column, target.table(), binding.context().catalog());
   }
 
   /// A value for each written column: the converted one, or the default.

@@ -1,5 +1,8 @@
 package io.massifdb.fuzzer.query;
 
+import java.util.List;
+import java.util.stream.Stream;
+
 /// A kind of case that takes a statement of a special shape, or several statements.
 public enum Form {
   /// Set-returning functions whose arguments are sub-queries.
@@ -25,5 +28,12 @@ public enum Form {
   /// A view that is read after its tables were altered, renamed or dropped.
   VIEWS_AND_DDL,
   /// Values that are equal but differ in form, and conditions that tell them apart.
-  EQUAL_VALUES
+  EQUAL_VALUES,
+  /// Infinite intervals, the provider `builtin`, and searches under nondeterministic collations.
+  NEWER_VALUES;
+
+  /// The forms that PostgreSQL of this major version can answer.
+  public static List<Form> knownTo(int version) {
+    return Stream.of(values()).filter(it -> it != NEWER_VALUES || version >= 18).toList();
+  }
 }

@@ -60,6 +60,7 @@ public final class FormGenerator {
                   volatileQuery(),
                   sql("SELECT " + NEXT + " - 1 AS calls"));
           case VIEWS_AND_DDL -> viewAndDdl();
+          case NEWER_VALUES -> new NewerValueForm(choices).statements();
           case EQUAL_VALUES -> new EqualValueForm(choices).statements();
         };
     return new Case(

@@ -26,6 +26,11 @@ public final class Pair implements AutoCloseable {
     this.timeZone = timeZone;
   }
 
+  /// The major version of the PostgreSQL that gives the expected answers.
+  public int expectedVersion() throws SQLException {
+    return expected.majorVersion();
+  }
+
   /// A statement of a case with its two answers.
   public record Finding(String sql, Outcome expected, Outcome actual, Verdict verdict) {
     public String kind() {
