@@ -45,7 +45,7 @@ SELECT min(b), max(b), bytea_larger('a', 'b'), bytea_smaller('a', 'b') FROM pack
 INSERT INTO packed VALUES ('\x05'::bytea);
 -- section: hashes
 SELECT hashbool(true), hashboolextended(false, 3), hashbytea('abc'), hashbyteaextended('abc', 3), hashdate('2024-02-29'), hashdateextended('1999-01-01', 3);
-SELECT timestamptz_hash('2024-02-29 10:00+00'), timestamptz_hash_extended('2024-02-29 10:00+00', 3);
+SELECT hashxid('4000000000'), hashxidextended('7', 3), timestamptz_hash('2024-02-29 10:00+00'), timestamptz_hash_extended('2024-02-29 10:00+00', 3);
 -- section: Roman numerals
 SELECT to_number('MMXXIV', 'RN'), to_number('  xlix', 'rn'), to_number('MMMDCCCLXXXVIII', 'FMRN'), to_number('IV!', 'RN'), to_number('No CD', '"No "RN');
 SELECT bool_and(to_number(to_char(n, 'RN'), 'RN') = n) FROM generate_series(1, 3999, 7) n;

@@ -27,6 +27,8 @@ CREATE TABLE staged (v text CHECK (pg_input_is_valid(v, 'even')));
 INSERT INTO staged VALUES ('2'), ('4');
 INSERT INTO staged VALUES ('5');
 SELECT sum(CASE WHEN pg_input_is_valid(v, 'int') THEN v::int END) FROM (SELECT v FROM staged UNION ALL SELECT 'x') s;
+SELECT j, jsonb_populate_record_valid(NULL::pair, j) FROM unnest('{"{\"e\": 2}", "{\"e\": 3}", "{}", "{\"m\": 1, \"e\": 2}", "[]", NULL}'::jsonb[]) j;
+SELECT jsonb_populate_record_valid(1, '{}');
 -- section: types
 SELECT pg_basetype('small_even'), pg_basetype('code'), pg_basetype('mood'), pg_basetype('int'), pg_basetype('even[]'), pg_basetype('pair'), pg_basetype(1), pg_basetype(NULL);
 SELECT t, to_regtypemod(t), format_type(to_regtype(t), to_regtypemod(t))
@@ -60,5 +62,41 @@ SELECT pg_input_is_valid('closed.secret', 'regtype');
 RESET ROLE;
 DROP OWNED BY functions_reader;
 DROP ROLE functions_reader;
+-- section: publications
+CREATE TABLE whole (id int PRIMARY KEY) PARTITION BY RANGE (id);
+CREATE TABLE part PARTITION OF whole DEFAULT;
+CREATE PUBLICATION by_root FOR TABLE whole WITH (publish_via_partition_root);
+CREATE PUBLICATION by_leaf FOR TABLE part, guarded (b);
+SELECT p.pubname, t.relid::regclass, t.attrs
+FROM (SELECT (pg_get_publication_tables(VARIADIC array_agg(pubname::text))).* FROM pg_publication) t JOIN pg_publication p ON p.oid = t.pubid
+WHERE p.pubname = 'by_leaf';
+SELECT relid::regclass::text FROM pg_get_publication_tables(VARIADIC '{by_root,by_leaf}') ORDER BY 1;
+SELECT * FROM pg_get_publication_tables(VARIADIC '{missing}');
 -- section: the server
 SELECT pg_column_toast_chunk_id(1), pg_numa_available() IS NOT NULL;
+SELECT system_user, SYSTEM_USER IS NULL, "system_user"();
+CREATE TABLE audited (who text DEFAULT system_user, n int);
+CREATE VIEW whoever AS SELECT system_user AS who FROM audited;
+ALTER TABLE audited ADD "system_user" text DEFAULT 'a column';
+INSERT INTO audited (n) VALUES (1);
+SELECT who, pg_get_viewdef('whoever') ~ 'SYSTEM_USER AS who' FROM whoever;
+SELECT pg_get_expr(adbin, adrelid) FROM pg_attrdef WHERE adrelid = 'audited'::regclass AND adnum = 1;
+SELECT type FROM pg_get_wait_events() WHERE name = 'PgSleep';
+-- section: a definition keeps the built-in function
+CREATE TABLE stamped (id uuid DEFAULT uuidv7(), n int, bits text GENERATED ALWAYS AS (to_bin(n)) STORED, m int CHECK (to_oct(m) <> 'own'));
+CREATE VIEW bits AS SELECT to_bin(5);
+CREATE FUNCTION uuidv7() RETURNS uuid LANGUAGE sql AS 'SELECT NULL::uuid';
+CREATE FUNCTION to_bin(int) RETURNS text LANGUAGE sql IMMUTABLE AS $$SELECT 'own'$$;
+CREATE FUNCTION to_oct(int) RETURNS text LANGUAGE sql IMMUTABLE AS $$SELECT 'own'$$;
+ALTER TABLE stamped ALTER m TYPE int8;
+CREATE TABLE stamped_too (LIKE stamped INCLUDING ALL);
+INSERT INTO stamped (n, m) VALUES (2, 1) RETURNING uuid_extract_version(id), bits;
+INSERT INTO stamped_too (n, m) VALUES (2, 1) RETURNING uuid_extract_version(id), bits;
+TABLE bits;
+CREATE TABLE dated (at timestamptz);
+CREATE INDEX ON dated (date_add(at, '1 day'));
+ALTER TABLE dated ADD id uuid GENERATED ALWAYS AS (pg_catalog.uuidv7()) STORED;
+CREATE TABLE drawn (ns int[] GENERATED ALWAYS AS (array_shuffle('{1,2}'::int[])) STORED);
+CREATE INDEX ON staged (pg_input_is_valid(v, 'date'));
+CREATE TABLE keyed (id uuid) PARTITION BY HASH ((pg_catalog.uuidv7()));
+CREATE INDEX ON dated (date_add(at, '1 day', 'UTC'));

@@ -37,7 +37,7 @@ INSERT INTO pairs VALUES (1, (2, 'x')), (1, (2, NULL)), (1, (1, 'z')), (1, NULL)
 SELECT g, min(p), max(p), max((g, (p).a)), any_value(g) FROM pairs GROUP BY g ORDER BY g;
 SELECT max(pairs), pg_typeof(min(p)) FROM pairs WHERE g = 1 AND (p).b = 'z';
 SELECT max(p) OVER (ORDER BY p ROWS 1 PRECEDING) FROM pairs ORDER BY p, 1;
-SELECT record_larger((1, 2), (1, 3)), record_smaller((1, 2), (1, 3)), min('a'), max(NULL);
+SELECT record_larger((1, 2), (1, 3)), record_smaller((1, 2), (1, 3)), any_value_transfn(1, 2), min('a'), max(NULL);
 SELECT any_value(v) FILTER (WHERE v > 1), any_value(v ORDER BY v DESC), any_value(ARRAY[1]) FROM (VALUES (NULL), (1), (2)) t (v);
 -- section: times in a zone
 SET TimeZone = 'America/Chicago';

@@ -6,6 +6,7 @@ import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.RoutineOptions;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.routine.RoutineParameter;
 import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.registry.FunctionLibrary;
@@ -15,6 +16,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Looks up the routines that users defined.
@@ -77,9 +79,21 @@ public final class CatalogRoutines {
         : Quoting.identifier(catalog.schema(routine.schemaId()).orElseThrow().name()) + "." + name;
   }
 
+  /// As [#visibleName], for a call, which may leave out the arguments that have defaults.
+  public static String calledName(
+      RoutineDescriptor routine, CatalogSnapshot catalog, List<String> searchPath) {
+    List<RoutineParameter> inputs = routine.inputs();
+    boolean hidden =
+        IntStream.range(0, inputs.size())
+            .anyMatch(count ->
+                inputs.get(count).defaultSql() != null
+                    && isHiddenByBuiltIn(routine, count, catalog, searchPath));
+    return visibleName(routine, catalog, hidden ? List.of() : searchPath);
+  }
+
   public static boolean isVisible(
       RoutineDescriptor routine, CatalogSnapshot catalog, List<String> searchPath) {
-    return !isHiddenByBuiltIn(routine, catalog, searchPath)
+    return !isHiddenByBuiltIn(routine, routine.inputs().size(), catalog, searchPath)
         && visible(List.of(routine.name()), catalog, routine.databaseId(), searchPath).stream()
             .filter(it -> areSame(it.inputTypes(), routine.inputTypes()))
             .findFirst()
@@ -87,14 +101,15 @@ public final class CatalogRoutines {
             .isPresent();
   }
 
+  /// @param count how many arguments the call has
   private static boolean isHiddenByBuiltIn(
-      RoutineDescriptor routine, CatalogSnapshot catalog, List<String> searchPath) {
+      RoutineDescriptor routine, int count, CatalogSnapshot catalog, List<String> searchPath) {
     SearchOrder order = new SearchOrder(catalog, routine.databaseId(), searchPath);
     return Each.any(
         FunctionLibrary.functions(routine.name()),
         it ->
-            !it.yieldsToRoutines()
-                && areSame(it.arguments(), routine.inputTypes())
+            !order.yields(it)
+                && areSame(it.arguments(), routine.inputTypes().subList(0, count))
                 && !order.hides(routine.schemaId(), Extension.of(it)));
   }
 

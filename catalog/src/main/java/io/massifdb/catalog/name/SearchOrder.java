@@ -9,6 +9,7 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.collect.Each;
 import java.util.ArrayList;
@@ -116,6 +117,12 @@ public record SearchOrder(CatalogSnapshot catalog, long databaseId, List<String>
             ? SystemSchemas.PG_CATALOG
             : new CatalogExtensions(catalog, databaseId).schema(owner);
     return home == null || precedes(schemaId, home, CatalogNames.withImplicit(path));
+  }
+
+  /// Whether users' routines take every call that they can before the built-in function does. At
+  /// version 18 none does, and the order of the schemas decides as in PostgreSQL.
+  public boolean yields(io.massifdb.expression.call.Function builtIn) {
+    return builtIn.yieldsToRoutines() && !catalog.postgresVersion().isAtLeast(PostgresVersion.V18);
   }
 
   private boolean precedes(long schemaId, String other, List<String> schemas) {

@@ -44,9 +44,11 @@ public final class GeneratedColumnRules {
     }
   }
 
+  /// The name of a later function may mean a user's routine, so the planner judges such a call.
   private static boolean isVolatile(String function) {
     List<Function> found = FunctionLibrary.functions(function.toLowerCase(java.util.Locale.ROOT));
-    return !found.isEmpty() && found.stream().allMatch(it -> it.isVolatile() || it.isStable());
+    return !found.isEmpty()
+        && found.stream().allMatch(it -> !it.isNewerThan15() && (it.isVolatile() || it.isStable()));
   }
 
   /// The error for a partition's column that is stored while its parent's is virtual, or the

@@ -74,7 +74,7 @@ final class UnenforcedGrants {
   private static SchemaChange function(
       Ddl.Grant statement, SqlIdentifier name, DdlContext context) {
     requirePrivilege(statement, "execute", "function");
-    if (!FunctionCatalog.named(last(name)).isEmpty()) {
+    if (!FunctionCatalog.namedInAnyVersion(last(name)).isEmpty()) {
       return builtInFunctions(statement, context);
     }
     return SchemaChange.nothing(

@@ -7,6 +7,7 @@ import io.massifdb.catalog.codec.DescriptorFormatCodec;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.name.CatalogRoutines;
 import io.massifdb.catalog.routine.AggregateParts;
 import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.expression.SqlException;
@@ -57,8 +58,14 @@ final class FormatCheck {
             : featureOfNames(descriptor));
   }
 
-  /// Aggregates refer to built-in functions by name.
+  /// Aggregates and operators refer to built-in functions by name.
   private static FormatFeature featureOfParts(RoutineDescriptor routine) {
+    if (routine.isOperator() && routine.functionId() == 0) {
+      return FunctionLibrary.functions(routine.body().source()).stream()
+          .filter(it -> CatalogRoutines.areSame(it.arguments(), routine.inputTypes()))
+          .map(Function::feature)
+          .reduce(FormatFeature.BASE, FormatFeature::later);
+    }
     AggregateParts parts = routine.body().aggregate();
     if (parts == null) {
       return FormatFeature.BASE;

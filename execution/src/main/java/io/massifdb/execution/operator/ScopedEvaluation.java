@@ -172,6 +172,11 @@ public class ScopedEvaluation implements EvaluationContext {
   }
 
   @Override
+  public @Nullable String systemUser() {
+    return session.systemUser();
+  }
+
+  @Override
   public String currentDatabase() {
     return session.currentDatabase();
   }

@@ -113,6 +113,11 @@ public interface EvaluationContext {
     return currentUser();
   }
 
+  /// `system_user`: the method of authentication and the name; null if the server trusts the user.
+  default @Nullable String systemUser() {
+    throw gatewayOnly("system_user");
+  }
+
   default String currentDatabase() {
     throw gatewayOnly("current_database");
   }

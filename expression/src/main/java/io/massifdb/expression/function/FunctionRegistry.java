@@ -21,6 +21,9 @@ public final class FunctionRegistry {
   /// Ends the names of the functions behind casts, which no call can name.
   public static final String CAST = "?cast";
 
+  /// Ends the names of the functions that take the arguments behind VARIADIC as one array.
+  public static final String VARIADIC = "?variadic";
+
   private final List<Entry> entries = new ArrayList<>();
   private boolean yields;
 
@@ -139,8 +142,7 @@ public final class FunctionRegistry {
     return add(new Entry(signature, Kind.SCALAR, EnumSet.noneOf(Flag.class), implementation));
   }
 
-  /// Registers an explicit cast that came after users could define casts. As a function it says
-  /// what a node needs to know it, and a user's cast between the same types keeps its meaning.
+  /// Registers an explicit cast as a function, which can say what a node needs to know it.
   public Entry cast(SqlType from, SqlType to, Function.Scalar implementation) {
     return strict(
         castName(to) + "(" + from.kind().catalogName() + ") " + to.kind().catalogName(),

@@ -6,6 +6,7 @@ import io.massifdb.expression.call.Function.CallSite;
 import io.massifdb.expression.call.Function.Kind;
 import io.massifdb.expression.call.Function.Scalar;
 import io.massifdb.expression.call.Function.SetReturning;
+import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.ArrayValue;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 ///   array)` has it.
 final class DerivedFunctions {
   static final String ROWS = "?rows";
-  static final String VARIADIC = "?variadic";
+  static final String VARIADIC = FunctionRegistry.VARIADIC;
 
   /// The operators of jsonb as functions, for clients to which a question mark is a parameter.
   private static final Map<String, String> OF_JSONB =

@@ -1,5 +1,6 @@
 package io.massifdb.expression.registry;
 
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Function;
@@ -9,6 +10,7 @@ import io.massifdb.expression.type.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Tells a call that PostgreSQL would take, and MassifDB leaves out, from one that is wrong.
 final class OmittedFunctions {
@@ -18,7 +20,13 @@ final class OmittedFunctions {
 
   /// Whether PostgreSQL has a function or an operator for a call that the library cannot resolve.
   static boolean take(String name, List<SqlType> arguments) {
-    List<Function> candidates = Function.isOperator(name) ? operators(name) : functions(name);
+    return Function.isOperator(name)
+        ? take(operators(name), name, arguments)
+        : Stream.of(PostgresVersion.values())
+            .anyMatch(it -> take(functions(name, it), name, arguments));
+  }
+
+  private static boolean take(List<Function> candidates, String name, List<SqlType> arguments) {
     try {
       return FunctionResolver.resolve(candidates, Each.map(arguments, it -> it.withCollation(null)))
           != null;
@@ -42,8 +50,8 @@ final class OmittedFunctions {
     return candidates;
   }
 
-  private static List<Function> functions(String name) {
-    List<PostgresSignature> all = PostgresListing.functions(name);
+  private static List<Function> functions(String name, PostgresVersion version) {
+    List<PostgresSignature> all = PostgresListing.functions(name, version);
     // The binder has all window functions, so a call that it refuses is wrong.
     if (Each.any(all, it -> it.kind().equals("w"))) {
       return List.of();

@@ -1,5 +1,6 @@
 package io.massifdb.expression.registry;
 
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.registry.PostgresSignature.Parameter;
 import io.massifdb.expression.text.ResourceText;
@@ -81,16 +82,20 @@ public final class PostgresListing {
     return all;
   }
 
-  /// @param major 15 or 18
-  public static List<PostgresSignature> functions(String name, int major) {
-    return (major == 15 ? OF_15 : OF_18).named(name);
+  public static List<PostgresSignature> functions(String name, PostgresVersion version) {
+    return of(version).named(name);
   }
 
   /// All functions of a version, in the order of their oids.
-  ///
-  /// @param major 15 or 18
-  public static List<PostgresSignature> functions(int major) {
-    return (major == 15 ? OF_15 : OF_18).all();
+  public static List<PostgresSignature> functions(PostgresVersion version) {
+    return of(version).all();
+  }
+
+  private static Functions of(PostgresVersion version) {
+    return switch (version) {
+      case V15 -> OF_15;
+      case V18 -> OF_18;
+    };
   }
 
   /// Whether PostgreSQL 15 has no function of this name and these argument types.

@@ -5,6 +5,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.datatype.search.SearchFunctions;
 import io.massifdb.expression.function.sqljson.Dependence;
+import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.RoutineFunctions;
 import io.massifdb.expression.type.SqlType;
@@ -33,6 +34,7 @@ final class Immutability {
   private static boolean isDeclaredMutable(Expression node) {
     return node instanceof Expression.Call call
         && (RoutineFunctions.idOf(call.function()) != 0
+            || (call.function().isNewerThan15() && !FunctionLibrary.isInternal(call.function()))
             || Dependence.MUTABLE.marks(call.function()))
         && (call.function().isVolatile() || call.function().isStable());
   }

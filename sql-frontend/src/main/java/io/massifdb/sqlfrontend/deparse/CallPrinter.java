@@ -60,7 +60,7 @@ final class CallPrinter {
 
   Printed print(Expr.Call call) {
     String name = call.simpleName();
-    if (isSessionValue(call)) {
+    if (isSessionValue(call) || isSystemUser(call)) {
       return new Printed(name.toUpperCase(Locale.ROOT), Shape.KEYWORD_CALL);
     }
     String special = call.has(Expr.Call.Flag.SQL_SYNTAX) ? special(name, call.arguments()) : null;
@@ -114,6 +114,14 @@ final class CallPrinter {
           .append(over.bare() ? Printer.name(requireNonNull(over.base())) : window(over));
     }
     return text.toString();
+  }
+
+  /// SYSTEM_USER is no reserved word here, so a stored text has it as a call, which no later column
+  /// of that name can take.
+  private boolean isSystemUser(Expr.Call call) {
+    return printer.style != Style.STORED
+        && call.simpleName().equals("system_user")
+        && printer.resolutions.routine(call) == null;
   }
 
   private String arguments(Expr.Call call) {

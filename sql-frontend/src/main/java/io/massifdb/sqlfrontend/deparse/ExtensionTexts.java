@@ -1,8 +1,10 @@
 package io.massifdb.sqlfrontend.deparse;
 
+import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.SearchObject;
 import io.massifdb.catalog.name.CatalogExtensions;
+import io.massifdb.catalog.name.CatalogRoutines;
 import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
@@ -72,20 +74,40 @@ final class ExtensionTexts {
     if (!Each.any(FunctionLibrary.functions(name), (Function it) -> Extension.of(it) != null)) {
       return null;
     }
+    Function function = resolved(name, arguments);
+    return function == null ? null : Extension.of(function);
+  }
+
+  private static @Nullable Function resolved(String name, Supplier<List<SqlType>> arguments) {
     try {
       ResolvedFunction resolved = FunctionLibrary.resolve(name, arguments.get());
-      return resolved == null ? null : Extension.of(resolved.function());
+      return resolved == null ? null : resolved.function();
     } catch (SqlException _) {
-      // The binder has resolved it in a way of its own, so it is not an extension's.
+      // The binder has resolved it in a way of its own, so it is none of the library's entries.
       return null;
     }
   }
 
   /// Returns the schema prefix of a built-in function, or an empty string.
   String functionQualifier(String name, Supplier<List<SqlType>> arguments) {
+    if (!stores && hasRival(name, arguments)) {
+      return SystemSchemas.PG_CATALOG + ".";
+    }
     return stores && Extension.alwaysKnownFunctions().contains(name)
         ? ""
         : qualifier(owner(name, arguments));
+  }
+
+  /// Whether a user's routine might take the call if the text were read again without a schema.
+  private boolean hasRival(String name, Supplier<List<SqlType>> arguments) {
+    CatalogSnapshot catalog = context.catalog();
+    if (!Each.any(
+        CatalogRoutines.visible(List.of(name), catalog, context.databaseId(), searchPath),
+        it -> CatalogRoutines.isVisible(it, catalog, searchPath))) {
+      return false;
+    }
+    Function builtIn = resolved(name, arguments);
+    return builtIn != null && builtIn.yieldsToRoutines() && Extension.of(builtIn) == null;
   }
 
   String operator(String symbol, Supplier<List<SqlType>> operands) {

@@ -155,7 +155,7 @@ final class ObjectTexts {
   String ofRoutine(RoutineDescriptor routine) {
     return stores
         ? StoredText.relation(routine.id())
-        : CatalogRoutines.visibleName(routine, context.catalog(), context.searchPath());
+        : CatalogRoutines.calledName(routine, context.catalog(), context.searchPath());
   }
 
   String ofSystemTable(String schema, String name) {

@@ -1,5 +1,6 @@
 package io.massifdb.systemcatalog.builtin;
 
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.collect.Each;
@@ -20,15 +21,21 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The built-in functions and operators as the catalog shows them. Each signature of PostgreSQL 15
-/// that a call can use has PostgreSQL's oid and parameters. The library's other entries have oids
-/// of their own ([OwnOids]).
+/// The built-in functions and operators as the catalog of one version shows them. Each signature of
+/// PostgreSQL that a call can use has PostgreSQL's oid and parameters. The library's other entries
+/// have oids of their own ([OwnOids]).
+///
+/// The catalog of 15 leaves out the functions of later versions, although they can be called. A
+/// migration that asks for `uuidv7` before it creates its own therefore gets the same answer as
+/// ever.
 public final class FunctionCatalog {
   /// The functions of users' types, of ranges, of languages and of the text search parser.
   private static final Pattern SUPPORT =
@@ -71,19 +78,39 @@ public final class FunctionCatalog {
       boolean canMerge,
       long function) {}
 
-  private static final Map<Long, Entry> POSTGRES = postgresFunctions();
-  private static final Map<Long, Entry> ENTRIES = entries();
+  /// No built-in function has an oid from here on.
+  private static final long OIDS_END = 10_000;
+
+  private static final Map<PostgresVersion, FunctionCatalog> VERSIONS = new ConcurrentHashMap<>();
   private static final List<OperatorEntry> OPERATORS = operatorEntries();
   private static final Map<Long, OperatorEntry> OPERATORS_BY_OID =
       OPERATORS.stream().collect(Collectors.toMap(OperatorEntry::oid, it -> it));
-  private static final Map<String, List<Entry>> BY_NAME =
-      Stream.concat(ENTRIES.values().stream(), POSTGRES.values().stream())
-          .collect(Collectors.groupingBy(Entry::name, Collectors.toUnmodifiableList()));
 
-  private FunctionCatalog() {}
+  private final PostgresVersion version;
+  private final Map<Long, Entry> ofPostgres;
+  private final Map<Long, Entry> shown;
+  private final Map<String, List<Entry>> byName;
 
-  public static List<Entry> functions() {
-    return List.copyOf(ENTRIES.values());
+  private FunctionCatalog(PostgresVersion version) {
+    this.version = version;
+    this.ofPostgres = postgresFunctions(version);
+    this.shown = entries();
+    this.byName =
+        Stream.concat(shown.values().stream(), ofPostgres.values().stream())
+            .collect(Collectors.groupingBy(Entry::name, Collectors.toUnmodifiableList()));
+  }
+
+  public static FunctionCatalog of(PostgresVersion version) {
+    return VERSIONS.computeIfAbsent(version, FunctionCatalog::new);
+  }
+
+  /// The catalogs from the oldest on. Each is built when the stream reaches it.
+  private static Stream<FunctionCatalog> all() {
+    return Stream.of(PostgresVersion.values()).map(FunctionCatalog::of);
+  }
+
+  public List<Entry> functions() {
+    return List.copyOf(shown.values());
   }
 
   public static List<OperatorEntry> operators() {
@@ -94,44 +121,65 @@ public final class FunctionCatalog {
     return OPERATORS_BY_OID.get(oid);
   }
 
+  /// The function as the oldest version that has the oid shows it.
   public static @Nullable Entry function(long oid) {
-    Entry own = ENTRIES.get(oid);
-    return own == null ? POSTGRES.get(oid) : own;
+    return oid >= OIDS_END
+        ? null
+        : all().map(it -> it.listed(oid)).filter(Objects::nonNull).findFirst().orElse(null);
   }
 
-  public static List<Entry> named(String name) {
-    return BY_NAME.getOrDefault(name, List.of());
+  /// The function as this version shows it, or else as another does.
+  public @Nullable Entry find(long oid) {
+    Entry listed = listed(oid);
+    return listed == null ? function(oid) : listed;
+  }
+
+  private @Nullable Entry listed(long oid) {
+    Entry own = shown.get(oid);
+    return own == null ? ofPostgres.get(oid) : own;
+  }
+
+  public List<Entry> named(String name) {
+    return byName.getOrDefault(name, List.of());
+  }
+
+  /// The functions of a name in the oldest version that has any.
+  public static List<Entry> namedInAnyVersion(String name) {
+    return all()
+        .map(it -> it.named(name))
+        .filter(it -> !it.isEmpty())
+        .findFirst()
+        .orElse(List.of());
   }
 
   /// The oid of the function that takes these types, or else of the first of that name; 0 if there
   /// is none.
   public static long oid(String name, List<SqlType> types) {
     List<Long> oids = Each.map(types, type -> (long) type.oid());
-    return Stream.concat(
-            named(name).stream().filter(it -> it.arguments().equals(oids)), named(name).stream())
+    List<Entry> named = namedInAnyVersion(name);
+    return Stream.concat(named.stream().filter(it -> it.arguments().equals(oids)), named.stream())
         .mapToLong(Entry::oid)
         .findFirst()
         .orElse(0);
   }
 
   /// Whether PostgreSQL or the library has more than one function of this name.
-  public static boolean isOverloaded(String name) {
+  public boolean isOverloaded(String name) {
     return named(name).stream().map(Entry::oid).distinct().count() > 1;
   }
 
-  private static Map<Long, Entry> postgresFunctions() {
+  private static Map<Long, Entry> postgresFunctions(PostgresVersion version) {
     Map<Long, Entry> functions = new LinkedHashMap<>();
     Stream.concat(
-            PostgresListing.functions(15).stream(),
+            PostgresListing.functions(version).stream(),
             ResourceLines.of("extension-functions.txt").stream().map(PostgresListing::parse))
         .forEach(it -> functions.put(it.oid(), entry(it, null)));
     return functions;
   }
 
-  private static Map<Long, Entry> entries() {
+  private Map<Long, Entry> entries() {
     Map<Long, Entry> entries = new LinkedHashMap<>();
-    Set<Function> shown = new HashSet<>();
-    for (PostgresSignature signature : PostgresListing.functions(15)) {
+    for (PostgresSignature signature : PostgresListing.functions(version)) {
       List<SqlType> types = signature.types();
       if (types == null) {
         continue;
@@ -141,17 +189,14 @@ public final class FunctionCatalog {
         entries.put(signature.oid(), entry(signature, null));
       } else if (function != null) {
         entries.put(signature.oid(), entry(signature, function));
-        if (function.arguments().equals(types)) {
-          shown.add(function);
-        }
       }
     }
     OwnOids own = new OwnOids("own-functions.txt");
     for (Function function : FunctionLibrary.functions()) {
       if (!function.isOperator()
-          && !function.isNewerThan15()
+          && has(function)
           && !FunctionLibrary.isInternal(function)
-          && !shown.contains(function)) {
+          && !isOfPostgres(function)) {
         long oid = own.of(function);
         entries.put(oid, entry(oid, function));
       }
@@ -162,9 +207,20 @@ public final class FunctionCatalog {
     return entries;
   }
 
+  private boolean has(Function function) {
+    return version != PostgresVersion.V15 || !function.isNewerThan15();
+  }
+
+  /// Whether this version has the signature, or has renamed or extended it since 15.
+  private boolean isOfPostgres(Function function) {
+    return Stream.of(PostgresVersion.V15, version)
+        .flatMap(it -> PostgresListing.functions(function.name(), it).stream())
+        .anyMatch(it -> function.arguments().equals(it.types()));
+  }
+
   /// The library's entry for a call with these declared types; null if there is none.
-  private static @Nullable Function resolve(String name, List<SqlType> types) {
-    List<Function> all = Each.filter(FunctionLibrary.functions(name), it -> !it.isNewerThan15());
+  private @Nullable Function resolve(String name, List<SqlType> types) {
+    List<Function> all = Each.filter(FunctionLibrary.functions(name), this::has);
     for (Function function : all) {
       if (function.arguments().equals(types)) {
         return function;
@@ -189,7 +245,9 @@ public final class FunctionCatalog {
     SqlType target = function == null && types.size() == 1 ? SqlType.fromName(name) : null;
     return OF_BINDER.contains(name)
         || Each.any(PostgresListing.functions(name), it -> it.kind().equals("w"))
-        || (target != null && Casts.context(types.getFirst(), target) != null);
+        || (target != null
+            && (Casts.context(types.getFirst(), target) != null
+                || FunctionLibrary.cast(types.getFirst(), target) != null));
   }
 
   /// The library says how the function behaves. Strictness means nothing without arguments.
@@ -239,13 +297,13 @@ public final class FunctionCatalog {
     return function.isVolatile() ? "v" : function.isStable() ? "s" : "i";
   }
 
-  private static List<Entry> ioFunctions() {
+  private List<Entry> ioFunctions() {
     List<Entry> found = new ArrayList<>();
     List<SystemColumn> columns = TypeCatalog.TYPES.columns();
     for (List<@Nullable Object> row : TypeCatalog.TYPES.content()) {
       for (int i = 0; i < columns.size(); i++) {
         if (columns.get(i).type().equals(SqlType.REGPROC) && row.get(i) instanceof Long oid) {
-          Entry entry = POSTGRES.get(oid);
+          Entry entry = ofPostgres.get(oid);
           if (entry != null) {
             found.add(entry);
           }
@@ -256,21 +314,21 @@ public final class FunctionCatalog {
   }
 
   /// The other functions that columns of the catalog refer to, and that no call can use.
-  private static Stream<Entry> supportFunctions() {
+  private Stream<Entry> supportFunctions() {
     Set<String> operators = new HashSet<>();
     for (Function function : Each.filter(FunctionLibrary.functions(), Function::isOperator)) {
       operators.add(function.name() + Each.map(function.arguments(), type -> (long) type.oid()));
     }
     return Stream.concat(
-        POSTGRES.values().stream().filter(it -> SUPPORT.matcher(it.name()).matches()),
+        ofPostgres.values().stream().filter(it -> SUPPORT.matcher(it.name()).matches()),
         PostgresListing.operators().stream()
             .filter(it -> operators.contains(it.name() + it.operands()))
-            .flatMap(it -> Stream.ofNullable(POSTGRES.get(it.function()))));
+            .flatMap(it -> Stream.ofNullable(ofPostgres.get(it.function()))));
   }
 
-  private static Stream<Entry> castFunctions() {
+  private Stream<Entry> castFunctions() {
     return ResourceLines.of("pg_cast.txt").stream()
-        .flatMap(line -> Stream.ofNullable(POSTGRES.get(Long.valueOf(line.split("\t", -1)[3]))));
+        .flatMap(line -> Stream.ofNullable(ofPostgres.get(Long.valueOf(line.split("\t", -1)[3]))));
   }
 
   private static List<OperatorEntry> operatorEntries() {
@@ -301,7 +359,7 @@ public final class FunctionCatalog {
     }
     // The library converts an operand for these, as for `date < timestamp`.
     postgres.values().stream()
-        .filter(it -> ENTRIES.containsKey(it.function()))
+        .filter(it -> of(PostgresVersion.V15).shown.containsKey(it.function()))
         .forEach(it -> operators.add(entry(it)));
     return operators;
   }

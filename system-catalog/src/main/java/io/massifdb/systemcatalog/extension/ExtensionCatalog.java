@@ -7,6 +7,7 @@ import io.massifdb.catalog.descriptor.DefinedDictionary;
 import io.massifdb.catalog.descriptor.InstalledExtension;
 import io.massifdb.catalog.descriptor.SearchObject;
 import io.massifdb.catalog.name.CatalogExtensions;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.datatype.search.Configurations;
@@ -268,7 +269,8 @@ public final class ExtensionCatalog {
         add(members, TYPES, kind.oid(), ownerOfType(kind.oid()));
         add(members, TYPES, kind.arrayOid(), ownerOfType(kind.arrayOid()));
       }
-      FunctionCatalog.functions()
+      FunctionCatalog.of(PostgresVersion.V15)
+          .functions()
           .forEach(it -> add(members, FUNCTIONS, it.oid(), ExtensionCatalog.owner(it)));
       FunctionCatalog.operators()
           .forEach(it -> add(members, OPERATORS, it.oid(), ExtensionCatalog.owner(it)));
@@ -312,7 +314,7 @@ public final class ExtensionCatalog {
               .map(it -> new Address(OPERATORS, it.oid()))
               .orElse(whole);
       case Referenced.OfFunction(Function function) ->
-          FunctionCatalog.functions().stream()
+          FunctionCatalog.of(PostgresVersion.V15).functions().stream()
               .filter(it -> it.name().equals(function.name()) && function.equals(it.function()))
               .findFirst()
               .map(it -> new Address(FUNCTIONS, it.oid()))

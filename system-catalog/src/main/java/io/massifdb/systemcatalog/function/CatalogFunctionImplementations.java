@@ -165,7 +165,10 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
       case "massif_ranges_of" -> RelationRanges.of(oid(arguments, 0), database);
       case "massif_tenant_node" ->
           TenantNodes.of((String) arguments.get(0), (String) arguments.get(1), database, this);
-      case "pg_get_publication_tables" -> PublicationCatalog.tablesOf(text(arguments, 0), database);
+      case "pg_get_publication_tables" ->
+          arguments.getFirst() instanceof ArrayValue publications
+              ? PublicationCatalog.tablesOfAll(publications, database)
+              : PublicationCatalog.tablesOf(text(arguments, 0), database);
       case "pg_partition_tree" -> PartitionCatalog.tree(oid(arguments, 0), database);
       case "pg_partition_ancestors" ->
           Each.map(
@@ -355,7 +358,7 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
     if (place < 0) {
       return null;
     }
-    FunctionCatalog.Entry builtIn = FunctionCatalog.function(oid);
+    FunctionCatalog.Entry builtIn = names.functions().find(oid);
     if (builtIn != null) {
       List<Parameter> parameters = builtIn.parameters();
       return place < parameters.size() ? parameters.get((int) place).defaultSql() : null;
@@ -471,8 +474,8 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
         .orElse(null);
   }
 
-  private static Optional<FunctionCatalog.Entry> function(List<@Nullable Object> arguments) {
-    return Optional.ofNullable(FunctionCatalog.function(oid(arguments, 0)));
+  private Optional<FunctionCatalog.Entry> function(List<@Nullable Object> arguments) {
+    return Optional.ofNullable(names.functions().find(oid(arguments, 0)));
   }
 
   private static long number(@Nullable Object value) {

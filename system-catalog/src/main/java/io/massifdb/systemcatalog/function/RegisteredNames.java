@@ -245,7 +245,7 @@ final class RegisteredNames {
   /// The built-in functions of that name, without those that a routine hides.
   Stream<FunctionCatalog.Entry> builtIn(List<String> name) {
     String schema = name.size() == 1 ? null : name.get(name.size() - 2);
-    return FunctionCatalog.named(name.getLast()).stream()
+    return functions().named(name.getLast()).stream()
         .filter(it ->
             isSystem(name)
                 || Stream.ofNullable(ExtensionCatalog.owner(it))
@@ -383,19 +383,24 @@ final class RegisteredNames {
     return types;
   }
 
-  private static @Nullable String functionName(long oid) {
-    FunctionCatalog.Entry entry = FunctionCatalog.function(oid);
+  FunctionCatalog functions() {
+    return FunctionCatalog.of(database.postgresVersion());
+  }
+
+  private @Nullable String functionName(long oid) {
+    FunctionCatalog.Entry entry = functions().find(oid);
     if (entry == null) {
       return null;
     }
     String name = Quoting.identifier(entry.name());
-    return FunctionCatalog.isOverloaded(entry.name())
+    return functions().isOverloaded(entry.name())
+            || routines(List.of(entry.name())).findAny().isPresent()
         ? SystemSchemas.PG_CATALOG + "." + name
         : name;
   }
 
-  private static @Nullable String procedureName(long oid) {
-    FunctionCatalog.Entry entry = FunctionCatalog.function(oid);
+  private @Nullable String procedureName(long oid) {
+    FunctionCatalog.Entry entry = functions().find(oid);
     return entry == null
         ? null
         : Quoting.identifier(entry.name())

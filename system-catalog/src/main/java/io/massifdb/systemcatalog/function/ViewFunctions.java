@@ -25,6 +25,7 @@ final class ViewFunctions {
           "pg_available_extensions", "pg_available_extensions",
           "pg_cursor", "pg_cursors",
           "pg_get_replication_slots", "pg_replication_slots",
+          "pg_get_wait_events", "pg_wait_events",
           "pg_lock_status", "pg_locks",
           "pg_prepared_statement", "pg_prepared_statements",
           "pg_show_all_settings", "pg_settings",

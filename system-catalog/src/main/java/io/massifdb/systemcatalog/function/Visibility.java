@@ -43,7 +43,7 @@ record Visibility(DatabaseView database) {
   }
 
   private @Nullable Boolean functionIsVisible(long oid) {
-    FunctionCatalog.Entry builtIn = FunctionCatalog.function(oid);
+    FunctionCatalog.Entry builtIn = FunctionCatalog.of(database.postgresVersion()).find(oid);
     if (builtIn != null) {
       return ExtensionCatalog.isVisible(ExtensionCatalog.owner(builtIn), database)
           && new RegisteredNames(database)

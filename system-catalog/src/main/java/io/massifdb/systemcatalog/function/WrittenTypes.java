@@ -59,10 +59,7 @@ final class WrittenTypes {
     if (own == null) {
       return names.display(TypeKind.REGTYPE, oid) == null ? null : oid;
     }
-    while (own.domain() != null) {
-      own = own.domain().base();
-    }
-    return (long) own.catalogOid();
+    return (long) own.base().catalogOid();
   }
 
   private static SqlType parse(String text) {

@@ -1,8 +1,12 @@
 package io.massifdb.systemcatalog.pgcatalog;
 
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.datatype.Casts.Context;
 import io.massifdb.expression.datatype.UserCasts.UserCast;
+import io.massifdb.expression.registry.FunctionLibrary;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.systemcatalog.builtin.FunctionCatalog;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.table.CatalogTable;
 import io.massifdb.systemcatalog.table.FixedTable;
@@ -13,13 +17,35 @@ import java.util.List;
 public final class PgCast extends CatalogTable {
   private static final FixedTable BUILT_IN = new FixedTable("pg_cast");
 
+  /// The casts that are functions of the library have their oids behind those of the listing.
+  private static final long FIRST_OF_LIBRARY = 10_229;
+
   public PgCast() {
     super("pg_cast", 0);
   }
 
   @Override
-  protected void fillBuiltIn(RowSet rows) {
+  protected void fillBuiltIn(RowSet rows, PostgresVersion version) {
     rows.addAll(BUILT_IN.content());
+    long oid = FIRST_OF_LIBRARY;
+    for (FunctionCatalog.Entry entry : FunctionCatalog.of(version).functions()) {
+      if (isCastOfLibrary(entry)) {
+        rows.add()
+            .set("oid", oid++)
+            .set("castsource", entry.arguments().getFirst())
+            .set("casttarget", entry.result())
+            .set("castfunc", entry.oid())
+            .set("castcontext", letter(Context.EXPLICIT))
+            .set("castmethod", "f");
+      }
+    }
+  }
+
+  /// PostgreSQL names the function of a cast after its target type.
+  private static boolean isCastOfLibrary(FunctionCatalog.Entry entry) {
+    SqlType to = entry.arguments().size() == 1 ? SqlType.fromName(entry.name()) : null;
+    SqlType from = to == null ? null : SqlType.fromOid(entry.arguments().getFirst().intValue(), -1);
+    return from != null && to != null && FunctionLibrary.cast(from, to) != null;
   }
 
   @Override

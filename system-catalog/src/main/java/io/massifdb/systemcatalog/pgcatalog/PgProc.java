@@ -1,6 +1,7 @@
 package io.massifdb.systemcatalog.pgcatalog;
 
 import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.registry.PostgresSignature.Parameter;
 import io.massifdb.expression.type.SqlType;
@@ -27,8 +28,8 @@ public final class PgProc extends CatalogTable {
   }
 
   @Override
-  protected void fillBuiltIn(RowSet rows) {
-    for (FunctionCatalog.Entry entry : FunctionCatalog.functions()) {
+  protected void fillBuiltIn(RowSet rows, PostgresVersion version) {
+    for (FunctionCatalog.Entry entry : FunctionCatalog.of(version).functions()) {
       RowSet.Row row = rows.add();
       row.set("oid", entry.oid())
           .set("proname", entry.name())

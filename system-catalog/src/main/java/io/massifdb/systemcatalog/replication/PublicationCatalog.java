@@ -3,7 +3,9 @@ package io.massifdb.systemcatalog.replication;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Publication;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.publication.PublishedTable;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.ArrayValue;
@@ -14,8 +16,11 @@ import io.massifdb.systemcatalog.table.ListedTable;
 import io.massifdb.systemcatalog.table.RowSet;
 import io.massifdb.systemcatalog.table.SystemTable;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The `pg_publication*` tables and `pg_get_publication_tables`.
@@ -34,19 +39,48 @@ public final class PublicationCatalog {
   }
 
   public static List<RecordValue> tablesOf(String name, DatabaseView database) {
-    Publication publication =
-        PublishedTable.find(name, database.id(), database.catalog())
-            .orElseThrow(() -> PublishedTable.undefined(name));
+    Publication publication = existing(name, database);
+    return Each.map(
+        published(publication, database),
+        it -> new RecordValue(TABLE_ROW, fields(it, publication)));
+  }
+
+  /// The tables of several publications, each behind the oid of its publication, as subscribers
+  /// from PostgreSQL 16 on ask for them. A partition is left out if an ancestor is published.
+  public static List<RecordValue> tablesOfAll(ArrayValue names, DatabaseView database) {
+    List<Publication> publications =
+        Each.map(names.values(), it -> existing(Objects.toString(it, ""), database));
+    Set<Long> all = new HashSet<>();
+    publications.forEach(it -> published(it, database).forEach(one -> all.add(one.table().id())));
+    List<SqlType> types = new ArrayList<>(TABLE_ROW);
+    types.addFirst(SqlType.OID);
     List<RecordValue> rows = new ArrayList<>();
-    for (PublishedTable published : published(publication, database)) {
-      TableDescriptor table = published.table();
-      List<@Nullable Object> row = new ArrayList<>();
-      row.add(table.id());
-      row.add(numbers(table, published.columnIds()));
-      row.add(published.filterSql() == null ? null : NodeTrees.rowFilter(table, publication.id()));
-      rows.add(new RecordValue(TABLE_ROW, row));
+    for (Publication publication : publications) {
+      for (PublishedTable published : published(publication, database)) {
+        if (!Each.any(
+            PartitionTree.ancestors(database.catalog(), published.table()),
+            it -> all.contains(it.id()))) {
+          List<@Nullable Object> row = fields(published, publication);
+          row.addFirst(publication.id());
+          rows.add(new RecordValue(types, row));
+        }
+      }
     }
     return rows;
+  }
+
+  private static Publication existing(String name, DatabaseView database) {
+    return PublishedTable.find(name, database.id(), database.catalog())
+        .orElseThrow(() -> PublishedTable.undefined(name));
+  }
+
+  private static List<@Nullable Object> fields(PublishedTable published, Publication publication) {
+    TableDescriptor table = published.table();
+    List<@Nullable Object> row = new ArrayList<>();
+    row.add(table.id());
+    row.add(numbers(table, published.columnIds()));
+    row.add(published.filterSql() == null ? null : NodeTrees.rowFilter(table, publication.id()));
+    return row;
   }
 
   private interface Filler {

@@ -1,6 +1,7 @@
 package io.massifdb.systemcatalog.table;
 
 import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.state.SystemContext;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ public abstract class CatalogTable extends ListedTable {
 
   private final double rowsPerObject;
   private final List<SystemKey> keys;
-  private volatile @Nullable IndexedRows builtIn;
+  private final Map<PostgresVersion, IndexedRows> builtIn = new ConcurrentHashMap<>();
 
   /// @param object as for [RowSet]
   private record Part(CatalogTable table, long object) {}
@@ -60,6 +61,11 @@ public abstract class CatalogTable extends ListedTable {
   /// Adds the rows that are the same in every database. They are built once in a process.
   protected void fillBuiltIn(RowSet rows) {}
 
+  /// As [#fillBuiltIn(RowSet)], for a table whose built-in rows depend on the version.
+  protected void fillBuiltIn(RowSet rows, PostgresVersion version) {
+    fillBuiltIn(rows);
+  }
+
   /// Filters and adapts the built-in rows for one database. Must not change key columns.
   protected List<List<@Nullable Object>> inDatabase(
       List<List<@Nullable Object>> builtInRows, DatabaseView database) {
@@ -73,7 +79,9 @@ public abstract class CatalogTable extends ListedTable {
 
   @Override
   public final double expectedRows(int objects) {
-    return Math.max(1, builtIn().all().size() + rowsPerObject * (objects + SYSTEM_OBJECTS));
+    return Math.max(
+        1,
+        builtIn(PostgresVersion.DEFAULT).all().size() + rowsPerObject * (objects + SYSTEM_OBJECTS));
   }
 
   @Override
@@ -105,7 +113,7 @@ public abstract class CatalogTable extends ListedTable {
     if (objects == null) {
       whole(cache).addMatches(column, values, found);
     } else {
-      builtIn().addMatches(column, values, found);
+      builtIn(cache.database().postgresVersion()).addMatches(column, values, found);
       found = new ArrayList<>(inDatabase(found, cache.database()));
       for (long object : objects) {
         part(object, cache).addMatches(column, values, found);
@@ -122,13 +130,13 @@ public abstract class CatalogTable extends ListedTable {
     return rows;
   }
 
-  private IndexedRows builtIn() {
-    IndexedRows known = builtIn;
+  private IndexedRows builtIn(PostgresVersion version) {
+    IndexedRows known = builtIn.get(version);
     if (known == null) {
       RowSet rows = rowSet(allOrdinals(), RowSet.EVERYTHING);
-      fillBuiltIn(rows);
+      fillBuiltIn(rows, version);
       known = IndexedRows.of(rows.rows());
-      builtIn = known;
+      builtIn.put(version, known);
     }
     return known;
   }
@@ -143,7 +151,8 @@ public abstract class CatalogTable extends ListedTable {
     if (known == null) {
       RowSet rows = rowSet(allOrdinals(), object);
       if (object == RowSet.EVERYTHING) {
-        rows.addAll(inDatabase(builtIn().all(), cache.database()));
+        rows.addAll(
+            inDatabase(builtIn(cache.database().postgresVersion()).all(), cache.database()));
       }
       fill(rows, cache.database());
       known = IndexedRows.of(rows.rows());

@@ -2,12 +2,14 @@ package io.massifdb.systemcatalog.builtin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.expression.PostgresVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Every function and operator of our own has its oid from a list. `-Dmassif.record=true` appends
@@ -19,9 +21,11 @@ class OwnOidsTest {
   void functionsKeepTheirOids() throws IOException {
     requireListed(
         "own-functions.txt",
-        FunctionCatalog.functions().stream()
+        Stream.of(PostgresVersion.values())
+            .flatMap(version -> FunctionCatalog.of(version).functions().stream())
             .filter(it -> isOwn(it.oid()))
             .map(it -> it.oid() + "\t" + OwnOids.signature(it.name(), it.arguments()))
+            .distinct()
             .toList());
   }
 

@@ -14,9 +14,11 @@ import io.massifdb.expression.function.Arguments;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.function.json.JsonParts;
 import io.massifdb.expression.function.json.JsonRows;
+import io.massifdb.expression.function.system.InputValidation;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.RecordValue;
+import io.massifdb.kvapi.FormatFeature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -48,6 +50,10 @@ public final class RecordFunctions {
               (a, site) -> records(a, site, type).iterator())
           .with(Flag.STABLE);
     }
+    registry
+        .lax("jsonb_populate_record_valid(anyelement,jsonb) bool", RecordFunctions::fits)
+        .with(Flag.STABLE)
+        .since(FormatFeature.POSTGRESQL_18);
     // PostgreSQL has ignored the third argument since version 9.4.
     registry
         .lax(
@@ -113,6 +119,21 @@ public final class RecordFunctions {
       rows.add(record(element.json(), a[0], site));
     }
     return rows;
+  }
+
+  private static @Nullable Boolean fits(@Nullable Object[] a, CallSite site) {
+    SqlType type = site.arguments().getFirst();
+    if (type.row() == null) {
+      throw new SqlException(
+          SqlState.DATATYPE_MISMATCH,
+          "first argument of jsonb_populate_record_valid must be a row type");
+    }
+    CallSite populating = new CallSite(site.context(), site.arguments(), type);
+    if (a[1] == null) {
+      return a[0] == null ? null : true;
+    }
+    return InputValidation.fault(() -> record(text(a, 1), a[0], populating), type, site.context())
+        == null;
   }
 
   private static RecordValue record(String json, @Nullable Object base, CallSite site) {

@@ -62,7 +62,9 @@ public final class PartitionHash {
       registerHash(registry, call, FormatFeature.BASE);
     }
     for (String call :
-        Texts.words("hashbool(bool hashbytea(bytea hashdate(date timestamptz_hash(timestamptz")) {
+        Texts.words(
+            "hashbool(bool hashbytea(bytea hashdate(date hashxid(xid"
+                + " timestamptz_hash(timestamptz")) {
       registerHash(registry, call, FormatFeature.POSTGRESQL_18);
     }
   }

@@ -82,13 +82,8 @@ public final class InformationFunctions {
     }
     signatures.forEach(it -> registerOfCatalog(registry, it));
     OF_CATALOG_18.forEach(it -> registerOfCatalog(registry, it).since(FormatFeature.POSTGRESQL_18));
-    for (String name : OF_VIEWS) {
-      registry
-          .rows(
-              name + "() record",
-              (_, site) -> site.context().catalog().rows(name, List.of()).iterator())
-          .with(Flag.STABLE, Flag.GATEWAY_ONLY);
-    }
+    OF_VIEWS.forEach(name -> registerOfView(registry, name));
+    registerOfView(registry, "pg_get_wait_events").since(FormatFeature.POSTGRESQL_18);
     registry
         .rows(
             "pg_tablespace_databases(oid) oid",
@@ -97,6 +92,13 @@ public final class InformationFunctions {
                     .map(it -> it.values().getFirst())
                     .iterator())
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
+    registry
+        .rows(
+            "pg_get_publication_tables" + FunctionRegistry.VARIADIC + "(text[]) record",
+            (a, site) ->
+                site.context().catalog().rows("pg_get_publication_tables", List.of(a)).iterator())
+        .with(Flag.STABLE, Flag.GATEWAY_ONLY)
+        .since(FormatFeature.POSTGRESQL_18);
     registerFacts(registry);
     registry.strict(
         "@>(aclitem[],aclitem) bool", (a, _) -> aclContains(array(a, 0), item(text(a, 1))));
@@ -108,6 +110,14 @@ public final class InformationFunctions {
     return registry
         .strict(
             signature, (a, site) -> site.context().catalog().call(name, Arrays.asList(a.clone())))
+        .with(Flag.STABLE, Flag.GATEWAY_ONLY);
+  }
+
+  private static FunctionRegistry.Entry registerOfView(FunctionRegistry registry, String name) {
+    return registry
+        .rows(
+            name + "() record",
+            (_, site) -> site.context().catalog().rows(name, List.of()).iterator())
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
   }
 

@@ -16,6 +16,7 @@ import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.Lsns;
 import io.massifdb.expression.value.Numeric;
 import io.massifdb.expression.value.RecordValue;
+import io.massifdb.kvapi.FormatFeature;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
@@ -49,6 +50,19 @@ public final class ReplicationFunctions {
             "pg_create_logical_replication_slot(name,name,bool=,bool=) record",
             (a, site) ->
                 row(a, slots(site).create(text(a, 0), text(a, 1), flag(a, 2), flag(a, 3)))));
+    acts(
+        registry
+            .rows(
+                "pg_create_logical_replication_slot(name,name,bool,bool,bool) record",
+                (a, site) -> {
+                  if (flag(a, 4)) {
+                    throw new SqlException(
+                        SqlState.FEATURE_NOT_SUPPORTED,
+                        "the slot option failover is not supported");
+                  }
+                  return row(a, slots(site).create(text(a, 0), text(a, 1), flag(a, 2), flag(a, 3)));
+                })
+            .since(FormatFeature.POSTGRESQL_18));
     acts(
         registry.rows(
             "pg_replication_slot_advance(name,pg_lsn) record",

@@ -17,6 +17,7 @@ import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.Interval;
+import io.massifdb.kvapi.FormatFeature;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToDoubleBiFunction;
@@ -58,6 +59,10 @@ public final class SessionFunctions {
     registry
         .strict("session_user() name", (_, site) -> site.context().sessionUser())
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
+    registry
+        .strict("system_user() text", (_, site) -> site.context().systemUser())
+        .with(Flag.STABLE, Flag.GATEWAY_ONLY)
+        .since(FormatFeature.POSTGRESQL_18);
     for (String name : List.of("current_database", "current_catalog")) {
       registry
           .strict(name + "() name", (_, site) -> site.context().currentDatabase())

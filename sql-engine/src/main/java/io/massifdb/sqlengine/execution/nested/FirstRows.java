@@ -1,5 +1,7 @@
 package io.massifdb.sqlengine.execution.nested;
 
+import io.massifdb.expression.call.Function;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Node;
@@ -53,7 +55,8 @@ final class FirstRows {
           FunctionLibrary.isVolatile(call.simpleName())
               || (!call.has(Expr.Call.Flag.BUILT_IN)
                   && !call.has(Expr.Call.Flag.STAR)
-                  && FunctionLibrary.functions(call.simpleName()).isEmpty());
+                  && Each.all(
+                      FunctionLibrary.functions(call.simpleName()), Function::isNewerThan15));
       default -> false;
     };
   }

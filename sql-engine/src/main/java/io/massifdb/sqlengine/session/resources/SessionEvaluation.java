@@ -236,6 +236,11 @@ public final class SessionEvaluation implements EvaluationContext {
   }
 
   @Override
+  public @Nullable String systemUser() {
+    return session.user().authenticated();
+  }
+
+  @Override
   public String currentDatabase() {
     return transaction
         .schema()

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param role the role at login; null only if the server trusts every user and this one has no
 ///   role
-public record Login(String name, @Nullable RoleDescriptor role) {
+/// @param byPassword whether the user has proved to know the role's password
+public record Login(String name, @Nullable RoleDescriptor role, boolean byPassword) {
   /// @throws SqlException 28000 when the role is no longer the one whose password was checked
   public static Login of(String name, Authentication authentication, CatalogSnapshot catalog) {
     RoleDescriptor role = catalog.role(name).orElse(null);
@@ -26,7 +27,7 @@ public record Login(String name, @Nullable RoleDescriptor role) {
           SqlState.INVALID_AUTHORIZATION_SPECIFICATION,
           "role \"" + name + "\" was changed or dropped during authentication");
     }
-    return new Login(name, role);
+    return new Login(name, role, authentication instanceof Authentication.Password);
   }
 
   /// Whether the user may do everything without having a role.

@@ -194,6 +194,11 @@ public final class SessionUser {
     settings.fix("is_superuser", rights().isUnrestricted() ? "on" : "off");
   }
 
+  /// The method and the name by which the user logged in; null if the server asked for no proof.
+  public @Nullable String authenticated() {
+    return identity.byPassword() ? "scram-sha-256:" + login : null;
+  }
+
   /// SET SESSION AUTHORIZATION; null for the login user.
   public void setSession(@Nullable String value, boolean local) {
     requireNoDefiner(SettingDefinition.SESSION);

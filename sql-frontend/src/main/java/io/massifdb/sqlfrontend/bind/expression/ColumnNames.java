@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Resolves the names of columns and of whole rows, from the innermost scope outwards.
 public final class ColumnNames {
+  /// PostgreSQL 16 reserved this word. Here a column or a variable of that name comes first.
+  private static final String SYSTEM_USER = "system_user";
+
   private final Scope scope;
   private final Binding binding;
 
@@ -96,6 +99,12 @@ public final class ColumnNames {
     if (variable != null) {
       new VariableNames(scope).note(name, name.parts(), false);
       return variable;
+    }
+    if (name.parts().equals(List.of(SYSTEM_USER))
+        && (scope.clause() == Clause.DEFAULT || !isColumn(name))) {
+      Expr call = Expr.Call.of(SYSTEM_USER, List.of(), position);
+      binding.resolutions().noteMeaning(name, call);
+      return new ExpressionBinder(scope).bind(call);
     }
     if (scope.clause() == Clause.DEFAULT) {
       throw Errors.at(

@@ -70,7 +70,8 @@ final class FunctionCalls {
     if (send != null) {
       return bindAs(call, send);
     }
-    List<Value> arguments = expressions.bind(NamedArguments.positional(call));
+    List<Value> arguments =
+        expressions.bind(NamedArguments.positional(call, binding.resolutions()));
     Expr size = binding.resolutions().areKept() ? RewrittenCalls.prettySize(call, arguments) : null;
     return size != null ? bindAs(call, size) : builtIn(call, arguments);
   }
@@ -161,7 +162,9 @@ final class FunctionCalls {
       return false;
     }
     Value value = arguments.getFirst();
-    if (!candidates(call).isEmpty()) {
+    // A function of a later version does not take a call that has meant the cast.
+    if (Each.any(
+        candidates(call), it -> !it.isNewerThan15() || !binding.context().order().yields(it))) {
       return value.isUntypedConstant() && CatalogTypes.listed(call.simpleName()) != null;
     }
     return value.isUnknown()

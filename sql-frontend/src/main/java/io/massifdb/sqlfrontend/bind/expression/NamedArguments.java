@@ -1,18 +1,20 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.registry.PostgresListing;
 import io.massifdb.expression.registry.PostgresSignature;
 import io.massifdb.expression.registry.PostgresSignature.Parameter;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
+import io.massifdb.sqlfrontend.bind.scope.Resolutions;
 import io.massifdb.sqlfrontend.tree.Expr;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Puts the named arguments of a built-in function, as in `make_interval(days => 10)`, into
@@ -31,28 +33,33 @@ final class NamedArguments {
 
   private NamedArguments() {}
 
-  static List<Expr> positional(Expr.Call call) {
+  static List<Expr> positional(Expr.Call call, Resolutions resolutions) {
     if (!Each.any(call.arguments(), Expr.NamedArgument.class::isInstance)) {
       return call.arguments();
     }
-    List<Parameter> own = OF_EXTENSIONS.get(call.simpleName());
-    List<List<Parameter>> overloads =
-        own != null
-            ? List.of(own)
-            : Stream.of(15, 18)
-                .flatMap(it -> PostgresListing.functions(call.simpleName(), it).stream())
-                .map(PostgresSignature::inputs)
-                .toList();
-    for (List<Parameter> parameters : overloads) {
-      List<Expr> ordered = ordered(call.arguments(), parameters);
-      if (ordered != null) {
-        return ordered;
+    for (PostgresVersion version : PostgresVersion.values()) {
+      for (List<Parameter> parameters : overloads(call.simpleName(), version)) {
+        List<Expr> ordered = ordered(call.arguments(), parameters);
+        if (ordered != null) {
+          if (version.isAtLeast(PostgresVersion.V18)) {
+            // A stored definition keeps the names, and older nodes do not know these.
+            resolutions.noteFeature(FormatFeature.POSTGRESQL_18);
+          }
+          return ordered;
+        }
       }
     }
     throw Errors.at(
         call.position(),
         SqlState.UNDEFINED_FUNCTION,
         "function " + String.join(".", call.name()) + " with these named arguments does not exist");
+  }
+
+  private static List<List<Parameter>> overloads(String name, PostgresVersion version) {
+    List<Parameter> own = OF_EXTENSIONS.get(name);
+    return own != null
+        ? List.of(own)
+        : Each.map(PostgresListing.functions(name, version), PostgresSignature::inputs);
   }
 
   /// Returns null if the arguments do not fit the parameters.

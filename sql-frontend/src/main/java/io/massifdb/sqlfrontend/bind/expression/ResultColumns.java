@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.registry.PostgresListing;
 import io.massifdb.expression.registry.PostgresSignature;
 import io.massifdb.expression.registry.ResolvedFunction;
@@ -53,6 +54,9 @@ public final class ResultColumns {
                   .mapToObj(i -> "param" + i + " int8")
                   .collect(Collectors.joining(", ", "pid int4, datid oid, relid oid, ", ""))),
           entry("pg_get_publication_tables", "relid oid, attrs int2vector, qual pg_node_tree"),
+          entry(
+              FunctionLibrary.overArray("pg_get_publication_tables"),
+              "pubid oid, relid oid, attrs int2vector, qual pg_node_tree"),
           entry("pg_create_logical_replication_slot", "slot_name name, lsn pg_lsn"),
           entry("pg_create_physical_replication_slot", "slot_name name, lsn pg_lsn"),
           entry("pg_replication_slot_advance", "slot_name name, end_lsn pg_lsn"),

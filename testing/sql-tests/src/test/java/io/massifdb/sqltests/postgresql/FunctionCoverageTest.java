@@ -6,6 +6,7 @@ import io.massifdb.expression.registry.FunctionLibrary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -27,9 +28,9 @@ final class FunctionCoverageTest {
           "record_set",
           "similar_to");
 
-  /// PostgreSQL 15 has no answer.
+  /// PostgreSQL has no answer.
   private static final Pattern OURS =
-      Pattern.compile("massif_.*|follower_read_timestamp|any_value|uuid_generate_v4|crc32");
+      Pattern.compile("massif_.*|follower_read_timestamp|uuid_generate_v4");
 
   /// It exists only to say that physical replication is not supported.
   private static final String REFUSED = "pg_create_physical_replication_slot";
@@ -41,8 +42,9 @@ final class FunctionCoverageTest {
             Files.readString(
                 Path.of(
                     "../../expression/src/test/resources/io/massifdb/expression/functions.txt")));
-    for (Script script : Script.all(Path.of("src/test/resources/postgresql"))) {
-      script.steps().stream()
+    for (String folder : List.of("postgresql", "postgresql-18")) {
+      Script.all(Path.of("src/test/resources", folder)).stream()
+          .flatMap(script -> script.steps().stream())
           .filter(step -> step.differs().isEmpty())
           .forEach(step -> asked.append(' ').append(step.sql()));
     }

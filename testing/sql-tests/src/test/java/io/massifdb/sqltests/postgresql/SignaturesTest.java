@@ -2,6 +2,7 @@ package io.massifdb.sqltests.postgresql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.datatype.Casts;
 import io.massifdb.expression.registry.Polymorphism;
 import io.massifdb.expression.registry.PostgresListing;
@@ -33,15 +34,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Compares functions, operators and casts with the recorded lists of PostgreSQL 15, both as the
-/// catalog shows them and as statements resolve them. The differences must be exactly those of
-/// `known-differences.txt`, and whatever is left out must give 0A000.
+/// Compares functions, operators and casts with the recorded lists of PostgreSQL 15 and 18, both as
+/// the catalog of each version shows them and as statements resolve them. The differences must be
+/// exactly those of `known-differences.txt`, and whatever is left out must give 0A000.
 ///
 /// `-Dmassif.record=true` records the lists again, for the next run. `-Dmassif.corpus.accept=true`
 /// removes the differences that are gone from the file, and appends new ones, which need a reason.
 @Tag("slow")
 final class SignaturesTest {
-  @RegisterExtension static final TestCluster CLUSTER = TestCluster.shared();
+  @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
 
   private static final Path KNOWN = Path.of("src/test/resources/signatures/known-differences.txt");
   private static final String NO_REASON = "# (give a reason)";
@@ -66,20 +67,24 @@ final class SignaturesTest {
   @Test
   void signaturesDifferOnlyAsListed() throws SQLException, IOException {
     if (Boolean.getBoolean("massif.record")) {
-      try (ThrowawayPostgres postgres = ThrowawayPostgres.start().orElseThrow();
-          Connection connection =
-              DriverManager.getConnection(
-                  "jdbc:postgresql://127.0.0.1:" + postgres.port() + "/postgres", "massif", "")) {
-        RecordedSignatures.record(connection);
-      }
+      record();
       return;
     }
+    Map<String, List<PostgresVersion>> versions = new HashMap<>();
     try (Connection connection = CLUSTER.connect(0)) {
       TestCluster.run(connection, "CREATE TYPE label AS ENUM ('a')", "CREATE TYPE pair AS (a int)");
-      compareFunctions(connection);
-      compareOperators(connection);
-      compareCasts(connection);
+      for (PostgresVersion version : PostgresVersion.values()) {
+        TestCluster.run(connection, version.statement());
+        compareFunctions(connection, version);
+        compareOperators(connection);
+        compareCasts(connection, version);
+        differences.forEach(
+            it -> versions.computeIfAbsent(it, _ -> new ArrayList<>()).add(version));
+        differences.clear();
+      }
     }
+    versions.forEach((difference, where) ->
+        differences.add(where.size() == 1 ? difference + " @" + where.getFirst() : difference));
     if (Boolean.getBoolean("massif.corpus.accept")) {
       accept();
     }
@@ -88,6 +93,20 @@ final class SignaturesTest {
     assertThat(known).doesNotContain(NO_REASON);
     assertThat(differences)
         .containsExactlyInAnyOrderElementsOf(known.stream().filter(it -> !isReason(it)).toList());
+  }
+
+  private static void record() throws SQLException, IOException {
+    try (ThrowawayPostgres older = ThrowawayPostgres.start(15).orElseThrow();
+        ThrowawayPostgres newer = ThrowawayPostgres.start(18).orElseThrow();
+        Connection of15 = connect(older);
+        Connection of18 = connect(newer)) {
+      RecordedSignatures.record(of15, of18);
+    }
+  }
+
+  private static Connection connect(ThrowawayPostgres postgres) throws SQLException {
+    return DriverManager.getConnection(
+        "jdbc:postgresql://127.0.0.1:" + postgres.port() + "/postgres", "massif", "");
   }
 
   private static boolean isReason(String line) {
@@ -107,7 +126,8 @@ final class SignaturesTest {
 
   // ---- functions
 
-  private void compareFunctions(Connection connection) throws SQLException {
+  private void compareFunctions(Connection connection, PostgresVersion version)
+      throws SQLException {
     Map<String, List<String>> shown = new HashMap<>();
     for (String row :
         TestCluster.rows(
@@ -121,7 +141,7 @@ final class SignaturesTest {
       List<String> fields = List.of(row.split("\\|", -1));
       shown.put(fields.get(0) + "(" + fields.get(1), fields);
     }
-    for (PostgresSignature function : PostgresListing.functions(15)) {
+    for (PostgresSignature function : PostgresListing.functions(version)) {
       List<String> row = shown.remove(function.name() + "(" + joined(function.arguments()));
       if (!UNCALLABLE.contains(function.result())
           && function.arguments().stream().noneMatch(UNCALLABLE::contains)
@@ -273,13 +293,18 @@ final class SignaturesTest {
     }
   }
 
-  private void compareCasts(Connection connection) throws SQLException, IOException {
+  private void compareCasts(Connection connection, PostgresVersion version)
+      throws SQLException, IOException {
     Set<String> shown =
         new HashSet<>(
             TestCluster.rows(
                 connection, "SELECT castsource, casttarget, castcontext FROM pg_cast"));
     Set<List<Long>> listed = new HashSet<>();
-    for (String line : Files.readAllLines(RecordedSignatures.CASTS)) {
+    List<String> lines = new ArrayList<>(Files.readAllLines(RecordedSignatures.CASTS));
+    if (version.isAtLeast(PostgresVersion.V18)) {
+      lines.addAll(Files.readAllLines(RecordedSignatures.CASTS_OF_18));
+    }
+    for (String line : lines) {
       String[] fields = line.split("\t", -1);
       if (isReason(line)
           || !isKnown(Long.parseLong(fields[0]))
