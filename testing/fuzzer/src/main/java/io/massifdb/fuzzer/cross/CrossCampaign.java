@@ -83,8 +83,9 @@ public final class CrossCampaign {
       CrossServers servers = new CrossServers(postgres, massif, options.pgDump, backups);
       CrossSubscriber.dropAbandoned(postgres);
       CrossSubscriber.dropAbandoned(massif);
+      boolean newerSql = postgres.admin().majorVersion() >= 18;
       for (int i = 0; i < options.schemas; i++) {
-        passed &= batch(servers, firstBatch + i);
+        passed &= batch(servers, firstBatch + i, newerSql);
         servers.clear();
       }
     } catch (CrossDifference e) {
@@ -99,9 +100,9 @@ public final class CrossCampaign {
     return passed;
   }
 
-  private boolean batch(CrossServers servers, int batch) {
+  private boolean batch(CrossServers servers, int batch, boolean newerSql) {
     Copy copy = copy(batch);
-    List<Tree> steps = new CrossGenerator(Choices.of(seed, batch)).steps(copy);
+    List<Tree> steps = new CrossGenerator(Choices.of(seed, batch), newerSql).steps(copy);
     boolean grouped = seed % 2 == 0;
     CrossRun run = new CrossRun(servers, grouped, this::count);
     Optional<Finding> found = run.play(steps);

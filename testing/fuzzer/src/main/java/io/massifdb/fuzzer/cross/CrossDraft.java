@@ -48,7 +48,11 @@ final class CrossDraft {
   /// Whether the case is compared with a copy, which has no temporary tables.
   boolean isCopied;
 
-  CrossDraft(Choices choices) {
+  /// Whether the case may use the SQL of PostgreSQL 16 to 18.
+  final boolean newerSql;
+
+  CrossDraft(Choices choices, boolean newerSql) {
+    this.newerSql = newerSql;
     this.choices = choices;
     for (Feature feature : Feature.values()) {
       if (choices.percent(55)) {

@@ -38,8 +38,12 @@ final class CrossGenerator {
   }
 
   CrossGenerator(Choices choices) {
+    this(choices, false);
+  }
+
+  CrossGenerator(Choices choices, boolean newerSql) {
     this.choices = choices;
-    draft = new CrossDraft(choices);
+    draft = new CrossDraft(choices, newerSql);
     routines = new CrossRoutines(draft);
     tables = new CrossTables(draft, routines);
     rules = new CrossRules(draft, routines);

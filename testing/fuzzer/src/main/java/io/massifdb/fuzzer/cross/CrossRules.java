@@ -251,6 +251,9 @@ final class CrossRules {
             ? "INSERT"
             : choices.any("SELECT", "INSERT", "UPDATE", "DELETE", "ALL");
     String role = draft.role();
+    if (draft.newerSql && choices.percent(35)) {
+      return newerGrant(relation, role);
+    }
     int kind = choices.below(9);
     if (kind < 4 && !privilege.equals("SELECT") && !privilege.equals("ALL")) {
       if (grantsAllWrites) {
@@ -270,6 +273,23 @@ final class CrossRules {
       case 7 -> grantChain(relation, role);
       default -> "ALTER TABLE " + relation + " OWNER TO " + role;
     };
+  }
+
+  /// Changes MAINTAIN or the options of a membership, and lets a role use what it may have got.
+  private String newerGrant(String relation, String role) {
+    String member = choices.any("fuzz_bob", "fuzz_eve");
+    String options = " WITH INHERIT %s, SET %s".formatted(choices.percent(50), choices.percent(50));
+    switch (choices.below(4)) {
+      case 0 -> draft.add("GRANT MAINTAIN ON " + relation + " TO " + choices.any(role, "PUBLIC"));
+      case 1 ->
+          draft.add(
+              "REVOKE " + choices.any("INHERIT", "SET") + " OPTION FOR fuzz_ann FROM " + member);
+      default ->
+          draft.add("GRANT " + choices.any(group(), "pg_maintain") + " TO " + member + options);
+    }
+    draft.addAs(member, "ALTER TABLE " + relation + " OWNER TO fuzz_ann");
+    return "SELECT pg_has_role('%s', 'fuzz_ann', 'SET'), has_table_privilege('%1$s', '%s', 'MAINTAIN')"
+        .formatted(member, relation);
   }
 
   /// A grant option passes through other roles, which may be members of its holder, and is revoked.
