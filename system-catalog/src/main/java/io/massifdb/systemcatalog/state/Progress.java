@@ -10,7 +10,9 @@ public sealed interface Progress {
   /// One row of `pg_stat_progress_copy`.
   ///
   /// @param from `COPY FROM`, not `COPY TO`
-  record Copy(@Nullable Long tableId, boolean from, long bytes, long tuples) implements Progress {}
+  /// @param skipped the rows that ON_ERROR has left out
+  record Copy(@Nullable Long tableId, boolean from, long bytes, long tuples, long skipped)
+      implements Progress {}
 
   /// One row of `pg_stat_progress_create_index`.
   ///

@@ -16,7 +16,7 @@ public final class StatementProgress {
 
   /// @param tableId null for `COPY (query) TO`
   public void beginCopy(@Nullable Long tableId, boolean from) {
-    current.set(new Copy(tableId, from, 0, 0));
+    current.set(new Copy(tableId, from, 0, 0, 0));
   }
 
   public void beginIndexBuild(long tableId, long indexOid, IndexCommand command) {
@@ -37,7 +37,8 @@ public final class StatementProgress {
     current.updateAndGet(now ->
         switch (now) {
           case null -> null;
-          case Copy it -> new Copy(it.tableId(), it.from(), it.bytes(), it.tuples() + tuples);
+          case Copy it ->
+              new Copy(it.tableId(), it.from(), it.bytes(), it.tuples() + tuples, it.skipped());
           case IndexBuild it ->
               new IndexBuild(
                   it.tableId(),
@@ -53,7 +54,15 @@ public final class StatementProgress {
   public void addBytes(long bytes) {
     current.updateAndGet(now ->
         now instanceof Copy it
-            ? new Copy(it.tableId(), it.from(), it.bytes() + bytes, it.tuples())
+            ? new Copy(it.tableId(), it.from(), it.bytes() + bytes, it.tuples(), it.skipped())
+            : now);
+  }
+
+  /// Counts a row that COPY FROM has left out.
+  public void addSkipped() {
+    current.updateAndGet(now ->
+        now instanceof Copy it
+            ? new Copy(it.tableId(), it.from(), it.bytes(), it.tuples(), it.skipped() + 1)
             : now);
   }
 

@@ -32,6 +32,7 @@ public final class BackendCodec {
   private static final int NO_PROGRESS = 0;
   private static final int COPY = 1;
   private static final int INDEX_BUILD = 2;
+  private static final int COPY_WITH_SKIPPED = 3;
 
   private BackendCodec() {}
 
@@ -169,11 +170,14 @@ public final class BackendCodec {
     switch (progress) {
       case null -> out.writeByte(NO_PROGRESS);
       case Progress.Copy copy -> {
-        out.writeByte(COPY);
+        out.writeByte(copy.skipped() == 0 ? COPY : COPY_WITH_SKIPPED);
         writeOptional(copy.tableId(), out);
         out.writeBoolean(copy.from());
         out.writeLong(copy.bytes());
         out.writeLong(copy.tuples());
+        if (copy.skipped() != 0) {
+          out.writeLong(copy.skipped());
+        }
       }
       case Progress.IndexBuild build -> {
         out.writeByte(INDEX_BUILD);
@@ -191,8 +195,13 @@ public final class BackendCodec {
     int kind = in.readByte();
     return switch (kind) {
       case NO_PROGRESS -> null;
-      case COPY ->
-          new Progress.Copy(readOptional(in), in.readBoolean(), in.readLong(), in.readLong());
+      case COPY, COPY_WITH_SKIPPED ->
+          new Progress.Copy(
+              readOptional(in),
+              in.readBoolean(),
+              in.readLong(),
+              in.readLong(),
+              kind == COPY ? 0 : in.readLong());
       case INDEX_BUILD ->
           new Progress.IndexBuild(
               in.readLong(),

@@ -58,7 +58,7 @@ public final class CopyIn implements CopyReader.Sink, AutoCloseable {
     this.batch = Batch.vectors(types, 16);
     this.skipped =
         options.errors().skips()
-            ? new SkippedRows(options.errors(), target, evaluation, results)
+            ? new SkippedRows(options.errors(), target, evaluation, results, progress)
             : null;
     this.records =
         options.binary()

@@ -9,7 +9,9 @@ import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.pgwire.ResultSink;
+import io.massifdb.sqlengine.state.activity.StatementProgress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -35,6 +37,7 @@ final class SkippedRows {
   private final CopyTarget target;
   private final EvaluationContext evaluation;
   private final ResultSink results;
+  private final StatementProgress progress;
 
   /// Has null for a column without modifiers and domains.
   private final List<@Nullable CompiledExpression> assignments = new ArrayList<>();
@@ -42,7 +45,12 @@ final class SkippedRows {
   private long count;
 
   SkippedRows(
-      ErrorOptions options, CopyTarget target, EvaluationContext evaluation, ResultSink results) {
+      ErrorOptions options,
+      CopyTarget target,
+      EvaluationContext evaluation,
+      ResultSink results,
+      StatementProgress progress) {
+    this.progress = progress;
     this.options = options;
     this.target = target;
     this.evaluation = evaluation;
@@ -85,6 +93,10 @@ final class SkippedRows {
   /// @throws SqlException 22P02 if this row is one too many
   void add(long line, int column, @Nullable String text) {
     count++;
+    // An older node could not read a report that has this count.
+    if (evaluation.isActive(FormatFeature.POSTGRESQL_18)) {
+      progress.addSkipped();
+    }
     if (options.verbosity() == ErrorOptions.Verbosity.VERBOSE) {
       notice(
           "skipping row due to data type incompatibility at line %d for column \"%s\"%s"

@@ -48,10 +48,10 @@ public final class DmlComparison {
 
   /// Returns how many cases ran: the first difference ends the batch.
   public int batch(int batch, int cases) throws SQLException {
-    List<DmlTable> tables = DmlTable.schema(Choices.of(seed, batch * 1000L));
+    boolean newerSql = expected.majorVersion() >= 18;
+    List<DmlTable> tables = DmlTable.schema(Choices.of(seed, batch * 1000L), newerSql);
     create(expected, tables);
     create(actual, tables);
-    boolean newerSql = expected.majorVersion() >= 18;
     DmlContents contents = new DmlContents(List.of());
     for (int i = 0; i < cases; i++) {
       Choices choices = Choices.of(seed, batch * 1000L + i + 1);

@@ -28,15 +28,17 @@ record DmlTable(
   /// A unique index: its key column, and how ON CONFLICT names it.
   record Arbiter(String column, String target) {}
 
-  static List<DmlTable> schema(Choices choices) {
+  /// @param newerSql whether the tables have a virtual generated column
+  static List<DmlTable> schema(Choices choices, boolean newerSql) {
     List<DmlTable> tables = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
-      tables.add(of("t" + i, tables.isEmpty() ? null : tables.getLast(), choices));
+      tables.add(of("t" + i, tables.isEmpty() ? null : tables.getLast(), choices, newerSql));
     }
     return tables;
   }
 
-  private static DmlTable of(String name, @Nullable DmlTable parent, Choices choices) {
+  private static DmlTable of(
+      String name, @Nullable DmlTable parent, Choices choices, boolean newerSql) {
     boolean byU =
         parent != null && parent.arbiters.contains(new Arbiter("u", "(u)")) && choices.percent(60);
     String parentColumn = byU ? "u" : "id";
@@ -60,6 +62,14 @@ record DmlTable(
                 choices.any("int", "int", "bigint"),
                 toParent,
                 toSelf));
+    if (newerSql) {
+      definition.add(
+          "ALTER TABLE %s ADD w int GENERATED ALWAYS AS (%s)%s"
+              .formatted(
+                  name,
+                  choices.any("coalesce(v, 0) + 1", "v + length(s)", "nullif(v, 11)", "7"),
+                  choices.any("", "", " NOT NULL", " CHECK (w <> 10)")));
+    }
     List<Arbiter> arbiters = new ArrayList<>(List.of(new Arbiter("id", "(id)")));
     List<String> unique =
         List.of(
