@@ -14,6 +14,7 @@ import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.name.CatalogRoutines;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.catalog.routine.RoutineParameter;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.codec.UserValues;
@@ -243,6 +244,12 @@ public final class Deparser {
       layout.setLevel(1);
       printer.allowsChanges = true;
       printer.parameters = parameters((RoutineDescriptor) definition.owner(), tree, style);
+    }
+    if (style != Style.STORED
+        && definition.kind() == Definition.Kind.QUERY
+        && !definition.isBody()
+        && context.catalog().postgresVersion().isAtLeast(PostgresVersion.V18)) {
+      printer.entries.omitSoleItem();
     }
     if (definition.isOfPolicy()) {
       printer.entries.belongTo(definition.owner().name());

@@ -41,6 +41,7 @@ final class EntryNames {
   private String ownRow = "";
   private int unnamed;
   private boolean qualifies = true;
+  private boolean omitsSoleItem;
 
   EntryNames(boolean stores, Resolutions resolutions, ObjectTexts objects) {
     this.objects = objects;
@@ -79,6 +80,19 @@ final class EntryNames {
     qualifies = false;
     printing.run();
     qualifies = true;
+  }
+
+  /// From version 16 on, PostgreSQL does not qualify the columns of a view's outermost query if
+  /// that has one FROM item.
+  void omitSoleItem() {
+    omitsSoleItem = true;
+  }
+
+  /// The name by which the present query's columns go unqualified, or null if they do not.
+  @Nullable String omittedItem() {
+    return omitsSoleItem && levels.size() == 1 && levels.element().size() == 1
+        ? levels.element().getFirst()
+        : null;
   }
 
   void leave() {
@@ -224,7 +238,8 @@ final class EntryNames {
     }
     String entry = names.get(item);
     if (entry != null) {
-      return (qualifies ? Printer.name(entry) + "." : "") + Printer.name(nameOf(column));
+      return (qualifies && omittedItem() == null ? Printer.name(entry) + "." : "")
+          + Printer.name(nameOf(column));
     }
     Attribute side = sideOf(column);
     return side != null ? reference(side) : Printer.name(column.name());

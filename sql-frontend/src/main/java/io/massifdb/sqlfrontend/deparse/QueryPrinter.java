@@ -14,8 +14,10 @@ import io.massifdb.sqlfrontend.tree.Target;
 import io.massifdb.sqlfrontend.tree.With;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Prints one query with its clauses, as PostgreSQL's `get_select_query_def` does.
@@ -30,6 +32,9 @@ final class QueryPrinter {
 
   /// Maps each result column's written name to its printed name.
   private final Map<String, String> resultNames = new HashMap<>();
+
+  /// The printed names of the results that are not simply the column of that name.
+  private final Set<String> aliases = new HashSet<>();
 
   QueryPrinter(Printer printer) {
     this.printer = printer;
@@ -70,7 +75,7 @@ final class QueryPrinter {
     }
     if (!query.order().isEmpty()) {
       text.append(layout.clause(" ORDER BY ", 1))
-          .append(Printer.list(query.order(), it -> key(it.key()) + CallPrinter.direction(it)));
+          .append(Printer.list(query.order(), it -> sortKey(it.key()) + CallPrinter.direction(it)));
     }
     limits(query);
     query.locks().forEach(it -> text.append(new FromPrinter(printer).lock(it, from)));
@@ -155,9 +160,15 @@ final class QueryPrinter {
   private void select(QueryBody.Select select, List<String> names, boolean visible) {
     text.append(layout.enter()).append(select.distinct() ? "SELECT DISTINCT" : "SELECT");
     addResults(select.targets());
+    for (int i = 0; i < results.size(); i++) {
+      String name = Printer.name(i < names.size() ? names.get(i) : results.get(i).name());
+      if (!name.equals(results.get(i).value().text())) {
+        aliases.add(name);
+      }
+    }
     if (!select.distinctOn().isEmpty()) {
       text.append(" DISTINCT ON (")
-          .append(Printer.list(select.distinctOn(), this::key))
+          .append(Printer.list(select.distinctOn(), this::sortKey))
           .append(')');
     }
     targets(names, visible);
@@ -200,6 +211,13 @@ final class QueryPrinter {
     if (condition != null) {
       text.append(layout.clause(keyword, plus)).append(printer.expressions.text(condition));
     }
+  }
+
+  /// In ORDER BY and DISTINCT ON, a bare name would mean the result of that name.
+  private String sortKey(Expr key) {
+    String printed = key(key);
+    String item = printer.entries.omittedItem();
+    return item != null && aliases.contains(printed) ? Printer.name(item) + "." + printed : printed;
   }
 
   /// A key that means a result is stored as its number, and shown as its expression.

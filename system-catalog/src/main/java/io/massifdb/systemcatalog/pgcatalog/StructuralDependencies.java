@@ -24,6 +24,7 @@ import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.grant.DefaultPrivileges;
 import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.UserCasts;
 import io.massifdb.systemcatalog.database.Address;
@@ -138,7 +139,9 @@ record StructuralDependencies(RowSet rows, DatabaseView database) {
     if (table.viewSql() != null) {
       Address rule = new Address(PgRewrite.OID, SyntheticOids.of(table.id(), 0));
       add(rule, whole, "i");
-      add(rule, whole, "n");
+      if (database.postgresVersion() == PostgresVersion.V15) {
+        add(rule, whole, "n");
+      }
     }
     for (ColumnDescriptor column : table.visibleColumns()) {
       if (column.defaultSql() != null && !column.filling().isIdentity()) {

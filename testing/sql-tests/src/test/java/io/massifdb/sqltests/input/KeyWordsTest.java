@@ -2,6 +2,7 @@ package io.massifdb.sqltests.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import java.io.IOException;
@@ -21,14 +22,19 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// Puts each key word of PostgreSQL, and each other word that our parsers know, wherever a name may
-/// stand, and compares with PostgreSQL.
+/// stand, and compares with each version of PostgreSQL.
 ///
 /// `-Dmassif.corpus.accept=true` writes the list of the words that only MassifDB takes.
 @Tag("slow")
+@ParameterizedClass
+@EnumSource(PostgresVersion.class)
 final class KeyWordsTest {
-  @RegisterExtension static final Servers SERVERS = new Servers();
+  @RegisterExtension static final Servers AT_15 = new Servers(PostgresVersion.V15);
+  @RegisterExtension static final Servers AT_18 = new Servers(PostgresVersion.V18);
 
   private static final Path FOLDER = Path.of("src/test/resources/key-words");
   private static final Path PARSERS =
@@ -43,6 +49,27 @@ final class KeyWordsTest {
   /// Without quotes, these mean something of their own as a function or a type.
   private static final Set<String> OWN_MEANING =
       Set.of("current_schema", "event_trigger", "serial", "bigserial", "smallserial");
+
+  /// The parser cannot tell a call of these from SQL/JSON, so the binder looks for a user's
+  /// routine.
+  private static final Set<String> SQL_JSON =
+      Set.of(
+          "json",
+          "json_array",
+          "json_arrayagg",
+          "json_exists",
+          "json_query",
+          "json_scalar",
+          "json_serialize",
+          "json_value");
+
+  private final PostgresVersion version;
+  private final Servers servers;
+
+  KeyWordsTest(PostgresVersion version) {
+    this.version = version;
+    this.servers = version == PostgresVersion.V15 ? AT_15 : AT_18;
+  }
 
   /// @param category a letter of `pg_get_keywords()`; U for a word that it does not list
   private record Word(String text, boolean isKeyWord, char category, boolean isBareLabel) {
@@ -61,7 +88,7 @@ final class KeyWordsTest {
   void aWordIsANameWhereverPostgresqlTakesIt() throws IOException {
     List<String> wrong = new ArrayList<>();
     Map<String, Set<String>> onlyHere = new TreeMap<>();
-    try (ByteClient postgres = SERVERS.postgres()) {
+    try (ByteClient postgres = servers.postgres()) {
       postgres.values("SET log_min_messages = fatal");
       List<Word> words = words(postgres);
       for (String line : Files.readAllLines(FOLDER.resolve("places.txt"))) {
@@ -81,6 +108,7 @@ final class KeyWordsTest {
           } else if (theirs
               && word.isName(place[0])
               && !OWN_MEANING.contains(word.text())
+              && !(place[0].equals("function") && SQL_JSON.contains(word.text()))
               && !ours.equals(meaning(place[1].replace("@", '"' + word.text() + '"')))) {
             wrong.add("not read as a name: " + sql);
           }
@@ -112,8 +140,8 @@ final class KeyWordsTest {
   @Test
   void aWordNamesAVariableWhereverPostgresqlTakesIt() throws IOException {
     List<String> wrong = new ArrayList<>();
-    try (ByteClient postgres = SERVERS.postgres();
-        ByteClient massif = SERVERS.massif()) {
+    try (ByteClient postgres = servers.postgres();
+        ByteClient massif = servers.massif()) {
       for (Word word : words(postgres)) {
         for (String body :
             List.of(
@@ -131,9 +159,30 @@ final class KeyWordsTest {
   }
 
   @Test
+  void aRoutineKeepsANameOfSqlJson() throws IOException {
+    try (ByteClient massif = servers.massif()) {
+      for (String word : SQL_JSON) {
+        String script =
+            """
+            BEGIN;
+            CREATE FUNCTION @(int, int = 0) RETURNS int IMMUTABLE RETURN 7;
+            CREATE PROCEDURE @(bool) BEGIN ATOMIC END;
+            CALL @(true);
+            CREATE TABLE t (a int);
+            CREATE INDEX ON t (@(a));
+            CREATE VIEW v AS SELECT @(1) + @(1, 2) + f + r FROM @(1) f, ROWS FROM (@(1)) r
+            """;
+        assertThat(massif.query(script.replace("@", word)).error()).as(word).isEmpty();
+        assertThat(massif.values("TABLE v")).as(word).containsExactly("28");
+        massif.values("ROLLBACK");
+      }
+    }
+  }
+
+  @Test
   void theListOfKeyWordsAndTheirQuotingArePostgresqls() throws IOException {
-    try (ByteClient postgres = SERVERS.postgres();
-        ByteClient massif = SERVERS.massif()) {
+    try (ByteClient postgres = servers.postgres();
+        ByteClient massif = servers.massif()) {
       String all = String.join(",", words(postgres).stream().map(Word::text).toList());
       for (String sql :
           List.of(
@@ -159,14 +208,14 @@ final class KeyWordsTest {
   }
 
   /// Earlier releases took these words, so they stay. No others may join them unseen.
-  private static void requireKnown(Map<String, Set<String>> onlyHere) throws IOException {
+  private void requireKnown(Map<String, Set<String>> onlyHere) throws IOException {
     Map<String, List<String>> placesByWords = new TreeMap<>();
     onlyHere.forEach((place, words) ->
         placesByWords.computeIfAbsent(String.join(" ", words), _ -> new ArrayList<>()).add(place));
     StringBuilder text = new StringBuilder();
     placesByWords.forEach((words, places) ->
         text.append(words).append("\n  ").append(String.join("\n  ", places)).append('\n'));
-    Path known = FOLDER.resolve("taken-only-here.txt");
+    Path known = FOLDER.resolve("taken-only-here-" + version + ".txt");
     if (Boolean.getBoolean("massif.corpus.accept")) {
       Files.writeString(known, text);
     }

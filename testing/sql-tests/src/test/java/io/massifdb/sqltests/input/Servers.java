@@ -1,7 +1,9 @@
 package io.massifdb.sqltests.input;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.server.embedded.EmbeddedCluster;
 import io.massifdb.testkit.ThrowawayPostgres;
 import java.io.IOException;
@@ -13,12 +15,24 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /// One node for the tests of a class, and a PostgreSQL if one of them asks for it.
 final class Servers implements BeforeAllCallback, AfterAllCallback {
+  private final PostgresVersion version;
   private @Nullable EmbeddedCluster cluster;
   private @Nullable ThrowawayPostgres postgres;
 
+  Servers() {
+    this(PostgresVersion.DEFAULT);
+  }
+
+  Servers(PostgresVersion version) {
+    this.version = version;
+  }
+
   @Override
-  public void beforeAll(ExtensionContext context) {
+  public void beforeAll(ExtensionContext context) throws IOException {
     cluster = EmbeddedCluster.start(1, 0, 0, null);
+    try (ByteClient client = massif()) {
+      assertThat(client.query(version.statement()).error()).isEmpty();
+    }
   }
 
   @Override
@@ -41,7 +55,7 @@ final class Servers implements BeforeAllCallback, AfterAllCallback {
   /// Skips the test where PostgreSQL is not installed.
   ByteClient postgres() throws IOException {
     if (postgres == null) {
-      postgres = ThrowawayPostgres.start().orElse(null);
+      postgres = ThrowawayPostgres.start(version.major()).orElse(null);
     }
     assumeTrue(postgres != null);
     return ByteClient.login(Objects.requireNonNull(postgres).port());

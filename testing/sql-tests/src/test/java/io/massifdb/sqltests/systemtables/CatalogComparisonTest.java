@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.massifdb.sqltests.TestCluster;
+import io.massifdb.expression.PostgresVersion;
+import io.massifdb.server.embedded.EmbeddedCluster;
 import io.massifdb.testkit.ThrowawayPostgres;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,18 +25,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/// Compares `pg_catalog` and `information_schema` with those of PostgreSQL 15. Each test fails
-/// unless the differences are exactly those that a file in `resources/catalog` lists with a reason.
+/// Compares `pg_catalog` and `information_schema` with those of PostgreSQL, at each version that a
+/// cluster can report. Each test fails unless the differences are exactly those that a file in
+/// `resources/catalog` lists with a reason.
 @Tag("slow")
+@ParameterizedClass
+@EnumSource(PostgresVersion.class)
 class CatalogComparisonTest {
-  @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
-
   private static final Path FOLDER = Path.of("src/test/resources/catalog");
   private static final List<String> ROLES = List.of("massif", "deputy", "clerk", "stranger");
   private static final Pattern USERS_SCHEMA = Pattern.compile("[(,](shop|vault|public)[,)]");
@@ -43,27 +46,42 @@ class CatalogComparisonTest {
 
   private static @Nullable ThrowawayPostgres server;
   private static Connection postgres;
+  private static EmbeddedCluster cluster;
   private static Connection massif;
 
-  @BeforeAll
-  static void createSchema() throws IOException, SQLException {
-    server = ThrowawayPostgres.start().orElse(null);
-    assumeTrue(server != null, "SKIPPED: needs PostgreSQL 15");
+  private final PostgresVersion version;
+
+  CatalogComparisonTest(PostgresVersion version) {
+    this.version = version;
+  }
+
+  @BeforeParameterizedClassInvocation
+  static void createSchema(PostgresVersion version) throws IOException, SQLException {
+    server = ThrowawayPostgres.start(version.major()).orElse(null);
+    assumeTrue(server != null, "SKIPPED: needs PostgreSQL " + version);
     postgres =
         DriverManager.getConnection(
             "jdbc:postgresql://127.0.0.1:" + server.port() + "/massif", "massif", "");
     // PostgreSQL otherwise takes seconds for each read of element_types.
     run(postgres, "SET enable_nestloop = off", "SET jit = off");
-    massif = CLUSTER.connect(0);
+    cluster = EmbeddedCluster.start(1, 0, 0, null);
+    massif = connect("massif");
+    run(massif, version.statement());
     for (Connection connection : List.of(postgres, massif)) {
       run(connection, statements("schema.sql").toArray(String[]::new));
     }
   }
 
-  @AfterAll
+  private static Connection connect(String database) throws SQLException {
+    return DriverManager.getConnection(
+        "jdbc:postgresql://127.0.0.1:" + cluster.sqlPort(0) + "/" + database, "massif", "");
+  }
+
+  @AfterParameterizedClassInvocation
   static void stop() throws SQLException {
     if (server != null) {
       try (ThrowawayPostgres _ = server;
+          EmbeddedCluster _ = cluster;
           Connection _ = postgres) {
         massif.close();
       }
@@ -249,8 +267,8 @@ class CatalogComparisonTest {
         FROM pg_class WHERE relname = 'scratch'
         """;
     run(massif, "CREATE DATABASE sessions");
-    try (Connection own = CLUSTER.connect(0, "massif", "sessions");
-        Connection other = CLUSTER.connect(0, "massif", "sessions")) {
+    try (Connection own = connect("sessions");
+        Connection other = connect("sessions")) {
       run(own, "CREATE TEMPORARY TABLE scratch (a int PRIMARY KEY)");
       assertThat(rows(own, query)).containsExactly("f|1|1|1");
       assertThat(rows(other, query)).containsExactly("t|0|0|0");
@@ -261,13 +279,19 @@ class CatalogComparisonTest {
     return List.of(Files.readString(FOLDER.resolve(file)).split(";\n"));
   }
 
-  /// Each paragraph of the file is a reason, as a comment, and the differences that it explains.
-  private static List<String> known(String kind) throws IOException {
+  /// Each paragraph of the file is a reason, as a comment, and the differences that it explains. A
+  /// line that begins with `15: ` or `18: ` holds at that version only.
+  private List<String> known(String kind) throws IOException {
     List<String> lines = new ArrayList<>();
     for (String paragraph :
         Files.readString(FOLDER.resolve(kind + "-differences.txt")).split("\n\n", -1)) {
       assertThat(paragraph).startsWith("# ");
-      paragraph.lines().filter(it -> !it.startsWith("# ")).forEach(lines::add);
+      paragraph
+          .lines()
+          .filter(it -> !it.startsWith("# "))
+          .map(it -> it.replaceFirst("^" + version + ": ", ""))
+          .filter(it -> !it.matches("\\d+: .*"))
+          .forEach(lines::add);
     }
     return lines;
   }
