@@ -30,6 +30,10 @@ final class Report {
     }
   }
 
+  Set<String> blockers() {
+    return blockers;
+  }
+
   Set<String> warnings() {
     return warnings;
   }

@@ -158,10 +158,6 @@ final class SourceChecks {
         """
         SELECT format('role %I is no superuser, so the cut-over fails while a superuser is connected to the database', current_user)
         WHERE current_setting('is_superuser') = 'off'\
-        """,
-        """
-        SELECT format('the source runs PostgreSQL %s, and the target has the SQL of PostgreSQL 15', setting::int / 10000)
-        FROM pg_settings WHERE name = 'server_version_num' AND setting::int / 10000 <> 15\
         """);
   }
 

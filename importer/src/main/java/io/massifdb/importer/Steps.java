@@ -181,6 +181,7 @@ final class Steps {
     }
     String probe = subscription.probe(conninfo());
     Trial.run(servers, inPlace, slot.name() + "_trial", globals, dump, probe, plan, report);
+    VersionCheck.run(source, servers.targetAdmin(), report);
     report.conclude(out);
     return new Checked(schema, dump, globals);
   }

@@ -70,6 +70,20 @@ class ImportFrom18Test extends ImportFromNewerVersion {
         .contains("lax of public.t");
   }
 
+  @Test
+  void theReportSaysWhenTheSourceNeedsATargetAt18() throws Exception {
+    source.sql("massif", "CREATE DATABASE watched");
+    source.sql(
+        "watched",
+        """
+        CREATE VIEW unused AS SELECT indexrelname, last_idx_scan FROM pg_stat_user_indexes;
+        CREATE FUNCTION reads() RETURNS numeric LANGUAGE sql AS 'SELECT sum(reads) FROM pg_stat_io'\
+        """);
+    assertThat(String.join("\n", blockers(run("watched", "--check"))))
+        .contains("use last_idx_scan, pg_stat_io, which", "sql.postgresql_version = '18'");
+    atVersion18(() -> run("watched", "--check").succeeded());
+  }
+
   /// A lock at the target holds the copy for longer than any of the limits.
   @Test
   void theSourcesTimeoutsDoNotEndTheImport() throws Exception {
