@@ -1,5 +1,6 @@
 package io.massifdb.execution.trigger;
 
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.layout.TableColumn;
 import io.massifdb.catalog.layout.TableLayout;
@@ -20,8 +21,12 @@ final class ActiveTrigger {
   private final EvaluationContext evaluation;
 
   ActiveTrigger(
-      PlannedTrigger planned, TableLayout table, SqlType rowType, EvaluationContext evaluation) {
-    this.site = new TriggerSite(planned.trigger(), planned.event(), table, rowType);
+      PlannedTrigger planned,
+      TableLayout table,
+      SqlType rowType,
+      @Nullable Owner role,
+      EvaluationContext evaluation) {
+    this.site = new TriggerSite(planned.trigger(), planned.event(), table, rowType, role);
     this.condition = Expressions.compile(planned.condition());
     this.evaluation = evaluation;
   }

@@ -1,5 +1,6 @@
 package io.massifdb.execution.trigger;
 
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.operator.BatchBuilder;
@@ -36,7 +37,8 @@ final class CallQueue implements AutoCloseable {
   private @Nullable RowSpool spool;
   private long size;
 
-  private record SiteKey(long oid, Trigger.Event event, long tableId, long version) {}
+  private record SiteKey(
+      long oid, Trigger.Event event, long tableId, long version, @Nullable Owner role) {}
 
   private record Spooled(TriggerSite site, List<SqlType> types, RowLayout layout) {
     static Spooled of(TriggerSite site) {
@@ -93,7 +95,8 @@ final class CallQueue implements AutoCloseable {
   private int place(TriggerSite site) {
     TableLayout table = site.table();
     return places.computeIfAbsent(
-        new SiteKey(site.trigger().oid(), site.event(), table.tableId(), table.version()),
+        new SiteKey(
+            site.trigger().oid(), site.event(), table.tableId(), table.version(), site.role()),
         _ -> {
           sites.add(Spooled.of(site));
           return sites.size() - 1;

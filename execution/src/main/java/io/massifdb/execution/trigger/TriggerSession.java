@@ -1,6 +1,7 @@
 package io.massifdb.execution.trigger;
 
 import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.value.RecordValue;
 import io.massifdb.kvapi.Key;
@@ -17,6 +18,12 @@ public interface TriggerSession {
       };
 
   @Nullable RecordValue call(TriggerCall call);
+
+  /// The role as which the AFTER triggers run that are queued now. It is null at version 15, where
+  /// they run as the role that is current when they fire.
+  default @Nullable Owner queuingRole() {
+    return null;
+  }
 
   /// Whether `session_replication_role` is `replica`, which also turns foreign keys off.
   default boolean isReplica() {

@@ -1,5 +1,6 @@
 package io.massifdb.execution.trigger;
 
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.spill.Workspace;
@@ -42,7 +43,9 @@ public final class WriteTriggers {
     this.workspace = workspace;
     for (PlannedTrigger planned : duties.triggers()) {
       if (planned.trigger().mode().firesIn(session.isReplica())) {
-        armed.add(new ActiveTrigger(planned, table, duties.rowType(), workspace.evaluation()));
+        Owner role = planned.trigger().time() == Trigger.Time.AFTER ? session.queuingRole() : null;
+        armed.add(
+            new ActiveTrigger(planned, table, duties.rowType(), role, workspace.evaluation()));
         statement.get().event(table.tableId(), planned.event()).add(armed.getLast(), workspace);
       }
     }

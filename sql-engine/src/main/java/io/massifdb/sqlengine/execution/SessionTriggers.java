@@ -2,6 +2,7 @@ package io.massifdb.sqlengine.execution;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.layout.TableLayout;
@@ -11,6 +12,7 @@ import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.execution.trigger.TriggerCall;
 import io.massifdb.execution.trigger.TriggerSession;
 import io.massifdb.execution.trigger.TriggerSite;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
@@ -65,6 +67,14 @@ public final class SessionTriggers implements TriggerSession {
   @Override
   public boolean isReplica() {
     return session.settings().get("session_replication_role").equals("replica");
+  }
+
+  @Override
+  public @Nullable Owner queuingRole() {
+    CatalogSnapshot catalog = catalogView.catalog();
+    return catalog.postgresVersion() == PostgresVersion.V15
+        ? null
+        : Owner.named(session.user().current()).byId(catalog);
   }
 
   public void statementBegins(List<LockRequest> locks) {
@@ -124,6 +134,13 @@ public final class SessionTriggers implements TriggerSession {
   }
 
   private @Nullable RecordValue invoke(TriggerCall call) {
+    Owner role = call.site().role();
+    return role == null || role.name(catalogView.catalog()).equals(session.user().current())
+        ? runFunction(call)
+        : session.user().<@Nullable RecordValue>as(role, () -> runFunction(call));
+  }
+
+  private @Nullable RecordValue runFunction(TriggerCall call) {
     int depth = session.statement().triggerDepth();
     session.statement().setTriggerDepth(depth + 1);
     busy.enter(call.site().table().tableId());
@@ -193,7 +210,8 @@ public final class SessionTriggers implements TriggerSession {
         trigger,
         site.event(),
         TableLayout.of(table, schema),
-        SqlType.row(CatalogTypes.rowType(table)));
+        SqlType.row(CatalogTypes.rowType(table)),
+        site.role());
   }
 
   public void fireForTruncate(List<TableDescriptor> tables, Trigger.Time time) {
@@ -211,7 +229,8 @@ public final class SessionTriggers implements TriggerSession {
                   trigger,
                   Trigger.Event.TRUNCATE,
                   layout,
-                  SqlType.row(CatalogTypes.rowType(table)));
+                  SqlType.row(CatalogTypes.rowType(table)),
+                  null);
           var _ = call(new TriggerCall(site, null, null, List.of()));
         }
       }

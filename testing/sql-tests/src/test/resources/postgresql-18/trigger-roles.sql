@@ -1,0 +1,31 @@
+-- only at version 18
+-- section: an AFTER trigger runs as the role that queued it
+CREATE ROLE tr_ann;
+CREATE ROLE tr_bob;
+CREATE TABLE log (what text, who name DEFAULT current_user);
+CREATE TABLE parent (id int PRIMARY KEY);
+CREATE TABLE child (id int REFERENCES parent ON DELETE CASCADE);
+ALTER TABLE child OWNER TO tr_ann;
+GRANT ALL ON log, parent, child TO PUBLIC;
+CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN INSERT INTO log VALUES (TG_NAME); RETURN NULL; END$$;
+CREATE CONSTRAINT TRIGGER late AFTER INSERT ON parent INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION note();
+CREATE TRIGGER of_row AFTER DELETE ON child FOR EACH ROW EXECUTE FUNCTION note();
+CREATE TRIGGER of_statement AFTER DELETE ON child EXECUTE FUNCTION note();
+CREATE FUNCTION add(int) RETURNS void SECURITY DEFINER LANGUAGE sql AS $$INSERT INTO parent VALUES ($1)$$;
+BEGIN;
+SET ROLE tr_ann;
+INSERT INTO parent SELECT generate_series(1, 40);
+SET ROLE tr_bob;
+INSERT INTO parent SELECT generate_series(41, 90);
+SELECT add(100);
+RESET ROLE;
+ALTER ROLE tr_bob RENAME TO tr_rob;
+COMMIT;
+INSERT INTO child VALUES (1), (2);
+SET ROLE tr_rob;
+DELETE FROM parent WHERE id = 1;
+SELECT current_user;
+RESET ROLE;
+SELECT what, who, count(*) FROM log GROUP BY 1, 2 ORDER BY 1, 2;
+DROP TABLE log, child, parent;
+DROP ROLE tr_ann, tr_rob;
