@@ -27,9 +27,7 @@ ALTER TABLE t ALTER id DROP IDENTITY;
 INSERT INTO t11 (k) VALUES (1) RETURNING *;
 ALTER TABLE t ALTER id ADD GENERATED ALWAYS AS IDENTITY (START 50);
 INSERT INTO t11 (k) VALUES (1) RETURNING *;
--- differs: a partition accepts a value for a column that its table generates ALWAYS
 INSERT INTO t11 VALUES (300, 1);
--- differs: MassifDB does not fill a new identity column in partitions
 ALTER TABLE t ADD other int GENERATED ALWAYS AS IDENTITY;
 DROP TABLE t, t2;
 DROP ROLE partition_writer;

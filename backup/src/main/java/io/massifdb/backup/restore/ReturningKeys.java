@@ -144,7 +144,7 @@ final class ReturningKeys {
     if (!key.validated() || transaction.violation(holder, key) == null) {
       return;
     }
-    // A partitioned table cannot have a key that is NOT VALID.
+    // PostgreSQL 15 could not load the dump of a partitioned table whose key is NOT VALID.
     boolean stays = !holder.isPartitioned();
     String reason = "rows of its table violate it";
     if (stays) {

@@ -68,6 +68,7 @@ final class Attachments {
     }
     requireSameLifetime(parent, table, "attach", context.catalog());
     requireSameColumns(parent, table);
+    PartitionIdentities.requireAttachable(table, context.catalog());
     requireChecks(parent, table, context);
     SchemaChange change = Regrouping.ofAttached(linked(parent, table, bound, context), table.id());
     String condition =
@@ -150,14 +151,14 @@ final class Attachments {
   }
 
   /// An ancestor's foreign key replaces an equal key of the table. If there is none, the table's
-  /// rows are checked, unless the key is NOT VALID.
+  /// rows are checked.
   private static SchemaChange withReferences(long tableId, DdlContext context) {
     TableDescriptor table = context.catalog().table(tableId).orElseThrow();
     List<ForeignKey> own = new ArrayList<>(table.foreignKeys());
     SchemaChange change = SchemaChange.of(context.catalog());
     for (ForeignKey key : inheritedKeys(table, context.catalog())) {
       requireSameEnforcement(table, key);
-      if (!own.removeIf(it -> isAlike(it, key)) && key.validated()) {
+      if (!own.removeIf(it -> isAlike(it, key))) {
         change = change.then(ForeignKeyDefinition.checked(context.catalog(), table, key));
       }
     }

@@ -12,7 +12,6 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -48,6 +47,7 @@ public final class PartitionAlterations {
     if (action instanceof AlterAction.DetachPartition detach) {
       return Attachments.detach(table, detach, context);
     }
+    PartitionIdentities.requireWhole(table, action, only, context.catalog());
     TableDescriptor parent = PartitionTree.parent(context.catalog(), table);
     if (parent != null) {
       requireOwn(table, parent, action, context.catalog());
@@ -94,6 +94,9 @@ public final class PartitionAlterations {
       }
       if (own != null) {
         change = change.then(plain.alter(below, own, context.with(change.catalog())));
+      }
+      if (action instanceof AlterAction.AddColumn add && add.column().filling().isIdentity()) {
+        change = change.with(PartitionIdentities.numbering(below, add.column()));
       }
     }
     return change;
@@ -194,13 +197,7 @@ public final class PartitionAlterations {
   private static Ddl.ColumnDefinition inherited(
       Ddl.ColumnDefinition column, TableDescriptor table, DdlContext after) {
     if (column.filling().isIdentity() && !table.partitioning().partitions().isEmpty()) {
-      throw after.catalog().postgresVersion() == PostgresVersion.V15
-          ? invalid("cannot recursively add identity column to table that has child tables")
-          : new SqlException(
-                  SqlState.FEATURE_NOT_SUPPORTED,
-                  "adding an identity column to a table that has partitions is not supported")
-              .withHint(
-                  "Add a plain column, fill it, and then use ALTER COLUMN ... ADD GENERATED.");
+      return PartitionIdentities.plain(column, after.catalog());
     }
     ColumnDescriptor added =
         after.catalog().table(table.id()).orElseThrow().column(last(column.name())).orElseThrow();

@@ -332,7 +332,7 @@ public final class ConstraintChanges {
         requireEnforced(key.enforced());
         if (!key.validated() && !table.foreignKeys().contains(key)) {
           // Only the ancestor stores the key, so the partition cannot be marked.
-          return ForeignKeyDefinition.checked(context.catalog(), table, key)
+          return ForeignKeyDefinition.checked(context.store(table).catalog(), table, key)
               .with(
                   new SchemaChange.Notice(
                       "00000",

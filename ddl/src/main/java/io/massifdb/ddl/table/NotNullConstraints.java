@@ -149,10 +149,19 @@ public final class NotNullConstraints {
                   // At version 15 the statement has always left such a column alone.
                   .filter(it ->
                       !ifExists || NotNullUpkeep.ownsName(requireNonNull(it.notNull()), context))
-                  .map(it -> setNotNull(it, false));
+                  .map(it -> dropFrom(table, it));
           default -> Optional.empty();
         };
     return onColumn.orElse(action);
+  }
+
+  private static AlterAction dropFrom(TableDescriptor table, ColumnDescriptor column) {
+    if (column.filling().isIdentity()) {
+      throw refusal(
+          "column \"%s\" of relation \"%s\" is an identity column"
+              .formatted(column.name(), table.name()));
+    }
+    return setNotNull(column, false);
   }
 
   private static AlterAction setNotNull(ColumnDescriptor column, boolean notNull) {
@@ -241,7 +250,8 @@ public final class NotNullConstraints {
       String name = each.getValue();
       String oldName = oldNames.get(above.id());
       NotNullConstraint present = own.notNull();
-      if (present == null || (oldName == null && isNew(own, old))) {
+      if (present == null
+          || (!present.isNamed() && old.column(above.name()).isEmpty() && oldName == null)) {
         NotNullConstraint copied = copied(above, name, result, context);
         result = result.withColumn(own.id(), it -> it.withNotNull(copied, !above.nullable()));
         continue;
@@ -257,10 +267,6 @@ public final class NotNullConstraints {
       }
     }
     return result;
-  }
-
-  private static boolean isNew(ColumnDescriptor column, TableDescriptor oldAncestor) {
-    return oldAncestor.column(column.name()).isEmpty();
   }
 
   /// A constraint of a tree of partitions holds for all that is below it.

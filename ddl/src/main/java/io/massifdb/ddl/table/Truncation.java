@@ -39,7 +39,7 @@ public final class Truncation {
     }
     for (int i = 0; i < tables.size(); i++) {
       TableDescriptor parent = tables.get(i);
-      for (TableDescriptor child : referencing(parent, context.catalog())) {
+      for (TableDescriptor child : referencing(parent, statement.cascade(), context.catalog())) {
         if (!tables.contains(child)) {
           if (!statement.cascade()) {
             throw new SqlException(
@@ -75,15 +75,17 @@ public final class Truncation {
         Each.filter(PartitionTree.subtree(context.catalog(), table), it -> !tables.contains(it)));
   }
 
-  /// A foreign key to a partitioned table refers to rows of each partition.
-  private static List<TableDescriptor> referencing(TableDescriptor table, CatalogSnapshot catalog) {
+  /// A foreign key to a partitioned table refers to rows of each partition. As in PostgreSQL, one
+  /// that is not enforced does not hinder the statement, but CASCADE follows it.
+  private static List<TableDescriptor> referencing(
+      TableDescriptor table, boolean cascade, CatalogSnapshot catalog) {
     return PartitionTree.lineage(catalog, table).stream()
         .flatMap(parent ->
             catalog.referencing(parent.id()).stream()
                 .filter(child ->
                     Each.any(
                         child.foreignKeys(),
-                        it -> it.enforced() && it.referencedTableId() == parent.id())))
+                        it -> (cascade || it.enforced()) && it.referencedTableId() == parent.id())))
         .toList();
   }
 

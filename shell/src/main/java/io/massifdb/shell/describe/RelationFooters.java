@@ -10,7 +10,7 @@ final class RelationFooters {
   private static final String INDEXES =
       """
       SELECT '"' || c.relname || '" ' || CASE
-          WHEN k.contype = 'x' THEN pg_catalog.pg_get_constraintdef(k.oid, true)
+          WHEN i.indisexclusion THEN pg_catalog.pg_get_constraintdef(k.oid, true)
           ELSE CASE WHEN i.indisprimary THEN 'PRIMARY KEY, '
               WHEN k.contype = 'u' THEN 'UNIQUE CONSTRAINT, '
               WHEN i.indisunique THEN 'UNIQUE, ' ELSE '' END

@@ -368,7 +368,7 @@ public final class ReferentialActions {
     KeyMatch match = KeyMatch.asRows(keys, reference.childColumns());
     String sql =
         "SELECT 1%s AND %s LIMIT 1".formatted(match.clauses(" FROM "), violation(reference));
-    return firstRow(reference, sql, 1, match) != null;
+    return statements.guard(reference.parent(), sql, match, cursor -> cursor.next() != null);
   }
 
   /// Fails if a child's period overlaps a removed one, and the remaining rows do not cover it.

@@ -20,6 +20,7 @@ import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.name.CatalogRoutines;
 import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.catalog.name.SearchOrder;
+import io.massifdb.catalog.partition.InheritedIdentities;
 import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.collect.Each;
@@ -401,7 +402,7 @@ public final class DatabaseView {
 
   private RelationView view(TableDescriptor table) {
     List<Attribute> attributes = new ArrayList<>();
-    for (ColumnDescriptor column : table.visibleColumns()) {
+    for (ColumnDescriptor column : InheritedIdentities.of(catalog, table).visibleColumns()) {
       attributes.add(
           new Attribute(
               table.columnNumber(column.id()),

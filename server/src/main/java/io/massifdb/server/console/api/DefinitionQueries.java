@@ -34,7 +34,9 @@ final class DefinitionQueries {
       """
       SELECT attnum, quote_ident(attname) AS name, format_type(atttypid, atttypmod) AS type,
              CASE WHEN attcollation <> typcollation THEN attcollation::regcollation::text END AS collated,
-             attnotnull, attidentity::text AS identity, attgenerated::text AS generated,
+             attnotnull AND NOT EXISTS (SELECT FROM pg_constraint WHERE conrelid = :id
+               AND contype = 'n' AND conkey[1] = attnum AND NOT convalidated) AS attnotnull,
+             attidentity::text AS identity, attgenerated::text AS generated,
              pg_get_expr(adbin, adrelid) AS expression,
              quote_literal(col_description(attrelid, attnum)) AS remark
       FROM pg_attribute AS massif_console
@@ -51,7 +53,8 @@ final class DefinitionQueries {
         AND (seqstart <> 1 OR seqincrement <> 1)\
       """;
 
-  /// A partition gets its parent's foreign keys and triggers when it is attached.
+  /// A partition gets its parent's foreign keys and triggers when it is attached. A NOT NULL with a
+  /// default name stands with its column.
   private static final String CONSTRAINTS =
       """
       SELECT quote_ident(conname) AS name, pg_get_constraintdef(k.oid, true) AS sql, convalidated,
@@ -59,6 +62,7 @@ final class DefinitionQueries {
       FROM pg_constraint AS k LEFT JOIN pg_class AS massif_console
         ON massif_console.oid = conindid AND contype IN ('p', 'u')
       WHERE conrelid = :id AND contype <> 't' AND (contype <> 'f' OR conparentid = 0)
+        AND NOT (contype = 'n' AND convalidated AND conname LIKE '%\\_not\\_null')
       ORDER BY contype <> 'p', conname\
       """;
 

@@ -32,6 +32,12 @@ final class RowKey {
     this.columns = columnsOf(table);
     this.texts = texts;
     this.executor = executor;
+    if (table.primaryKey().filter(IndexDescriptor::isTemporalKey).isPresent()) {
+      throw new SqlException(
+              SqlState.FEATURE_NOT_SUPPORTED,
+              "the history of a row by a key WITHOUT OVERLAPS is not supported")
+          .withHint("massif_table_changes lists the changes of a whole table.");
+    }
     if (columns.isEmpty()) {
       throw new SqlException(
               SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
@@ -49,7 +55,12 @@ final class RowKey {
   }
 
   private static List<ColumnDescriptor> columnsOf(TableDescriptor table) {
-    List<Integer> ids = table.primaryKey().map(IndexDescriptor::columnIds).orElse(List.of());
+    List<Integer> ids =
+        table
+            .primaryKey()
+            .filter(it -> !it.isTemporalKey())
+            .map(IndexDescriptor::columnIds)
+            .orElse(List.of());
     return Each.filter(Each.map(ids, table::column), it -> !it.hidden());
   }
 

@@ -5,6 +5,7 @@ import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.DefaultSetting;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
+import io.massifdb.catalog.partition.InheritedIdentities;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.publication.PublishedTable;
 import io.massifdb.ddl.Names;
@@ -293,20 +294,23 @@ public final class ReplicaWrites {
     CatalogSnapshot catalog = catalog();
     for (TableDescriptor table : PartitionTree.subtree(catalog, root)) {
       TableDescriptor plain =
-          table
+          withOpenIdentities(InheritedIdentities.of(catalog, table))
               .withForeignKeys(List.of())
               .withTriggers(
                   table.triggers().without(it -> !it.mode().firesIn(true) || !mayFire.test(it)))
-              .withColumns(
-                  Each.map(
-                      table.columns(),
-                      it ->
-                          it.filling() == ColumnDescriptor.Filling.IDENTITY_ALWAYS
-                              ? it.withFilling(ColumnDescriptor.Filling.IDENTITY_BY_DEFAULT)
-                              : it))
               .withVersion(table.version());
       catalog = plain.equals(table) ? catalog : catalog.with(plain);
     }
     return catalog;
+  }
+
+  private static TableDescriptor withOpenIdentities(TableDescriptor table) {
+    return table.withColumns(
+        Each.map(
+            table.columns(),
+            it ->
+                it.filling() == ColumnDescriptor.Filling.IDENTITY_ALWAYS
+                    ? it.withFilling(ColumnDescriptor.Filling.IDENTITY_BY_DEFAULT)
+                    : it));
   }
 }

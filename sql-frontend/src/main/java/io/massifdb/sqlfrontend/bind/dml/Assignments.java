@@ -1,7 +1,6 @@
 package io.massifdb.sqlfrontend.bind.dml;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
-import io.massifdb.catalog.partition.InheritedIdentity;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -105,20 +104,12 @@ final class Assignments {
       }
       RexNode converted =
           value == null
-              ? defaultOf(target.column(names.get(i)), column)
+              ? target.defaultInUpdate(target.column(names.get(i)), column)
               : TableExpressions.assigned(value, column, binding);
       if (values.put(column.id(), converted) != null) {
         throw repeated(column, Errors.position(names.get(i)));
       }
     }
-  }
-
-  private RexNode defaultOf(ColumnDescriptor shown, ColumnDescriptor column) {
-    return target.defaultInUpdate(
-        shown.equals(column)
-            ? InheritedIdentity.of(column, target.table(), binding.context().catalog())
-            : shown,
-        column);
   }
 
   /// One for each column; null stands for DEFAULT.

@@ -11,6 +11,7 @@ import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.StampColumn;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableProperties;
+import io.massifdb.catalog.partition.InheritedIdentities;
 import io.massifdb.catalog.publication.ReplicaIdentity;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -104,7 +105,7 @@ final class DmlTarget {
     this.namedAccess = scope.access().withOwnReadFlag();
     this.access = namedAccess;
     RelationLookup.Found found = RelationLookup.find(name.names, Errors.position(name), scope);
-    this.named = changeable(found, name);
+    this.named = InheritedIdentities.of(binding.context().catalog(), changeable(found, name));
     this.namedSchema = found.schema();
     this.empty = name instanceof Only && named.isPartitioned();
     this.table = named;
@@ -137,10 +138,11 @@ final class DmlTarget {
       if (!(found.relation() instanceof TableDescriptor below) || below.isMaterializedView()) {
         throw SimpleView.notUpdatable(table, verb);
       }
-      table = below;
+      table = InheritedIdentities.of(binding.context().catalog(), below);
       empty = view.base().only() && below.isPartitioned();
       schema = found.schema();
     }
+
     this.policies = new WritePolicies(table, schema, access, scope);
   }
 

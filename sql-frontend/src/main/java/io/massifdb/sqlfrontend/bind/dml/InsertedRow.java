@@ -2,7 +2,6 @@ package io.massifdb.sqlfrontend.bind.dml;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.catalog.partition.InheritedIdentity;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
@@ -119,7 +118,7 @@ final class InsertedRow {
     if (value != null && target.isDefinition()) {
       return TableExpressions.assigned(value, column, binding);
     }
-    boolean identity = filled(column).filling().isIdentity();
+    boolean identity = column.filling().isIdentity();
     if (value == null || (identity && overriding.equals("user"))) {
       return defaultOf(column);
     }
@@ -141,11 +140,7 @@ final class InsertedRow {
   }
 
   private RexNode defaultOf(ColumnDescriptor column) {
-    return defaults.computeIfAbsent(column.id(), _ -> target.defaultOf(filled(column)));
-  }
-
-  private ColumnDescriptor filled(ColumnDescriptor column) {
-    return InheritedIdentity.of(column, target.table(), binding.context().catalog());
+    return defaults.computeIfAbsent(column.id(), _ -> target.defaultOf(column));
   }
 
   /// A value for each written column: the converted one, or the default.

@@ -93,6 +93,28 @@ class DumpTest {
     assertThat(shown.getLast()).isEqualTo(shown.getFirst()).contains("clustered on t_pkey");
   }
 
+  @Test
+  void constraintsThatVersion15LacksAreRestored() throws Exception {
+    Optional<Path> dump = ThrowawayPostgres.program("pg_dump");
+    Optional<Path> psql = ThrowawayPostgres.program("psql");
+    assumeTrue(dump.isPresent() && psql.isPresent());
+    Path script = NewerConstraintsTest.OBJECTS;
+    List<List<String>> shown = new ArrayList<>();
+    for (String database : List.of("constrained", "reconstrained")) {
+      try (Connection admin = CLUSTER.connect(0)) {
+        run(admin, "CREATE DATABASE " + database);
+      }
+      call(psql.get(), database, "-v", "ON_ERROR_STOP=1", "-q1f", script.toString());
+      script = dump(dump.get(), database);
+      try (Connection session = CLUSTER.connect(0, "massif", database)) {
+        shown.add(TestCluster.rows(session, NewerConstraintsTest.SHOWN));
+      }
+    }
+    assertThat(shown.getLast())
+        .isEqualTo(shown.getFirst())
+        .anyMatch(it -> it.contains("PRIMARY KEY (item, valid WITHOUT OVERLAPS)"));
+  }
+
   /// As in PostgreSQL, the first restore may flatten an AND or move a cast.
   @Test
   void definitionsOfEveryKindAreRestored() throws Exception {

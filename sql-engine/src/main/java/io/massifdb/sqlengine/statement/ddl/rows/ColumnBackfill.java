@@ -6,6 +6,7 @@ import io.massifdb.catalog.descriptor.ColumnDescriptor.Filling;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableTriggers;
+import io.massifdb.catalog.partition.InheritedIdentities;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.index.IndexIds;
@@ -106,7 +107,8 @@ public final class ColumnBackfill {
   }
 
   private TableDescriptor table() {
-    TableDescriptor table = schema.catalog().table(tableId).orElseThrow();
+    TableDescriptor table =
+        InheritedIdentities.of(schema.catalog(), schema.catalog().table(tableId).orElseThrow());
     // An index on virtual columns either keeps its entries or is built afterwards, as is one on a
     // column whose old values are still in the rows.
     return (table.isMaterializedView() ? table.asTable() : table)

@@ -53,6 +53,6 @@ record ColumnRewrite(InternalExecutor statements, CatalogSnapshot catalog) {
         statements.define(
             role,
             "UPDATE " + Names.qualified(both, catalog) + " SET " + String.join(", ", assignments),
-            catalog.with(both));
+            catalog.with(both.withoutUnvalidatedNotNulls()));
   }
 }

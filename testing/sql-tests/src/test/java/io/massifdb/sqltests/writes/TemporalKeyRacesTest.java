@@ -1,0 +1,145 @@
+package io.massifdb.sqltests.writes;
+
+import static io.massifdb.sqltests.TestCluster.rows;
+import static io.massifdb.sqltests.TestCluster.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.massifdb.sqltests.TestCluster;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Concurrent transactions leave no overlapping keys, and no period without its referenced rows.
+@Tag("slow")
+@Timeout(120)
+class TemporalKeyRacesTest {
+  @RegisterExtension static final TestCluster CLUSTER = TestCluster.shared();
+
+  private static final String VIOLATIONS =
+      """
+      SELECT 'uncovered' FROM offer o
+      WHERE ((SELECT range_agg(valid) FROM price p WHERE p.item = o.item) @> o.valid) IS NOT TRUE
+      UNION ALL SELECT 'overlapping' FROM price a JOIN price b
+        ON a.item = b.item AND a.valid && b.valid AND a.id < b.id\
+      """;
+
+  @BeforeEach
+  void createTables() throws SQLException {
+    try (Connection session = CLUSTER.connect(0)) {
+      run(
+          session,
+          "CREATE EXTENSION IF NOT EXISTS btree_gist",
+          "DROP TABLE IF EXISTS offer, price",
+          "CREATE TABLE price (item int, valid int4range, id serial, PRIMARY KEY (item, valid"
+              + " WITHOUT OVERLAPS))",
+          "CREATE TABLE offer (item int, valid int4range, FOREIGN KEY (item, PERIOD valid)"
+              + " REFERENCES price)",
+          "INSERT INTO price VALUES (1, '[0,10)'), (1, '[10,20)')");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"SERIALIZABLE", "REPEATABLE READ", "READ COMMITTED"})
+  void aNewReferenceAndTheRemovalOfItsParentDoNotBothCommit(String level) throws Exception {
+    for (String removal :
+        List.of(
+            "DELETE FROM price WHERE valid @> 12",
+            "UPDATE price SET valid = '[11,20)' WHERE valid @> 12")) {
+      for (boolean childFirst : List.of(true, false)) {
+        createTables();
+        try (Connection child = CLUSTER.connect(0);
+            Connection parent = CLUSTER.connect(1)) {
+          run(child, "BEGIN ISOLATION LEVEL " + level, "INSERT INTO offer VALUES (1, '[5,15)')");
+          run(parent, "BEGIN ISOLATION LEVEL " + level, removal);
+          List<Boolean> committed =
+              List.of(
+                  succeeds(childFirst ? child : parent, "COMMIT"),
+                  succeeds(childFirst ? parent : child, "COMMIT"));
+          assertThat(committed).containsExactlyInAnyOrder(true, false);
+          assertThat(rows(child, VIOLATIONS)).isEmpty();
+        }
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"SERIALIZABLE", "REPEATABLE READ", "READ COMMITTED"})
+  void referencesToOneParentDoNotConflict(String level) throws Exception {
+    try (Connection one = CLUSTER.connect(0);
+        Connection other = CLUSTER.connect(1)) {
+      for (Connection session : List.of(one, other)) {
+        run(session, "BEGIN ISOLATION LEVEL " + level, "INSERT INTO offer VALUES (1, '[5,15)')");
+      }
+      run(one, "COMMIT");
+      run(other, "COMMIT");
+      assertThat(rows(one, "SELECT count(*) FROM offer")).containsExactly("2");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"SERIALIZABLE", "REPEATABLE READ", "READ COMMITTED"})
+  void randomWritersKeepBothKeys(String level) throws Exception {
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      List<Future<Integer>> writers = new ArrayList<>();
+      for (int node = 0; node < 3; node++) {
+        int gateway = node;
+        writers.add(threads.submit(() -> write(gateway, level)));
+      }
+      for (Future<Integer> writer : writers) {
+        assertThat(writer.get()).isPositive();
+      }
+    }
+  }
+
+  /// Returns the number of commits.
+  private static int write(int node, String level) throws SQLException {
+    Random random = new Random(node);
+    int commits = 0;
+    try (Connection session = CLUSTER.connect(node)) {
+      for (int i = 0; i < 80; i++) {
+        run(session, "BEGIN ISOLATION LEVEL " + level);
+        if (List.of(change(random), change(random)).stream()
+            .allMatch(it -> succeeds(session, it))) {
+          commits += succeeds(session, "COMMIT") ? 1 : 0;
+        } else {
+          run(session, "ROLLBACK");
+        }
+        assertThat(rows(session, VIOLATIONS)).isEmpty();
+      }
+    }
+    return commits;
+  }
+
+  private static String change(Random random) {
+    int from = random.nextInt(3) * 5;
+    String period = "'[%d,%d)'".formatted(from, from + 5 + random.nextInt(2) * 5);
+    return switch (random.nextInt(5)) {
+      case 0 -> "INSERT INTO price VALUES (1, " + period + ") ON CONFLICT DO NOTHING";
+      case 1 -> "DELETE FROM price WHERE valid @> " + from;
+      case 2 -> "UPDATE price SET valid = " + period + " WHERE valid @> " + from;
+      case 3 -> "INSERT INTO offer VALUES (1, " + period + ")";
+      default -> "DELETE FROM offer WHERE valid && " + period;
+    };
+  }
+
+  private static boolean succeeds(Connection session, String sql) {
+    try {
+      run(session, sql);
+      return true;
+    } catch (SQLException e) {
+      assertThat(e.getSQLState()).as(e.toString()).isIn("23503", "23P01", "40001", "40P01");
+      return false;
+    }
+  }
+}
