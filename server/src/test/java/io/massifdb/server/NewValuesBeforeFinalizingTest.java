@@ -34,6 +34,9 @@ class NewValuesBeforeFinalizingTest {
               + " deterministic = false)",
           "CREATE TABLE labels (s text COLLATE any_case, plain text)",
           "INSERT INTO labels VALUES ('ABC', 'ß')",
+          "CREATE TABLE by_length (i interval) PARTITION BY RANGE (i)",
+          "CREATE COLLATION pg_c_utf8 (provider = icu, locale = 'und')",
+          "CREATE TABLE own (s text COLLATE pg_c_utf8)",
           "CREATE VIEW spelled AS SELECT 0xFF AS a, b FROM (SELECT '1_0'::int AS b)");
 
   private static final List<String> WAITING =
@@ -49,7 +52,10 @@ class NewValuesBeforeFinalizingTest {
           "ALTER TABLE lengths ALTER i SET DEFAULT 'infinity'",
           "ALTER TABLE lengths ADD j interval DEFAULT '-infinity'",
           "CREATE VIEW endless AS SELECT interval 'infinity'",
-          "CREATE TABLE keyed (s text COLLATE pg_c_utf8)",
+          "CREATE TABLE lasting PARTITION OF by_length FOR VALUES FROM ('0') TO ('infinity')",
+          "CREATE DOMAIN bounded AS interval CHECK (VALUE < 'infinity')",
+          "CREATE TABLE keyed (s text COLLATE pg_unicode_fast)",
+          "CREATE INDEX ON labels (plain COLLATE unicode)",
           "CREATE TABLE sorted (s text COLLATE unicode)",
           "CREATE COLLATION fast (provider = builtin, locale = 'PG_UNICODE_FAST')",
           "CREATE VIEW loud AS SELECT length(upper(plain COLLATE pg_unicode_fast)) FROM labels",

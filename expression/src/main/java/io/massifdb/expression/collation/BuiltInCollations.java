@@ -11,7 +11,12 @@ import org.jspecify.annotations.Nullable;
 /// PostgreSQL names it (`de-AT-x-icu`). The names of the C library's (`de_AT`, `de_AT.utf8`) mean
 /// the same. PostgreSQL 16 to 18 added `unicode`, `pg_c_utf8` and `pg_unicode_fast`.
 public final class BuiltInCollations {
-  static final String UNICODE = "unicode";
+  private static final String UNICODE = "unicode";
+
+  /// Means `und`. The other spelling tells the built-in `unicode` from a user's own of that name,
+  /// which older nodes can find.
+  private static final String UNICODE_LOCALE = "root";
+
   private static final Set<String> BY_CODE_POINTS =
       Set.of("default", "C", "POSIX", "ucs_basic", "C.UTF-8", "C.utf8");
   private static final Map<String, Long> CODE_POINT_OIDS =
@@ -59,6 +64,11 @@ public final class BuiltInCollations {
     return Icu.BY_NAME.values().stream().anyMatch(it -> it.oid() == oid);
   }
 
+  /// Whether it is the built-in `unicode`.
+  public static boolean isUnicode(Collation collation) {
+    return collation.name().equals(UNICODE) && collation.locale().equals(UNICODE_LOCALE);
+  }
+
   /// Whether PostgreSQL 15 lacks the name, so that users may have given it to their own collations.
   public static boolean isRecent(String name) {
     Entry entry = icu(name);
@@ -83,7 +93,8 @@ public final class BuiltInCollations {
     }
     // These come last, because the oids of the others follow from their places.
     entries.put(
-        UNICODE, new Entry(963, new Collation(UNICODE, "und", true, IcuOrder.VERSION, false)));
+        UNICODE,
+        new Entry(963, new Collation(UNICODE, UNICODE_LOCALE, true, IcuOrder.VERSION, false)));
     entries.put("pg_c_utf8", new Entry(811, BuiltinLocale.C_UTF8.collation("pg_c_utf8")));
     entries.put(
         "pg_unicode_fast",

@@ -58,8 +58,7 @@ public record Collation(
 
   /// The feature that a node needs to know the rules, and to find a built-in collation by name.
   public FormatFeature feature() {
-    return builtinLocale() != null
-            || (name.equals(BuiltInCollations.UNICODE) && locale.equals("und"))
+    return builtinLocale() != null || BuiltInCollations.isUnicode(this)
         ? FormatFeature.POSTGRESQL_18
         : FormatFeature.BASE;
   }

@@ -1,6 +1,7 @@
 package io.massifdb.planner.access;
 
 import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.Expression.Call;
 import io.massifdb.expression.tree.Expression.Cast;
@@ -138,12 +139,17 @@ record ColumnFact(int column, ColumnSpan span, boolean exact, Expression conjunc
   private static @Nullable ColumnFact prefix(Expression operand, Expression pattern, Call call) {
     Column column = column(operand, pattern);
     ColumnSpan span =
-        column != null && column.type().collation() == null && isText(column.type())
+        column != null && isInCodePointOrder(column.type()) && isText(column.type())
             ? LikePrefixes.span(pattern)
             : null;
     return column == null || span == null
         ? null
         : new ColumnFact(column.index(), span, false, call);
+  }
+
+  private static boolean isInCodePointOrder(SqlType type) {
+    Collation collation = type.collation();
+    return collation == null || collation.builtinLocale() != null;
   }
 
   /// Returns the column inside `operand` if `bound` can bound an index on it, else null.

@@ -97,7 +97,10 @@ public final class PgCollation extends CatalogTable {
         .set("collname", collation.name())
         .set("collisdeterministic", collation.deterministic());
     BuiltinLocale builtin = collation.builtinLocale();
-    String locale = builtin == null ? collation.locale() : builtin.sqlName();
+    String locale =
+        builtin != null
+            ? builtin.sqlName()
+            : BuiltInCollations.isUnicode(collation) ? "und" : collation.locale();
     return collation.isByCodePoints()
         ? row.set("collprovider", "c")
             .set("collencoding", UTF8)
