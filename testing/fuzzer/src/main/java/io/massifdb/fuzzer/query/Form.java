@@ -30,10 +30,14 @@ public enum Form {
   /// Values that are equal but differ in form, and conditions that tell them apart.
   EQUAL_VALUES,
   /// Infinite intervals, the provider `builtin`, and searches under nondeterministic collations.
-  NEWER_VALUES;
+  NEWER_VALUES,
+  /// The constructors and query functions of SQL/JSON, and JSON_TABLE.
+  SQL_JSON;
 
   /// The forms that PostgreSQL of this major version can answer.
   public static List<Form> knownTo(int version) {
-    return Stream.of(values()).filter(it -> it != NEWER_VALUES || version >= 18).toList();
+    return Stream.of(values())
+        .filter(it -> (it != NEWER_VALUES && it != SQL_JSON) || version >= 18)
+        .toList();
   }
 }
