@@ -15,3 +15,5 @@ INSERT INTO copied DEFAULT VALUES RETURNING *;
 SET search_path = public, pg_catalog;
 SELECT array_sort('{2,1}'::int[]), uuidv7();
 RESET search_path;
+-- section: names that find nothing
+SELECT to_regclass('a b'), to_regrole('a.b'), to_regproc('sum'), to_regoper('+'), to_regprocedure('abs('), to_regclass('1259'), to_regtype('23'), to_regclass('99999999999'), to_regclass('pg_class');

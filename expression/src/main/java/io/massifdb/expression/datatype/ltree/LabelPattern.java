@@ -12,9 +12,11 @@ import java.util.stream.Stream;
 /// @param byWords `%`: each of its words, between underscores, is a word of the label
 
 record LabelPattern(String name, boolean byWords, boolean anyCase, boolean prefix) {
-  static final String LABEL = "[\\p{IsAlphabetic}\\p{IsDigit}_]++";
+  /// The slash stands for a hyphen; see [LtreeType#swapHyphens].
+  static final String LABEL = "[\\p{IsAlphabetic}\\p{IsDigit}_/]++";
+
   static final Pattern WITH_FLAGS = Pattern.compile("(" + LABEL + ")([%@*]*+)");
-  private static final int LENGTH_MAX = 255;
+  private static final int LENGTH_MAX = 1000;
 
   static LabelPattern of(java.util.regex.MatchResult match) {
     String flags = match.group(2);

@@ -7,9 +7,11 @@ import static io.massifdb.expression.function.Arguments.text;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.Arguments;
 import io.massifdb.expression.function.FunctionRegistry;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.kvapi.admission.Work;
 import java.util.List;
@@ -42,15 +44,15 @@ public final class LtreeFunctions {
     for (String operands : List.of("ltree,ltree", "ltree,text", "text,ltree")) {
       registry.strict(
           "||(" + operands + ") ltree",
-          (a, _) ->
+          (a, site) ->
               LtreeType.path(
-                  text(a, 0)
+                  path(a, 0, site)
                       + (text(a, 0).isEmpty() || text(a, 1).isEmpty() ? "" : ".")
-                      + text(a, 1)));
+                      + path(a, 1, site)));
     }
     registry.strict("nlevel(ltree) int4", (a, _) -> (long) labels(text(a, 0)).size());
-    registry.strict("text2ltree(text) ltree", (a, _) -> LtreeType.path(text(a, 0)));
-    registry.strict("ltree2text(ltree) text", (a, _) -> a[0]);
+    registry.strict("text2ltree(text) ltree", (a, site) -> path(a, 0, site));
+    registry.strict("ltree2text(ltree) text", (a, _) -> LtreeType.swapHyphens(text(a, 0)));
     registry.strict(
         "subltree(ltree,int4,int4) ltree",
         (a, _) -> part(labels(text(a, 0)), integer(a, 1), integer(a, 2)));
@@ -65,6 +67,13 @@ public final class LtreeFunctions {
           (a, _) ->
               commonAncestor(IntStream.range(0, a.length).mapToObj(i -> text(a, i)).toList()));
     }
+  }
+
+  /// Returns an argument that is a path or a text as a path.
+  private static String path(@Nullable Object[] a, int index, Function.CallSite site) {
+    return site.arguments().get(index).kind() == TypeKind.LTREE
+        ? text(a, index)
+        : LtreeType.admitted(LtreeType.path(LtreeType.swapHyphens(text(a, index))), site.context());
   }
 
   /// Registers a test of a path in both directions, for arrays of paths too, and the operator that

@@ -9,8 +9,10 @@ import io.massifdb.expression.datatype.DataType;
 import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.FormatFeature;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,6 +20,7 @@ import java.util.regex.Pattern;
 public final class LtreeType implements DataType {
   private static final Pattern LABEL = Pattern.compile(LabelPattern.LABEL);
   private static final int BINARY_VERSION = 1;
+  private static final int FORMER_LENGTH_MAX = 255;
 
   private final UnaryOperator<String> canonical;
   private final boolean ordered;
@@ -42,6 +45,33 @@ public final class LtreeType implements DataType {
 
   public static DataType ltxtquery() {
     return new LtreeType(it -> LabelQuery.parse(it).text(true), false);
+  }
+
+  /// Turns a text into a value's characters, and back. A value has a slash for each hyphen, because
+  /// a hyphen would sort before the dot. A slash in a text becomes a hyphen, which no value may
+  /// have.
+  static String swapHyphens(String text) {
+    if (text.indexOf('-') < 0 && text.indexOf('/') < 0) {
+      return text;
+    }
+    char[] swapped = text.toCharArray();
+    for (int i = 0; i < swapped.length; i++) {
+      swapped[i] = swapped[i] == '-' ? '/' : swapped[i] == '/' ? '-' : swapped[i];
+    }
+    return new String(swapped);
+  }
+
+  /// Returns the value, or raises 55000 if a node of the previous release might misread it.
+  static String admitted(String value, EvaluationContext context) {
+    if (!context.isActive(FormatFeature.POSTGRESQL_18)
+        && LABEL.matcher(value).results().map(MatchResult::group).anyMatch(LtreeType::isNewer)) {
+      throw SqlException.notFinalized("a label with a hyphen or of more than 255 characters");
+    }
+    return value;
+  }
+
+  private static boolean isNewer(String label) {
+    return label.contains("/") || label.codePointCount(0, label.length()) > FORMER_LENGTH_MAX;
   }
 
   static List<String> labels(String path) {
@@ -87,13 +117,18 @@ public final class LtreeType implements DataType {
 
   @Override
   public Object parse(String text, SqlType type, EvaluationContext context) {
-    return canonical.apply(text);
+    return admitted(canonical.apply(swapHyphens(text)), context);
+  }
+
+  @Override
+  public String format(Object value, SqlType type, EvaluationContext context) {
+    return swapHyphens((String) value);
   }
 
   @Override
   public void send(ByteWriter out, Object value, SqlType type, TextEncoding encoding) {
     out.writeByte(BINARY_VERSION);
-    out.writeBytes(encoding.encode((String) value));
+    out.writeBytes(encoding.encode(swapHyphens((String) value)));
   }
 
   @Override
@@ -102,6 +137,6 @@ public final class LtreeType implements DataType {
       throw new SqlException(
           SqlState.INVALID_BINARY_REPRESENTATION, "unsupported ltree version number");
     }
-    return canonical.apply(encoding.decode(in.readBytes(in.remaining())));
+    return canonical.apply(swapHyphens(encoding.decode(in.readBytes(in.remaining()))));
   }
 }

@@ -74,7 +74,8 @@ record PathPattern(List<Level> levels) {
   private static Matcher matched(Pattern pattern, String text) {
     Matcher matcher = pattern.matcher(SearchedText.of(text));
     if (!matcher.matches()) {
-      throw new SqlException(SqlState.SYNTAX_ERROR, "lquery syntax error at \"" + text + "\"");
+      throw new SqlException(
+          SqlState.SYNTAX_ERROR, "lquery syntax error at \"" + LtreeType.swapHyphens(text) + "\"");
     }
     return matcher;
   }

@@ -9,8 +9,10 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.commons.codec.digest.Md5Crypt;
+import org.apache.commons.codec.digest.Sha2Crypt;
 import org.apache.commons.codec.digest.UnixCrypt;
 import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
+import org.jspecify.annotations.Nullable;
 
 /// `crypt` and `gen_salt`.
 final class PasswordHashes {
@@ -26,12 +28,24 @@ final class PasswordHashes {
   /// The hash reads the password about two thousand times, and cannot be cancelled.
   private static final int MD5_BYTES_MAX = 1 << 16;
 
+  private static final Pattern SHA_CRYPT =
+      Pattern.compile(
+          "\\$[56]\\$(?:rounds=([0-9]{1,9})\\$)?(?:[./A-Za-z0-9]{16}|[./A-Za-z0-9]{1,15}(?=\\$|\\z))");
+
+  private static final int SHA_ROUNDS = 5000;
+
+  /// The most bytes that a SHA hash may read, since it cannot be cancelled either.
+  private static final long SHA_WORK_MAX = 1 << 29;
+
   private PasswordHashes() {}
 
   static String crypt(String password, String salt) {
     byte[] bytes = password.getBytes(UTF_8);
     if (salt.startsWith("$2")) {
       return bcrypt(bytes, salt);
+    }
+    if (salt.startsWith("$5$") || salt.startsWith("$6$")) {
+      return shaCrypt(bytes, salt);
     }
     if (salt.startsWith("$1$") && bytes.length > MD5_BYTES_MAX) {
       throw new SqlException(
@@ -67,6 +81,34 @@ final class PasswordHashes {
         cost);
   }
 
+  private static String shaCrypt(byte[] password, String salt) {
+    Matcher parts = SHA_CRYPT.matcher(salt);
+    if (!parts.lookingAt()) {
+      throw invalidSalt();
+    }
+    long rounds = parts.group(1) == null ? SHA_ROUNDS : Long.parseLong(parts.group(1));
+    // Each round reads the password, and so does a first step for each byte of it.
+    if ((rounds + password.length) * (password.length + 64) > SHA_WORK_MAX) {
+      throw new SqlException(
+          SqlState.PROGRAM_LIMIT_EXCEEDED,
+          "a SHA hash of this password with " + rounds + " rounds would take too long");
+    }
+    return salt.startsWith("$5$")
+        ? Sha2Crypt.sha256Crypt(password, parts.group())
+        : Sha2Crypt.sha512Crypt(password, parts.group());
+  }
+
+  private static @Nullable String shaSalt(int id, int rounds, String letters) {
+    return rounds == 0 || (rounds >= 1000 && rounds <= 999_999_999)
+        ? "$"
+            + id
+            + "$rounds="
+            + (rounds == 0 ? SHA_ROUNDS : rounds)
+            + "$"
+            + letters.substring(0, 16)
+        : null;
+  }
+
   /// @param rounds 0 for the algorithm's default
   /// @param random 16 bytes
   static String salt(String algorithm, int rounds, byte[] random) {
@@ -79,6 +121,8 @@ final class PasswordHashes {
                   ? String.format(Locale.ROOT, "$2a$%02d$%s", rounds == 0 ? 6 : rounds, letters)
                   : null;
           case "md5" -> "$1$" + letters.substring(0, 8);
+          case "sha256crypt" -> shaSalt(5, rounds, letters);
+          case "sha512crypt" -> shaSalt(6, rounds, letters);
           case "des" -> letters.substring(0, 2);
           case "xdes" -> throw extendedDes();
           default ->

@@ -5,6 +5,7 @@ import io.massifdb.expression.SqlState;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.crypto.Cipher;
@@ -14,13 +15,15 @@ import javax.crypto.spec.SecretKeySpec;
 /// `encrypt` and `decrypt`, on the JDK's ciphers. Keys and vectors are cut or filled up with zeros.
 final class RawCiphers {
   private static final Pattern TYPE =
-      Pattern.compile("(aes|rijndael|bf|blowfish|des|3des)(?:-(cbc|ecb))?(?:/pad:(pkcs|none))?");
+      Pattern.compile(
+          "(aes|rijndael|bf|blowfish|des|3des)(?:-(cbc|ecb|cfb))?(?:/pad:(pkcs|none))?");
 
   private RawCiphers() {}
 
   static byte[] run(boolean encrypts, byte[] data, byte[] key, byte[] vector, String type) {
     Matcher parts = TYPE.matcher(type.toLowerCase(Locale.ROOT));
-    if (!parts.matches()) {
+    if (!parts.matches()
+        || ("cfb".equals(parts.group(2)) && !parts.group(1).matches("aes|rijndael"))) {
       throw new SqlException(
           SqlState.INVALID_PARAMETER_VALUE,
           "Cannot use \"" + type + "\": No such cipher algorithm");
@@ -35,13 +38,16 @@ final class RawCiphers {
               new SecretKeySpec(
                   Arrays.copyOf(key, Math.clamp((key.length + 7) / 8 * 8L, 16, 32)), "AES");
         };
-    boolean chained = !"ecb".equals(parts.group(2));
+    String mode = Objects.requireNonNullElse(parts.group(2), "cbc");
+    boolean chained = !mode.equals("ecb");
+    boolean padded = !"none".equals(parts.group(3)) && !mode.equals("cfb");
     try {
       Cipher cipher =
           Cipher.getInstance(
               secret.getAlgorithm()
-                  + (chained ? "/CBC" : "/ECB")
-                  + ("none".equals(parts.group(3)) ? "/NoPadding" : "/PKCS5Padding"));
+                  + "/"
+                  + mode.toUpperCase(Locale.ROOT)
+                  + (padded ? "/PKCS5Padding" : "/NoPadding"));
       cipher.init(
           encrypts ? Cipher.ENCRYPT_MODE : Cipher.DECRYPT_MODE,
           secret,

@@ -2,10 +2,14 @@ package io.massifdb.expression.function.system;
 
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.expression.PostgresVersion;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.call.Function.Flag;
 import io.massifdb.expression.datatype.TextFormat;
+import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.function.Arguments;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.type.SqlType;
@@ -15,6 +19,7 @@ import io.massifdb.kvapi.FormatFeature;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -188,6 +193,13 @@ public final class CatalogFunctionSignatures {
           "pg_column_is_updatable(regclass,int2,bool) bool",
           "_pg_index_position(oid,int2) int4");
 
+  private static final Set<SqlState> NO_OBJECT =
+      Set.of(
+          SqlState.INVALID_NAME,
+          SqlState.AMBIGUOUS_FUNCTION,
+          SqlState.INVALID_TEXT_REPRESENTATION,
+          SqlState.NUMERIC_VALUE_OUT_OF_RANGE);
+
   private CatalogFunctionSignatures() {}
 
   public static void register(FunctionRegistry registry) {
@@ -258,7 +270,7 @@ public final class CatalogFunctionSignatures {
               SqlType type =
                   SqlType.fromSettledName(Arguments.text(a, 0), site.context()::hidesType);
               return type == null
-                  ? site.context().catalog().lookUp(TypeKind.REGTYPE, Arguments.text(a, 0))
+                  ? find(TypeKind.REGTYPE, Arguments.text(a, 0), site.context())
                   : (Object) (long) type.oid();
             })
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
@@ -297,8 +309,26 @@ public final class CatalogFunctionSignatures {
     registry
         .strict(
             "to_" + kind.catalogName() + "(text) " + kind.catalogName(),
-            (a, site) -> site.context().catalog().lookUp(kind, Arguments.text(a, 0)))
+            (a, site) -> find(kind, Arguments.text(a, 0), site.context()))
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
+  }
+
+  /// From PostgreSQL 16 on, `to_regclass` and the like take a number for an oid, and give NULL for
+  /// a name that is malformed or ambiguous.
+  private static @Nullable Object find(TypeKind kind, String name, EvaluationContext context) {
+    if (!context.postgresVersion().isAtLeast(PostgresVersion.V18)) {
+      return context.catalog().lookUp(kind, name);
+    }
+    try {
+      return !name.isEmpty() && name.chars().allMatch(it -> it >= '0' && it <= '9')
+          ? TextParser.parse(name, SqlType.OID, context)
+          : context.catalog().lookUp(kind, name);
+    } catch (SqlException e) {
+      if (NO_OBJECT.contains(e.state())) {
+        return null;
+      }
+      throw e;
+    }
   }
 
   /// In a declaration `character` and `bit` mean a length of 1. So these names are only for a

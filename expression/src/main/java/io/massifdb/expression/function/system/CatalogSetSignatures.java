@@ -98,7 +98,7 @@ public final class CatalogSetSignatures {
     if (!match.matches()) {
       throw new SqlException(SqlState.INVALID_PARAMETER_VALUE, "invalid size: \"" + text + "\"");
     }
-    String given = match.group(2);
+    String given = match.group(2).equalsIgnoreCase("B") ? "" : match.group(2);
     int unit = 0;
     while (!given.isEmpty() && !UNITS.get(unit).equalsIgnoreCase(given)) {
       if (++unit == UNITS.size()) {
@@ -106,7 +106,7 @@ public final class CatalogSetSignatures {
             SqlState.INVALID_PARAMETER_VALUE,
             "invalid size: \"" + text + "\"",
             "Invalid size unit: \"" + given + "\".",
-            "Valid units are \"bytes\", \"kB\", \"MB\", \"GB\", \"TB\", and \"PB\".");
+            "Valid units are \"bytes\", \"B\", \"kB\", \"MB\", \"GB\", \"TB\", and \"PB\".");
       }
     }
     BigDecimal bytes =

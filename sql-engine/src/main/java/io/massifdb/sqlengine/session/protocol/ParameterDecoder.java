@@ -2,7 +2,7 @@ package io.massifdb.sqlengine.session.protocol;
 
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.codec.BinaryFormat;
-import io.massifdb.expression.datatype.InfiniteIntervals;
+import io.massifdb.expression.datatype.NewerValues;
 import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.type.SqlType;
@@ -37,7 +37,7 @@ public final class ParameterDecoder {
       TextEncoding encoding,
       EvaluationContext evaluation) {
     return format == 1
-        ? InfiniteIntervals.admitted(BinaryFormat.decode(value, type, encoding), type, evaluation)
+        ? NewerValues.admitted(BinaryFormat.decode(value, type, encoding), type, evaluation)
         : TextParser.parse(encoding.decode(value), type, evaluation);
   }
 }

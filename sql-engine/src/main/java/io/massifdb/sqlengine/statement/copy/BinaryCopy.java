@@ -5,7 +5,7 @@ import static io.massifdb.sqlengine.statement.copy.CopyLines.malformed;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.codec.BinaryFormat;
-import io.massifdb.expression.datatype.InfiniteIntervals;
+import io.massifdb.expression.datatype.NewerValues;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
@@ -151,7 +151,7 @@ public final class BinaryCopy implements CopyReader {
       case FIELD -> {
         SqlType type = types.get(row.size());
         Object value = BinaryFormat.decode(first(whole, whole.remaining()), type, encoding);
-        takeField(InfiniteIntervals.admitted(value, type, evaluation));
+        takeField(NewerValues.admitted(value, type, evaluation));
       }
       case END -> throw malformed("received copy data after EOF marker");
     }

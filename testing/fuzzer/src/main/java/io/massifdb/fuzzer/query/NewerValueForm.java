@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// A table of values that came with PostgreSQL 16 to 18, with or without an index, and a query over
 /// it. The statements also spell their numbers in the newer ways, and leave out aliases.
@@ -22,13 +23,56 @@ final class NewerValueForm {
 
   List<Tree> statements() {
     String query =
-        switch (choices.below(4)) {
+        switch (choices.below(7)) {
           case 0 -> builtinCollation();
           case 1 -> search();
+          case 2 -> arrays();
+          case 3 -> integers();
+          case 4 -> validation();
           default -> intervals();
         };
     statements.add(sql(query));
     return statements;
+  }
+
+  private String arrays() {
+    Supplier<String> element = () -> choices.any("1", "2", "-3", "NULL");
+    Supplier<String> pair = () -> "{" + element.get() + "," + element.get() + "}";
+    table(
+        "int[]",
+        () ->
+            Stream.generate(choices.percent(30) ? pair : element)
+                .limit(choices.between(0, 4))
+                .collect(Collectors.joining(",", "'{", "}'")));
+    return choices.any(
+        "SELECT id, array_sort(v%s)::text FROM newer"
+            .formatted(choices.any("", ", true", ", true, false", ", id > 3, id % 2 = 0")),
+        "SELECT id FROM newer WHERE array_reverse(v) " + choices.any("=", "<") + " array_sort(v)",
+        "SELECT id, array_sort(array_shuffle(v)) = array_sort(v) FROM newer",
+        "SELECT id %% 2, %s((v, id))::text FROM newer GROUP BY 1"
+            .formatted(choices.any("min", "max")));
+  }
+
+  private String integers() {
+    String type = choices.any("int2", "int4", "int8");
+    table(type, () -> choices.any("0", "1", "-1", "255", "256", "-32768", "32767"));
+    String other = choices.any("int2", "int4", "int8");
+    return choices.any(
+        "SELECT id, v::bytea::text, crc32c(v::bytea) FROM newer",
+        "SELECT id FROM newer WHERE v::bytea::" + other + choices.any(" = v", " > 0"),
+        "SELECT id, %s(v::%s) FROM newer".formatted(choices.any("to_bin", "to_oct"), other),
+        "SELECT id, random(v::int8, v + 2::int8) - v BETWEEN 0 AND 2 FROM newer",
+        "SELECT id FROM newer WHERE coalesce(to_jsonb(v), 'null')::%s IS %sNULL"
+            .formatted(other, choices.any("", "NOT ")));
+  }
+
+  private String validation() {
+    table("text", () -> text("1", "99", "-", ".", " ", "t", "e"));
+    String type = choices.any("int2", "numeric(3,1)", "float8", "bool", "varchar(2)", "jsonb");
+    return choices.any(
+        "SELECT id, (pg_input_error_info(v, '%s')).sql_error_code FROM newer".formatted(type),
+        "SELECT id, CASE WHEN pg_input_is_valid(v, '%s') THEN v::%1$s::text END FROM newer"
+            .formatted(type));
   }
 
   private String intervals() {
