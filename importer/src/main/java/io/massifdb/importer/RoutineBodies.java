@@ -38,9 +38,8 @@ final class RoutineBodies {
       Pattern.compile("(?:column|field|table) \"?(?:\\w+\\.)?(\\w+)");
   private static final Pattern LINE = Pattern.compile(" line (\\d+) at [^\"]*$");
 
-  /// The target has no system columns but `tableoid`, and its RETURNING no OLD and NEW.
-  private static final Set<String> SPECIAL_COLUMNS =
-      Set.of("ctid", "xmin", "xmax", "cmin", "cmax", "old", "new");
+  /// The target has these system columns only in some places, such as not in a trigger's rows.
+  private static final Set<String> SPECIAL_COLUMNS = Set.of("ctid", "xmin", "xmax", "cmin", "cmax");
 
   private enum Verdict {
     /// The source has what the statement needs.

@@ -6,6 +6,7 @@ import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.StampColumn;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.ShownValues;
 import io.massifdb.expression.collect.Each;
@@ -109,6 +110,9 @@ public record TableLayout(
   /// Returns the name for errors and plans. For the column behind an index expression, that is the
   /// expression.
   static String shownName(TableDescriptor table, ColumnDescriptor column) {
+    if (column.name().equals(StampColumn.NAME)) {
+      return "xmin";
+    }
     String expression = column.defaultSql();
     return column.isExpression() && expression != null
         ? readable(expression, table)

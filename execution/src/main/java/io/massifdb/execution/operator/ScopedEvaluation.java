@@ -289,6 +289,11 @@ public class ScopedEvaluation implements EvaluationContext {
   }
 
   @Override
+  public long rowStamp() {
+    return session.rowStamp();
+  }
+
+  @Override
   public long transactionId() {
     return session.transactionId();
   }

@@ -3,6 +3,7 @@ package io.massifdb.expression.call;
 import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.value.RowStamps;
 import io.massifdb.expression.zone.Zone;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.admission.Work;
@@ -150,6 +151,11 @@ public interface EvaluationContext {
   /// Unique in the cluster, and larger for a transaction that began later.
   default long transactionId() {
     throw gatewayOnly("txid_current");
+  }
+
+  /// The stamp of the rows that the transaction writes. Without a session they get none.
+  default long rowStamp() {
+    return RowStamps.NONE;
   }
 
   /// Whether the transaction has written or shown its id, after which PostgreSQL has assigned one.

@@ -115,7 +115,7 @@ public final class RowWriter {
   /// Returns the value to write, which in the primary index carries the transaction's stamp.
   private byte[] stored(IndexLayout index, @Nullable Object[] row) {
     byte[] value = index.value(row);
-    return index.primary() ? RowStamps.stamped(value, RowStamps.NONE) : value;
+    return index.primary() ? RowStamps.stamped(value, context.rowStamp()) : value;
   }
 
   /// Returns where the row's entry waits, or null if it must be written now, as a check may read

@@ -278,6 +278,11 @@ public final class SessionEvaluation implements EvaluationContext {
   }
 
   @Override
+  public long rowStamp() {
+    return transaction.kv().rowStamp(random);
+  }
+
+  @Override
   public long transactionId() {
     return transaction.kv().showId();
   }

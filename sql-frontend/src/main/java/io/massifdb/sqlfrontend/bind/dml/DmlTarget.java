@@ -133,6 +133,9 @@ final class DmlTarget {
       events.requireNoneReplaced(table);
       cascaded |= option == TableProperties.CheckOption.CASCADED;
       views.addFirst(view);
+      if (requireNonNull(table.viewSql()).contains("xmin")) {
+        binding.systemColumns().announce(List.of(Relations.definition(table)));
+      }
       access = access.through(table).below(namedAccess);
       found = RelationLookup.find(view.base().name(), 0, Scope.root(binding, access));
       if (!(found.relation() instanceof TableDescriptor below) || below.isMaterializedView()) {
@@ -204,26 +207,26 @@ final class DmlTarget {
       return row(
           TablePolicies.isBarrier(table, binding) ? new SecurityBarrier(shown) : shown,
           alias,
-          scope);
+          scope,
+          null);
     }
     TableScan scan = Scans.of(binding.cluster(), schema, binding.systemColumns().scanned(table));
     Row row =
-        row(new LockingScan(scan, deletes ? RowLock.OF_DELETE : RowLock.OF_UPDATE), alias, scope);
+        row(
+            new LockingScan(scan, deletes ? RowLock.OF_DELETE : RowLock.OF_UPDATE),
+            alias,
+            scope,
+            null);
+    Column last = row.rows().columns().getLast();
     if (deletes && !merges) {
-      writtenStamp = requireNonNull(row.entry().relation()).stamp();
+      writtenStamp = last.name().equals(StampColumn.NAME) ? last::read : null;
     }
     return row;
   }
 
-  /// The row that the statement stores or deletes, as RETURNING sees it.
+  /// The row that the statement stores or deletes.
   Row written(Scope reader) {
-    Row row = input(reader);
-    RangeEntry entry = row.entry();
-    RangeEntry.Stored stamped = requireNonNull(entry.relation()).withStamp(writtenStamp);
-    return new Row(
-        row.rows(),
-        RangeEntry.of(entry.name(), entry.item(), entry.attributes(), entry.columns(), stamped),
-        row.views());
+    return row(inputRow(), alias, reader, writtenStamp);
   }
 
   /// A row that the executor supplies.
@@ -232,18 +235,21 @@ final class DmlTarget {
   }
 
   Row input(String name, Scope reader) {
-    return row(
-        new InputRow(binding.cluster(), Scans.rowType(binding.cluster(), table)), name, reader);
+    return row(inputRow(), name, reader, null);
   }
 
-  private Row row(RelNode node, String name, Scope reader) {
+  private InputRow inputRow() {
+    return new InputRow(binding.cluster(), Scans.rowType(binding.cluster(), table));
+  }
+
+  private Row row(RelNode node, String name, Scope reader, @Nullable Supplier<RexNode> stamp) {
     Rows rows = reader.rows(node);
     RangeEntry entry =
         TableEntries.of(
             table.name(),
             null,
             rows.columns(),
-            new RangeEntry.Stored(table.id(), schema, table, access),
+            new RangeEntry.Stored(table.id(), schema, table, access).withStamp(stamp),
             reader);
     List<Scope> scopes = new ArrayList<>();
     for (SimpleView view : views) {
@@ -340,7 +346,7 @@ final class DmlTarget {
   /// @param privilege `insert` or `update`
   ColumnDescriptor written(ColumnDescriptor column, String privilege) {
     ColumnDescriptor present = column;
-    List<Scope> scopes = views.isEmpty() ? List.of() : input(scope).views();
+    List<Scope> scopes = views.isEmpty() ? List.of() : written(scope).views();
     for (int i = views.size() - 1; i >= 0; i--) {
       TableDescriptor view = views.get(i).descriptor();
       views.get(i).access().note(view, privilege, present.id());
@@ -393,7 +399,7 @@ final class DmlTarget {
 
   /// The id of the table's column that a column of one of the views shows; 0 for none.
   private int shownId(int view, int columnId) {
-    List<Scope> scopes = input(scope).views();
+    List<Scope> scopes = written(scope).views();
     int id = columnId;
     for (int i = view; i >= 0 && id != 0; i--) {
       Heading.Origin below =
@@ -442,7 +448,7 @@ final class DmlTarget {
       return own;
     }
     List<BoundStatement.Check> checks = new ArrayList<>(own.checks());
-    Row row = input(scope);
+    Row row = written(scope);
     for (int i = 0; i < views.size(); i++) {
       SimpleView view = views.get(i);
       RexNode condition = view.checked() ? view.condition(row.views().get(i)) : null;

@@ -121,6 +121,11 @@ final class CtidConditions {
   }
 
   private RexNode part(Ctid ctid, int place, RexNode tid) {
+    if (tid instanceof RexSubQuery query && query.isA(SqlKind.SCALAR_QUERY)) {
+      // The planner looks a row up by the result of a sub-query, but not by a function of it.
+      RexNode found = binding.rex().makeInputRef(query.rel, 0);
+      return RexSubQuery.scalar(project(query.rel, List.of(part(ctid, place, found))));
+    }
     Ctid other = Ctid.of(tid);
     return other != null && other.address.equals(ctid.address)
         ? other.key.get(place)
@@ -182,8 +187,10 @@ final class CtidConditions {
         wanted.add(ctid == null ? found : part(ctid, place, found));
       }
     }
-    return RexSubQuery.in(
-        LogicalProject.create(query, List.of(), wanted, (List<String>) null, Set.of()),
-        keys.build());
+    return RexSubQuery.in(project(query, wanted), keys.build());
+  }
+
+  private static RelNode project(RelNode query, List<RexNode> values) {
+    return LogicalProject.create(query, List.of(), values, (List<String>) null, Set.of());
   }
 }

@@ -45,7 +45,7 @@ public final class SystemColumns {
           Function.Kind.SCALAR,
           false,
           Set.of(Function.Flag.STABLE, Function.Flag.GATEWAY_ONLY),
-          (Function.Scalar) (_, _) -> 2L);
+          (Function.Scalar) (_, site) -> site.context().rowStamp());
 
   private final Scope scope;
   private final Binding binding;
@@ -190,7 +190,7 @@ public final class SystemColumns {
 
   private RexNode xmin(RangeEntry.Stored relation) {
     Supplier<RexNode> stamp = relation.stamp();
-    if (stamp == null || word.equals("xmin")) {
+    if (stamp == null) {
       throw unsupported("here");
     }
     if (binding.systemColumns().namesTransactionId()) {
