@@ -21,7 +21,8 @@ final class ReplicationCodec {
             .setOwner(publication.owner().storedName())
             .setOwnerId(publication.owner().roleId())
             .setAllTables(publication.allTables())
-            .setViaRoot(publication.viaRoot());
+            .setViaRoot(publication.viaRoot())
+            .setGeneratedColumns(publication.generatedColumns());
     for (Publication.Action action : publication.actions()) {
       message.addActions(CatalogProto.Publication.Action.valueOf(action.name()));
     }
@@ -39,7 +40,8 @@ final class ReplicationCodec {
         message.getAllTables(),
         Set.copyOf(map(message.getActionsList(), it -> Publication.Action.valueOf(it.name()))),
         map(message.getSchemasList(), it -> new Publication.InSchema(it.getId(), it.getSchemaId())),
-        message.getViaRoot());
+        message.getViaRoot(),
+        message.getGeneratedColumns());
   }
 
   static CatalogProto.Replication encode(TableReplication replication) {

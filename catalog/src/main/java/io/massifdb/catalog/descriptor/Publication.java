@@ -12,6 +12,8 @@ import java.util.TreeSet;
 /// @param schemas those of FOR TABLES IN SCHEMA; a schema that was dropped may still be listed
 /// @param viaRoot whether rows of partitions are sent as those of the highest table above them that
 ///   it includes
+/// @param generatedColumns whether it sends the stored generated columns of tables without a column
+///   list
 public record Publication(
     long id,
     String name,
@@ -19,7 +21,9 @@ public record Publication(
     boolean allTables,
     Set<Action> actions,
     List<InSchema> schemas,
-    boolean viaRoot) {
+    boolean viaRoot,
+    boolean generatedColumns) {
+
   public Publication(
       long id,
       String name,
@@ -27,7 +31,7 @@ public record Publication(
       boolean allTables,
       Set<Action> actions,
       List<InSchema> schemas) {
-    this(id, name, owner, allTables, actions, schemas, false);
+    this(id, name, owner, allTables, actions, schemas, false, false);
   }
 
   /// The kinds of changes that the option `publish` chooses from.
@@ -51,22 +55,31 @@ public record Publication(
   }
 
   public Publication withName(String newName) {
-    return new Publication(id, newName, owner, allTables, actions, schemas, viaRoot);
+    return new Publication(
+        id, newName, owner, allTables, actions, schemas, viaRoot, generatedColumns);
   }
 
   public Publication withOwner(Owner newOwner) {
-    return new Publication(id, name, newOwner, allTables, actions, schemas, viaRoot);
+    return new Publication(
+        id, name, newOwner, allTables, actions, schemas, viaRoot, generatedColumns);
   }
 
   public Publication withActions(Set<Action> newActions) {
-    return new Publication(id, name, owner, allTables, newActions, schemas, viaRoot);
+    return new Publication(
+        id, name, owner, allTables, newActions, schemas, viaRoot, generatedColumns);
   }
 
   public Publication withSchemas(List<InSchema> newSchemas) {
-    return new Publication(id, name, owner, allTables, actions, newSchemas, viaRoot);
+    return new Publication(
+        id, name, owner, allTables, actions, newSchemas, viaRoot, generatedColumns);
   }
 
   public Publication withViaRoot(boolean newViaRoot) {
-    return new Publication(id, name, owner, allTables, actions, schemas, newViaRoot);
+    return new Publication(
+        id, name, owner, allTables, actions, schemas, newViaRoot, generatedColumns);
+  }
+
+  public Publication withGeneratedColumns(boolean sent) {
+    return new Publication(id, name, owner, allTables, actions, schemas, viaRoot, sent);
   }
 }

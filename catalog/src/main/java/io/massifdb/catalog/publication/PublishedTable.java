@@ -118,11 +118,18 @@ public record PublishedTable(
     return new Definition(table, Definition.Kind.CHECK, 0, sql);
   }
 
-  /// The columns that are sent, in the table's order. Generated ones never are.
+  /// The columns that are sent, in the table's order. Virtual ones never are.
   public List<ColumnDescriptor> columns() {
     return sentAs.visibleColumns().stream()
         .map(it -> table.column(it.name()).orElseThrow())
-        .filter(it -> !it.isGenerated() && (columnIds.isEmpty() || columnIds.contains(it.id())))
+        .filter(this::sends)
         .toList();
+  }
+
+  /// @param column of [#table]
+  public boolean sends(ColumnDescriptor column) {
+    return columnIds.isEmpty()
+        ? !column.isGenerated() || (column.isStored() && publication.generatedColumns())
+        : columnIds.contains(column.id());
   }
 }

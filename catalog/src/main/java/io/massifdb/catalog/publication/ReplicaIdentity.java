@@ -1,6 +1,7 @@
 package io.massifdb.catalog.publication;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
@@ -8,9 +9,11 @@ import io.massifdb.catalog.descriptor.Publication;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableReplication;
 import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -90,6 +93,12 @@ public final class ReplicaIdentity {
               .withDetail(
                   "Column list used by the publication does not cover the replica identity."));
     }
+    if (catalog.postgresVersion().isAtLeast(PostgresVersion.V18)
+        && Each.any(sending, it -> !Each.all(identity, id -> it.sends(table.column(id))))) {
+      return Optional.of(() ->
+          new SqlException(SqlState.INVALID_COLUMN_REFERENCE, refusal)
+              .withDetail("Replica identity must not contain unpublished generated columns."));
+    }
     if (identity.isEmpty()) {
       return Optional.of(() ->
           new SqlException(
@@ -106,6 +115,18 @@ public final class ReplicaIdentity {
 
   private static List<Integer> filtered(PublishedTable published) {
     String filter = published.filterSql();
-    return filter == null ? List.of() : StoredText.ownColumns(filter);
+    return filter == null ? List.of() : storedInputs(filter, published.table());
+  }
+
+  /// A virtual generated column stands for the columns of its expression.
+  private static List<Integer> storedInputs(String expression, TableDescriptor table) {
+    List<Integer> ids = new ArrayList<>();
+    for (int id : StoredText.ownColumns(expression)) {
+      ids.addAll(
+          table.column(id).isStored()
+              ? List.of(id)
+              : StoredText.ownColumns(Definition.of(table, id).text()));
+    }
+    return ids;
   }
 }

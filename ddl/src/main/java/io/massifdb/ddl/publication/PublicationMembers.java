@@ -133,14 +133,17 @@ final class PublicationMembers {
     catalog = Publications.with(table, table.properties().replication().with(added), catalog);
   }
 
-  private static List<Integer> columnIds(TableDescriptor table, List<SqlIdentifier> names) {
+  private List<Integer> columnIds(TableDescriptor table, List<SqlIdentifier> names) {
     Set<Integer> ids = new TreeSet<>();
     for (SqlIdentifier name : names) {
       ColumnDescriptor column = DdlContext.column(table, name);
+      String refused = "generated column \"" + column.name() + "\" in publication column list";
+      if (column.isComputedOnRead()) {
+        throw new SqlException(SqlState.INVALID_COLUMN_REFERENCE, "cannot use virtual " + refused);
+      }
       if (column.isGenerated()) {
-        throw new SqlException(
-            SqlState.INVALID_COLUMN_REFERENCE,
-            "cannot use generated column \"" + column.name() + "\" in publication column list");
+        Publications.requireGeneratedCopied(
+            SqlState.INVALID_COLUMN_REFERENCE, "cannot use " + refused, context);
       }
       if (!ids.add(column.id())) {
         throw new SqlException(

@@ -10,6 +10,7 @@ import io.massifdb.catalog.descriptor.TableReplication;
 import io.massifdb.catalog.publication.PublishedTable;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.tree.PublicationChange;
@@ -37,7 +38,7 @@ public final class Publications {
       case PublicationChange.DropMembers it ->
           SchemaChange.of(members(it.name(), context).drop(it.members()));
       case PublicationChange.SetOptions it ->
-          stored(withOptions(existing(it.name(), context), it.options()), context);
+          stored(withOptions(existing(it.name(), context), it.options(), context), context);
       case PublicationChange.SetOwner it ->
           stored(
               existing(it.name(), context).withOwner(Owner.named(context.roleName(it.owner()))),
@@ -74,7 +75,8 @@ public final class Publications {
                 create.allTables(),
                 EnumSet.allOf(Publication.Action.class),
                 List.of()),
-            create.options());
+            create.options(),
+            context);
     return new PublicationMembers(publication, context).add(create.members());
   }
 
@@ -104,7 +106,8 @@ public final class Publications {
     return new PublicationMembers(publication, context);
   }
 
-  private static Publication withOptions(Publication publication, Map<String, String> options) {
+  private static Publication withOptions(
+      Publication publication, Map<String, String> options, DdlContext context) {
     Publication result = publication;
     for (Map.Entry<String, String> option : options.entrySet()) {
       result =
@@ -112,6 +115,8 @@ public final class Publications {
             case "publish" -> result.withActions(actions(option.getValue()));
             case "publish_via_partition_root" ->
                 result.withViaRoot(isTrue(option.getKey(), option.getValue()));
+            case "publish_generated_columns" ->
+                result.withGeneratedColumns(isStored(option.getValue(), context));
             default ->
                 throw new SqlException(
                     SqlState.SYNTAX_ERROR,
@@ -119,6 +124,35 @@ public final class Publications {
           };
     }
     return result;
+  }
+
+  private static boolean isStored(String value, DdlContext context) {
+    if (value.equalsIgnoreCase("none")) {
+      return false;
+    }
+    if (!value.equalsIgnoreCase("stored")) {
+      throw new SqlException(
+              SqlState.SYNTAX_ERROR,
+              "invalid value for publication parameter \"publish_generated_columns\": \""
+                  + value
+                  + "\"")
+          .withDetail("Valid values are \"none\" and \"stored\".");
+    }
+    requireGeneratedCopied(
+        SqlState.FEATURE_NOT_SUPPORTED,
+        "publish_generated_columns is not supported at PostgreSQL version 15",
+        context);
+    return true;
+  }
+
+  /// A subscriber leaves generated columns out of its first copy if the publisher reports a version
+  /// before 18. The rows that it copied would then lack the values that later rows have.
+  static void requireGeneratedCopied(SqlState state, String refusal, DdlContext context) {
+    if (!context.catalog().postgresVersion().isAtLeast(PostgresVersion.V18)) {
+      throw new SqlException(state, refusal)
+          .withHint(
+              "Generated columns can be published after " + PostgresVersion.V18.statement() + ".");
+    }
   }
 
   private static boolean isTrue(String name, String value) {

@@ -5,6 +5,7 @@ import io.massifdb.catalog.descriptor.Publication;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.publication.PublishedTable;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -41,8 +42,7 @@ public final class PublicationCatalog {
   public static List<RecordValue> tablesOf(String name, DatabaseView database) {
     Publication publication = existing(name, database);
     return Each.map(
-        published(publication, database),
-        it -> new RecordValue(TABLE_ROW, fields(it, publication)));
+        published(publication, database), it -> new RecordValue(TABLE_ROW, fields(it, database)));
   }
 
   /// The tables of several publications, each behind the oid of its publication, as subscribers
@@ -60,7 +60,7 @@ public final class PublicationCatalog {
         if (!Each.any(
             PartitionTree.ancestors(database.catalog(), published.table()),
             it -> all.contains(it.id()))) {
-          List<@Nullable Object> row = fields(published, publication);
+          List<@Nullable Object> row = fields(published, database);
           row.addFirst(publication.id());
           rows.add(new RecordValue(types, row));
         }
@@ -74,12 +74,22 @@ public final class PublicationCatalog {
         .orElseThrow(() -> PublishedTable.undefined(name));
   }
 
-  private static List<@Nullable Object> fields(PublishedTable published, Publication publication) {
+  private static List<@Nullable Object> fields(PublishedTable published, DatabaseView database) {
     TableDescriptor table = published.table();
     List<@Nullable Object> row = new ArrayList<>();
     row.add(table.id());
-    row.add(numbers(table, published.columnIds()));
-    row.add(published.filterSql() == null ? null : NodeTrees.rowFilter(table, publication.id()));
+    // From version 18 on, a subscriber learns from this list which generated columns it gets.
+    boolean listsAll = database.postgresVersion().isAtLeast(PostgresVersion.V18);
+    row.add(
+        numbers(
+            table,
+            listsAll
+                ? Each.map(published.columns(), ColumnDescriptor::id)
+                : published.columnIds()));
+    row.add(
+        published.filterSql() == null
+            ? null
+            : NodeTrees.rowFilter(table, published.publication().id()));
     return row;
   }
 
@@ -104,7 +114,8 @@ public final class PublicationCatalog {
             .set("pubname", publication.name())
             .set("pubowner", database.roleOid(publication.owner()))
             .set("puballtables", publication.allTables())
-            .set("pubviaroot", publication.viaRoot());
+            .set("pubviaroot", publication.viaRoot())
+            .set("pubgencols", publication.generatedColumns() ? "s" : "n");
     publication.actions().forEach(it -> row.set("pub" + it.name().toLowerCase(Locale.ROOT), true));
   }
 
@@ -142,7 +153,9 @@ public final class PublicationCatalog {
       TableDescriptor table = published.table();
       String filter = published.filterSql();
       List<ColumnDescriptor> columns =
-          published.columnIds().isEmpty() ? table.visibleColumns() : published.columns();
+          published.columnIds().isEmpty() && database.postgresVersion() == PostgresVersion.V15
+              ? Each.filter(table.visibleColumns(), ColumnDescriptor::isStored)
+              : published.columns();
       rows.add()
           .set("pubname", publication.name())
           .set("schemaname", database.schemaName(table.schemaId()))
