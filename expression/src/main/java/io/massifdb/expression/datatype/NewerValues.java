@@ -34,6 +34,8 @@ public final class NewerValues {
     var range = type.range();
     return range != null
         ? mayBeNewer(range.subtype())
-        : type.kind() == TypeKind.INTERVAL || Extension.of(type) == Extension.LTREE;
+        : type.kind() == TypeKind.INTERVAL
+            || type.kind() == TypeKind.JSONPATH
+            || Extension.of(type) == Extension.LTREE;
   }
 }

@@ -17,6 +17,10 @@ public sealed interface JsonSyntax {
     return Stream.empty();
   }
 
+  default @Nullable Returning returning() {
+    return null;
+  }
+
   /// `FORMAT JSON [ENCODING name]`.
   ///
   /// @param encoding in upper case; empty if it is not given
@@ -116,6 +120,11 @@ public sealed interface JsonSyntax {
     @Override
     public Stream<Expr> defaults() {
       return extraction.defaults();
+    }
+
+    @Override
+    public @Nullable Returning returning() {
+      return extraction.returning();
     }
   }
 

@@ -33,11 +33,7 @@ public final class JsonType implements DataType {
     }
     JsonPath path = JsonPathParser.parse(text);
     if (!context.isActive(FormatFeature.POSTGRESQL_18) && path.hasConversion()) {
-      throw new SqlException(
-          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-          "a method of this JSON path is not available until the upgrade is finalized",
-          null,
-          "When all nodes run this build, finalize the upgrade with: massif node finalize");
+      throw SqlException.notFinalized("a method of this JSON path");
     }
     return JsonPathText.of(path);
   }

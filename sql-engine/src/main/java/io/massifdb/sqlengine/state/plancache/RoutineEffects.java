@@ -21,6 +21,7 @@ import io.massifdb.sqlfrontend.plpgsql.Sql;
 import io.massifdb.sqlfrontend.plpgsql.Variable;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.FromItem;
+import io.massifdb.sqlfrontend.tree.JsonSyntax;
 import io.massifdb.sqlfrontend.tree.Node;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Trees;
@@ -155,12 +156,18 @@ public final class RoutineEffects implements LongFunction<Effect> {
       case Expr.Cast cast when mayBeOfUser(cast.type()) -> Effect.TABLES;
       case Expr.Operator operator when isRoutine(operator.name()) -> Effect.TABLES;
       case Expr.QuantifiedArray any when isRoutine(List.of(any.symbol())) -> Effect.TABLES;
+      case Expr.Call call when returnsTypeOfUser(call.json()) -> Effect.TABLES;
       case Expr.Call call ->
           isRoutine(call.name())
               ? Effect.TABLES
               : strongest(FunctionLibrary.functions(call.simpleName()), it -> it.effect());
       default -> Effect.NONE;
     };
+  }
+
+  private boolean returnsTypeOfUser(@Nullable JsonSyntax json) {
+    JsonSyntax.Returning returning = json == null ? null : json.returning();
+    return returning != null && mayBeOfUser(returning.type());
   }
 
   private boolean mayBeOfUser(SqlType type) {
