@@ -47,7 +47,7 @@ MERGE INTO stock s USING moves m ON s.id = m.item
 WHEN NOT MATCHED BY SOURCE THEN DELETE
 WHEN NOT MATCHED THEN INSERT VALUES (item, delta)
 WHEN MATCHED AND delta > 0 THEN UPDATE SET n = delta
-RETURNING merge_action(), m, m.note, old, new;
+RETURNING merge_action(), m, m.note, old, new, old.ctid IS NULL, new.ctid IS NULL, m.ctid IS NULL;
 SELECT * FROM stock ORDER BY id;
 ROLLBACK;
 BEGIN;
@@ -172,6 +172,11 @@ MERGE INTO checked USING (VALUES (1)) x (k) ON id = k WHEN MATCHED THEN UPDATE S
 MERGE INTO checked USING (VALUES (8)) x (k) ON id = k WHEN NOT MATCHED THEN INSERT VALUES (0, k);
 MERGE INTO checked USING (VALUES (1)) x (k) ON id = k WHEN MATCHED THEN UPDATE SET amount = 13 RETURNING checked.*;
 MERGE INTO checked USING (VALUES (1)) x (k) ON id = k WHEN MATCHED THEN DO NOTHING;
+
+CREATE FUNCTION peek(int) RETURNS boolean IMMUTABLE COST 0.001 LANGUAGE plpgsql AS $$ BEGIN IF $1 >= 25 THEN RAISE 'saw %', $1; END IF; RETURN true; END $$;
+MERGE INTO small USING moves ON id = item AND peek(amount) WHEN MATCHED AND peek(amount) THEN UPDATE SET amount = amount;
+MERGE INTO small USING moves ON id = item AND peek(amount) WHEN NOT MATCHED BY SOURCE AND peek(amount) THEN DELETE WHEN NOT MATCHED THEN DO NOTHING;
+MERGE INTO small USING moves ON id = item AND (SELECT peek(amount)) WHEN NOT MATCHED BY SOURCE THEN DELETE WHEN NOT MATCHED THEN DO NOTHING;
 
 -- section: views with triggers
 CREATE VIEW totals AS SELECT item AS id, sum(delta)::int AS n FROM moves GROUP BY item;

@@ -12,7 +12,10 @@ UPDATE stock SET n = 1 WHERE id = 5 RETURNING old.tableoid::regclass, new.tableo
 INSERT INTO stock VALUES (6) RETURNING old.tableoid::regclass, new.tableoid::regclass;
 DELETE FROM stock WHERE id = 6 RETURNING old.tableoid::regclass, new.tableoid::regclass, pg_typeof(new), pg_typeof(new.name), to_json(old), to_json(new);
 UPDATE stock SET n = 2 WHERE id = 5 RETURNING old = new, old IS DISTINCT FROM new, ROW(old.*), to_jsonb(old) - 'id';
-UPDATE stock SET n = 2 WHERE id = 5 RETURNING xmax = 0, new.xmax = 0;
+UPDATE stock SET n = 2 WHERE id = 5 RETURNING xmax = 0, new.xmax = 0, new, stock;
+INSERT INTO stock VALUES (9) RETURNING old.ctid IS NULL, new.ctid = ctid;
+UPDATE stock SET id = 10 WHERE id = 9 RETURNING old.ctid = ctid, new.ctid = ctid;
+DELETE FROM stock WHERE id = 10 RETURNING old.ctid = ctid, new.ctid IS NULL;
 CREATE TABLE bare ();
 INSERT INTO bare DEFAULT VALUES RETURNING old.*, new.*, *;
 INSERT INTO bare DEFAULT VALUES RETURNING old, new;

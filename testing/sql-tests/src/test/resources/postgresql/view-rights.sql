@@ -20,7 +20,8 @@ DELETE FROM fenced USING open_level o WHERE NOT peek(body || repeat('', o.level)
 DELETE FROM fenced WHERE EXISTS (SELECT FROM open_level WHERE NOT peek(body));
 SELECT id FROM fenced WHERE peek(body) FOR UPDATE;
 MERGE INTO open_level USING fenced ON peek(body) WHEN MATCHED THEN UPDATE SET level = 1;
-MERGE INTO fenced USING open_level ON true WHEN MATCHED THEN DELETE;
+-- differs: MERGE into a view works, as in PostgreSQL 17
+MERGE INTO fenced USING open_level ON peek(body) WHEN MATCHED THEN UPDATE SET body = body;
 INSERT INTO above VALUES (1, 1, 'new'), (3, 1, 'third') ON CONFLICT (id) DO UPDATE SET body = excluded.body RETURNING *;
 INSERT INTO fenced VALUES (2) ON CONFLICT DO NOTHING RETURNING *;
 -- section: check options

@@ -223,6 +223,9 @@ public final class ColumnNames {
     List<Value> fields = new ArrayList<>();
     List<RowType.Field> described = new ArrayList<>();
     for (Attribute attribute : entry.attributes()) {
+      if (entry.table() != null && attribute.origin() == null && !attribute.inStar()) {
+        continue; // The `xmax` of RETURNING is no field of the row.
+      }
       fields.add(Value.of(attribute.read(position)));
       described.add(new RowType.Field(entry.nameOf(attribute), fields.getLast().type()));
     }
