@@ -1,0 +1,111 @@
+package io.massifdb.sqltests.writes;
+
+import static io.massifdb.sqltests.TestCluster.rows;
+import static io.massifdb.sqltests.TestCluster.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.massifdb.sqltests.TestCluster;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Writers on several nodes that compare `xmin` lose no update.
+@Tag("slow")
+@Timeout(120)
+class OptimisticLockingTest {
+  @RegisterExtension static final TestCluster CLUSTER = TestCluster.shared();
+
+  private static final int INCREMENTS = 30;
+
+  private static void create(String shape) throws SQLException {
+    try (Connection session = CLUSTER.connect(0)) {
+      run(session, "DROP TABLE IF EXISTS counter");
+      switch (shape) {
+        case "key" -> run(session, "CREATE TABLE counter (id int PRIMARY KEY, n int)");
+        case "copies" ->
+            run(
+                session,
+                "CREATE TABLE counter (id int PRIMARY KEY, n int) WITH (local_reads = true)");
+        default ->
+            run(
+                session,
+                "CREATE TABLE counter (id int, n int) PARTITION BY LIST (id)",
+                "CREATE TABLE counter_rest PARTITION OF counter DEFAULT");
+      }
+      run(session, "INSERT INTO counter VALUES (1, 0)");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "key, SERIALIZABLE",
+    "key, READ COMMITTED",
+    "copies, READ COMMITTED",
+    "partitions, REPEATABLE READ",
+    "partitions, READ COMMITTED"
+  })
+  void everyIncrementCounts(String shape, String level) throws Exception {
+    create(shape);
+    try (ExecutorService pool = Executors.newVirtualThreadPerTaskExecutor()) {
+      List<Future<?>> writers = new ArrayList<>();
+      for (int node : List.of(0, 1, 2)) {
+        writers.add(pool.submit(() -> increment(node, level)));
+      }
+      for (Future<?> writer : writers) {
+        writer.get();
+      }
+    }
+    try (Connection session = CLUSTER.connect(0)) {
+      assertThat(rows(session, "SELECT n FROM counter")).containsExactly("" + 3 * INCREMENTS);
+    }
+  }
+
+  private static Void increment(int node, String level) throws SQLException {
+    try (Connection session = CLUSTER.connect(node)) {
+      run(session, "SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL " + level);
+      for (int done = 0; done < INCREMENTS; ) {
+        String[] seen = rows(session, "SELECT n + 1, xmin FROM counter").getFirst().split("\\|");
+        done +=
+            rows(
+                    session,
+                    "UPDATE counter SET n = %s WHERE id = 1 AND xmin = '%s' RETURNING xmin"
+                        .formatted(seen[0], seen[1]))
+                .size();
+      }
+    }
+    return null;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"key", "partitions"})
+  void aWriterThatWaitedSeesAnUpdateToTheSameValues(String shape) throws Exception {
+    create(shape);
+    try (Connection first = CLUSTER.connect(0);
+        Connection second = CLUSTER.connect(1);
+        Connection watcher = CLUSTER.connect(2);
+        ExecutorService pool = Executors.newVirtualThreadPerTaskExecutor()) {
+      String update =
+          "UPDATE counter SET n = n WHERE id = 1 AND xmin = '%s' RETURNING xmin"
+              .formatted(rows(first, "SELECT xmin FROM counter").getFirst());
+      run(first, "BEGIN");
+      List<String> returned = rows(first, update);
+      run(second, "BEGIN ISOLATION LEVEL READ COMMITTED");
+      Future<List<String>> late = pool.submit(() -> rows(second, update));
+      TestCluster.awaitLockWait(watcher, late);
+      run(first, "COMMIT");
+      assertThat(late.get()).isEmpty();
+      run(second, "COMMIT");
+      assertThat(rows(watcher, "SELECT xmin FROM counter")).hasSize(1).isEqualTo(returned);
+    }
+  }
+}
