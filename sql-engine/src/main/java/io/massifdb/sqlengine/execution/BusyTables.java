@@ -4,6 +4,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.NotNullConstraint;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionConstraint;
 import io.massifdb.catalog.partition.PartitionTree;
@@ -122,7 +123,8 @@ final class BusyTables {
   }
 
   private static boolean hasSameShape(TableDescriptor old, TableDescriptor changed) {
-    return old.columns().equals(changed.columns())
+    return Each.map(old.columns(), BusyTables::withUnnamedNotNull)
+            .equals(Each.map(changed.columns(), BusyTables::withUnnamedNotNull))
         && old.allIndexes().equals(changed.allIndexes())
         && old.checks().equals(changed.checks())
         && old.foreignKeys().equals(changed.foreignKeys());
@@ -142,6 +144,11 @@ final class BusyTables {
   }
 
   private static List<ColumnDescriptor> unnamedColumns(TableDescriptor table) {
-    return Each.map(table.visibleColumns(), it -> it.withName(""));
+    return Each.map(table.visibleColumns(), it -> withUnnamedNotNull(it).withName(""));
+  }
+
+  /// Renaming a table or a column stores the names that its NOT NULL constraints had by default.
+  private static ColumnDescriptor withUnnamedNotNull(ColumnDescriptor column) {
+    return column.notNull() == null ? column : column.withNotNull(_ -> NotNullConstraint.UNNAMED);
   }
 }
