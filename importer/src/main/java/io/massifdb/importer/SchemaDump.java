@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 ///
 /// @param first run before the rows are copied
 /// @param atCutOver would disturb the subscription: triggers that fire for replicated changes too,
-///   whose effects arrive by themselves, and checks that older rows need not meet
+///   whose effects arrive by themselves, and constraints that older rows need not meet
 record SchemaDump(List<String> first, List<String> atCutOver) {
   /// These match the tokens of a statement, each followed by a zero character.
   private static final Pattern SESSION_SETTING =
@@ -23,7 +23,7 @@ record SchemaDump(List<String> first, List<String> atCutOver) {
   private static final Pattern FIRES_ON_REPLICAS =
       tokens("ALTER TABLE .* ENABLE (ALWAYS|REPLICA) TRIGGER [^ ]+ ");
   private static final Pattern UNVALIDATED_CHECK =
-      tokens("ALTER (?:TABLE|DOMAIN) .*? ADD CONSTRAINT ([^ ]+) CHECK .* NOT VALID ");
+      tokens("ALTER (?:TABLE|DOMAIN) .*? ADD CONSTRAINT ([^ ]+) (?:CHECK|NOT NULL) .* NOT VALID ");
   private static final Pattern CONSTRAINT_COMMENT = tokens("COMMENT ON CONSTRAINT ([^ ]+) .*");
 
   private static Pattern tokens(String regex) {

@@ -57,17 +57,41 @@ class ImportFrom18Test extends ImportFromNewerVersion {
         "massif",
         "CREATE DATABASE ruled TEMPLATE template0 LOCALE_PROVIDER icu ICU_LOCALE 'de' ICU_RULES '&z"
             + " < a'");
-    source.sql(
-        "ruled",
-        """
-        CREATE TABLE t (id int4range, during daterange, PRIMARY KEY (id, during WITHOUT OVERLAPS),
-          CONSTRAINT lax CHECK (id IS NULL) NOT ENFORCED);
-        CREATE COLLATION own (provider = icu, locale = 'de', rules = '&z < a')\
-        """);
+    source.sql("ruled", "CREATE COLLATION own (provider = icu, locale = 'de', rules = '&z < a')");
     assertThat(String.join("\n", blockers(run("ruled", "--check"))))
-        .contains("pg_database.daticurules", "pg_collation.collicurules", "pg_constraint.conperiod")
-        .containsOnlyOnce("pg_constraint.conenforced is 'false'")
-        .contains("lax of public.t");
+        .contains("pg_database.daticurules", "pg_collation.collicurules");
+  }
+
+  @Test
+  void newerConstraintsArriveWithTheRowsThatTheyTolerate() throws Exception {
+    source.sql("massif", "CREATE DATABASE timed");
+    source.sql(
+        "timed",
+        """
+        CREATE EXTENSION btree_gist;
+        CREATE TABLE price (item int CONSTRAINT given NOT NULL, valid int4range, note text,
+          PRIMARY KEY (item, valid WITHOUT OVERLAPS)) PARTITION BY LIST (item);
+        CREATE TABLE price1 PARTITION OF price DEFAULT;
+        CREATE TABLE offer (id int PRIMARY KEY CONSTRAINT lax CHECK (id > 0) NOT ENFORCED,
+          item int, valid int4range, FOREIGN KEY (item, PERIOD valid) REFERENCES price);
+        INSERT INTO price VALUES (1, '[0,10)'), (1, '[10,20)'), (2, '[0,10)');
+        INSERT INTO offer VALUES (-1, 1, '[5,15)');
+        ALTER TABLE price ADD CONSTRAINT noted NOT NULL note NOT VALID;
+        COMMENT ON CONSTRAINT noted ON price IS 'from now on'\
+        """);
+    run("timed").succeeded();
+    source.sql(
+        "timed",
+        """
+        UPDATE price SET valid = '[10,15)', note = 'cut' WHERE valid @> 10;
+        INSERT INTO price VALUES (1, '[15,30)', 'new'); DELETE FROM price WHERE item = 2\
+        """);
+    run("timed", "--cut-over").succeeded();
+    assertThat(target("timed", "SELECT valid, note IS NULL FROM price ORDER BY 1"))
+        .isEqualTo("[0,10)|t\n[10,15)|f\n[15,30)|f");
+    assertThat(target("timed", "SELECT conname, pg_get_constraintdef(oid) FROM pg_constraint"))
+        .contains("noted|NOT NULL note NOT VALID", "lax|CHECK ((id > 0)) NOT ENFORCED")
+        .contains("price1_pkey|PRIMARY KEY (item, valid WITHOUT OVERLAPS)", "PERIOD valid");
   }
 
   @Test
