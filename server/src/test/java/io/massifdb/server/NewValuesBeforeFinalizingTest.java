@@ -36,8 +36,24 @@ class NewValuesBeforeFinalizingTest {
           "INSERT INTO labels VALUES ('ABC', 'ß')",
           "CREATE TABLE by_length (i interval) PARTITION BY RANGE (i)",
           "CREATE COLLATION pg_c_utf8 (provider = icu, locale = 'und')",
-          "CREATE TABLE own (s text COLLATE pg_c_utf8)",
-          "CREATE VIEW spelled AS SELECT 0xFF AS a, b FROM (SELECT '1_0'::int AS b)");
+          "CREATE TABLE own (s text COLLATE pg_c_utf8)");
+
+  /// These are stored with plain digits and an alias, so they need not wait.
+  private static final List<String> SPELLED =
+      List.of(
+          "CREATE VIEW spelled AS SELECT 0xFF AS a, b FROM (SELECT '0xFF'::int AS b)",
+          "CREATE DOMAIN octet AS int DEFAULT 0xFF CHECK (VALUE <= 0xFF)",
+          "CREATE TABLE octets (a int DEFAULT 0xFF CHECK (a <= '0xFF'), b int DEFAULT '0xFF',"
+              + " c int GENERATED ALWAYS AS (a & 0xFF) STORED) PARTITION BY RANGE ((a + 0xFF))",
+          "CREATE TABLE octets_1 PARTITION OF octets FOR VALUES FROM (0) TO (0xFF)",
+          "ALTER TABLE octets ADD d int DEFAULT 0xFF",
+          "CREATE INDEX ON octets ((b + 0xFF)) WHERE b < 0xFF",
+          "CREATE POLICY few ON octets USING (a IN (SELECT * FROM (VALUES (0xFF))))",
+          "CREATE TRIGGER same BEFORE UPDATE ON octets_1 FOR EACH ROW WHEN (NEW.a = 0xFF)"
+              + " EXECUTE FUNCTION suppress_redundant_updates_trigger()",
+          "CREATE FUNCTION masked(n int DEFAULT 0xFF) RETURNS int RETURN n & 0xFF",
+          "CREATE PROCEDURE fill() BEGIN ATOMIC INSERT INTO octets SELECT * FROM (SELECT 0xFF);"
+              + " END");
 
   private static final List<String> WAITING =
       List.of(
@@ -82,6 +98,14 @@ class NewValuesBeforeFinalizingTest {
       for (String statement : SETUP) {
         sql.execute(statement);
       }
+      for (String statement : SPELLED) {
+        sql.execute(statement);
+      }
+      assertThat(cluster.node(1).services().catalog().latest().relations())
+          .map(Object::toString)
+          .anyMatch(it -> it.contains("255"))
+          .noneMatch(it -> it.contains("0xFF"));
+
       for (String statement : WAITING) {
         assertThatThrownBy(() -> sql.execute(statement), statement)
             .hasMessageContaining("until the upgrade is finalized");
