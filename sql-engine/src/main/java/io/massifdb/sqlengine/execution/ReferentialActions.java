@@ -14,6 +14,7 @@ import io.massifdb.execution.ResultCursor;
 import io.massifdb.execution.reference.KeyEvents;
 import io.massifdb.execution.reference.ReferenceEvents;
 import io.massifdb.execution.trigger.StatementTriggers;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.ShownValues;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -43,6 +44,8 @@ import org.jspecify.annotations.Nullable;
 /// actions. Their reads are validated at commit at every isolation level, so that no new reference
 /// can appear unnoticed.
 public final class ReferentialActions {
+  private static final SqlState RESTRICT_VIOLATION = new SqlState("23001");
+
   private final InternalExecutor statements;
   private final KvTransaction kv;
   private final CatalogView catalogView;
@@ -232,7 +235,7 @@ public final class ReferentialActions {
       key = firstReferenced(reference, keys, false);
     }
     if (key != null) {
-      throw stillReferenced(reference, texts(reference, key));
+      throw restricted(reference, texts(reference, key));
     }
   }
 
@@ -561,6 +564,7 @@ public final class ReferentialActions {
   private SqlException refused(Reference reference, Object holderId, String detail) {
     TableDescriptor holder = catalogView.catalog().table((Long) holderId).orElse(reference.child());
     return violation(
+        SqlState.FOREIGN_KEY_VIOLATION,
         "insert or update on table \"%s\" violates foreign key constraint \"%s\""
             .formatted(holder.name(), reference.key().name()),
         detail,
@@ -569,28 +573,42 @@ public final class ReferentialActions {
   }
 
   private SqlException stillReferenced(Reference reference, String values) {
+    return keyInUse(reference, values, SqlState.FOREIGN_KEY_VIOLATION, "", "still referenced");
+  }
+
+  /// PostgreSQL 18 gives RESTRICT an SQLSTATE of its own, which older programs do not expect.
+  private SqlException restricted(Reference reference, String values) {
+    return catalogView.catalog().postgresVersion().isAtLeast(PostgresVersion.V18)
+        ? keyInUse(reference, values, RESTRICT_VIOLATION, "RESTRICT setting of ", "referenced")
+        : stillReferenced(reference, values);
+  }
+
+  private SqlException keyInUse(
+      Reference reference, String values, SqlState state, String part, String relation) {
+    String child = reference.child().name();
     return violation(
-            "update or delete on table \"%s\" violates foreign key constraint \"%s\" on table \"%s\""
-                .formatted(
-                    reference.parent().name(), reference.key().name(), reference.child().name()),
-            "Key (%s)=(%s) is still referenced from table \"%s\"."
+            state,
+            "update or delete on table \"%s\" violates %sforeign key constraint \"%s\" on table \"%s\""
+                .formatted(reference.parent().name(), part, reference.key().name(), child),
+            "Key (%s)=(%s) is %s from table \"%s\"."
                 .formatted(
                     names(reference.parent(), reference.key().referencedColumnIds()),
                     values,
-                    reference.child().name()),
+                    relation,
+                    child),
             reference.child(),
             reference)
         .showing(
             new ShownValues(
                 reference.parent().id(),
                 reference.key().referencedColumnIds(),
-                "Key is still referenced from table \"" + reference.child().name() + "\"."));
+                "Key is %s from table \"%s\".".formatted(relation, child)));
   }
 
   private SqlException violation(
-      String message, String detail, TableDescriptor table, Reference reference) {
+      SqlState state, String message, String detail, TableDescriptor table, Reference reference) {
     String schema = catalogView.catalog().schema(table.schemaId()).orElseThrow().name();
-    return new SqlException(SqlState.FOREIGN_KEY_VIOLATION, message)
+    return new SqlException(state, message)
         .withDetail(detail)
         .withSubject(new SqlException.Subject(schema, table.name(), null, reference.key().name()));
   }
