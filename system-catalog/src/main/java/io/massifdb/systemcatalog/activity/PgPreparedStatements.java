@@ -6,6 +6,7 @@ import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.state.SystemState;
 import io.massifdb.systemcatalog.table.ListedTable;
 import io.massifdb.systemcatalog.table.RowSet;
+import java.util.List;
 
 /// `pg_catalog.pg_prepared_statements`: the named statements of the session. Their plans are not
 /// counted.
@@ -21,12 +22,14 @@ public final class PgPreparedStatements extends ListedTable {
           .set("name", prepared.name())
           .set("statement", prepared.sql())
           .set("prepare_time", prepared.preparedMicros())
-          .set(
-              "parameter_types",
-              ArrayValue.of(
-                  SqlType.REGTYPE,
-                  prepared.types().stream().map(type -> (long) type.catalogOid()).toList()))
+          .set("parameter_types", oids(prepared.types()))
+          .set("result_types", prepared.results() == null ? null : oids(prepared.results()))
           .set("from_sql", prepared.fromSql());
     }
+  }
+
+  private static ArrayValue oids(List<SqlType> types) {
+    return ArrayValue.of(
+        SqlType.REGTYPE, types.stream().map(type -> (long) type.catalogOid()).toList());
   }
 }

@@ -28,7 +28,9 @@ public enum Counter {
   SESSION_MICROS,
   ACTIVE_MICROS,
   IDLE_IN_TRANSACTION_MICROS,
-  LAST_RESET;
+  LAST_RESET,
+  /// When the node last noticed that [#SCANS] had grown.
+  LAST_SCAN;
 
   /// The counter's number in messages between nodes.
   @SuppressWarnings("EnumOrdinal")
@@ -39,6 +41,9 @@ public enum Counter {
   /// Whether the value is a time in microseconds since 1970 (0 for never). Times merge across nodes
   /// by maximum, not by sum.
   boolean isTimestamp() {
-    return this == LAST_ANALYSIS || this == LAST_AUTOMATIC_ANALYSIS || this == LAST_RESET;
+    return this == LAST_ANALYSIS
+        || this == LAST_AUTOMATIC_ANALYSIS
+        || this == LAST_RESET
+        || this == LAST_SCAN;
   }
 }

@@ -136,7 +136,12 @@ public interface SystemState {
   ///
   /// @param fromSql PREPARE, not the protocol
   record Prepared(
-      String name, String sql, long preparedMicros, List<SqlType> types, boolean fromSql) {}
+      String name,
+      String sql,
+      long preparedMicros,
+      List<SqlType> types,
+      @Nullable List<SqlType> results,
+      boolean fromSql) {}
 
   /// One row of `pg_cursors`. The time is microseconds since 2000-01-01 UTC.
   record OpenCursor(

@@ -22,6 +22,7 @@ final class PgStatIndexes extends ListedTable {
       Counts counts = database.state().statistics().relations(name());
       Scope.addRow(rows, index)
           .set("idx_scan", counts.get(index.oid(), Counter.SCANS))
+          .set("last_idx_scan", counts.moment(index.oid(), Counter.LAST_SCAN))
           .set("idx_tup_read", counts.get(index.oid(), Counter.READ))
           .set("idx_tup_fetch", counts.get(index.oid(), Counter.FETCHED));
     }

@@ -10,6 +10,7 @@ import io.massifdb.systemcatalog.state.Counts;
 import io.massifdb.systemcatalog.state.SystemState;
 import io.massifdb.systemcatalog.table.ListedTable;
 import io.massifdb.systemcatalog.table.RowSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// `pg_stat_all_tables` and its `sys` and `user` variants. System tables are computed, so they have
@@ -34,6 +35,8 @@ final class PgStatTables extends ListedTable {
       Counts counts = database.state().statistics().relations(name());
       long oid = table.id();
       setAccesses(row, table, counts)
+          .set("last_seq_scan", counts.moment(oid, Counter.LAST_SCAN))
+          .set("last_idx_scan", lastIndexScan(table, counts))
           .set("n_mod_since_analyze", counts.get(oid, Counter.MODIFIED_SINCE_ANALYSIS))
           .set("last_analyze", counts.moment(oid, Counter.LAST_ANALYSIS))
           .set("last_autoanalyze", counts.moment(oid, Counter.LAST_AUTOMATIC_ANALYSIS))
@@ -72,6 +75,13 @@ final class PgStatTables extends ListedTable {
         .set("n_tup_ins", counts.get(oid, Counter.INSERTED))
         .set("n_tup_upd", counts.get(oid, Counter.UPDATED))
         .set("n_tup_del", counts.get(oid, Counter.DELETED));
+  }
+
+  private static @Nullable Long lastIndexScan(TableDescriptor table, Counts counts) {
+    return DatabaseView.indexes(table).stream()
+        .flatMap(it -> Stream.ofNullable(counts.moment(it.index().oid(), Counter.LAST_SCAN)))
+        .reduce(Math::max)
+        .orElse(null);
   }
 
   /// Null for a table without indexes, as in PostgreSQL.

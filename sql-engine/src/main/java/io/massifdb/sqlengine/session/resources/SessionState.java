@@ -6,9 +6,11 @@ import io.massifdb.catalog.descriptor.SequencePosition;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.call.TextStyle;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datetime.TimeZoneSetting;
 import io.massifdb.expression.ignored.IgnoredNotice;
 import io.massifdb.expression.zone.Zone;
+import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlengine.execution.plan.PreparedStatement;
 import io.massifdb.sqlengine.execution.portal.Portal;
 import io.massifdb.sqlengine.state.monitor.SessionMonitor;
@@ -129,6 +131,7 @@ public final class SessionState implements SystemState {
                 origin.text(),
                 origin.micros(),
                 statement.parameterTypes(),
+                statement.columns() == null ? null : Each.map(statement.columns(), Column::type),
                 origin.fromSql()));
       }
     });

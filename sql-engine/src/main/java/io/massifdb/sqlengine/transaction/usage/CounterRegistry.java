@@ -85,6 +85,10 @@ final class CounterRegistry {
         .toList();
   }
 
+  void dateScans(long nowMicros) {
+    relations.values().forEach(it -> it.dateScans(nowMicros));
+  }
+
   /// Removes the counters of dropped objects. Only one thread may call this.
   void sweep(CatalogSnapshot catalog) {
     databases.values().removeIf(it -> catalog.database(it.oid).isEmpty() && isGivenUp(it));

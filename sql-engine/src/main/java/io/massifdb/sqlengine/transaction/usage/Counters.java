@@ -2,6 +2,7 @@ package io.massifdb.sqlengine.transaction.usage;
 
 import io.massifdb.systemcatalog.state.Counter;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,8 @@ final class Counters {
   final @Nullable Counters database;
 
   private final AtomicLongArray values = new AtomicLongArray(ALL.size());
+
+  private final AtomicLong datedScans = new AtomicLong();
 
   // Confined to the sweeping thread.
   private long sumAtSweep;
@@ -41,7 +44,16 @@ final class Counters {
     return values.get(counter.number());
   }
 
+  /// Dates the scans since the last call, so that no scan has to read the clock.
+  void dateScans(long nowMicros) {
+    long scans = get(Counter.SCANS);
+    if (datedScans.getAndSet(scans) != scans && scans != 0) {
+      set(Counter.LAST_SCAN, nowMicros);
+    }
+  }
+
   void reset() {
+    datedScans.set(0);
     ALL.forEach(counter -> set(counter, 0));
   }
 

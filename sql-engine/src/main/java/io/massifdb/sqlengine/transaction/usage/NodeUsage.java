@@ -79,6 +79,7 @@ public final class NodeUsage {
 
   /// Removes the counters of dropped objects. One thread calls this periodically.
   public void sweep() {
+    counters.dateScans(nowMicros());
     counters.sweep(catalog.latest());
   }
 
@@ -139,8 +140,7 @@ public final class NodeUsage {
       List<Long> asked = UsageCodec.numbers(question);
       return switch (topic) {
         case UsageCodec.DATABASES -> UsageCodec.figures(ofDatabases());
-        case UsageCodec.RELATIONS ->
-            UsageCodec.figures(figures(counters.relations(asked.getFirst())));
+        case UsageCodec.RELATIONS -> UsageCodec.figures(ofRelations(asked.getFirst()));
         case UsageCodec.STATEMENTS ->
             UsageCodec.statements(statements(asked.get(0) != 0, asked.get(1) != 0, null));
         case UsageCodec.RECENT_STATEMENTS ->
@@ -156,6 +156,13 @@ public final class NodeUsage {
         default -> throw new AssertionError("no answer to " + topic);
       };
     }
+  }
+
+  private List<Figure> ofRelations(long databaseId) {
+    List<Counters> relations = counters.relations(databaseId);
+    long now = nowMicros();
+    relations.forEach(it -> it.dateScans(now));
+    return figures(relations);
   }
 
   private List<Figure> ofDatabases() {

@@ -1,0 +1,188 @@
+package io.massifdb.sqltests.systemtables;
+
+import static io.massifdb.sqltests.TestCluster.rows;
+import static io.massifdb.sqltests.TestCluster.run;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.massifdb.expression.PostgresVersion;
+import io.massifdb.server.embedded.EmbeddedCluster;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.postgresql.PGConnection;
+
+/// What happens when a cluster moves from version 15 to 18, and to a backup in a cluster of the
+/// other version. Each test needs clusters of its own, since a version never falls.
+@Tag("slow")
+class PostgresVersionTest {
+  private static final String MOVE_UP = PostgresVersion.V18.statement();
+  private static final String SHOW = "SHOW CLUSTER SETTING sql.postgresql_version";
+
+  @TempDir Path folder;
+
+  @Test
+  void openSessionsAndCachedPlansOfOtherNodesFollow() throws SQLException {
+    String shape = "SELECT count(*) FROM pg_class c, json_each(to_json(c)) WHERE relname = 'pg_am'";
+    String quoted = "SELECT quote_ident('json')";
+    try (EmbeddedCluster cluster = EmbeddedCluster.start(3, 0, 0, null);
+        Connection admin = connect(cluster, 0);
+        Connection open = connect(cluster, 2)) {
+      PGConnection told = open.unwrap(PGConnection.class);
+      run(
+          open,
+          "CREATE VIEW used AS SELECT * FROM pg_stat_user_tables",
+          "CREATE TABLE pg_stat_io (own int)");
+      assertThat(rows(open, shape)).containsExactly("33");
+      assertThat(rows(open, quoted)).containsExactly("json");
+      assertThat(told.getParameterStatuses())
+          .containsEntry("server_version", "15.20")
+          .doesNotContainKeys("search_path", "scram_iterations");
+
+      run(admin, MOVE_UP);
+
+      assertThat(rows(open, "SHOW server_version_num")).containsExactly("180006");
+      assertThat(rows(open, shape)).containsExactly("34");
+      assertThat(rows(open, quoted)).containsExactly("\"json\"");
+      assertThat(rows(open, "SELECT relname, seq_scan FROM used")).containsExactly("pg_stat_io|0");
+      assertThat(rows(open, "SELECT count(own) FROM pg_stat_io")).containsExactly("0");
+      assertThat(
+              rows(
+                  open, "SELECT last_seq_scan > now() - interval '1 min' FROM pg_stat_user_tables"))
+          .containsExactly("t");
+      run(open, "SET search_path = other");
+      assertThat(told.getParameterStatuses())
+          .containsEntry("server_version", "18.6")
+          .containsEntry("search_path", "other")
+          .containsEntry("scram_iterations", "4096");
+      assertThat(rows(open, SHOW)).containsExactly("18");
+    }
+  }
+
+  @Test
+  void theVersionNeverFallsAndChangesOnlyOutsideOfABlock() throws SQLException {
+    try (EmbeddedCluster cluster = oneNode();
+        Connection admin = connect(cluster, 0)) {
+      assertFails(
+          admin, "SET CLUSTER SETTING sql.postgresql_version = 17", "22023", "not one of 15, 18");
+      run(admin, "BEGIN");
+      assertFails(admin, MOVE_UP, "25001", "transaction block");
+      run(admin, "ROLLBACK");
+      assertFails(admin, "DO $$BEGIN " + MOVE_UP + "; END$$", "25001", "SET CLUSTER SETTING");
+      run(admin, "RESET CLUSTER SETTING sql.postgresql_version", MOVE_UP, MOVE_UP);
+      assertFails(admin, PostgresVersion.V15.statement(), "55000", "cannot go back");
+      assertFails(admin, "RESET CLUSTER SETTING sql.postgresql_version", "55000", "cannot go back");
+      run(admin, "ALTER RANGE default CONFIGURE ZONE USING num_replicas = 3");
+      assertThat(rows(admin, SHOW)).containsExactly("18");
+    }
+  }
+
+  @Test
+  void objectsThatNeedTheOldShapePreventTheMove() throws SQLException {
+    try (EmbeddedCluster cluster = oneNode();
+        Connection admin = connect(cluster, 0);
+        Connection late = connect(cluster, 0)) {
+      run(
+          admin,
+          "CREATE VIEW writer AS SELECT * FROM pg_stat_bgwriter",
+          "CREATE TABLE saved (classes pg_class[])",
+          "CREATE FUNCTION scans() RETURNS SETOF pg_stat_user_tables LANGUAGE sql AS 'TABLE"
+              + " pg_stat_user_tables'",
+          "CREATE TABLE names (n text)",
+          "CREATE INDEX ON names (quote_ident(n))");
+      assertFails(
+          admin,
+          MOVE_UP,
+          "55000",
+          "view public.writer of database massif",
+          "table public.saved",
+          "function public.scans");
+      run(admin, "DROP VIEW writer", "DROP TABLE saved", "DROP FUNCTION scans");
+      assertFails(admin, MOVE_UP, "55000", "quote_ident", "table public.names");
+      run(admin, "DROP TABLE names");
+
+      run(late, "BEGIN", "CREATE VIEW writer AS SELECT * FROM pg_stat_bgwriter");
+      run(admin, MOVE_UP);
+      assertFails(late, "COMMIT", "40001", "version of PostgreSQL");
+    }
+  }
+
+  @Test
+  void aClusterRisesToTheVersionOfItsBackupButNeverFalls() throws SQLException {
+    try (EmbeddedCluster cluster = oneNode();
+        Connection source = connect(cluster, 0)) {
+      run(source, "CREATE TABLE t AS SELECT 1 AS a", "BACKUP INTO " + uri("at15"));
+      run(source, MOVE_UP, "CREATE VIEW io AS TABLE pg_stat_io", "BACKUP INTO " + uri("at18"));
+    }
+    try (EmbeddedCluster cluster = oneNode();
+        Connection target = connect(cluster, 0)) {
+      assertThat(warningOf(target, "RESTORE FROM LATEST IN " + uri("at18")))
+          .contains("rises from 15");
+      assertThat(rows(target, SHOW)).containsExactly("18");
+      assertThat(rows(target, "TABLE io")).isEmpty();
+    }
+    try (EmbeddedCluster cluster = oneNode();
+        Connection target = connect(cluster, 0)) {
+      run(target, MOVE_UP);
+      assertThat(warningOf(target, "RESTORE FROM LATEST IN " + uri("at15"))).contains("stays 18");
+      assertThat(rows(target, SHOW)).containsExactly("18");
+      assertThat(rows(target, "TABLE t")).containsExactly("1");
+    }
+  }
+
+  @Test
+  void aDatabaseIsNotRestoredWhereItsViewsWouldFail() throws SQLException {
+    String restore = "RESTORE DATABASE massif FROM LATEST IN %s WITH new_db_name = 'copy'";
+    try (EmbeddedCluster cluster = oneNode();
+        Connection admin = connect(cluster, 0)) {
+      run(
+          admin,
+          "CREATE VIEW writer AS TABLE pg_stat_bgwriter",
+          "BACKUP DATABASE massif INTO " + uri("at15"),
+          "DROP VIEW writer",
+          MOVE_UP);
+      assertFails(admin, restore.formatted(uri("at15")), "55000", "view public.writer");
+      run(
+          admin,
+          "CREATE VIEW io AS TABLE pg_stat_io",
+          "BACKUP DATABASE massif INTO " + uri("at18"));
+    }
+    try (EmbeddedCluster cluster = oneNode();
+        Connection admin = connect(cluster, 0)) {
+      assertFails(admin, restore.formatted(uri("at18")), "55000", "view public.io");
+      run(admin, MOVE_UP, restore.formatted(uri("at18")));
+    }
+  }
+
+  private String uri(String name) {
+    return "'" + folder.resolve(name) + "'";
+  }
+
+  private static EmbeddedCluster oneNode() {
+    return EmbeddedCluster.start(1, 0, 0, null);
+  }
+
+  private static Connection connect(EmbeddedCluster cluster, int node) throws SQLException {
+    return DriverManager.getConnection(
+        "jdbc:postgresql://127.0.0.1:" + cluster.sqlPort(node) + "/massif", "massif", "");
+  }
+
+  private static String warningOf(Connection connection, String sql) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      var _ = statement.execute(sql);
+      return String.valueOf(statement.getWarnings());
+    }
+  }
+
+  private static void assertFails(
+      Connection connection, String sql, String state, String... words) {
+    assertThatThrownBy(() -> run(connection, sql))
+        .hasMessageContainingAll(words)
+        .hasFieldOrPropertyWithValue("SQLState", state);
+  }
+}
