@@ -7,12 +7,14 @@ import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Function;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Trees;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 
 /// Checks that GENERATED ALWAYS AS (...) uses only non-generated columns and immutable functions.
@@ -46,9 +48,11 @@ public final class GeneratedColumnRules {
 
   /// The name of a later function may mean a user's routine, so the planner judges such a call.
   private static boolean isVolatile(String function) {
-    List<Function> found = FunctionLibrary.functions(function.toLowerCase(java.util.Locale.ROOT));
-    return !found.isEmpty()
-        && found.stream().allMatch(it -> !it.isNewerThan15() && (it.isVolatile() || it.isStable()));
+    List<Function> found =
+        Each.filter(
+            FunctionLibrary.functions(function.toLowerCase(Locale.ROOT)),
+            it -> !it.isNewerThan15());
+    return !found.isEmpty() && Each.all(found, it -> it.isVolatile() || it.isStable());
   }
 
   /// The error for a partition's column that is stored while its parent's is virtual, or the
