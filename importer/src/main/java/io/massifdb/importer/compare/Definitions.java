@@ -20,6 +20,10 @@ final class Definitions {
   private static final String SCHEMA =
       "n.nspname !~ '^pg_' AND n.nspname NOT IN ('information_schema', 'massif_internal')";
 
+  /// Only version 18 lists NOT NULL as a constraint, and a column or a domain shows it at both.
+  private static final String NO_PLAIN_NOT_NULL =
+      "NOT (contype = 'n' AND convalidated AND conname ~ '_not_null\\d*$')";
+
   /// The relations `c` of the application, as the end of a query that may add conditions.
   static final String RELATIONS =
       " FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace WHERE "
@@ -131,9 +135,10 @@ final class Definitions {
         "owner, grants, template, connection limit, locale, comment",
         """
         SELECT 'database', '', %s, datistemplate, datconnlimit,
-          concat_ws(' ', datlocprovider, datcollate, datctype, daticulocale),
+          concat_ws(' ', datlocprovider, datcollate, datctype,
+            to_jsonb(d) ->> 'daticulocale', to_jsonb(d) ->> 'datlocale'),
           shobj_description(oid, 'pg_database')
-        FROM pg_database WHERE datname = current_database()\
+        FROM pg_database d WHERE datname = current_database()\
         """
             .formatted(rights("datdba", "datacl", "'d'")));
   }
@@ -267,7 +272,7 @@ final class Definitions {
         SELECT 'column ' || name || '.' || quote_ident(attname), object,
           format_type(atttypid, atttypmod), nullif(attcollation, 0)::regcollation, attnotnull,
           pg_get_expr(adbin, adrelid), attidentity, attgenerated, %s,
-          concat_ws(' ', attstorage, attcompression, attstattarget, %s),
+          concat_ws(' ', attstorage, attcompression, coalesce(attstattarget, -1), %s),
           col_description(r.oid, attnum)
         FROM %s JOIN pg_attribute ON attrelid = r.oid AND attnum > 0 AND NOT attisdropped
           LEFT JOIN pg_attrdef ON adrelid = attrelid AND adnum = attnum
@@ -285,13 +290,17 @@ final class Definitions {
         SELECT format('constraint %%I on %%s', conname, name), object, pg_get_constraintdef(k.oid),
           obj_description(k.oid, 'pg_constraint')
         FROM %s JOIN pg_constraint k ON conrelid = r.oid
-        WHERE contype <> 't' AND (contype <> 'f' OR conparentid = 0)
+        WHERE contype <> 't' AND (contype <> 'f' OR conparentid = 0) AND %s
         UNION ALL SELECT format('constraint %%I on %%s', conname, contypid::regtype),
           'type ' || contypid::regtype::text, pg_get_constraintdef(k.oid),
           obj_description(k.oid, 'pg_constraint')
-        FROM %s JOIN pg_constraint k ON contypid = x.oid\
+        FROM %s JOIN pg_constraint k ON contypid = x.oid WHERE %s\
         """
-            .formatted(NAMED_RELATIONS, inSchemas("pg_type", "typnamespace")));
+            .formatted(
+                NAMED_RELATIONS,
+                NO_PLAIN_NOT_NULL,
+                inSchemas("pg_type", "typnamespace"),
+                NO_PLAIN_NOT_NULL));
   }
 
   private static Kind indexes() {
@@ -341,7 +350,8 @@ final class Definitions {
         "definition, target, comment",
         """
         SELECT format('statistics %%I on %%s', stxname, name), object,
-          pg_get_statisticsobjdef(s.oid), stxstattarget, obj_description(s.oid, 'pg_statistic_ext')
+          pg_get_statisticsobjdef(s.oid), coalesce(stxstattarget, -1),
+          obj_description(s.oid, 'pg_statistic_ext')
         FROM %s JOIN pg_statistic_ext s ON stxrelid = r.oid\
         """
             .formatted(NAMED_RELATIONS));
@@ -396,7 +406,8 @@ final class Definitions {
         """
         SELECT format('collation %%I.%%I', nspname, collname), 'schema ' || quote_ident(nspname),
           pg_get_userbyid(collowner), collprovider, collisdeterministic,
-          concat_ws(' ', collcollate, collctype, colliculocale),
+          concat_ws(' ', collcollate, collctype,
+            to_jsonb(x) ->> 'colliculocale', to_jsonb(x) ->> 'colllocale'),
           obj_description(x.oid, 'pg_collation')
         FROM %s\
         """

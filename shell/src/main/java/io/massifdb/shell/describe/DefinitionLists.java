@@ -58,9 +58,11 @@ final class DefinitionLists {
       new Listing(
           "List of collations",
           """
-          o.collname AS "Name", o.colliculocale AS "ICU Locale",
-          CASE o.collprovider WHEN 'd' THEN 'default' WHEN 'c' THEN 'libc' ELSE 'icu' END
-            AS "Provider",
+          o.collname AS "Name",
+          coalesce(pg_catalog.to_jsonb(o) ->> 'colliculocale', pg_catalog.to_jsonb(o) ->> 'colllocale')
+            AS "ICU Locale",
+          CASE o.collprovider WHEN 'd' THEN 'default' WHEN 'c' THEN 'libc'
+            WHEN 'b' THEN 'builtin' ELSE 'icu' END AS "Provider",
           CASE WHEN o.collisdeterministic THEN 'yes' ELSE 'no' END AS "Deterministic?"
           """,
           "pg_catalog.pg_get_userbyid(o.collowner) AS \"Owner\"",

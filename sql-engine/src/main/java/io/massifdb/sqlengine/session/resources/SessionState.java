@@ -131,7 +131,9 @@ public final class SessionState implements SystemState {
                 origin.text(),
                 origin.micros(),
                 statement.parameterTypes(),
-                statement.columns() == null ? null : Each.map(statement.columns(), Column::type),
+                statement.columns() == null || statement.columns().isEmpty()
+                    ? null
+                    : Each.map(statement.columns(), Column::type),
                 origin.fromSql()));
       }
     });
