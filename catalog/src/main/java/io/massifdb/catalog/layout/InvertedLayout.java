@@ -137,6 +137,30 @@ public record InvertedLayout(
     return overKeys(new byte[] {(byte) place}, query);
   }
 
+  /// Combines queries over the terms of all columns of an exclusion constraint into one over its
+  /// [#GUARD] keys, which reads no entries of rows that differ under `=`. The rows that it finds
+  /// must be tested again.
+  ///
+  /// @param queries by place, of conditions that no NULL meets
+  /// @return null unless each scalar under `=` has a single term
+  public @Nullable TermQuery overGuardKeys(List<TermQuery> queries) {
+    int guarded = guardedPlace();
+    if (!method.excludes() || guarded < 0 || queries.get(guarded).equals(TermQuery.ALL)) {
+      return null;
+    }
+    ByteWriter head = new ByteWriter(32);
+    head.writeByte(GUARD);
+    for (int place = 0; place < parts.size(); place++) {
+      if (parts.get(place).isScalar() && method.operators().get(place).equals("=")) {
+        if (!(queries.get(place) instanceof TermQuery.Span span && span.isOneTerm())) {
+          return null;
+        }
+        head.writeBytes(span.first());
+      }
+    }
+    return overKeys(head.toBytes(), queries.get(guarded));
+  }
+
   private TermQuery overKeys(byte[] head, TermQuery query) {
     return switch (query) {
       case TermQuery.Constant constant -> constant;

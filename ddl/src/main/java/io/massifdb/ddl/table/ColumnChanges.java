@@ -145,7 +145,9 @@ public final class ColumnChanges {
   static SchemaChange.NewCheck notNullCheck(TableDescriptor table, ColumnDescriptor column) {
     return new SchemaChange.NewCheck(
         table.id(),
-        Names.quoted(column.name()) + " IS NULL",
+        // IS NULL would look into the fields of a composite value.
+        Names.quoted(column.name())
+            + (column.type().base().row() == null ? " IS NULL" : " IS NOT DISTINCT FROM NULL"),
         holder ->
             new SqlException(
                 SqlState.NOT_NULL_VIOLATION,

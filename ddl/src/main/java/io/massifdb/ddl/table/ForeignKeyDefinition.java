@@ -169,6 +169,7 @@ public final class ForeignKeyDefinition {
     IndexDescriptor key =
         parent
             .primaryKey()
+            .filter(it -> it.isTemporalKey() || !definition.period())
             .orElseThrow(() ->
                 new SqlException(
                     SqlState.UNDEFINED_OBJECT,
@@ -176,12 +177,10 @@ public final class ForeignKeyDefinition {
     if (key.isDeferrableKey()) {
       throw deferrable("primary key", parent);
     }
-    if (key.isTemporalKey() != definition.period()) {
+    if (key.isTemporalKey() && !definition.period()) {
       throw new SqlException(
           SqlState.INVALID_FOREIGN_KEY,
-          definition.period()
-              ? "foreign key uses PERIOD on the referencing table but not the referenced table"
-              : "foreign key uses PERIOD on the referenced table but not the referencing table");
+          "foreign key uses PERIOD on the referenced table but not the referencing table");
     }
     return key.columnIds().stream().map(parent::column).toList();
   }

@@ -33,9 +33,13 @@ public final class NotNullConstraints {
       ColumnDescriptor column, TableConstraint.NotNull given, DdlContext context) {
     NotNullConstraint wanted = of(given);
     NotNullConstraint present = column.notNull();
+    if (present != null
+        && present.noInherit() != wanted.noInherit()
+        && !present.equals(NotNullConstraint.UNNAMED)) {
+      throw conflictingInheritance(column.name());
+    }
     if (present == null || !present.isNamed()) {
-      boolean noInherit = wanted.noInherit() || (present != null && present.noInherit());
-      return column.withNotNull(wanted.withNoInherit(noInherit), true);
+      return column.withNotNull(wanted, true);
     }
     if (wanted.isNamed()
         && !wanted.name().equals(present.name())
@@ -45,9 +49,7 @@ public final class NotNullConstraints {
           "conflicting not-null constraint names \"%s\" and \"%s\""
               .formatted(present.name(), wanted.name()));
     }
-    if (wanted.noInherit() != present.noInherit()) {
-      throw conflictingInheritance(column.name());
-    }
+
     return column;
   }
 
@@ -66,6 +68,9 @@ public final class NotNullConstraints {
   static SchemaChange add(
       TableDescriptor table, TableConstraint.NotNull given, boolean notValid, DdlContext context) {
     ColumnDescriptor column = column(table, given.column());
+    if (table.isMaterializedView()) {
+      throw new SqlException(SqlState.WRONG_OBJECT_TYPE, "\"" + table.name() + "\" is not a table");
+    }
     if (!given.standalone()) {
       // ADD COLUMN has already arranged for the check of the rows.
       return context.store(table.withColumn(column.id(), it -> declared(it, given, context)));

@@ -4,6 +4,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.NotNullNames;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -11,6 +12,7 @@ import io.massifdb.catalog.name.SearchOrder;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.execution.reference.KeyEvents;
 import io.massifdb.execution.trigger.StatementTriggers;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -122,7 +124,9 @@ public final class DeferredChecks {
   }
 
   private void addNamed(TableDescriptor table, String name, Map<Long, ForeignKey.Timing> found) {
-    if (Each.any(table.checks(), it -> it.name().equals(name))) {
+    if (Each.any(table.checks(), it -> it.name().equals(name))
+        || (transaction.schema().catalog().postgresVersion().isAtLeast(PostgresVersion.V18)
+            && NotNullNames.column(table, name).isPresent())) {
       found.put(0L, ForeignKey.Timing.NOT_DEFERRABLE);
     }
     PartitionTree.foreignKeys(transaction.schema().catalog(), table).stream()

@@ -4,6 +4,7 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableProperties;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
@@ -257,6 +258,16 @@ final class TableParser {
     while (constraint(state)) {
       // Everything happens in the condition.
     }
+    if (state.noInherit
+        && (state.inherits
+            || state.serial
+            || Each.any(state.constraints, TableConstraint.PrimaryKey.class::isInstance))) {
+      throw in.invalid(
+          "conflicting NO INHERIT declarations for not-null constraints on column \""
+              + state.name.getSimple()
+              + "\"",
+          in.peek(0));
+    }
     return new ColumnDefinition(
         state.name,
         state.type,
@@ -277,6 +288,12 @@ final class TableParser {
     Ddl.@Nullable SequenceOptions sequence;
     List<Declaration.ColumnOption> storage = List.of();
     @Nullable Boolean nullable;
+
+    /// Whether a NOT NULL was read with NO INHERIT, and whether one was read without.
+    boolean noInherit;
+
+    boolean inherits;
+
     Statement.@Nullable Expression defaultValue;
     final List<TableConstraint> constraints = new ArrayList<>();
 
@@ -300,6 +317,8 @@ final class TableParser {
         in.expect(NULL);
         column.nullable = nullability(column, false, first);
         boolean noInherit = in.accept("no", "inherit");
+        column.noInherit |= noInherit;
+        column.inherits |= !noInherit;
         if (name != null || noInherit) {
           column.constraints.add(
               new TableConstraint.NotNull(name, column.name, noInherit, /* standalone= */ false));

@@ -104,7 +104,8 @@ final class LocalRows {
 
   private boolean isIndexed(ColumnDescriptor column) {
     return Each.any(
-        table.publicIndexes(), it -> it.method() == null && it.columnIds().contains(column.id()));
+        table.publicIndexes(),
+        it -> (it.method() == null || it.isTemporalKey()) && it.columnIds().contains(column.id()));
   }
 
   /// Returns the row with this key, or null. Columns whose value is NULL are not compared.

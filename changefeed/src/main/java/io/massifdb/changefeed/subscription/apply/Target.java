@@ -322,7 +322,7 @@ final class Target {
 
   /// Returns the storage key of one row that has these values, or null.
   private @Nullable Object @Nullable [] search(List<Value> before) {
-    if (!relation.full() && (identity.isEmpty() || !hasDeferrableKey())) {
+    if (!relation.full() && (identity.isEmpty() || !hasSearchedKey())) {
       throw new SqlException(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
           "logical replication target relation \"%s\" has no unique key within the replica identity"
@@ -333,8 +333,9 @@ final class Target {
     return localRows.search(Each.map(known, columns::get), values.datums(before, known), by);
   }
 
-  private boolean hasDeferrableKey() {
-    return Each.any(table.indexes(), IndexDescriptor::isDeferrableKey);
+  /// Such a key has no unique index, so its rows are searched for one by one.
+  private boolean hasSearchedKey() {
+    return Each.any(table.indexes(), it -> it.isDeferrableKey() || it.isTemporalKey());
   }
 
   /// Describes the key of a row as the detail of an error does.

@@ -25,6 +25,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Asks inverted indexes for candidates, fetches their rows and tests them. When the operands of
@@ -62,10 +63,36 @@ public final class InvertedScanOperator implements Operator {
   @Override
   public void open() {
     Nearest nearest = plan.nearest();
-    open(
-        nearest == null
-            ? query(plan.terms())
-            : around(nearest, (TermCondition.Match) plan.terms()));
+    if (nearest != null) {
+      open(around(nearest, (TermCondition.Match) plan.terms()));
+      return;
+    }
+    TermQuery guarded = overGuardKeys(plan.terms());
+    open(guarded == null ? query(plan.terms()) : guarded);
+    exact &= guarded == null;
+  }
+
+  /// Returns null unless the condition matches every column of an exclusion constraint, as the
+  /// search for one entity's rows in a period does.
+  private @Nullable TermQuery overGuardKeys(TermCondition condition) {
+    if (!layout.excludes() || !(condition instanceof TermCondition.And and)) {
+      return null;
+    }
+    Map<Integer, TermQuery> byPlace = new TreeMap<>();
+    for (TermCondition each : and.operands()) {
+      if (each instanceof TermCondition.Match match
+          && !match.anyElement()
+          && match.layout().prefix().equals(layout.prefix())) {
+        Object operand = Evaluator.evaluateConstant(match.operand(), scope);
+        if (operand != null) {
+          byPlace.putIfAbsent(
+              match.place(), match.part().scheme().query(match.operator(), operand, scope));
+        }
+      }
+    }
+    return byPlace.size() == layout.parts().size()
+        ? layout.overGuardKeys(List.copyOf(byPlace.values()))
+        : null;
   }
 
   /// Returns the query with the smallest radius that contains enough rows. All rows outside the

@@ -15,6 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,6 +100,28 @@ class TemporalKeyRacesTest {
       for (Future<Integer> writer : writers) {
         assertThat(writer.get()).isPositive();
       }
+    }
+  }
+
+  /// Each search reads the index entries of one item, although all periods overlap.
+  @Test
+  void writersOfDifferentItemsDoNotConflict() throws Exception {
+    try (Connection one = CLUSTER.connect(0);
+        Connection other = CLUSTER.connect(1)) {
+      run(
+          one,
+          "INSERT INTO price SELECT g, '[0,10)' FROM generate_series(2, 2000) g",
+          "ANALYZE price");
+      List<Connection> sessions = List.of(one, other);
+      for (int i = 0; i < sessions.size(); i++) {
+        run(
+            sessions.get(i),
+            "BEGIN ISOLATION LEVEL SERIALIZABLE",
+            "INSERT INTO price VALUES (%d, '[10,20)')".formatted(100 + 100 * i),
+            "INSERT INTO offer VALUES (%d, '[5,15)')".formatted(100 + 100 * i));
+      }
+      run(one, "COMMIT");
+      run(other, "COMMIT");
     }
   }
 
