@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.PGConnection;
 
-/// Infinite intervals, the provider `builtin` and searches under a nondeterministic collation stay
-/// away from the previous release until the upgrade is finalized.
+/// `xmin`, infinite intervals, the provider `builtin` and searches under a nondeterministic
+/// collation stay away from the previous release until the upgrade is finalized.
 @Timeout(120)
 @Tag("slow")
 class NewValuesBeforeFinalizingTest {
@@ -87,6 +87,9 @@ class NewValuesBeforeFinalizingTest {
           "CREATE COLLATION fast (provider = builtin, locale = 'PG_UNICODE_FAST')",
           "CREATE VIEW loud AS SELECT length(upper(plain COLLATE pg_unicode_fast)) FROM labels",
           "CREATE VIEW found AS SELECT s LIKE 'a%' FROM labels",
+          "SELECT xmin FROM stays",
+          "CREATE VIEW placed AS SELECT ctid::text FROM stays",
+          "CREATE TABLE places (t tid)",
           "CREATE VIEW here AS SELECT since AT LOCAL FROM stays");
 
   /// One row with the interval `infinity`.
