@@ -39,6 +39,7 @@ SELECT max(pairs), pg_typeof(min(p)) FROM pairs WHERE g = 1 AND (p).b = 'z';
 SELECT max(p) OVER (ORDER BY p ROWS 1 PRECEDING) FROM pairs ORDER BY p, 1;
 SELECT record_larger((1, 2), (1, 3)), record_smaller((1, 2), (1, 3)), any_value_transfn(1, 2), min('a'), max(NULL);
 SELECT any_value(v) FILTER (WHERE v > 1), any_value(v ORDER BY v DESC), any_value(ARRAY[1]) FROM (VALUES (NULL), (1), (2)) t (v);
+SELECT json_object_agg_unique(k, v), json_object_agg_unique_strict(k, v), jsonb_object_agg_strict(k, v) FROM (VALUES ('a', 1), ('b', NULL)) t (k, v);
 -- section: times in a zone
 SET TimeZone = 'America/Chicago';
 SELECT date_add('2024-03-30 12:00+00', '1 day'), date_add('2024-03-30 12:00+00', '1 day', 'Europe/Berlin'), date_subtract('2024-03-10 12:00+00', '1 day'), date_subtract('2024-03-10 12:00+00', '1 day', 'UTC');

@@ -36,6 +36,11 @@ class DeclaredEffectsTest {
           "clockMicros",
           "random",
           "randomLong",
+          "seededLong",
+          "ascendingNanos",
+          "systemUser",
+          "postgresVersion",
+          "isActive",
           "rowNumber",
           "backendPid",
           "connectionEnds",
@@ -56,6 +61,7 @@ class DeclaredEffectsTest {
           "catalog.rows",
           "catalog.lookUp",
           "catalog.display",
+          "catalog.type",
           "catalog.searchConfiguration",
           "catalog.searchDictionary");
 

@@ -113,6 +113,14 @@ class SecureLoginTest {
   }
 
   @Test
+  void systemUserNamesTheMethodAndTheLogin() throws SQLException {
+    try (Connection session = connect("massif", PASSWORD, "massif")) {
+      run(session, "SET ROLE pg_monitor");
+      assertThat(ask(session, "SELECT system_user")).isEqualTo("scram-sha-256:massif");
+    }
+  }
+
+  @Test
   void aSilentSocketIsClosed() throws IOException {
     assertThat(silent.getInputStream().read()).isEqualTo(-1);
   }
