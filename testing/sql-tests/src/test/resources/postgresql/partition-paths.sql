@@ -136,6 +136,7 @@ INSERT INTO many1 VALUES (3);
 CREATE TABLE only_target (id int PRIMARY KEY);
 CREATE TABLE only_whole (id int PRIMARY KEY REFERENCES only_target, n int CHECK (n > 0), UNIQUE (id, n)) PARTITION BY LIST (id);
 CREATE TABLE only_part PARTITION OF only_whole DEFAULT;
+-- differs: as in PostgreSQL 18, the partitions keep the check
 ALTER TABLE ONLY only_whole DROP CONSTRAINT only_whole_n_check;
 ALTER TABLE ONLY only_whole DROP CONSTRAINT only_whole_pkey;
 ALTER TABLE ONLY only_whole DROP CONSTRAINT only_whole_id_n_key;

@@ -43,6 +43,9 @@ public final class GeneratedNames {
 
   /// Returns the longest prefix of whole characters that fits.
   private static String prefix(String text, int bytesMax) {
+    if (bytes(text) <= bytesMax) {
+      return text;
+    }
     int end = 0;
     while (end < text.length()) {
       int next = text.offsetByCodePoints(end, 1);

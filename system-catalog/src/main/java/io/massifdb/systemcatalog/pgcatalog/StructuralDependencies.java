@@ -125,6 +125,9 @@ record StructuralDependencies(RowSet rows, DatabaseView database) {
     if (!type.isDomain() && type.type().row() != null) {
       add(new Address(PgClass.OID, type.id()), typeOf(type.id()), "i");
     }
+    if (type.baseDomainId() != 0) {
+      add(typeOf(type.id()), typeOf(type.baseDomainId()), "n");
+    }
     for (DomainConstraint check : DomainConstraint.of(List.of(type), database)) {
       add(new Address(PgConstraint.OID, check.oid()), typeOf(type.id()), "a");
     }

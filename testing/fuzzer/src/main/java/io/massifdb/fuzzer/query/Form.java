@@ -32,12 +32,15 @@ public enum Form {
   /// Infinite intervals, the provider `builtin`, and searches under nondeterministic collations.
   NEWER_VALUES,
   /// The constructors and query functions of SQL/JSON, and JSON_TABLE.
-  SQL_JSON;
+  SQL_JSON,
+  /// Temporal keys, NOT ENFORCED, and NOT NULL constraints that are NOT VALID.
+  NEWER_CONSTRAINTS;
 
   /// The forms that PostgreSQL of this major version can answer.
   public static List<Form> knownTo(int version) {
     return Stream.of(values())
-        .filter(it -> (it != NEWER_VALUES && it != SQL_JSON) || version >= 18)
+        .filter(it ->
+            (it != NEWER_VALUES && it != SQL_JSON && it != NEWER_CONSTRAINTS) || version >= 18)
         .toList();
   }
 }

@@ -61,6 +61,7 @@ public final class FormGenerator {
                   sql("SELECT " + NEXT + " - 1 AS calls"));
           case VIEWS_AND_DDL -> viewAndDdl();
           case NEWER_VALUES -> new NewerValueForm(choices).statements();
+          case NEWER_CONSTRAINTS -> new NewerConstraintForm(choices).statements();
           case SQL_JSON -> new SqlJsonForm(choices).statements();
           case EQUAL_VALUES -> new EqualValueForm(choices).statements();
         };
