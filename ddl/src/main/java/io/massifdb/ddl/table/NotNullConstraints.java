@@ -12,6 +12,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.declaration.NotNullNaming;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -43,7 +44,7 @@ public final class NotNullConstraints {
     }
     if (wanted.isNamed()
         && !wanted.name().equals(present.name())
-        && NotNullUpkeep.ownsName(wanted, context)) {
+        && NotNullNaming.ownsName(wanted, context)) {
       throw new SqlException(
           SqlState.SYNTAX_ERROR,
           "conflicting not-null constraint names \"%s\" and \"%s\""
@@ -153,7 +154,7 @@ public final class NotNullConstraints {
               NotNullNames.column(table, last(name))
                   // At version 15 the statement has always left such a column alone.
                   .filter(it ->
-                      !ifExists || NotNullUpkeep.ownsName(requireNonNull(it.notNull()), context))
+                      !ifExists || NotNullNaming.ownsName(requireNonNull(it.notNull()), context))
                   .map(it -> dropFrom(table, it));
           default -> Optional.empty();
         };
@@ -238,7 +239,7 @@ public final class NotNullConstraints {
             || Each.any(
                 table.columns(), it -> it.notNull() != null && it.notNull().name().equals(name));
     return requireNonNull(original.notNull())
-        .withName(isTaken || !NotNullUpkeep.storesNames(context) ? "" : name);
+        .withName(isTaken || !NotNullNaming.storesNames(context) ? "" : name);
   }
 
   /// Passes the constraints that an ancestor has gained, validated or renamed on to a partition.

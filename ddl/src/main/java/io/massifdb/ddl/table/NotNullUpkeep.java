@@ -8,8 +8,7 @@ import io.massifdb.catalog.descriptor.NotNullNames;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.expression.PostgresVersion;
-import io.massifdb.kvapi.FormatFeature;
+import io.massifdb.ddl.declaration.NotNullNaming;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -18,26 +17,6 @@ import java.util.Set;
 /// default name is stored once a change would derive another one, as a rename of the table does.
 public final class NotNullUpkeep {
   private NotNullUpkeep() {}
-
-  /// Whether the constraint's name is reserved for it. If not, it gives way to any other use, as it
-  /// does in PostgreSQL 15.
-  public static boolean ownsName(NotNullConstraint constraint, DdlContext context) {
-    return constraint.standalone()
-        || context.catalog().postgresVersion().isAtLeast(PostgresVersion.V18);
-  }
-
-  /// The previous release accepts names in the definitions of columns, but cannot store them.
-  public static boolean storesNames(DdlContext context) {
-    return context.values().isActive(FormatFeature.POSTGRESQL_18);
-  }
-
-  /// Says that a name was not stored, because the upgrade is not finalized.
-  public static SchemaChange.Notice notKept(String name) {
-    return new SchemaChange.Notice(
-        "00000",
-        "the name \"" + name + "\" of a not-null constraint is not kept",
-        "Such names are kept once the upgrade is finalized.");
-  }
 
   /// @param context the context before the change
   public static SchemaChange settle(SchemaChange given, DdlContext context) {
@@ -50,8 +29,8 @@ public final class NotNullUpkeep {
         if (constraint == null || !constraint.isNamed()) {
           continue;
         }
-        if (!constraint.standalone() && !storesNames(context)) {
-          change = change.with(notKept(constraint.name()));
+        if (!constraint.standalone() && !NotNullNaming.storesNames(context)) {
+          change = change.with(NotNullNaming.notKept(constraint.name()));
           settled = named(settled, column, "");
         } else if (table.hasConstraint(constraint.name()) || !seen.add(constraint.name())) {
           requireYielding(table, constraint, constraint.name(), context);
@@ -86,7 +65,7 @@ public final class NotNullUpkeep {
       }
       if (table.hasConstraint(name) || stored.contains(name)) {
         requireYielding(table, constraint, name, context);
-      } else if (storesNames(context)) {
+      } else if (NotNullNaming.storesNames(context)) {
         result = named(result, column, name);
       }
     }
@@ -95,7 +74,7 @@ public final class NotNullUpkeep {
 
   private static void requireYielding(
       TableDescriptor table, NotNullConstraint constraint, String name, DdlContext context) {
-    if (ownsName(constraint, context)) {
+    if (NotNullNaming.ownsName(constraint, context)) {
       throw ConstraintChanges.duplicate(table, name);
     }
   }

@@ -7,12 +7,12 @@ import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.table.NotNullUpkeep;
+import io.massifdb.ddl.declaration.NotNullNaming;
 import java.util.Optional;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/// Names the NOT NULL constraints of domains, by the rules that [NotNullUpkeep] applies to tables.
+/// Names the NOT NULL constraints of domains, by the same rules as those of tables.
 public final class DomainNotNulls {
   private DomainNotNulls() {}
 
@@ -28,8 +28,8 @@ public final class DomainNotNulls {
     if (given == null) {
       return change;
     }
-    if (!standalone && !NotNullUpkeep.storesNames(context)) {
-      return change.with(NotNullUpkeep.notKept(last(given)));
+    if (!standalone && !NotNullNaming.storesNames(context)) {
+      return change.with(NotNullNaming.notKept(last(given)));
     }
     TypeDescriptor type = (TypeDescriptor) change.catalog().relation(domainId).orElseThrow();
     NotNullConstraint constraint = new NotNullConstraint(last(given), false, standalone);
@@ -55,7 +55,7 @@ public final class DomainNotNulls {
 
   private static void requireYielding(
       TypeDescriptor type, NotNullConstraint constraint, String name, DdlContext context) {
-    if (NotNullUpkeep.ownsName(constraint, context)) {
+    if (NotNullNaming.ownsName(constraint, context)) {
       throw Domains.duplicate(type.name(), name);
     }
   }
@@ -63,7 +63,7 @@ public final class DomainNotNulls {
   /// Stores a default name, which is derived from the domain's, before the domain is renamed.
   public static TypeDescriptor beforeRename(TypeDescriptor type, DdlContext context) {
     return CatalogTypes.ownNotNull(type, context.catalog())
-        .filter(_ -> NotNullUpkeep.storesNames(context))
+        .filter(_ -> NotNullNaming.storesNames(context))
         .map(name -> type.withNotNull(type.notNull().withName(name)))
         .orElse(type);
   }

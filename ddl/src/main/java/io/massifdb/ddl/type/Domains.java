@@ -15,8 +15,8 @@ import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.declaration.NotNullNaming;
 import io.massifdb.ddl.definition.TypeUses;
-import io.massifdb.ddl.table.NotNullUpkeep;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.AsciiFunctions;
@@ -424,7 +424,7 @@ public final class Domains {
     TypeDescriptor type = TypeDefinitions.type(drop.name(), true, context);
     DomainType domain = Objects.requireNonNull(type.type().domain());
     if (DomainNotNulls.isNamed(type, drop.constraint(), context)
-        && (!drop.ifExists() || NotNullUpkeep.ownsName(type.notNull(), context))) {
+        && (!drop.ifExists() || NotNullNaming.ownsName(type.notNull(), context))) {
       return setNotNull(type, false, context);
     }
     if (drop.ifExists() && find(domain, drop.constraint()) == null) {

@@ -98,7 +98,8 @@ class StatementHelpTest {
     Set<String> ours = new TreeSet<>();
     for (int line = 1; line < matrix.size(); line++) {
       if (matrix.get(line - 1).startsWith("# differs: PostgreSQL has no")) {
-        String sql = matrix.get(line).replaceAll("^[^|]*\\| | UNDO.*", "");
+        String row = matrix.get(matrix.get(line).startsWith("# at 18") ? line + 1 : line);
+        String sql = row.replaceAll("^[^|]*\\| | UNDO.*", "");
         ours.add(SqlParser.parse(sql).getLast().statement().tag());
       }
     }

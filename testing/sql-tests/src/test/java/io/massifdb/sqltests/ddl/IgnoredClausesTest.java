@@ -124,7 +124,7 @@ class IgnoredClausesTest {
           0A000 | CREATE USER MAPPING FOR PUBLIC SERVER s
           0A000 | ALTER FOREIGN TABLE f OWNER TO massif
           0A000 | CREATE TRUSTED LANGUAGE plperl
-          0A000 | ALTER TABLE t ALTER b SET EXPRESSION AS (1)
+          55000 | ALTER TABLE t ALTER b SET EXPRESSION AS (1)
           42601 | ALTER TABLE t SET nonsense
           0A000 | SET lc_numeric = 'de_DE.UTF-8'
           0A000 | ALTER ROLE massif SET transform_null_equals = on
