@@ -35,8 +35,7 @@ public final class PostgresVersionChange {
           "Every role with CREATEROLE would gain control of the other roles.",
           null);
     }
-    CatalogSnapshot moved = catalog.at(wanted);
-    VersionMisfits.requireNone(moved.relations(), moved, HINT);
+    CatalogSnapshot moved = VersionMisfits.settled(catalog.relations(), catalog.at(wanted), HINT);
     moved.relations().forEach(it -> requireNoStoredQuoting(it, moved));
     return SchemaChange.of(moved);
   }

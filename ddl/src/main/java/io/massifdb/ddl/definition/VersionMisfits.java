@@ -1,5 +1,7 @@
 package io.massifdb.ddl.definition;
 
+import static java.util.Objects.requireNonNull;
+
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
@@ -22,6 +24,7 @@ import io.massifdb.sqlfrontend.deparse.Deparser;
 import io.massifdb.systemcatalog.database.RelationView;
 import io.massifdb.systemcatalog.database.SystemRelationViews;
 import io.massifdb.systemcatalog.listing.ListedRelations;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -34,10 +37,35 @@ public final class VersionMisfits {
 
   private VersionMisfits() {}
 
-  /// Throws 55000 if one of these relations of the catalog would not work at the catalog's version.
-  public static void requireNone(
+  /// Returns the catalog in which the routines among `relations` have the row types of its version.
+  ///
+  /// @throws SqlException 55000 if one of the relations would still not work
+  public static CatalogSnapshot settled(
       Collection<Relation> relations, CatalogSnapshot catalog, String hint) {
-    List<Relation> misfits = relations.stream().filter(it -> isMisfit(it, catalog)).toList();
+    CatalogSnapshot settled = catalog;
+    for (Relation relation : relations) {
+      // A standard body has its stars expanded, so it cannot follow.
+      if (relation instanceof RoutineDescriptor routine
+          && !routine.body().isResolved()
+          && hasOtherSystemRow(routine, catalog)) {
+        settled =
+            settled.with(
+                routine
+                    .withTypes(it -> rowsAt(catalog.postgresVersion(), it))
+                    .withVersion(routine.version() + 1));
+      }
+    }
+    List<Relation> misfits = new ArrayList<>();
+    for (Relation relation : relations) {
+      if (isMisfit(settled.relation(relation.id()).orElseThrow(), settled, catalog)) {
+        misfits.add(relation);
+      }
+    }
+    requireNone(misfits, catalog, hint);
+    return settled;
+  }
+
+  private static void requireNone(List<Relation> misfits, CatalogSnapshot catalog, String hint) {
     if (!misfits.isEmpty()) {
       throw new SqlException(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
@@ -63,18 +91,47 @@ public final class VersionMisfits {
             catalog.database(relation.databaseId()).map(Descriptor::name).orElse(""));
   }
 
-  private static boolean isMisfit(Relation relation, CatalogSnapshot catalog) {
-    return typesOf(relation).anyMatch(type -> hasOtherSystemRow(type, catalog.postgresVersion()))
-        || Each.any(Definition.of(relation), it -> bindsOnlyElsewhere(it, catalog));
+  /// An earlier release may have left a definition broken at every version, which is no misfit.
+  ///
+  /// @param original is `settled` itself unless a routine's types have changed, which any
+  ///   definition may use
+  private static boolean isMisfit(
+      Relation relation, CatalogSnapshot settled, CatalogSnapshot original) {
+    return hasOtherSystemRow(relation, settled)
+        || Each.any(
+            Definition.of(relation),
+            it ->
+                (settled != original
+                        || it.text().contains("pg_")
+                        || it.text().contains("information_schema"))
+                    && !binds(it, settled)
+                    && Stream.of(PostgresVersion.values())
+                        .anyMatch(other -> binds(it, original.at(other))));
   }
 
-  /// An earlier release may have left a definition broken at every version.
-  private static boolean bindsOnlyElsewhere(Definition definition, CatalogSnapshot catalog) {
-    String text = definition.text();
-    return (text.contains("pg_") || text.contains("information_schema"))
-        && !binds(definition, catalog)
-        && Stream.of(PostgresVersion.values())
-            .anyMatch(other -> binds(definition, catalog.at(other)));
+  private static SqlType rowsAt(PostgresVersion version, SqlType type) {
+    if (type.domain() != null || !hasOtherSystemRow(type, version)) {
+      return type;
+    }
+    if (type.isArray()) {
+      return SqlType.declaredArray(rowsAt(version, type.elementWithDomain()));
+    }
+    RowType row = requireNonNull(type.row());
+    if (!row.isNamed()) {
+      return SqlType.row(
+          RowType.of(
+              Each.map(
+                  row.fields(), it -> new RowType.Field(it.name(), rowsAt(version, it.type())))));
+    }
+    RelationView table = SystemRelationViews.of(row.oid(), version);
+    return table == null
+        ? type
+        : SqlType.row(
+            ListedRelations.ALL.rowType(table.schema(), table.name(), version).orElseThrow());
+  }
+
+  private static boolean hasOtherSystemRow(Relation relation, CatalogSnapshot catalog) {
+    return typesOf(relation).anyMatch(type -> hasOtherSystemRow(type, catalog.postgresVersion()));
   }
 
   private static boolean binds(Definition definition, CatalogSnapshot catalog) {

@@ -161,6 +161,7 @@ public final class Session implements SessionPort {
 
   @Override
   public void deliverNotifications() {
+    transaction.settings().followPostgresVersion();
     resources.notifications().deliver(writer);
   }
 

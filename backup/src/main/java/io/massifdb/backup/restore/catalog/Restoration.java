@@ -47,11 +47,12 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
             .filter(it -> it.before() == null && it.after() instanceof Relation)
             .map(it -> (Relation) it.descriptor())
             .toList();
-    VersionMisfits.requireNone(
-        added,
-        restoration.catalog(),
-        "Restore into a cluster whose sql.postgresql_version is that of the backup.");
-    return restoration;
+    CatalogSnapshot settled =
+        VersionMisfits.settled(
+            added,
+            restoration.catalog(),
+            "Restore into a cluster whose sql.postgresql_version is that of the backup.");
+    return new Restoration(settled, restoration.remarks());
   }
 
   static Restoration withOldGroups(Selection selection, IdMap ids, CatalogSnapshot target) {

@@ -284,7 +284,6 @@ public final class SessionSettings {
     onCommit.clear();
     onRollback.clear();
     restore.forEach(this::change);
-    followPostgresVersion();
   }
 
   /// Whether `client_min_messages` lets a message of this severity through.

@@ -91,8 +91,11 @@ class PostgresVersionTest {
           admin,
           "CREATE VIEW writer AS SELECT * FROM pg_stat_bgwriter",
           "CREATE TABLE saved (classes pg_class[])",
-          "CREATE FUNCTION scans() RETURNS SETOF pg_stat_user_tables LANGUAGE sql AS 'TABLE"
-              + " pg_stat_user_tables'",
+          "CREATE FUNCTION scans() RETURNS SETOF pg_stat_user_tables BEGIN ATOMIC TABLE"
+              + " pg_stat_user_tables; END",
+          "CREATE FUNCTION columns_of(c pg_class) RETURNS SETOF pg_attribute LANGUAGE sql AS"
+              + " 'SELECT * FROM pg_attribute WHERE attrelid = c.oid AND c.relkind = ''r'''",
+          "CREATE VIEW offsets AS SELECT attcacheoff FROM columns_of(NULL)",
           "CREATE TABLE names (n text)",
           "CREATE INDEX ON names (quote_ident(n))");
       assertFails(
@@ -101,14 +104,21 @@ class PostgresVersionTest {
           "55000",
           "view public.writer of database massif",
           "table public.saved",
-          "function public.scans");
-      run(admin, "DROP VIEW writer", "DROP TABLE saved", "DROP FUNCTION scans");
+          "function public.scans",
+          "view public.offsets");
+      run(admin, "DROP VIEW writer, offsets", "DROP TABLE saved", "DROP FUNCTION scans");
       assertFails(admin, MOVE_UP, "55000", "quote_ident", "table public.names");
       run(admin, "DROP TABLE names");
 
       run(late, "BEGIN", "CREATE VIEW writer AS SELECT * FROM pg_stat_bgwriter");
       run(admin, MOVE_UP);
       assertFails(late, "COMMIT", "40001", "version of PostgreSQL");
+      assertThat(
+              rows(
+                  admin,
+                  "SELECT attname FROM pg_class c, columns_of(c) WHERE relname = 'pg_am' AND attnum"
+                      + " = 2"))
+          .containsExactly("amname");
     }
   }
 
