@@ -4,6 +4,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
+import io.massifdb.sqlfrontend.bind.expression.Comparisons;
 import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
 import io.massifdb.sqlfrontend.bind.scope.Attribute;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
@@ -24,6 +25,8 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.logical.LogicalUnion;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 
 /// Joins two sources.
 public final class Joins {
@@ -97,7 +100,7 @@ public final class Joins {
     }
     Rows joined =
         lateral != null
-            ? left.lateral(right.filter(condition), type)
+            ? lateral(left, right, condition, type)
             : ExpressionSummary.of(condition).hasSubQuery()
                 ? queried(left, right, condition, type)
                 : left.join(right, condition, type);
@@ -108,6 +111,25 @@ public final class Joins {
       right.columns().forEach(Column::pad);
     }
     return joined;
+  }
+
+  /// As in PostgreSQL, the conditions of an inner join that do not read the right side act as those
+  /// of WHERE. Queries rely on them to keep a function from rows on which it would fail.
+  private Rows lateral(Rows left, Rows right, RexNode condition, JoinRelType type) {
+    if (type != JoinRelType.INNER) {
+      return left.lateral(right.filter(condition), type);
+    }
+    List<RexNode> ofLeft = new ArrayList<>();
+    List<RexNode> others = new ArrayList<>();
+    for (RexNode part : RexUtil.flatten(List.of(condition), SqlStdOperatorTable.AND)) {
+      boolean isOfLeft =
+          !ExpressionSummary.of(part).isVolatile()
+              && right.readBy(Rows.one(scope).filter(part)) == null;
+      (isOfLeft ? ofLeft : others).add(part);
+    }
+    Comparisons comparisons = new Comparisons(binding);
+    return left.lateral(right.filter(comparisons.and(others)), type)
+        .filter(comparisons.and(ofLeft));
   }
 
   private String nameOf(Column column) {
