@@ -13,7 +13,7 @@
   <dependencies>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-data-jpa</artifactId></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-flyway</artifactId></dependency>
-    <!-- To Flyway and Hibernate, MassifDB is PostgreSQL 15. -->
+    <!-- To Flyway and Hibernate, MassifDB is PostgreSQL. -->
     <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-database-postgresql</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>jdbc-driver</artifactId><version>${massif.version}</version><scope>runtime</scope></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>embedded</artifactId><version>${massif.version}</version><scope>test</scope></dependency>

@@ -1,6 +1,7 @@
 package example.boot;
 
 import java.util.UUID;
+import org.springframework.resilience.annotation.Retryable;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -16,7 +17,8 @@ public class Bank {
     return accounts.save(new Account(owner, balance)).getId();
   }
 
-  /// Throws `ConcurrencyFailureException` if a rival has changed one of the balances.
+  /// Spring puts the retry around the transaction, so it also sees a failure of the commit.
+  @Retryable(predicate = LostConflict.class, maxRetries = 9, delay = 10, jitter = 5, multiplier = 2)
   @Transactional
   public void transfer(UUID from, UUID to, long amount) {
     accounts.findById(from).orElseThrow().add(-amount);

@@ -4,9 +4,11 @@ import java.util.UUID;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.resilience.annotation.EnableResilientMethods;
 
 /// Migrates the schema and makes one transfer.
 @SpringBootApplication
+@EnableResilientMethods
 public class BankApplication {
   public static void main(String[] args) {
     try (ConfigurableApplicationContext context =

@@ -1,6 +1,7 @@
 package example.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.embedded.EmbeddedDatabase;
 import java.sql.SQLException;
@@ -12,6 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.support.TransactionTemplate;
 
 @SpringBootTest
 class BankTest {
@@ -44,6 +47,14 @@ class BankTest {
     bank.transfer(ann, bob, 10);
     assertThat(bank.balance(ann)).isEqualTo(90);
     assertThat(bank.balance(bob)).isEqualTo(110);
+  }
+
+  @Test
+  void theRollbackDoesNotHideAnUnsupportedFeature(
+      @Autowired TransactionTemplate transaction, @Autowired JdbcTemplate jdbc) {
+    String sql = "CREATE EVENT TRIGGER e ON ddl_command_end EXECUTE FUNCTION f()";
+    assertThatThrownBy(() -> transaction.executeWithoutResult(status -> jdbc.execute(sql)))
+        .hasMessageContaining("CREATE EVENT TRIGGER is not supported");
   }
 
   @Test

@@ -329,6 +329,19 @@ class FailoverTest {
         .hasFieldOrPropertyWithValue("SQLState", "25P02");
   }
 
+  /// HikariCP closes the connection after 0A000, so the runner's rollback fails.
+  @Test
+  void theRunnerReportsAnUnsupportedFeatureThroughAPool() {
+    String sql = "create event trigger e on ddl_command_end execute function f()";
+    try (HikariDataSource pool = new HikariDataSource()) {
+      pool.setJdbcUrl(nodes.pinned(2));
+      pool.setMaximumPoolSize(1);
+      assertThatThrownBy(() -> TransactionRunner.execute(pool, c -> ask(c, sql)))
+          .hasFieldOrPropertyWithValue("SQLState", "0A000")
+          .hasMessageContaining("CREATE EVENT TRIGGER is not supported");
+    }
+  }
+
   private static int update(Connection c, String value) throws SQLException {
     try (Statement s = c.createStatement()) {
       return s.executeUpdate("update t set b = " + value + " where a = 9");
