@@ -28,7 +28,7 @@ public final class Schemas {
     if (SystemSchemas.isSystem(name)
         || context.catalog().schema(context.databaseId(), name).isPresent()) {
       String text = "schema \"" + name + "\" already exists";
-      if (statement.ifNotExists()) {
+      if (statement.ifNotExists() || isDumpOfInternalSchema(statement, name)) {
         return SchemaChange.nothing(context.catalog(), "42P06", text + ", skipping");
       }
       throw new SqlException(SqlState.DUPLICATE_SCHEMA, text);
@@ -43,6 +43,14 @@ public final class Schemas {
                     name,
                     Owner.named(owner),
                     1)));
+  }
+
+  /// Rails takes `massif_internal` for a user's schema and writes it into `schema.rb`, which has to
+  /// load again. A statement that asks for an owner or for objects would not get them, so it fails.
+  private static boolean isDumpOfInternalSchema(Ddl.CreateSchema statement, String name) {
+    return name.equals(SystemSchemas.MASSIF_INTERNAL)
+        && statement.owner() == null
+        && statement.elements().isEmpty();
   }
 
   /// A schema without a name of its own gets that of its owner.
