@@ -74,7 +74,8 @@ public final class RowMove {
           Work.checkpoint();
           @Nullable Object[] row = decode(pair);
           if (hasKey(row)) {
-            long stamp = stamps.stamp(requireNonNull(pair.value()));
+            // Under its old stamp, the row could get the ctid that another had under the old key.
+            long stamp = RowStamps.after(stamps.stamp(requireNonNull(pair.value())), new byte[0]);
             byte[] value = RowStamps.stamped(target.primary().value(row), stamp);
             var _ = load.insert(List.of(new KeyValue(target.primary().key(row), value)));
           }

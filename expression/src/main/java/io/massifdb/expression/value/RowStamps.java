@@ -26,8 +26,8 @@ public final class RowStamps {
     return NONE + 1 + Math.floorMod(random, LIMIT - NONE - 1);
   }
 
-  /// Returns the stamp of a transaction that changes only this row, without a source of randomness.
-  /// The step is a generator of full period, so a row returns to a stamp only after all others.
+  /// Derives a row's next stamp, for a writer that has no source of randomness. The step is a
+  /// generator of full period, so a row returns to a stamp only after all others.
   public static long after(long stamp, byte[] key) {
     long next = stamp;
     do {

@@ -148,7 +148,7 @@ public final class Leaves {
         && ExpressionTree.withColumns(needed, conditions)
             .contains(descriptor.publicColumns().size() - 1)) {
       // An older node would drop the stamp of a row that it updates.
-      OlderNodes.require(FormatFeature.POSTGRESQL_18, "xmin");
+      OlderNodes.require(FormatFeature.POSTGRESQL_18, "reading xmin or ctid");
     }
     if (!descriptor.isPartitioned()) {
       return stored(descriptor, needed, conditions, locking, first, scan instanceof LockingScan);

@@ -185,7 +185,8 @@ public record PointWrite(
       if (row == null
           || row.get.index().indexId() != table.primary().indexId()
           || row.get.index().tableId() != table.tableId()
-          // A statement that names xmin may return the transaction's stamp, which a program lacks.
+          // A statement that names xmin or ctid may return the transaction's stamp, which a program
+          // lacks.
           || row.get.index().covers(RowStamps.COLUMN_ID)
           || row.columns.size() < table.columns().size()) {
         return null;

@@ -47,8 +47,7 @@ public final class TidType implements DataType {
     BigInteger number = Tids.number((byte[]) value);
     if (number.bitLength() > BINARY_BYTES * Byte.SIZE) {
       throw new SqlException(
-              SqlState.FEATURE_NOT_SUPPORTED,
-              "the ctid of a row with this key does not fit into the binary form of tid")
+              SqlState.FEATURE_NOT_SUPPORTED, "the binary form of ctid is not supported")
           .withHint("Select ctid::text, and compare ctid with $1::text::tid.");
     }
     out.writeInt((int) (number.longValue() >> Tids.OFFSET_BITS));

@@ -20,10 +20,11 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Computes `ctid` from the values of a storage key, and those values from a `ctid` (ADR 0158).
+/// Computes `ctid` from a row's storage key and stamp, and the key from a `ctid` (ADR 0158).
 ///
 /// A key of one integer is that number without its sign. Of any other key, each value's text
-/// follows a separator, and the bytes of it all are the number.
+/// follows a separator, and the bytes of it all are the number. The stamp follows in the lowest 32
+/// bits, so `ctid` changes when the row does.
 ///
 /// @param types those of the key's columns
 public record RowAddress(List<SqlType> types) implements Function.Scalar {
@@ -34,13 +35,18 @@ public record RowAddress(List<SqlType> types) implements Function.Scalar {
 
   private static final int BYTES_MAX = 8_000;
 
+  /// Keeps small keys from fitting into the binary form, which would fail only when a table grows.
+  private static final BigInteger FIRST = BigInteger.ONE.shiftLeft(Tids.OFFSET_BITS);
+
   public RowAddress {
     types = List.copyOf(types);
   }
 
-  /// Takes the key's columns and returns `ctid`.
+  /// Takes the key's columns and then `xmin`, and returns `ctid`.
   public Function function() {
-    return function("ctid", types, TYPE, this);
+    List<SqlType> arguments = new ArrayList<>(types);
+    arguments.add(SqlType.XID);
+    return function("ctid", arguments, TYPE, this);
   }
 
   /// Takes a `tid` and returns one column of the key, or NULL if no key has that `ctid`.
@@ -77,8 +83,9 @@ public record RowAddress(List<SqlType> types) implements Function.Scalar {
   }
 
   @Override
-  public Object call(@Nullable Object[] key, Function.CallSite site) {
-    return Tids.datum(number(key));
+  public Object call(@Nullable Object[] row, Function.CallSite site) {
+    BigInteger stamp = BigInteger.valueOf((Long) requireNonNull(row[types.size()]));
+    return Tids.datum(number(row).add(FIRST).shiftLeft(Integer.SIZE).or(stamp));
   }
 
   private BigInteger number(@Nullable Object[] key) {
@@ -129,7 +136,11 @@ public record RowAddress(List<SqlType> types) implements Function.Scalar {
     }
 
     @Nullable Object of(@Nullable Object tid) {
-      @Nullable Object[] key = tid == null ? null : address.key(Tids.number((byte[]) tid));
+      if (tid == null) {
+        return null;
+      }
+      @Nullable Object[] key =
+          address.key(Tids.number((byte[]) tid).shiftRight(Integer.SIZE).subtract(FIRST));
       return key == null ? null : key[place];
     }
   }

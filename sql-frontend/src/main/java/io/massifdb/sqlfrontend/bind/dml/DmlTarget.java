@@ -38,6 +38,7 @@ import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
 import io.massifdb.sqlfrontend.bind.scope.Resolutions;
 import io.massifdb.sqlfrontend.bind.scope.Rows;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
+import io.massifdb.sqlfrontend.bind.scope.SystemColumnUses;
 import io.massifdb.sqlfrontend.tree.FromItem;
 import io.massifdb.sqlfrontend.tree.Only;
 import io.massifdb.sqlfrontend.tree.RowLock;
@@ -133,7 +134,7 @@ final class DmlTarget {
       events.requireNoneReplaced(table);
       cascaded |= option == TableProperties.CheckOption.CASCADED;
       views.addFirst(view);
-      if (requireNonNull(table.viewSql()).contains("xmin")) {
+      if (SystemColumnUses.mayNeedStamp(requireNonNull(table.viewSql()))) {
         binding.systemColumns().announce(List.of(Relations.definition(table)));
       }
       access = access.through(table).below(namedAccess);

@@ -1,10 +1,13 @@
 package io.massifdb.sqlfrontend.bind.dml;
 
+import static java.util.Objects.requireNonNull;
+
 import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
+import io.massifdb.sqlfrontend.bind.expression.SystemColumns;
 import io.massifdb.sqlfrontend.bind.query.Output;
 import io.massifdb.sqlfrontend.bind.scope.Attribute;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
@@ -144,7 +147,10 @@ final class OldAndNew {
             item,
             Each.map(row.attributes(), it -> orNull(it, marker).named(it.name(), item)),
             row.columns(),
-            row.relation(),
+            version instanceof RowVersion.WrittenIf(RexNode condition)
+                ? requireNonNull(row.relation())
+                    .withStamp(() -> onlyIf(condition, SystemColumns.ownStamp(binding)))
+                : row.relation(),
             false,
             marker);
     binding.resolutions().noteEntry(item, entry);

@@ -18,26 +18,29 @@ import io.massifdb.sqlfrontend.tree.Expr;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.AggregateCall;
+import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 
-/// Turns conditions on `ctid` into conditions on the storage key, by which the planner finds rows
-/// without reading the whole table. The result may be NULL where the original is false, so it only
-/// serves to filter rows.
+/// Adds to conditions on `ctid` those that they imply for the storage key, by which the planner
+/// finds rows without reading the whole table. The result only serves to filter rows.
 final class CtidConditions {
-  /// A `ctid`, with the key columns from which it is computed.
+  /// A `ctid`, with the key columns from which it is computed. Its last operand is the stamp.
   private record Ctid(RowAddress address, List<RexNode> key) {
     static @Nullable Ctid of(RexNode node) {
       return node instanceof RexCall call
               && call.getOperator() instanceof ResolvedOperator operator
               && operator.function().implementation() instanceof RowAddress address
-          ? new Ctid(address, call.getOperands())
+          ? new Ctid(address, call.getOperands().subList(0, address.types().size()))
           : null;
     }
   }
@@ -82,9 +85,9 @@ final class CtidConditions {
       return call.isA(SqlKind.AND) ? logic.and(parts) : logic.or(parts);
     }
     if (call.isA(SqlKind.EQUALS)) {
-      RexNode equal = equal(operands.getFirst(), operands.getLast());
-      equal = equal != null ? equal : equal(operands.getLast(), operands.getFirst());
-      return equal != null ? equal : call;
+      return Ctid.of(operands.getFirst()) != null
+          ? equal(operands.getFirst(), operands.getLast(), call)
+          : equal(operands.getLast(), operands.getFirst(), call);
     }
     Ctid ctid = operands.isEmpty() ? null : Ctid.of(operands.getFirst());
     if (ctid != null && call.getOperator().equals(Operators.IN_LIST)) {
@@ -98,11 +101,13 @@ final class CtidConditions {
         : call;
   }
 
-  /// Returns null unless the first operand is a `ctid` and the second may be read for each column.
-  private @Nullable RexNode equal(RexNode first, RexNode tid) {
+  private RexNode equal(RexNode first, RexNode tid, RexCall original) {
     Ctid ctid = Ctid.of(first);
-    if (ctid == null || (ctid.key.size() > 1 && !isRepeatable(tid))) {
-      return null;
+    if (ctid != null && tid instanceof RexSubQuery query && query.isA(SqlKind.SCALAR_QUERY)) {
+      return in(List.of(first), atMostOne(query.rel), original);
+    }
+    if (ctid == null || !isRepeatable(tid)) {
+      return original;
     }
     List<RexNode> tests = new ArrayList<>();
     for (int i = 0; i < ctid.key.size(); i++) {
@@ -112,7 +117,31 @@ final class CtidConditions {
               SqlStdOperatorTable.EQUALS,
               List.of(ctid.key.get(i), part(ctid, i, tid))));
     }
-    return logic.and(tests);
+    return narrowed(tests, original);
+  }
+
+  /// Fails as a scalar sub-query does if the query has several rows.
+  private static RelNode atMostOne(RelNode query) {
+    return LogicalAggregate.create(
+        query,
+        List.of(),
+        ImmutableBitSet.of(),
+        null,
+        List.of(
+            AggregateCall.create(
+                SqlStdOperatorTable.SINGLE_VALUE,
+                false,
+                false,
+                false,
+                List.of(),
+                List.of(0),
+                -1,
+                null,
+                RelCollations.EMPTY,
+                /* hasEmptyGroup= */ true,
+                query,
+                null,
+                null)));
   }
 
   private static boolean isRepeatable(RexNode value) {
@@ -121,11 +150,6 @@ final class CtidConditions {
   }
 
   private RexNode part(Ctid ctid, int place, RexNode tid) {
-    if (tid instanceof RexSubQuery query && query.isA(SqlKind.SCALAR_QUERY)) {
-      // The planner looks a row up by the result of a sub-query, but not by a function of it.
-      RexNode found = binding.rex().makeInputRef(query.rel, 0);
-      return RexSubQuery.scalar(project(query.rel, List.of(part(ctid, place, found))));
-    }
     Ctid other = Ctid.of(tid);
     return other != null && other.address.equals(ctid.address)
         ? other.key.get(place)
@@ -155,7 +179,7 @@ final class CtidConditions {
     if (array instanceof RexSubQuery query && query.isA(SqlKind.ARRAY_QUERY_CONSTRUCTOR)) {
       return in(original.getOperands().subList(0, 1), query.rel, original);
     }
-    if (ctid.key.size() > 1 && !isRepeatable(array)) {
+    if (!isRepeatable(array)) {
       return original;
     }
     List<RexNode> tests = new ArrayList<>();
@@ -166,11 +190,9 @@ final class CtidConditions {
     return narrowed(tests, original);
   }
 
-  /// Lists for several columns also admit mixtures of keys, which the original then excludes.
+  /// The original still compares the stamp, and excludes mixtures of the listed keys.
   private RexNode narrowed(List<RexNode> columns, RexNode original) {
-    return columns.size() == 1
-        ? columns.getFirst()
-        : logic.and(List.of(logic.and(columns), original));
+    return logic.and(List.of(logic.and(columns), original));
   }
 
   private RexNode in(List<RexNode> operands, RelNode query, RexNode original) {
@@ -182,9 +204,11 @@ final class CtidConditions {
     for (int i = 0; i < operands.size(); i++) {
       Ctid ctid = Ctid.of(operands.get(i));
       RexNode found = binding.rex().makeInputRef(query, i);
-      keys.addAll(ctid == null ? List.of(operands.get(i)) : ctid.key);
-      for (int place = 0; place < (ctid == null ? 1 : ctid.key.size()); place++) {
-        wanted.add(ctid == null ? found : part(ctid, place, found));
+      keys.add(operands.get(i));
+      wanted.add(found);
+      for (int place = 0; ctid != null && place < ctid.key.size(); place++) {
+        keys.add(ctid.key.get(place));
+        wanted.add(part(ctid, place, found));
       }
     }
     return RexSubQuery.in(project(query, wanted), keys.build());

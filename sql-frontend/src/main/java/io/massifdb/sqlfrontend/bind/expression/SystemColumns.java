@@ -24,6 +24,7 @@ import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.bind.scope.Value;
 import io.massifdb.sqlfrontend.tree.Expr;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -139,7 +140,7 @@ public final class SystemColumns {
     }
     return Value.of(
         switch (word) {
-          case "ctid" -> ctid(entry, table);
+          case "ctid" -> ctid(entry, table, stamp(relation));
           case "xmin" -> xmin(relation);
           default -> throw unsupported("here");
         });
@@ -162,13 +163,15 @@ public final class SystemColumns {
     return read.read(name.position());
   }
 
-  private RexNode ctid(RangeEntry entry, TableDescriptor table) {
+  private RexNode ctid(RangeEntry entry, TableDescriptor table, RexNode stamp) {
     List<ColumnDescriptor> key = storageKey(table);
     binding.systemColumns().noteCtid();
+    List<RexNode> operands = new ArrayList<>(Each.map(key, it -> read(entry, table, it)));
+    operands.add(stamp);
     return binding.call(
         RowAddress.TYPE,
         new ResolvedOperator(new RowAddress(Each.map(key, ColumnDescriptor::type)).function()),
-        Each.map(key, it -> read(entry, table, it)));
+        operands);
   }
 
   /// A row must have the same `ctid` whether it is read through its partition or through a parent.
@@ -188,16 +191,20 @@ public final class SystemColumns {
         : Each.map(keys.getFirst(), it -> table.column(it).orElseThrow());
   }
 
-  private RexNode xmin(RangeEntry.Stored relation) {
+  private RexNode stamp(RangeEntry.Stored relation) {
     Supplier<RexNode> stamp = relation.stamp();
     if (stamp == null) {
       throw unsupported("here");
     }
+    return stamp.get();
+  }
+
+  private RexNode xmin(RangeEntry.Stored relation) {
     if (binding.systemColumns().namesTransactionId()) {
       throw unsupported("beside the id of a transaction")
           .withHint("xmin tells the versions of a row apart, but is not a transaction's id.");
     }
-    return stamp.get();
+    return stamp(relation);
   }
 
   private SqlException unsupported(String where) {

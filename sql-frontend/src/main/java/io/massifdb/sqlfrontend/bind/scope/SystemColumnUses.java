@@ -10,21 +10,28 @@ import java.util.List;
 
 /// Remembers whether a statement uses `xmin` or `ctid`, so that others do not pay for them.
 public final class SystemColumnUses {
-  private boolean namesXmin;
+  private static final List<String> STAMPED = List.of("xmin", "ctid");
+
+  private boolean needsStamp;
   private boolean namesTransactionId;
   private boolean readsCtid;
 
   /// Looks through a text before it is bound, because its scans are built before its names resolve.
   public void announce(List<Node> text) {
-    if (Each.any(text, part -> Trees.any(part, SystemColumnUses::isXmin))) {
-      namesXmin = true;
+    if (Each.any(text, part -> Trees.any(part, SystemColumnUses::needsStamp))) {
+      needsStamp = true;
       namesTransactionId =
           Each.any(text, part -> Trees.any(part, SystemColumnUses::isTransactionId));
     }
   }
 
-  private static boolean isXmin(Node node) {
-    return node instanceof Expr.ColumnRef name && name.parts().getLast().equals("xmin");
+  /// Whether a stored text is worth parsing for [#announce].
+  public static boolean mayNeedStamp(String sql) {
+    return Each.any(STAMPED, sql::contains);
+  }
+
+  private static boolean needsStamp(Node node) {
+    return node instanceof Expr.ColumnRef name && STAMPED.contains(name.parts().getLast());
   }
 
   private static boolean isTransactionId(Node node) {
@@ -35,10 +42,10 @@ public final class SystemColumnUses {
 
   /// Returns the descriptor to scan, which ends with the rows' stamp if a name may need that.
   public TableDescriptor scanned(TableDescriptor table) {
-    return namesXmin && !table.isView() ? StampColumn.addTo(table) : table;
+    return needsStamp && !table.isView() ? StampColumn.addTo(table) : table;
   }
 
-  /// Whether the last text that named `xmin` also asks for the transaction's id.
+  /// Whether the last text that needed the stamp also asks for the transaction's id.
   public boolean namesTransactionId() {
     return namesTransactionId;
   }

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Writers on several nodes that compare `xmin` lose no update.
+/// Writers on several nodes that compare `xmin` or `ctid` lose no update.
 @Tag("slow")
 @Timeout(120)
 class OptimisticLockingTest {
@@ -84,6 +84,34 @@ class OptimisticLockingTest {
       }
     }
     return null;
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "DELETE FROM counter WHERE ctid IN (SELECT ctid FROM counter WHERE n = 0 LIMIT 9)",
+        "DELETE FROM counter WHERE ctid = ANY (ARRAY(SELECT ctid FROM counter WHERE n = 0))",
+        "UPDATE counter SET n = 7 WHERE ctid = (SELECT ctid FROM counter WHERE n = 0 LIMIT 1)",
+        "WITH b AS (SELECT ctid FROM counter WHERE n = 0) DELETE FROM counter c USING b WHERE"
+            + " c.ctid = b.ctid"
+      })
+  void aWriterThatWaitedDoesNotFindAChangedRowByItsOldCtid(String change) throws Exception {
+    for (String shape : List.of("key", "partitions")) {
+      create(shape);
+      try (Connection first = CLUSTER.connect(0);
+          Connection second = CLUSTER.connect(1);
+          Connection watcher = CLUSTER.connect(2);
+          ExecutorService pool = Executors.newVirtualThreadPerTaskExecutor()) {
+        run(first, "BEGIN", "UPDATE counter SET n = 1");
+        run(second, "BEGIN ISOLATION LEVEL READ COMMITTED");
+        Future<List<String>> late = pool.submit(() -> rows(second, change + " RETURNING n"));
+        TestCluster.awaitLockWait(watcher, late);
+        run(first, "COMMIT");
+        assertThat(late.get()).isEmpty();
+        run(second, "COMMIT");
+        assertThat(rows(watcher, "SELECT n FROM counter")).containsExactly("1");
+      }
+    }
   }
 
   @ParameterizedTest
