@@ -391,6 +391,8 @@
                   <compileSourceRoots><root>${project.build.directory}/generated-sources/protobuf</root></compileSourceRoots>
                   <failOnWarning>false</failOnWarning>
                   <showWarnings>false</showWarnings>
+                  <!-- Nobody debugs the local variables of generated code, and their names enlarge the jars. -->
+                  <debuglevel>source,lines</debuglevel>
                   <compilerArgs combine.self="override"><arg>-Xlint:none</arg><arg>-nowarn</arg></compilerArgs>
                   <annotationProcessorPaths combine.self="override"/>
                   <proc>none</proc>

@@ -29,7 +29,8 @@ class LightIT {
   private static final String MEMORY = "jdbc:massif:embedded:mem:x";
   private static final Pattern OF_TESTS =
       Pattern.compile(
-          "(junit|jqwik|assertj|byte-buddy|opentest4j|apiguardian|surefire)-.*|jqwik.*");
+          "(junit|jqwik|assertj|awaitility|hamcrest|byte-buddy|opentest4j|apiguardian|surefire)-.*"
+              + "|jqwik.*");
 
   @TempDir private static Path folder;
 
