@@ -77,7 +77,8 @@ class RetryTest {
         BEGIN
           IF nextval('updates') = 1 THEN RAISE SQLSTATE '%s'; END IF;
           RETURN NEW;
-        END $$"""
+        END $$\
+        """
             .formatted(sqlState));
     jdbc.execute(
         "CREATE TRIGGER fail BEFORE UPDATE ON account FOR EACH ROW EXECUTE FUNCTION fail_once()");
