@@ -77,6 +77,10 @@ public final class PartitionAlterations {
       return change;
     }
     change = plain.alter(table, action, context);
+    if (action instanceof AlterAction.SetTriggerMode set && set.foreignKeys() && !only) {
+      return change.then(
+          PartitionTriggers.switchKeys(table.id(), set.mode(), context.with(change.catalog())));
+    }
     // Dropping a key drops its partitions' indexes, even with ONLY.
     AlterAction passed =
         (only && !(action instanceof AlterAction.DropConstraint))

@@ -6,6 +6,7 @@ import io.massifdb.catalog.descriptor.TableTriggers;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -58,6 +59,24 @@ final class PartitionTriggers {
                       .withMode(keepsMode ? clone.mode() : trigger.mode()));
     }
     return table.withTriggers(triggers);
+  }
+
+  /// Passes ENABLE or DISABLE TRIGGER ALL on to the foreign keys of the partitions, if it has taken
+  /// effect for the table.
+  static SchemaChange switchKeys(long tableId, Trigger.Mode mode, DdlContext context) {
+    TableDescriptor table = context.catalog().table(tableId).orElseThrow();
+    boolean disables = mode == Trigger.Mode.DISABLED;
+    SchemaChange change = SchemaChange.of(context.catalog());
+    if (table.triggers().foreignKeysDisabled() != disables || !context.rights().isUnrestricted()) {
+      return change;
+    }
+    for (TableDescriptor below : PartitionTree.subtree(context.catalog(), table)) {
+      if (below.triggers().foreignKeysDisabled() != disables) {
+        TableTriggers switched = new TableTriggers(below.triggers().list(), disables);
+        change = change.then(context.with(change.catalog()).store(below.withTriggers(switched)));
+      }
+    }
+    return change;
   }
 
   /// Removes the clones of the parent's triggers.

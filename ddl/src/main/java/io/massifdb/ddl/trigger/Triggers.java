@@ -5,6 +5,7 @@ import static io.massifdb.ddl.DdlContext.last;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableTriggers;
 import io.massifdb.catalog.descriptor.Trigger;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
@@ -87,7 +88,9 @@ public final class Triggers {
     }
     boolean disables = set.mode() == Trigger.Mode.DISABLED;
     boolean hasKeys =
-        !table.foreignKeys().isEmpty() || !context.catalog().referencing(table.id()).isEmpty();
+        Each.any(
+            PartitionTree.lineage(context.catalog(), table),
+            it -> !it.foreignKeys().isEmpty() || !context.catalog().referencing(it.id()).isEmpty());
     boolean switches =
         set.foreignKeys() && (hasKeys || !disables) && disables != before.foreignKeysDisabled();
     boolean refused = switches && !context.rights().isUnrestricted();

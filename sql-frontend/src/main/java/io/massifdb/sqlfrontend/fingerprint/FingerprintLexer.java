@@ -54,6 +54,9 @@ public final class FingerprintLexer {
       if (tokens.count == 0 && (word == null || !FIRST_WORDS.contains(word))) {
         return null;
       }
+      if ("convalidated".equals(word) && "update".equals(tokens.words[0])) {
+        return null; // The parser may take it for DDL.
+      }
       boolean understood =
           switch (kind) {
             case WORD -> !mayBeCut(sql, start, end);

@@ -6,6 +6,7 @@ import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.tree.ColumnPart;
 import io.massifdb.sqlfrontend.tree.CurrentOf;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.FromItem;
 import io.massifdb.sqlfrontend.tree.QueryExpr;
@@ -124,14 +125,45 @@ final class DmlParser {
   }
 
   Statement update(@Nullable With with) throws ParseException {
+    return update(with, false);
+  }
+
+  /// An UPDATE without WITH that is no part of a query, and so may be DDL.
+  Statement outermostUpdate() throws ParseException {
+    return update(null, true);
+  }
+
+  private Statement update(@Nullable With with, boolean mayBeDdl) throws ParseException {
     in.expect("update");
+    SqlToken first = in.peek(1);
     SqlIdentifier table = target();
     SqlIdentifier alias = alias();
+    String rows = in.textSince(first);
     in.expect("set");
     List<Assignment> assignments = assignments(rowName(table, alias));
     List<FromItem> from = in.accept(FROM) ? in.FromClause() : List.of();
+    SqlToken filter = in.peek(1);
     Expr where = where();
+    if (mayBeDdl && from.isEmpty() && in.at(EOF) && invalidatesConstraints(table, assignments)) {
+      return new Ddl.InvalidateConstraints(
+          table,
+          "SELECT ARRAY(SELECT oid::pg_catalog.int8 FROM %s %s)"
+              .formatted(rows, where == null ? "" : in.textSince(filter)),
+          List.of());
+    }
     return new Statement.Update(table, alias, assignments, from, where, returning(), with);
+  }
+
+  private static boolean invalidatesConstraints(SqlIdentifier table, List<Assignment> assignments) {
+    Assignment first = assignments.getFirst();
+    return (table.names.equals(List.of("pg_constraint"))
+            || table.names.equals(List.of("pg_catalog", "pg_constraint")))
+        && assignments.size() == 1
+        && !first.listed()
+        && first.columns().getFirst().names.equals(List.of("convalidated"))
+        && first.value() instanceof Expr.Literal value
+        && value.kind() == Expr.Literal.Kind.BOOLEAN
+        && value.text().equalsIgnoreCase("false");
   }
 
   Statement delete(@Nullable With with) throws ParseException {

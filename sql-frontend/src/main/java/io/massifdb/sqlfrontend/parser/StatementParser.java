@@ -162,7 +162,7 @@ final class StatementParser {
     }
     return switch (first.value) {
       case "insert" -> new DmlParser(this).insert(null);
-      case "update" -> new DmlParser(this).update(null);
+      case "update" -> new DmlParser(this).outermostUpdate();
       case "delete" -> new DmlParser(this).delete(null);
       case "create" -> new DdlParser(this).create();
       case "drop" -> new DdlParser(this).drop();

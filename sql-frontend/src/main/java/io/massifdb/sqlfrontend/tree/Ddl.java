@@ -45,6 +45,7 @@ public sealed interface Ddl extends Statement {
       case Reindex _ -> "REINDEX";
       case ConfigureZone _ -> "CONFIGURE ZONE";
       case SetPostgresVersion set -> (set.value() == null ? "RESET" : "SET") + " CLUSTER SETTING";
+      case InvalidateConstraints _ -> "UPDATE";
       case Comment _ -> "COMMENT";
       case Grant grant -> grant.revoke() ? "REVOKE" : "GRANT";
       case GrantRole grant ->
@@ -531,6 +532,14 @@ public sealed interface Ddl extends Statement {
   ///
   /// @param value null for RESET and DEFAULT
   record SetPostgresVersion(@Nullable String value) implements Ddl {}
+
+  /// `UPDATE pg_constraint SET convalidated = false`, the only write of a system catalog that is
+  /// allowed. Rails sends it to make VALIDATE CONSTRAINT read the rows again.
+  ///
+  /// @param querySql gives the oids of the rows that the statement selects, as one array
+  /// @param oids the result of that query; empty until it has run
+  record InvalidateConstraints(SqlIdentifier table, String querySql, List<Long> oids)
+      implements Ddl, QueryHolder {}
 
   /// ALTER ... CONFIGURE ZONE.
   ///

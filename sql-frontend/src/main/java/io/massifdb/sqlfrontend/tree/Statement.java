@@ -17,7 +17,11 @@ public sealed interface Statement permits Statement.Planned, Ddl, Utility, JobSt
 
   /// A command that holds a query, whose parameters are those of the command.
   sealed interface QueryHolder
-      permits Ddl.CreateTableAs, Utility.Call, Utility.DeclareCursor, Utility.Explain {}
+      permits Ddl.CreateTableAs,
+          Ddl.InvalidateConstraints,
+          Utility.Call,
+          Utility.DeclareCursor,
+          Utility.Explain {}
 
   /// A query or DML, which the planner turns into a plan.
   sealed interface Planned extends Statement {

@@ -32,6 +32,7 @@ import io.massifdb.ddl.statement.Comments;
 import io.massifdb.ddl.statement.Drops;
 import io.massifdb.ddl.statement.TableAlterations;
 import io.massifdb.ddl.statement.TypeStatements;
+import io.massifdb.ddl.table.ConstraintInvalidation;
 import io.massifdb.ddl.table.TableDefinition;
 import io.massifdb.ddl.table.Truncation;
 import io.massifdb.ddl.trigger.Triggers;
@@ -159,6 +160,11 @@ public final class DdlDispatcher {
           new DdlHandler(
                   role -> role.publications().check(it),
                   context -> Publications.define(it, context))
+              .locking(SHARE_UPDATE_EXCLUSIVE);
+      case Ddl.InvalidateConstraints it ->
+          new DdlHandler(
+                  role -> role.updateCatalog(it.table()),
+                  context -> ConstraintInvalidation.invalidate(it.oids(), context))
               .locking(SHARE_UPDATE_EXCLUSIVE);
       case Ddl.Comment it ->
           new DdlHandler(role -> role.comment(it), context -> Comments.comment(it, context))

@@ -1,5 +1,7 @@
 package io.massifdb.sqlengine.statement.ddl;
 
+import static java.util.Objects.requireNonNull;
+
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Owner;
@@ -27,6 +29,7 @@ import io.massifdb.ddl.type.TableRowTypes;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.execution.OwnerWork;
 import io.massifdb.sqlengine.execution.PlanExecutor;
@@ -78,7 +81,8 @@ public final class DdlRunner {
   private final DdlJournal journal;
   private final DatabaseUse databaseUse;
 
-  /// The rows written by CREATE TABLE AS; -1 if no query ran.
+  /// The rows written by CREATE TABLE AS or selected by an UPDATE of the catalog; -1 if no query
+  /// ran.
   private long rowsWritten;
 
   public DdlRunner(
@@ -134,6 +138,8 @@ public final class DdlRunner {
               SqlState.ACTIVE_SQL_TRANSACTION,
               statement.tag() + " cannot run inside a transaction block");
       case Ddl.Truncate truncate -> truncateWithTriggers(truncate);
+      case Ddl.InvalidateConstraints update ->
+          transaction.schema().runDdl(() -> invalidate(update, parsed.sql(), arguments));
       case Ddl.Alter alter when alter.splits() -> split(alter);
       case Ddl.CreateSchema create when !create.elements().isEmpty() ->
           createSchema(create, parsed.sql());
@@ -143,9 +149,26 @@ public final class DdlRunner {
               .runDdl(() -> changeCatalog(statement, isAlone(statement), parsed.sql(), arguments));
     }
     results.commandComplete(
-        statement instanceof Ddl.CreateTableAs && rowsWritten >= 0
-            ? "SELECT " + rowsWritten
-            : statement.tag());
+        switch (statement) {
+          case Ddl.CreateTableAs _ when rowsWritten >= 0 -> "SELECT " + rowsWritten;
+          case Ddl.InvalidateConstraints _ -> "UPDATE " + rowsWritten;
+          default -> statement.tag();
+        });
+  }
+
+  /// Each attempt selects the rows again, because other DDL can change the oid of a check.
+  private void invalidate(Ddl.InvalidateConstraints update, String sql, Arguments arguments) {
+    Authorizer.check(handler(update).rule, contexts::current);
+    ArrayValue selected =
+        (ArrayValue)
+            requireNonNull(executor.call(update.querySql(), arguments.types(), arguments.values()));
+    List<Long> oids = selected.values().stream().map(it -> (Long) requireNonNull(it)).toList();
+    changeCatalog(
+        new Ddl.InvalidateConstraints(update.table(), update.querySql(), oids),
+        false,
+        sql,
+        arguments);
+    rowsWritten = oids.size();
   }
 
   /// Marks the index that CLUSTER names. At version 15 any role may run CLUSTER, also in a

@@ -14,6 +14,7 @@ import io.massifdb.sqlengine.execution.nested.RowSink;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.plpgsql.Command;
 import io.massifdb.sqlfrontend.plpgsql.Sql;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.ArrayList;
@@ -103,7 +104,9 @@ final class Statements {
           new FirstRow(command.query().dynamic() ? Long.MAX_VALUE : single || counts ? 2 : 1);
       Outcome outcome = run(all.get(i), into ? first : RowSink.NONE);
       frame.rowCount = outcome.rows();
-      if (!command.query().dynamic() && statement instanceof Statement.Planned) {
+      if (!command.query().dynamic()
+          && (statement instanceof Statement.Planned
+              || statement instanceof Ddl.InvalidateConstraints)) {
         frame.setFound(outcome.rows() > 0);
       }
       if (into) {

@@ -134,6 +134,7 @@ public final class StatementPreparer {
               ? parametersOf(ExplainText.withoutExplain(parsed.sql()), parsed, given)
               : List.of();
       case Utility.DeclareCursor it -> parametersOf(it.querySql(), parsed, given);
+      case Ddl.InvalidateConstraints it -> parametersOf(it.querySql(), parsed, given);
       case Ddl.CreateTableAs it ->
           it.materializedView() ? List.of() : parametersOf(it.querySql(), parsed, given);
     };
