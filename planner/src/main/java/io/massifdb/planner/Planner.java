@@ -1,15 +1,18 @@
 package io.massifdb.planner;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.dml.DmlPlanner;
+import io.massifdb.planner.dml.Immutability;
 import io.massifdb.planner.dml.PartitionWrites;
 import io.massifdb.planner.index.IndexedLayouts;
 import io.massifdb.planner.metadata.Metadata;
 import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.planner.rex.TableDefinitions;
 import io.massifdb.planner.settings.PlannerSettings;
 import io.massifdb.planner.statistics.Statistics;
 import io.massifdb.planner.translate.QueryPlanner;
@@ -102,6 +105,20 @@ public final class Planner {
     return IndexedLayouts.of(
         table,
         new QueryPlanner(catalog, Statistics.UNKNOWN, settings, cluster, trace).definitions());
+  }
+
+  /// Throws 42P17 if a new generated column or index expression converts a constant by the
+  /// session's settings.
+  public void requireFixedConstants(
+      TableDescriptor table, ColumnDescriptor column, CatalogSnapshot catalog) {
+    TableDefinitions definitions =
+        new QueryPlanner(catalog, Statistics.UNKNOWN, settings, cluster, trace).definitions();
+    Expression value =
+        definitions
+            .translate(
+                definitions.binder(table.databaseId()).generatedValue(table, column), it -> it)
+            .getFirst();
+    Immutability.requireFixedConstants(value, column);
   }
 
   /// Returns a function that estimates the rows of any plan node.

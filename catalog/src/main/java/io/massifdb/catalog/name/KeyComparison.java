@@ -108,10 +108,27 @@ public record KeyComparison(SqlType child, SqlType parent) {
       String parentSql,
       CatalogSnapshot catalog) {
     TableDescriptor parent = catalog.table(key.referencedTableId()).orElseThrow();
+    List<String> values = values(key, child, row);
+    String parents =
+        "FROM %s AS parent_row WHERE %s".formatted(parentSql, match(key, child, row, catalog));
+    String period = Quoting.identifier(parent.column(key.referencedColumnIds().getLast()).name());
+    String lacksParent =
+        key.period()
+            ? "((SELECT pg_catalog.range_agg(parent_row.%s) %s) OPERATOR(pg_catalog.@>) %s) IS NOT TRUE"
+                .formatted(period, parents, values.getLast())
+            : "NOT EXISTS (SELECT 1 " + parents + ")";
+    // IS NOT NULL would look into the fields of a composite value.
+    return "pg_catalog.num_nulls(%s) OPERATOR(pg_catalog.<) %s AND %s"
+        .formatted(String.join(", ", values), key.matchFull() ? values.size() : 1, lacksParent);
+  }
+
+  /// The SQL condition that a row refers to `parent_row`, or to a part of its period.
+  public static String match(
+      ForeignKey key, TableDescriptor child, String row, CatalogSnapshot catalog) {
+    TableDescriptor parent = catalog.table(key.referencedTableId()).orElseThrow();
     CatalogExtensions extensions = new CatalogExtensions(catalog, child.databaseId());
     List<KeyComparison> comparisons = of(key, child, parent);
-    List<String> values =
-        Each.map(key.columnIds(), id -> row + "." + Quoting.identifier(child.column(id).name()));
+    List<String> values = values(key, child, row);
     List<String> equal = new ArrayList<>();
     for (int i = 0; i < values.size(); i++) {
       String referenced =
@@ -122,16 +139,10 @@ public record KeyComparison(SqlType child, SqlType parent) {
               + (key.period() && i == values.size() - 1 ? OVERLAPS : EQUALS)
               + comparisons.get(i).operand(values.get(i), extensions));
     }
-    String parents =
-        "FROM %s AS parent_row WHERE %s".formatted(parentSql, String.join(" AND ", equal));
-    String period = Quoting.identifier(parent.column(key.referencedColumnIds().getLast()).name());
-    String lacksParent =
-        key.period()
-            ? "((SELECT pg_catalog.range_agg(parent_row.%s) %s) OPERATOR(pg_catalog.@>) %s) IS NOT TRUE"
-                .formatted(period, parents, values.getLast())
-            : "NOT EXISTS (SELECT 1 " + parents + ")";
-    // IS NOT NULL would look into the fields of a composite value.
-    return "pg_catalog.num_nulls(%s) OPERATOR(pg_catalog.<) %s AND %s"
-        .formatted(String.join(", ", values), key.matchFull() ? values.size() : 1, lacksParent);
+    return String.join(" AND ", equal);
+  }
+
+  private static List<String> values(ForeignKey key, TableDescriptor child, String row) {
+    return Each.map(key.columnIds(), id -> row + "." + Quoting.identifier(child.column(id).name()));
   }
 }

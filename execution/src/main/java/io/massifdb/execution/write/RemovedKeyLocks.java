@@ -31,11 +31,15 @@ public final class RemovedKeyLocks {
   /// wait. This costs a round trip, so only READ COMMITTED does it.
   private final List<IndexLayout> awaited;
 
+  /// The key of a temporal foreign key has no unique index, and its check locks the row.
+  private final List<ReferencedKey> references;
+
   private final Set<Key> keys = new TreeSet<>();
 
   public RemovedKeyLocks(TableLayout table, List<ReferencedKey> references, DataAccess data) {
     this.primary = table.primary();
     this.data = data;
+    this.references = references;
     this.awaited =
         data.isReadCommitted()
             ? Each.filter(table.secondaries(), it -> it.unique() && it.state().isPublic())
@@ -59,6 +63,11 @@ public final class RemovedKeyLocks {
       if (index.mayConflict(oldRow)
           && !(index.mayConflict(newRow) && index.key(oldRow).equals(index.key(newRow)))) {
         keys.add(index.key(oldRow));
+      }
+    }
+    for (ReferencedKey key : references) {
+      if (!Each.all(key.columns(), i -> Datums.areIdentical(oldRow[i], newRow[i]))) {
+        keys.add(primary.key(oldRow));
       }
     }
     for (IndexLayout index : unique) {

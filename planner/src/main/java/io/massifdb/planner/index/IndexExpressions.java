@@ -13,6 +13,7 @@ import io.massifdb.expression.tree.Expression.Cast;
 import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.planner.plan.ExpressionTree;
+import io.massifdb.planner.plan.SessionReads;
 import io.massifdb.planner.rex.TableDefinitions;
 import io.massifdb.sqlfrontend.bind.Binder;
 import java.util.LinkedHashMap;
@@ -51,7 +52,10 @@ public final class IndexExpressions {
     for (ColumnDescriptor column : columns) {
       Expression value =
           definitions.translate(binder.generatedValue(table, column), ordinals::get).getFirst();
-      expressions.put(layout.ordinal(column.id()), bare(value));
+      // The entries of such an index hold what the time zone of each writer made of the constant.
+      if (!SessionReads.ofConstants(value)) {
+        expressions.put(layout.ordinal(column.id()), bare(value));
+      }
     }
     return expressions;
   }

@@ -325,8 +325,45 @@ public final class ReferentialActions {
       new DeferrableKeys(statements, catalogView.catalog()).lock(keys);
     } else if (keys.kind().removes()) {
       lockChild(keys, LockMode.ROW_SHARE);
+    } else if (keys.kind() == KeyEvents.Kind.MISSING) {
+      lockPeriods(keys);
     }
     guarded(keys, () -> verify(keys, awaitsChildren()));
+  }
+
+  /// Locks FOR KEY SHARE the rows that overlap the new periods of a temporal foreign key, so that a
+  /// transaction that removes one waits and is waited for. The commit still validates the check.
+  private void lockPeriods(KeyEvents keys) {
+    Reference reference = find(keys.keyOid());
+    if (reference == null || !reference.key().period() || isRetyped(reference, keys)) {
+      return;
+    }
+    KeyMatch match = KeyMatch.asRows(keys, reference.childColumns());
+    String sql =
+        "SELECT 1 FROM %s AS parent_row%s AND %s FOR KEY SHARE OF parent_row"
+            .formatted(
+                qualified(reference.parent()),
+                match.clauses(", "),
+                KeyComparison.match(
+                    reference.key(), reference.child(), "child_row", catalogView.catalog()));
+    lockRows(reference.parent(), sql, match);
+    if (Work.waits().hasWaitedForRow()) {
+      // The lock holder may have removed a period, or replaced it by others.
+      kv.open().catchUp();
+      lockRows(reference.parent(), sql, match);
+    }
+  }
+
+  private void lockRows(TableDescriptor table, String sql, KeyMatch match) {
+    var _ =
+        statements.guard(
+            table,
+            sql,
+            match,
+            cursor -> {
+              cursor.drain();
+              return true;
+            });
   }
 
   /// Whether a check waits for a child row that another transaction is deleting. The row counts

@@ -8,25 +8,40 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.ON
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.RPAREN;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.STAR;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.USING;
+import static java.util.Objects.requireNonNull;
 
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.ignored.IgnoredOptions;
+import io.massifdb.expression.ignored.PostgresSetting;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.jspecify.annotations.Nullable;
 
 /// ANALYZE, VACUUM, CLUSTER and CHECKPOINT, whose first word has been read.
 final class MaintenanceParser {
+  private static final String BUFFER_LIMIT = "buffer_usage_limit";
+  private static final List<String> NEWER_SWITCHES =
+      List.of("process_main", "skip_database_stats", "only_database_stats");
+  private static final Set<String> WORK_ON_TABLES =
+      Set.of("full", "freeze", "skip_locked", "disable_page_skipping", "skip_database_stats");
+
   private final StatementParser statements;
   private final QueryParser in;
 
   /// The tables that ONLY stands before.
   private final List<SqlIdentifier> alone = new ArrayList<>();
+
+  /// The options in parentheses, whether on or off.
+  private final Set<String> given = new LinkedHashSet<>();
 
   MaintenanceParser(StatementParser statements) {
     this.statements = statements;
@@ -35,6 +50,11 @@ final class MaintenanceParser {
 
   Statement analyze() throws ParseException {
     Set<String> options = options("verbose");
+    for (String name : NEWER_SWITCHES) {
+      if (given.contains(name)) {
+        throw syntax("unrecognized ANALYZE option \"" + name + "\"");
+      }
+    }
     boolean skipsLocked = options.remove("skip_locked");
     options.forEach(
         name -> statements.ignored.add(Ignored.STATISTICS_OPTION.of("ANALYZE option", name)));
@@ -47,6 +67,17 @@ final class MaintenanceParser {
     statements.ignored.add(
         Ignored.VACUUM.of(analyzes ? "VACUUM, apart from its ANALYZE," : "VACUUM"));
     List<SqlIdentifier> tables = tables();
+    if (options.contains("full") && !analyzes && given.contains(BUFFER_LIMIT)) {
+      throw unsupported("BUFFER_USAGE_LIMIT cannot be specified for VACUUM FULL");
+    }
+    if (options.contains("only_database_stats")) {
+      if (!tables.isEmpty()) {
+        throw unsupported("ONLY_DATABASE_STATS cannot be specified with a list of tables");
+      }
+      if (analyzes || !Collections.disjoint(options, WORK_ON_TABLES)) {
+        throw unsupported("ONLY_DATABASE_STATS cannot be specified with other VACUUM options");
+      }
+    }
     return analyzes
         ? new Utility.Analyze(tables, alone, true, options.contains("skip_locked"))
         : new Utility.Upkeep("VACUUM", tables, null);
@@ -77,7 +108,10 @@ final class MaintenanceParser {
     if (in.accept(LPAREN)) {
       do {
         String name = statements.optionValue();
-        if (in.at(COMMA) || in.at(RPAREN) || !IgnoredOptions.isOff(statements.optionValue())) {
+        String value = in.at(COMMA) || in.at(RPAREN) ? null : statements.optionValue();
+        requireValid(name, value);
+        given.add(name);
+        if (value == null || !IgnoredOptions.isOff(value)) {
           on.add(name);
         }
       } while (in.accept(COMMA));
@@ -89,6 +123,43 @@ final class MaintenanceParser {
       }
     }
     return on;
+  }
+
+  /// Only the options of PostgreSQL 16 and later are checked, since earlier releases took any value
+  /// for the others.
+  private static void requireValid(String name, @Nullable String value) {
+    if (name.equals(BUFFER_LIMIT)) {
+      if (value == null) {
+        throw syntax(name + " requires a parameter");
+      }
+      if (!isBufferLimit(value)) {
+        throw new SqlException(
+            SqlState.INVALID_PARAMETER_VALUE,
+            "BUFFER_USAGE_LIMIT option must be 0 or between 128 kB and 16777216 kB");
+      }
+    } else if (NEWER_SWITCHES.contains(name)
+        && value != null
+        && !value.matches("(?i)true|false|on|off|0|1")) {
+      throw syntax(name + " requires a Boolean value");
+    }
+  }
+
+  private static boolean isBufferLimit(String value) {
+    PostgresSetting setting = requireNonNull(PostgresSetting.find("vacuum_buffer_usage_limit"));
+    try {
+      long kilobytes = Long.parseLong(setting.normalise(value));
+      return kilobytes == 0 || kilobytes >= 128;
+    } catch (SqlException _) {
+      return false;
+    }
+  }
+
+  private static SqlException syntax(String message) {
+    return new SqlException(SqlState.SYNTAX_ERROR, message);
+  }
+
+  private static SqlException unsupported(String message) {
+    return new SqlException(SqlState.FEATURE_NOT_SUPPORTED, message);
   }
 
   private SqlIdentifier table() throws ParseException {

@@ -2,6 +2,7 @@ package io.massifdb.sqlengine.state.plancache;
 
 import io.massifdb.catalog.CatalogDependencies;
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
@@ -210,6 +211,16 @@ public final class StatementPlanner {
   public TableLayout indexedLayout(TableDescriptor table, CatalogSnapshot catalog) {
     return casts(catalog, table.databaseId())
         .during(() -> new Planner(PlannerSettings.DEFAULT).indexedLayout(table, catalog));
+  }
+
+  public void requireFixedConstants(
+      TableDescriptor table, ColumnDescriptor column, CatalogSnapshot catalog) {
+    var _ =
+        casts(catalog, table.databaseId())
+            .during(() -> {
+              new Planner(PlannerSettings.DEFAULT).requireFixedConstants(table, column, catalog);
+              return column;
+            });
   }
 
   /// A publication's stored row filter, over the table's public columns.

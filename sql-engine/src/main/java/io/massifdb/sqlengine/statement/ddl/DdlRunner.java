@@ -26,6 +26,7 @@ import io.massifdb.ddl.table.NotNullUpkeep;
 import io.massifdb.ddl.table.Truncation;
 import io.massifdb.ddl.type.DroppedFields;
 import io.massifdb.ddl.type.TableRowTypes;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -54,6 +55,7 @@ import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.RoutineChange;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
@@ -417,8 +419,22 @@ public final class DdlRunner {
                 .under(
                     table.isMaterializedView() ? after.with(table.asTable()) : after,
                     "INSERT INTO " + Names.qualified(table, after) + " DEFAULT VALUES");
+        for (ColumnDescriptor column : table.columns()) {
+          if (needsFixedConstants(column, old, after) && !table.isPartition()) {
+            planner.requireFixedConstants(table, column, after);
+          }
+        }
       }
     }
+  }
+
+  /// Earlier releases let stored values and indexes convert constants by the session's time zone.
+  /// That stays allowed at version 15, and in the definitions that exist.
+  private static boolean needsFixedConstants(
+      ColumnDescriptor column, List<ColumnDescriptor> old, CatalogSnapshot catalog) {
+    return column.isGenerated()
+        && (column.isComputedOnRead() || catalog.postgresVersion().isAtLeast(PostgresVersion.V18))
+        && !Each.any(old, it -> Objects.equals(it.defaultSql(), column.defaultSql()));
   }
 
   /// Whether the transaction does only this one thing, so that nothing of it remains if its job

@@ -59,18 +59,79 @@ class TemporalKeyRacesTest {
             "UPDATE price SET valid = '[11,20)' WHERE valid @> 12")) {
       for (boolean childFirst : List.of(true, false)) {
         createTables();
-        try (Connection child = CLUSTER.connect(0);
-            Connection parent = CLUSTER.connect(1)) {
-          run(child, "BEGIN ISOLATION LEVEL " + level, "INSERT INTO offer VALUES (1, '[5,15)')");
-          run(parent, "BEGIN ISOLATION LEVEL " + level, removal);
-          List<Boolean> committed =
-              List.of(
-                  succeeds(childFirst ? child : parent, "COMMIT"),
-                  succeeds(childFirst ? parent : child, "COMMIT"));
-          assertThat(committed).containsExactlyInAnyOrder(true, false);
-          assertThat(rows(child, VIOLATIONS)).isEmpty();
-        }
+        String reference = "INSERT INTO offer VALUES (1, '[5,15)')";
+        String late =
+            race(
+                level,
+                childFirst ? reference : removal,
+                "COMMIT",
+                childFirst ? removal : reference);
+        assertThat(late).isIn("23503", level.equals("READ COMMITTED") ? "23503" : "40001");
       }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"SERIALIZABLE", "REPEATABLE READ", "READ COMMITTED"})
+  void theWaiterGoesOnAfterARollback(String level) throws Exception {
+    String reference = "INSERT INTO offer VALUES (1, '[5,15)')";
+    String removal = "DELETE FROM price WHERE valid @> 12";
+    assertThat(race(level, reference, "ROLLBACK", removal)).isEqualTo("ok");
+    createTables();
+    assertThat(race(level, removal, "ROLLBACK", reference)).isEqualTo("ok");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "UPDATE price SET valid = '[10,15)' WHERE valid @> 12",
+        "DELETE FROM price WHERE valid @> 12; INSERT INTO price VALUES (1, '[10,30)')"
+      })
+  void aWaitingReferenceSeesTheNewPeriods(String change) throws Exception {
+    assertThat(race("READ COMMITTED", change, "COMMIT", "INSERT INTO offer VALUES (1, '[5,15)')"))
+        .isEqualTo("ok");
+  }
+
+  @Test
+  void aReferenceDoesNotBlockAnUpdateOfOtherColumns() throws Exception {
+    try (Connection child = CLUSTER.connect(0);
+        Connection parent = CLUSTER.connect(1)) {
+      run(child, "BEGIN ISOLATION LEVEL READ COMMITTED", "INSERT INTO offer VALUES (1, '[5,15)')");
+      run(parent, "SET lock_timeout = '5s'", "UPDATE price SET id = id + 10");
+      run(child, "COMMIT");
+      assertThat(rows(child, "SELECT count(*) FROM offer")).containsExactly("1");
+    }
+  }
+
+  /// Has `late` wait for the transaction of `early`. Returns the SQLSTATE of `late`, or `ok`.
+  private static String race(String level, String early, String end, String late) throws Exception {
+    try (ExecutorService threads = Executors.newSingleThreadExecutor();
+        Connection first = CLUSTER.connect(0);
+        Connection second = CLUSTER.connect(1);
+        Connection watcher = CLUSTER.connect(2)) {
+      run(first, "BEGIN ISOLATION LEVEL " + level, early);
+      run(second, "BEGIN ISOLATION LEVEL " + level);
+      Future<String> waiter = threads.submit(() -> state(second, late));
+      TestCluster.awaitLockWait(watcher, waiter);
+      assertThat(waiter).as("%s waits for %s", late, early).isNotDone();
+      run(first, end);
+      String state = waiter.get();
+      if (state.equals("ok")) {
+        // At READ COMMITTED the statement must fail, and not its commit.
+        String committed = state(second, "COMMIT");
+        state = level.equals("READ COMMITTED") && !committed.equals("ok") ? "late" : committed;
+      }
+      assertThat(rows(watcher, VIOLATIONS)).isEmpty();
+      return state;
+    }
+  }
+
+  private static String state(Connection session, String sql) {
+    try {
+      run(session, sql);
+      return "ok";
+    } catch (SQLException e) {
+      return e.getSQLState();
     }
   }
 
