@@ -1,72 +1,45 @@
 package io.massifdb.distribution;
 
+import static io.massifdb.distribution.FuzzedServers.execute;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.massifdb.benchmarks.Workload;
-import io.massifdb.fuzzer.Fuzz;
-import io.massifdb.server.embedded.EmbeddedCluster;
-import io.massifdb.sqllogictest.everyday.EverydaySuite;
-import io.massifdb.testkit.ThrowawayPostgres;
-import java.io.ByteArrayOutputStream;
+import io.massifdb.distribution.FuzzedServers.Report;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The queries of ORMs on an embedded node and on PostgreSQL: generated ones, those of a file, and
 /// those of the benchmark.
 ///
-/// `-Dmassif.fuzz.seed=N -Dmassif.fuzz.queries=K` generates others.
+/// `-Dmassif.fuzz.queries=K` generates more. [FuzzedServers] has further properties.
 @Tag("slow")
 class GeneratedOrmQueriesTest {
   private static final int READS_TOO_MUCH = 3;
 
-  private static ThrowawayPostgres postgres;
-  private static EmbeddedCluster cluster;
+  @RegisterExtension
+  static final FuzzedServers SERVERS = new FuzzedServers(1, FuzzedServers.CHOSEN_VERSION);
 
   @TempDir private Path folder;
 
-  private record Report(int exit, String text) {}
-
-  @BeforeAll
-  static void start() {
-    Optional<ThrowawayPostgres> started = ThrowawayPostgres.start();
-    assumeTrue(started.isPresent(), "PostgreSQL 15 is not installed");
-    postgres = started.orElseThrow();
-    cluster = EmbeddedCluster.start(1, 0, 0, null);
-  }
-
-  @AfterAll
-  static void stop() {
-    try (ThrowawayPostgres _ = postgres;
-        EmbeddedCluster _ = cluster) {
-      // Both are closed, if they were started.
-    }
-  }
-
   /// Some generated queries still read too much. [EverydayQueriesTest] guards the rows read.
   @Test
+  @Timeout(value = 1, unit = TimeUnit.HOURS)
   void generatedQueriesAreAnsweredAsByPostgresql() {
     Report report =
-        fuzz(
+        SERVERS.generate(
             "--orm",
             "--kinds=DIFFERENT",
-            "--seed=" + System.getProperty("massif.fuzz.seed", "1"),
             "--queries=" + System.getProperty("massif.fuzz.queries", "400"));
-    System.out.print(report.text().substring(Math.max(0, report.text().lastIndexOf("seed "))));
     assertThat(report.exit()).as(report.text()).isIn(0, READS_TOO_MUCH);
     assertThat(report.text()).doesNotContain("refused by both with 42");
   }
@@ -74,8 +47,13 @@ class GeneratedOrmQueriesTest {
   @Test
   void aFileIsCheckedForRowsReadAndForAnswers() throws IOException, SQLException {
     String table = "CREATE TABLE t AS SELECT g AS id, g AS v FROM generate_series(1, 5000) g";
-    execute(massifUrl(), table, "CREATE INDEX ON t (id)", "ANALYZE t");
-    execute(postgresUrl(), table, "CREATE INDEX ON t (id)", "CREATE INDEX ON t (v)", "ANALYZE t");
+    execute(SERVERS.massifUrl(), table, "CREATE INDEX ON t (id)", "ANALYZE t");
+    execute(
+        SERVERS.postgresUrl(),
+        table,
+        "CREATE INDEX ON t (id)",
+        "CREATE INDEX ON t (v)",
+        "ANALYZE t");
 
     Report good = replay("DELETE FROM t WHERE id = 7;\nSELECT v FROM t\nWHERE id = 7;\n");
     assertThat(good).isEqualTo(new Report(0, "2 queries\n"));
@@ -96,7 +74,7 @@ class GeneratedOrmQueriesTest {
         .containsPattern("MassifDB read (4999|5000) rows:\n.*Table Scan on t")
         .doesNotContain("query indexed");
 
-    execute(massifUrl(), "UPDATE t SET v = 0 WHERE id = 7");
+    execute(SERVERS.massifUrl(), "UPDATE t SET v = 0 WHERE id = 7");
     Report wrong = replay("SELECT id FROM t WHERE id IN (6, 7) ORDER BY v;\n");
     assertThat(wrong.exit()).isEqualTo(1);
     assertThat(wrong.text()).contains("query 1: DIFFERENT: order");
@@ -107,8 +85,8 @@ class GeneratedOrmQueriesTest {
   @Test
   void aLogIsCheckedAndTiesAreNoDifference() throws IOException, SQLException {
     String table = "CREATE TABLE tied (id serial PRIMARY KEY, v int)";
-    execute(massifUrl(), table, "INSERT INTO tied VALUES (12, 0), (11, 0)");
-    execute(postgresUrl(), table, "INSERT INTO tied VALUES (12, 0), (11, 0)");
+    execute(SERVERS.massifUrl(), table, "INSERT INTO tied VALUES (12, 0), (11, 0)");
+    execute(SERVERS.postgresUrl(), table, "INSERT INTO tied VALUES (12, 0), (11, 0)");
     String log =
         """
         LOG:  execute <unnamed>: SELECT id FROM tied WHERE v = $1 LIMIT 1
@@ -118,12 +96,12 @@ class GeneratedOrmQueriesTest {
         """;
     String file = "--query-file=" + Files.writeString(folder.resolve("postgresql.log"), log);
 
-    Report tied = fuzz(file, "--log-format");
+    Report tied = SERVERS.fuzz(file, "--log-format");
     assertThat(tied.exit()).as(tied.text()).isZero();
     assertThat(tied.text()).contains("3 queries", "allowed: ties in ORDER BY or LIMIT: 1");
 
-    execute(massifUrl(), "UPDATE tied SET id = 10 WHERE id = 11");
-    assertThat(fuzz(file, "--log-format").text()).contains("query 1: DIFFERENT: rows");
+    execute(SERVERS.massifUrl(), "UPDATE tied SET id = 10 WHERE id = 11");
+    assertThat(SERVERS.fuzz(file, "--log-format").text()).contains("query 1: DIFFERENT: rows");
     assertThat(replay("-- Nothing.\n").exit()).isEqualTo(2);
   }
 
@@ -151,45 +129,22 @@ class GeneratedOrmQueriesTest {
         .containsPattern("\\| page_newest \\| [\\d.]+ \\| [\\d.]+ \\| [\\d.]+ \\|")
         .contains("| update_page |", "Geometric mean of 2 ratios");
 
-    execute(massifUrl(), "UPDATE everyday.post SET title = 'changed' WHERE id = 3000");
+    execute(SERVERS.massifUrl(), "UPDATE everyday.post SET title = 'changed' WHERE id = 3000");
     assertThat(benchmark("--out=" + table)).isEqualTo(1);
     assertThat(Files.readString(table)).containsOnlyOnce("answers differ");
   }
 
   private static int benchmark(String... options) {
     List<String> arguments = new ArrayList<>();
-    arguments.addAll(List.of("everyday", "--massif", massifUrl(), "--postgres", postgresUrl()));
+    arguments.addAll(
+        List.of("everyday", "--massif", SERVERS.massifUrl(), "--postgres", SERVERS.postgresUrl()));
     arguments.addAll(List.of("--queries=^(page_newest|update_page)$", "--warm-up=1", "--runs=3"));
     arguments.addAll(List.of(options));
     return Workload.run(arguments.toArray(String[]::new));
   }
 
   private Report replay(String queries) throws IOException {
-    return fuzz("--query-file=" + Files.writeString(folder.resolve("queries.sql"), queries));
-  }
-
-  private static Report fuzz(String... options) {
-    List<String> arguments =
-        new ArrayList<>(List.of("--url", massifUrl(), "--postgres-url", postgresUrl()));
-    arguments.addAll(List.of(options));
-    ByteArrayOutputStream report = new ByteArrayOutputStream();
-    try (PrintStream out = new PrintStream(report, true, StandardCharsets.UTF_8)) {
-      int exit = Fuzz.run(out, arguments.toArray(String[]::new));
-      return new Report(exit, report.toString(StandardCharsets.UTF_8));
-    }
-  }
-
-  private static void execute(String url, String... statements) throws SQLException {
-    try (Connection connection = DriverManager.getConnection(url)) {
-      EverydaySuite.execute(connection, List.of(statements));
-    }
-  }
-
-  private static String massifUrl() {
-    return "jdbc:massif://127.0.0.1:" + cluster.sqlPort(0) + "/massif?user=massif";
-  }
-
-  private static String postgresUrl() {
-    return "jdbc:postgresql://127.0.0.1:" + postgres.port() + "/massif?user=massif";
+    return SERVERS.fuzz(
+        "--query-file=" + Files.writeString(folder.resolve("queries.sql"), queries));
   }
 }

@@ -1,5 +1,6 @@
 package io.massifdb.fuzzer;
 
+import io.massifdb.fuzzer.cases.Budget;
 import io.massifdb.fuzzer.cases.Case;
 import io.massifdb.fuzzer.cases.Choices;
 import io.massifdb.fuzzer.cases.Tree;
@@ -30,6 +31,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -95,8 +97,9 @@ public final class Fuzz implements Callable<Integer> {
       names = "--postgres-url",
       paramLabel = "JDBC-URL",
       description =
-          "PostgreSQL 15 with the locale C.UTF-8. Without one MassifDB is compared with itself: the"
-              + " same asked in two ways, the same query under other plans.")
+          "PostgreSQL 15 or 18, as MassifDB reports, with the locale C.UTF-8. Without one MassifDB"
+              + " is compared with itself: the same asked in two ways, the same query under other"
+              + " plans.")
   private @Nullable String postgresUrl;
 
   @Option(names = "--seed", paramLabel = "N", description = "Default 1.")
@@ -109,8 +112,8 @@ public final class Fuzz implements Callable<Integer> {
       names = "--seconds",
       paramLabel = "S",
       description =
-          "Generate queries for this long, whatever --queries says. Does not go with --dml,"
-              + " --interleavings, --orm, --query-file and --schemas.")
+          "Generate cases for this long, whatever number --queries, --schemas or --interleavings"
+              + " gives.")
   private @Nullable Integer seconds;
 
   @Option(names = "--batch", paramLabel = "N", description = "The first batch (default 0).")
@@ -185,8 +188,6 @@ public final class Fuzz implements Callable<Integer> {
   private final PrintStream out;
   private final Map<String, Integer> allowed = new TreeMap<>();
   private final Map<String, Integer> different = new TreeMap<>();
-  private final long start = System.nanoTime();
-  private int run;
 
   /// picocli needs an instance to describe the options of a mixin.
   Fuzz() {
@@ -223,16 +224,8 @@ public final class Fuzz implements Callable<Integer> {
       System.err.println("fuzz: --log-format needs --query-file");
       return CommandLine.ExitCode.USAGE;
     }
-    if (seconds != null
-        && (seconds < 1
-            || dml
-            || orm
-            || queryFile != null
-            || interleavings != null
-            || crossed.schemas != 0)) {
-      System.err.println(
-          "fuzz: --seconds must be positive and takes none of --dml, --interleavings, --orm,"
-              + " --query-file and --schemas");
+    if (seconds != null && (seconds < 1 || queryFile != null)) {
+      System.err.println("fuzz: --seconds must be positive and does not go with --query-file");
       return CommandLine.ExitCode.USAGE;
     }
     if (orm || queryFile != null) {
@@ -255,29 +248,26 @@ public final class Fuzz implements Callable<Integer> {
     if (dml) {
       return compareDml();
     }
-    for (int batch = firstBatch; wantsMore(); batch++) {
+    Budget budget = budget(queries);
+    for (int batch = firstBatch; budget.hasMore(); batch++) {
       if (postgresUrl == null) {
         try (SelfComparison self = new SelfComparison(new Server(url, Server.properties()))) {
-          batch(batch, self);
+          batch(batch, self, budget);
         }
       } else {
         try (Pair pair = pair(batch, postgresUrl)) {
-          batch(batch, pair);
+          batch(batch, pair, budget);
         }
       }
     }
-    out.printf("seed %d: %d cases in %.0f s%n", seed, run, elapsedSeconds());
+    out.println(budget.summary(seed, "cases"));
     allowed.forEach((why, count) -> out.printf("  allowed: %s: %d%n", why, count));
     different.forEach((kind, count) -> out.printf("  DIFFERENT: %s: %d%n", kind, count));
     return different.isEmpty() ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
   }
 
-  private boolean wantsMore() {
-    return seconds == null ? run < queries : elapsedSeconds() < seconds;
-  }
-
-  private double elapsedSeconds() {
-    return (System.nanoTime() - start) / 1e9;
+  private Budget budget(int cases) {
+    return new Budget(cases, seconds == null ? null : Duration.ofSeconds(seconds));
   }
 
   private int compareRowsRead() throws SQLException {
@@ -294,7 +284,7 @@ public final class Fuzz implements Callable<Integer> {
     }
     OrmCampaign campaign = new OrmCampaign(postgresUrl, url, kinds, !answersOnly, out);
     if (queryFile == null) {
-      return campaign.generate(seed, firstBatch, queries, !noShrink);
+      return campaign.generate(seed, firstBatch, budget(queries), !noShrink);
     }
     QueryFile file;
     try {
@@ -326,7 +316,7 @@ public final class Fuzz implements Callable<Integer> {
     try (InterleavingSite postgres = new InterleavingSite(postgresUrl);
         InterleavingSite massif = new InterleavingSite(url)) {
       return new InterleavingCampaign(postgres, massif, kinds, noShrink ? 0 : crossed.attempts, out)
-              .run(seed, firstBatch, cases)
+              .run(seed, firstBatch, budget(cases))
           ? CommandLine.ExitCode.OK
           : CommandLine.ExitCode.SOFTWARE;
     }
@@ -342,7 +332,8 @@ public final class Fuzz implements Callable<Integer> {
       System.err.println("fuzz: --schemas must be positive, and --sample 0 or at least 3");
       return CommandLine.ExitCode.USAGE;
     }
-    return new CrossCampaign(crossed, seed, kinds, !noShrink, out).run(postgresUrl, url, firstBatch)
+    return new CrossCampaign(crossed, seed, kinds, !noShrink, out)
+            .run(postgresUrl, url, firstBatch, budget(crossed.schemas))
         ? CommandLine.ExitCode.OK
         : CommandLine.ExitCode.SOFTWARE;
   }
@@ -356,10 +347,11 @@ public final class Fuzz implements Callable<Integer> {
     try (Server expected = new Server(postgresUrl, Server.properties());
         Server actual = new Server(url, Server.properties())) {
       DmlComparison comparison = new DmlComparison(expected, actual, seed, out);
-      for (int batch = firstBatch; run < queries; batch++) {
-        run += comparison.batch(batch, Math.min(CASES_PER_BATCH, queries - run));
+      Budget budget = budget(queries);
+      for (int batch = firstBatch; budget.hasMore(); batch++) {
+        comparison.batch(batch, CASES_PER_BATCH, budget);
       }
-      out.printf("seed %d: %d cases in %.0f s%n", seed, run, elapsedSeconds());
+      out.println(budget.summary(seed, "cases"));
       comparison.counts().forEach((what, count) -> out.printf("  %s: %d%n", what, count));
       return comparison.foundDifferences()
           ? CommandLine.ExitCode.SOFTWARE
@@ -377,7 +369,7 @@ public final class Fuzz implements Callable<Integer> {
     return batch % 3 == 2 ? "America/New_York" : "UTC";
   }
 
-  private void batch(int batch, SelfComparison self) throws SQLException {
+  private void batch(int batch, SelfComparison self, Budget budget) throws SQLException {
     Dialect dialect = Dialect.read(missing);
     SchemaGenerator schema = new SchemaGenerator(Choices.of(seed, batch * 1000L));
     Tree.Listed script = schema.script();
@@ -385,7 +377,7 @@ public final class Fuzz implements Callable<Integer> {
     if (batch % 2 == 1) {
       self.spread(schema.tables());
     }
-    for (int i = 0; i < CASES_PER_BATCH && wantsMore(); i++, run++) {
+    for (int i = 0; i < CASES_PER_BATCH && budget.take(); i++) {
       Choices choices = Choices.of(seed, batch * 1000L + i + 1);
       QueryGenerator generator = new QueryGenerator(choices, dialect, schema.tables(), false);
       Metamorphosis[] ways = Metamorphosis.values();
@@ -404,7 +396,7 @@ public final class Fuzz implements Callable<Integer> {
     }
   }
 
-  private void batch(int batch, Pair pair) throws SQLException {
+  private void batch(int batch, Pair pair, Budget budget) throws SQLException {
     Dialect dialect = Dialect.read(missing);
     SchemaGenerator schema = new SchemaGenerator(Choices.of(seed, batch * 1000L));
     Tree.Listed script = schema.script();
@@ -415,14 +407,13 @@ public final class Fuzz implements Callable<Integer> {
       return;
     }
     Set<String> seen = new HashSet<>();
-    for (int i = 0; i < CASES_PER_BATCH && wantsMore(); i++) {
+    for (int i = 0; i < CASES_PER_BATCH && budget.take(); i++) {
       Choices choices = Choices.of(seed, batch * 1000L + i + 1);
       Case tested =
           !forms.isEmpty() || i % CASES_PER_FORM == 0
               ? new FormGenerator(choices, dialect, schema.tables())
-                  .of(choices.of(forms.isEmpty() ? Form.knownTo(pair.expectedVersion()) : forms))
+                  .of(choices.of(forms.isEmpty() ? Form.all(pair.knowsNewerSql()) : forms))
               : new QueryGenerator(choices, dialect, schema.tables(), choices.percent(10)).top();
-      run++;
       Optional<Finding> finding = pair.run(tested);
       if (finding.isEmpty()) {
         continue;

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A PostgreSQL 15 of its own for one test class: a fresh cluster in a temporary folder, gone when
+/// A PostgreSQL of its own for one test class: a fresh cluster in a temporary folder, gone when
 /// closed. The oracle of comparisons and the stand-in for a server in tests of client programs.
 ///
 /// [#start] is empty, with one loud line, where PostgreSQL is not installed. User and database are

@@ -45,9 +45,9 @@ public final class Server implements AutoCloseable {
     open.execute("SET TimeZone = '" + timeZone + "'");
   }
 
-  /// The version of PostgreSQL that the server reports, such as 18.
-  public int majorVersion() throws SQLException {
-    return open().getConnection().getMetaData().getDatabaseMajorVersion();
+  /// Whether the server reports version 18, so that cases may use the SQL of PostgreSQL 16 to 18.
+  public boolean knowsNewerSql() throws SQLException {
+    return open().getConnection().getMetaData().getDatabaseMajorVersion() >= 18;
   }
 
   /// Chooses whether MassifDB puts the partitioned tables that this connection creates into tenant

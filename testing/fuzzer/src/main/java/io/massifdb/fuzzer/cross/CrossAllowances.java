@@ -115,6 +115,12 @@ final class CrossAllowances {
               CrossAllowances::concernsARow,
               Effect.CHANGE),
           new Leniency(
+              "PostgreSQL sets no virtual column's expression beside a check or a publication",
+              ".* SET EXPRESSION .*",
+              "0A000 .*not supported for virtual generated columns in tables.*",
+              failure -> concernsARow(failure) || isInvalidDdl(failure),
+              Effect.CHANGE),
+          new Leniency(
               "PostgreSQL refuses to reindex a partitioned table in a transaction block",
               "REINDEX .*",
               "25001 .*",

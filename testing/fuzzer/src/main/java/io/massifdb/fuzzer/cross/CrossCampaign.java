@@ -1,5 +1,6 @@
 package io.massifdb.fuzzer.cross;
 
+import io.massifdb.fuzzer.cases.Budget;
 import io.massifdb.fuzzer.cases.Choices;
 import io.massifdb.fuzzer.cases.Tree;
 import io.massifdb.fuzzer.compare.CrossDifference;
@@ -52,7 +53,7 @@ public final class CrossCampaign {
     @Option(
         names = "--pg-dump",
         paramLabel = "PROGRAM",
-        description = "PostgreSQL 15's pg_dump (default: the one on the PATH).")
+        description = "The pg_dump of PostgreSQL's version (default: the one on the PATH).")
     String pgDump = "pg_dump";
   }
 
@@ -73,9 +74,8 @@ public final class CrossCampaign {
   }
 
   /// Returns whether all cases passed.
-  public boolean run(String postgresUrl, String url, int firstBatch)
+  public boolean run(String postgresUrl, String url, int firstBatch, Budget budget)
       throws SQLException, IOException {
-    long start = System.nanoTime();
     boolean passed = true;
     Path backups = Files.createTempDirectory("massif-fuzz-");
     try (CrossServers.Site postgres = new CrossServers.Site(postgresUrl);
@@ -83,9 +83,9 @@ public final class CrossCampaign {
       CrossServers servers = new CrossServers(postgres, massif, options.pgDump, backups);
       CrossSubscriber.dropAbandoned(postgres);
       CrossSubscriber.dropAbandoned(massif);
-      boolean newerSql = postgres.admin().majorVersion() >= 18;
-      for (int i = 0; i < options.schemas; i++) {
-        passed &= batch(servers, firstBatch + i, newerSql);
+      boolean newerSql = postgres.admin().knowsNewerSql();
+      for (int batch = firstBatch; budget.take(); batch++) {
+        passed &= batch(servers, batch, newerSql);
         servers.clear();
       }
     } catch (CrossDifference e) {
@@ -93,9 +93,7 @@ public final class CrossCampaign {
     } finally {
       delete(backups);
     }
-    out.printf(
-        "seed %d: %d schemas in %.0f s%n",
-        seed, options.schemas, (System.nanoTime() - start) / 1e9);
+    out.println(budget.summary(seed, "schemas"));
     counts.forEach((what, count) -> out.printf("  %s: %d%n", what, count));
     return passed;
   }

@@ -48,8 +48,7 @@ final class CrossDraft {
   /// Whether the case is compared with a copy, which has no temporary tables.
   boolean isCopied;
 
-  /// Whether the case may use the SQL of PostgreSQL 16 to 18.
-  final boolean newerSql;
+  private final boolean newerSql;
 
   CrossDraft(Choices choices, boolean newerSql) {
     this.newerSql = newerSql;
@@ -67,6 +66,12 @@ final class CrossDraft {
 
   boolean uses(Feature feature, int percent) {
     return has(feature) && choices.percent(percent);
+  }
+
+  /// Whether to use the SQL of PostgreSQL 16 to 18 here. A case without it draws nothing, so its
+  /// seed gives the same steps as ever.
+  boolean usesNewerSql(int percent) {
+    return newerSql && choices.percent(percent);
   }
 
   void add(Object... parts) {

@@ -37,10 +37,6 @@ final class CrossGenerator {
     CLONE
   }
 
-  CrossGenerator(Choices choices) {
-    this(choices, false);
-  }
-
   CrossGenerator(Choices choices, boolean newerSql) {
     this.choices = choices;
     draft = new CrossDraft(choices, newerSql);

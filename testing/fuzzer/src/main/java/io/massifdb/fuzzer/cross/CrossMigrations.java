@@ -27,6 +27,9 @@ final class CrossMigrations {
 
   Tree any(CrossTable table) {
     String alter = "ALTER TABLE " + table.name;
+    if (draft.usesNewerSql(20)) {
+      return Tree.word(newerChange(table));
+    }
     List<Supplier<Object>> options = keepingShape(table);
     options.add(() -> addColumn(table));
     options.add(() -> alter + retype());
@@ -68,6 +71,27 @@ final class CrossMigrations {
       }
     }
     return Tree.node("", choices.of(options).get());
+  }
+
+  private String newerChange(CrossTable table) {
+    String alter = "ALTER TABLE " + table.name;
+    List<String> options = new ArrayList<>();
+    String column = choices.any("n", "k", "u");
+    String add = "%s ADD CONSTRAINT %s_known NOT NULL %2$s".formatted(alter, column);
+    options.add(add + choices.any("", " NOT VALID", " NOT VALID"));
+    options.add(add + " NOT VALID" + NEXT + alter + " VALIDATE CONSTRAINT " + column + "_known");
+    options.add(alter + " DROP CONSTRAINT IF EXISTS " + column + "_known");
+    options.add(alter + " ALTER s SET " + choices.any("STATISTICS", "STORAGE") + " DEFAULT");
+    if (draft.has(Feature.GENERATED_COLUMNS)) {
+      String set = alter + " ALTER g SET EXPRESSION AS (%s)";
+      options.add(set.formatted(choices.any("k * 1_000", "length(code)")));
+      options.add(set.formatted(choices.any("u - id", "NULL")));
+    }
+    if (!table.foreignKey.isEmpty()) {
+      options.add(alter + " ALTER CONSTRAINT " + table.foreignKey + " NOT ENFORCED");
+      options.add(alter + " ALTER CONSTRAINT " + table.foreignKey + " ENFORCED");
+    }
+    return choices.of(options);
   }
 
   /// DDL that only a dump shows.

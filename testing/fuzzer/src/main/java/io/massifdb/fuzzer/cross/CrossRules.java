@@ -39,6 +39,17 @@ final class CrossRules {
 
   /// A condition on one row, which neither fails nor reads what its statement changes.
   String condition() {
+    if (draft.usesNewerSql(20)) {
+      return choices.any(
+          "n < 0x1_0",
+          "s IS NOT JSON",
+          "pg_input_is_valid(s, 'char(1)')",
+          "casefold(s COLLATE pg_c_utf8) >= 'b'",
+          "JSON_EXISTS(to_jsonb(n), '$ ? (@ < $most)' PASSING 14 AS most)",
+          "JSON_VALUE(JSON_OBJECT('k': k RETURNING jsonb), '$.k' RETURNING int) <> 2",
+          "k IN (SELECT * FROM (SELECT v FROM JSON_TABLE('[0,1,3]', '$[*]' COLUMNS (v int PATH"
+              + " '$'))))");
+    }
     return switch (choices.below(12)) {
       case 0 -> "k <= " + routines.level();
       case 1 -> "who = " + (choices.percent(50) ? routines.caller() : "CURRENT_USER");
@@ -251,7 +262,7 @@ final class CrossRules {
             ? "INSERT"
             : choices.any("SELECT", "INSERT", "UPDATE", "DELETE", "ALL");
     String role = draft.role();
-    if (draft.newerSql && choices.percent(35)) {
+    if (draft.usesNewerSql(35)) {
       return newerGrant(relation, role);
     }
     int kind = choices.below(9);

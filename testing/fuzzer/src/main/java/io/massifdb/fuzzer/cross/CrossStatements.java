@@ -33,6 +33,9 @@ final class CrossStatements {
   }
 
   Supplier<Tree> any(CrossTable table) {
+    if (draft.usesNewerSql(15)) {
+      return choices.percent(60) ? newerMerge(table) : bySystemColumns(table);
+    }
     return switch (choices.below(20)) {
       case 0, 1, 2, 3 -> insert(table, target(table));
       case 4, 5 -> upsert(table);
@@ -161,6 +164,12 @@ final class CrossStatements {
   }
 
   private Tree returning() {
+    if (draft.usesNewerSql(35)) {
+      return Tree.option(
+          " RETURNING ",
+          choices.any(
+              "old.*, new.*", "old::text, new::text", "WITH (OLD AS was) was.n, new.n, id"));
+    }
     return draft.maybe(55, " RETURNING " + choices.any("*", "*", "id, n"));
   }
 
@@ -253,6 +262,46 @@ final class CrossStatements {
                   ? List.of(Tree.word("WHEN MATCHED THEN UPDATE SET n = v"))
                   : clauses));
     };
+  }
+
+  /// Changes no key and inserts one row at most, so the order of the rows does not matter.
+  private Supplier<Tree> newerMerge(CrossTable table) {
+    String target = target(table);
+    List<Tree> clauses = new ArrayList<>();
+    clauses.add(
+        Tree.word("WHEN MATCHED THEN " + choices.any("UPDATE SET n = n + v", "DO NOTHING")));
+    if (choices.percent(60)) {
+      clauses.add(
+          Tree.word(
+              "WHEN NOT MATCHED BY SOURCE AND %s THEN %s"
+                  .formatted(
+                      choices.any("k = 2", "n > 14", "id = 1"),
+                      choices.any("UPDATE SET n = 3", "UPDATE SET n = n + 1", "DELETE"))));
+    }
+    if (choices.percent(50) && !draft.has(Feature.NUMBERING)) {
+      clauses.add(Tree.word("WHEN NOT MATCHED BY TARGET THEN INSERT (id, k) VALUES (v, v % 5)"));
+    }
+    Tree returning =
+        draft.maybe(70, " RETURNING merge_action(), ", choices.any("*", "v, old.n, new.n"));
+    return () ->
+        Tree.node(
+            "",
+            "MERGE INTO %s USING (SELECT %d AS v) ON id = v "
+                .formatted(target, choices.between(1, table.lastId + 1)),
+            Tree.list(" ", clauses),
+            returning);
+  }
+
+  /// The values of `xmin` and `ctid` differ between the servers, so a statement finds them itself.
+  private Supplier<Tree> bySystemColumns(CrossTable table) {
+    String head = choices.any("UPDATE %s SET n = n + 1", "DELETE FROM %s", "SELECT id, n FROM %s");
+    String columns =
+        choices.any("id, xmin::text", table.isPartitioned() ? "tableoid, ctid" : "ctid");
+    Supplier<String> filter = filter(table, 70);
+    return () ->
+        Tree.word(
+            (head + " WHERE (%2$s) IN (SELECT %2$s FROM %1$s%3$s)")
+                .formatted(table.name, columns, filter.get()));
   }
 
   /// PostgreSQL 15 leaves a row that MERGE moves to another partition out of the transition tables

@@ -115,6 +115,7 @@ final class CrossSubscriber implements AutoCloseable {
   void start(Server model) throws CrossDifference {
     require(servers.postgres().admin(), "CREATE DATABASE " + COPY);
     created = true;
+    require(subscriber, "CREATE EXTENSION btree_gist");
     for (String definitions : List.of(TABLES, KEYS)) {
       require(subscriber, String.join("; ", require(model, definitions)));
     }

@@ -32,6 +32,13 @@ final class CrossTable {
   /// The columns of a primary key that is not deferrable, or empty.
   String key = "";
 
+  /// The name of its foreign key, unless that is temporal: when PostgreSQL 18.6 enforces such a key
+  /// again, it accepts periods that are only partly covered.
+  String foreignKey = "";
+
+  /// Whether it has a temporal key of `k` and `span`.
+  boolean temporal;
+
   boolean uniqueCode;
   boolean identity;
   boolean hasDefaultPartition;

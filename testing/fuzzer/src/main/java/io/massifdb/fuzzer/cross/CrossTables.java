@@ -23,6 +23,9 @@ final class CrossTables {
           List.of("bit(3)", "'101'", "B'010'", "'000'"),
           List.of("mood", "'low'", "'fair'", "'high'"));
 
+  private static final List<String> INTERVALS =
+      List.of("interval", "'infinity'", "'-infinity'", "'1 day'");
+
   private final CrossDraft draft;
   private final Choices choices;
   private final CrossRoutines routines;
@@ -34,7 +37,7 @@ final class CrossTables {
     this.draft = draft;
     this.choices = draft.choices;
     this.routines = routines;
-    this.type = choices.of(TYPES);
+    this.type = draft.usesNewerSql(15) ? INTERVALS : choices.of(TYPES);
   }
 
   CrossTable create() {
@@ -84,7 +87,11 @@ final class CrossTables {
     List<Tree> columns = new ArrayList<>();
     columns.add(Tree.word("id " + choices.any("int", "int", "bigint")));
     columns.add(
-        Tree.node("", "k int", draft.maybe(40, " NOT NULL"), draft.maybe(40, " DEFAULT 1")));
+        Tree.node(
+            "",
+            "k int",
+            draft.maybe(40, draft.usesNewerSql(40) ? " CONSTRAINT k_known" : "", " NOT NULL"),
+            draft.maybe(40, " DEFAULT 1")));
     columns.add(Tree.word("u int"));
     columns.add(Tree.word("pos int"));
     columns.add(
@@ -149,6 +156,9 @@ final class CrossTables {
   }
 
   private String collation() {
+    if (draft.usesNewerSql(25)) {
+      return choices.any("pg_c_utf8", "pg_unicode_fast", "unicode");
+    }
     return choices.any("\"en-x-icu\"", "\"sv-x-icu\"", "\"C\"");
   }
 
@@ -163,6 +173,15 @@ final class CrossTables {
   }
 
   String generated() {
+    if (draft.usesNewerSql(50)) {
+      // A virtual column cannot call a user's function.
+      return choices.any(
+              "text GENERATED ALWAYS AS (upper(s))",
+              "bigint GENERATED ALWAYS AS (id + k)",
+              "numeric GENERATED ALWAYS AS (coalesce(u, 0) * 1.5)",
+              "boolean GENERATED ALWAYS AS (code IS JSON)")
+          + choices.any("", " VIRTUAL", " VIRTUAL", " STORED");
+    }
     String form = "%s GENERATED ALWAYS AS (%s) STORED";
     return switch (choices.below(5)) {
       case 0, 1 -> form.formatted("numeric", routines.scaled() + "(n)");
@@ -251,7 +270,9 @@ final class CrossTables {
     String name = draft.newName(choices.any("c", "rule"));
     table.constraints.add(name);
     Tree rule;
-    if (!table.isPartitioned() && draft.uses(Feature.EXCLUSION, 55)) {
+    if (draft.usesNewerSql(30)) {
+      rule = newerConstraint(table);
+    } else if (!table.isPartitioned() && draft.uses(Feature.EXCLUSION, 55)) {
       rule = exclusion();
     } else if (draft.uses(Feature.DEFERRABLE, 35)) {
       rule = Tree.word("UNIQUE (" + table.uniqueKey("pos") + ")" + deferrable());
@@ -268,6 +289,23 @@ final class CrossTables {
       rule = Tree.word(check());
     }
     return Tree.node("", "CONSTRAINT " + name + " ", rule);
+  }
+
+  private Tree newerConstraint(CrossTable table) {
+    if (!draft.has(Feature.EXCLUSION) || choices.percent(30)) {
+      return Tree.word(choices.percent(50) ? check() + " NOT ENFORCED" : "NOT NULL id");
+    }
+    extension("btree_gist");
+    String key = table.uniqueKey("k");
+    if (choices.percent(35)) {
+      // A partitioned table may have this since PostgreSQL 17.
+      return Tree.node(
+          "",
+          "EXCLUDE USING gist (" + key.replace(",", " WITH =,") + " WITH =, span WITH &&)",
+          timing());
+    }
+    table.temporal |= key.equals("k");
+    return Tree.word("UNIQUE (" + key + ", span WITHOUT OVERLAPS)");
   }
 
   String check() {
@@ -295,6 +333,14 @@ final class CrossTables {
   Tree foreignKey(CrossTable table, CrossTable parent) {
     String name = draft.newName("link");
     table.constraints.add(name);
+    if (parent.temporal && choices.percent(50)) {
+      return Tree.node(
+          "",
+          "ALTER TABLE %s ADD CONSTRAINT %s FOREIGN KEY (refk, PERIOD span) REFERENCES %s (k, PERIOD span)"
+              .formatted(table.name, name, parent.name),
+          timing());
+    }
+    table.foreignKey = name;
     String columns = parent.uniqueCode ? "code" : parent.key.contains(",") ? "ref, refk" : "ref";
     return Tree.node(
         "",
@@ -303,7 +349,8 @@ final class CrossTables {
         draft.maybe(25, " MATCH FULL"),
         draft.maybe(75, " ON DELETE ", action()),
         draft.maybe(60, " ON UPDATE ", action()),
-        timing());
+        timing(),
+        draft.usesNewerSql(20) ? Tree.option(" NOT ENFORCED") : "");
   }
 
   private String action() {

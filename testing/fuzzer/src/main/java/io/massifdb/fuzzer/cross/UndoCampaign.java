@@ -1,11 +1,11 @@
 package io.massifdb.fuzzer.cross;
 
+import io.massifdb.fuzzer.cases.Budget;
 import io.massifdb.fuzzer.cases.Choices;
 import io.massifdb.fuzzer.compare.CrossDifference;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -34,37 +34,34 @@ public final class UndoCampaign {
     this.out = out;
   }
 
-  /// Plays at least this many cases, and for at least this long. Returns how often each outcome
-  /// occurred; those of differences begin with `DIFFERENT`.
+  /// Returns how often each outcome occurred; those of differences begin with `DIFFERENT`.
   ///
   /// @param url the JDBC URL of any MassifDB, with a superuser
-  public Map<String, Integer> run(String url, int firstCase, int cases, Duration time)
-      throws SQLException {
+  public Map<String, Integer> run(String url, int firstCase, Budget budget) throws SQLException {
     out.printf("seed %d, from case %d%n", seed, firstCase);
-    long start = System.nanoTime();
-    int played = 0;
     try (CrossServers.Site site = new CrossServers.Site(url)) {
       clear(site);
-      for (; played < cases || System.nanoTime() - start < time.toNanos(); played++) {
-        play(site, firstCase + played);
+      boolean newerSql = site.admin().knowsNewerSql();
+      for (int number = firstCase; budget.take(); number++) {
+        play(site, number, newerSql);
         clear(site);
       }
     } catch (CrossDifference e) {
       throw new SQLException(e.getMessage(), e);
     }
-    out.printf("seed %d: %d cases in %.0f s%n", seed, played, (System.nanoTime() - start) / 1e9);
+    out.println(budget.summary(seed, "cases"));
     counts.forEach((what, count) -> out.printf("  %s: %d%n", what, count));
     return counts;
   }
 
-  private void play(CrossServers.Site site, int number) {
+  private void play(CrossServers.Site site, int number, boolean newerSql) {
     Choices choices = Choices.of(seed, number);
     UndoRun run =
         new UndoRun(
             site, pgDump, backups.resolve("case" + number), choices.aside().aside(), this::count);
     try {
       run.play(
-          new CrossGenerator(choices).stepsBeforeMistakes(),
+          new CrossGenerator(choices, newerSql).stepsBeforeMistakes(),
           seed % 2 == 0,
           it -> report(it, number, run));
     } catch (CrossDifference difference) {

@@ -33,6 +33,20 @@ final class UndoDependents {
           "CREATE PUBLICATION %2$s_pub FOR TABLE %1$s WITH (publish = 'insert, truncate')",
           "CREATE STATISTICS %2$s_s ON id, k FROM %1$s; COMMENT ON TABLE %1$s IS 'a table'");
 
+  /// As [#FORMS], in the SQL of PostgreSQL 16 to 18.
+  private static final List<String> NEWER_FORMS =
+      List.of(
+          "CREATE VIEW %2$s_v AS SELECT * FROM (SELECT JSON_OBJECT('id': id) AS o FROM %1$s),"
+              + " JSON_TABLE(o, '$' COLUMNS (id int)); GRANT MAINTAIN ON %1$s TO PUBLIC",
+          "CREATE FUNCTION %2$s_f() RETURNS bigint BEGIN ATOMIC MERGE INTO %1$s USING %2$s o ON"
+              + " false WHEN NOT MATCHED BY SOURCE THEN DELETE RETURNING old.id; END",
+          "ALTER TABLE %1$s ADD CONSTRAINT %2$s_n NOT NULL flag NOT VALID; COMMENT ON CONSTRAINT"
+              + " %2$s_n ON %1$s IS 'a rule'",
+          "ALTER TABLE %2$s ADD k int, ADD CONSTRAINT %2$s_key FOREIGN KEY (id) REFERENCES %1$s"
+              + " (id) NOT ENFORCED",
+          "CREATE PUBLICATION %2$s_pub FOR TABLE %1$s WITH (publish = 'insert',"
+              + " publish_generated_columns = stored)");
+
   private static final List<String> NUMBERS =
       List.of(
           "bigint DEFAULT nextval('%s')",
@@ -65,7 +79,7 @@ final class UndoDependents {
               : choices.of(table.partitions).name();
       String name = draft.newName("other");
       draft.add("CREATE TABLE " + name + " AS SELECT 1 AS id");
-      draft.add(choices.of(FORMS).formatted(target, name));
+      draft.add(choices.of(draft.usesNewerSql(30) ? NEWER_FORMS : FORMS).formatted(target, name));
     }
   }
 

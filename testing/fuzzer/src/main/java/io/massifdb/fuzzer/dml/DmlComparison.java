@@ -1,5 +1,6 @@
 package io.massifdb.fuzzer.dml;
 
+import io.massifdb.fuzzer.cases.Budget;
 import io.massifdb.fuzzer.cases.Choices;
 import io.massifdb.fuzzer.compare.Outcome;
 import io.massifdb.fuzzer.compare.Server;
@@ -46,14 +47,16 @@ public final class DmlComparison {
     return counts;
   }
 
-  /// Returns how many cases ran: the first difference ends the batch.
-  public int batch(int batch, int cases) throws SQLException {
-    boolean newerSql = expected.majorVersion() >= 18;
+  /// The first difference ends the batch.
+  public void batch(int batch, int cases, Budget budget) throws SQLException {
+    boolean newerSql = expected.knowsNewerSql();
     List<DmlTable> tables = DmlTable.schema(Choices.of(seed, batch * 1000L), newerSql);
     create(expected, tables);
     create(actual, tables);
     DmlContents contents = new DmlContents(List.of());
-    for (int i = 0; i < cases; i++) {
+    DmlVersions expectedVersions = new DmlVersions(expected, tables);
+    DmlVersions actualVersions = new DmlVersions(actual, tables);
+    for (int i = 0; i < cases && budget.take(); i++) {
       Choices choices = Choices.of(seed, batch * 1000L + i + 1);
       DmlGenerator.Generated change =
           new DmlGenerator(choices, tables, contents, i, newerSql).statement();
@@ -62,6 +65,9 @@ public final class DmlComparison {
       compareOutcomes(change.kind(), script, differences);
       DmlContents after = contents(expected, tables);
       compareContents(after, contents(actual, tables), differences);
+      if (newerSql) {
+        compareWritten(expectedVersions.written(), actualVersions.written(), differences);
+      }
       check(tables, differences);
       if (!differences.isEmpty()) {
         String what = differences.getFirst().what();
@@ -69,11 +75,10 @@ public final class DmlComparison {
         different = true;
         out.printf("---- seed %d batch %d case %d: %s%n", seed, batch, i, what);
         print(tables, contents, script, differences);
-        return i + 1;
+        return;
       }
       contents = after;
     }
-    return cases;
   }
 
   private static void create(Server server, List<DmlTable> tables) throws SQLException {
@@ -134,6 +139,12 @@ public final class DmlComparison {
       DmlContents first, DmlContents second, List<Difference> differences) {
     if (!first.equals(second)) {
       differences.add(new Difference("contents", only(first, second), only(second, first)));
+    }
+  }
+
+  private static void compareWritten(String first, String second, List<Difference> differences) {
+    if (!first.equals(second)) {
+      differences.add(new Difference("rows with a new xmin", first, second));
     }
   }
 

@@ -181,6 +181,14 @@ final class DmlGenerator {
 
   /// A join may find a row several times, but no assignment reads the other table.
   private String where(DmlTable table, String from) {
+    if (newerSql && choices.percent(20)) {
+      return choices
+          .any(
+              " WHERE t.ctid IN (SELECT o.ctid FROM %s AS o WHERE %s ORDER BY o.id LIMIT 2)",
+              " WHERE t.ctid = ANY (ARRAY(SELECT o.ctid FROM %s AS o WHERE %s))",
+              " WHERE t.xmin = (SELECT o.xmin FROM %s AS o WHERE %s ORDER BY o.id LIMIT 1)")
+          .formatted(table.name(), condition(table, "o"));
+    }
     DmlTable other = choices.of(tables);
     return switch (choices.below(10)) {
       case 0 ->

@@ -1,5 +1,6 @@
 package io.massifdb.fuzzer.interleaving;
 
+import io.massifdb.fuzzer.cases.Budget;
 import io.massifdb.fuzzer.cases.Choices;
 import io.massifdb.fuzzer.cases.Reducer;
 import io.massifdb.fuzzer.cases.Tree;
@@ -43,15 +44,15 @@ public final class InterleavingCampaign {
   }
 
   /// Returns whether all cases passed.
-  public boolean run(long seed, int firstBatch, int cases) throws SQLException {
-    long start = System.nanoTime();
+  public boolean run(long seed, int firstBatch, Budget budget) throws SQLException {
+    boolean newerSql = postgres.observer().knowsNewerSql();
     boolean passed = true;
-    for (int batch = firstBatch; batch < firstBatch + cases; batch++) {
+    for (int batch = firstBatch; budget.take(); batch++) {
       String name = "seed " + seed + " batch " + batch;
       massif.observer().useTenantGroups(seed % 2 == 0);
       try {
         List<Finding> found =
-            play(new InterleavingGenerator(Choices.of(seed, batch)).draw(), this::count);
+            play(new InterleavingGenerator(Choices.of(seed, batch), newerSql).draw(), this::count);
         found.forEach(it -> count("DIFFERENT: " + it.difference().kind()));
         found.stream()
             .filter(it -> kinds.matcher(it.difference().kind()).find())
@@ -62,8 +63,7 @@ public final class InterleavingCampaign {
         throw new SQLException(name + ": " + e.getMessage(), e);
       }
     }
-    out.printf(
-        "seed %d: %d interleavings in %.0f s%n", seed, cases, (System.nanoTime() - start) / 1e9);
+    out.println(budget.summary(seed, "interleavings"));
     counts.forEach((what, count) -> out.printf("  %s: %d%n", what, count));
     return passed;
   }

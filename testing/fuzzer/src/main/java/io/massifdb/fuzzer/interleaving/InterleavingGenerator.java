@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Draws one interleaving. A case has one theme and few keys, so that its connections meet.
 ///
@@ -21,19 +22,26 @@ final class InterleavingGenerator {
     PARTITIONS,
     VIEWS,
     TABLE_LOCKS,
-    ADVISORY_LOCKS
+    ADVISORY_LOCKS,
+    /// Temporal keys, which need PostgreSQL 18.
+    PERIODS
   }
 
   private static final Pattern PLACEHOLDER = Pattern.compile("\\$[tknv]");
 
   private final Choices choices;
+  private final boolean newerSql;
   private final Theme theme;
   private final String isolation;
   private int lastValue = 10;
 
-  InterleavingGenerator(Choices choices) {
+  /// @param newerSql whether the case may use the SQL of PostgreSQL 16 to 18
+  InterleavingGenerator(Choices choices, boolean newerSql) {
     this.choices = choices;
-    this.theme = choices.any(Theme.values());
+    this.newerSql = newerSql;
+    this.theme =
+        choices.of(
+            Stream.of(Theme.values()).filter(it -> newerSql || it != Theme.PERIODS).toList());
     this.isolation =
         choices.percent(theme == Theme.NEW_KEYS ? 55 : 85)
             ? Interleaving.READ_COMMITTED
@@ -101,6 +109,7 @@ final class InterleavingGenerator {
       case NEW_KEYS -> choices.any("parent", "loose");
       case PARTITIONS -> choices.any("part", "part", "part", "part_a", "part_b");
       case VIEWS -> choices.any("item", "item_view");
+      case PERIODS -> choices.any("term", "booking");
     };
   }
 
@@ -108,7 +117,7 @@ final class InterleavingGenerator {
     if (choices.percent(8)) {
       return choices.percent(60) ? tableLock() : advisoryLock();
     }
-    if (choices.percent(50)) {
+    if (theme != Theme.PERIODS && choices.percent(50)) {
       return choices.percent(65) ? write() : read();
     }
     return switch (theme) {
@@ -140,10 +149,25 @@ final class InterleavingGenerator {
       case MIGRATIONS, PARTITIONS, VIEWS -> write();
       case TABLE_LOCKS -> tableLock();
       case ADVISORY_LOCKS -> advisoryLock();
+      case PERIODS ->
+          fill(
+              "term",
+              "INSERT INTO term VALUES ($v, $v, '[1,2)', int4range($n, 6))",
+              "INSERT INTO term VALUES ($v, $v, '[1,2)', int4range($n, 6)) ON CONFLICT DO NOTHING",
+              "INSERT INTO booking VALUES ($v, $v, '[1,2)', int4range($k, $n))",
+              "INSERT INTO booking VALUES ($v, $v, '[1,2)', '[2,3)')",
+              "UPDATE booking SET during = '[2,3)' WHERE id = 1",
+              "UPDATE term SET during = int4range($n, 5) WHERE id = $k",
+              "UPDATE term SET v = $v WHERE id = $k",
+              "DELETE FROM term WHERE id = $k",
+              "DELETE FROM booking WHERE id = 1");
     };
   }
 
   private String write() {
+    if (newerSql && choices.percent(30)) {
+      return newerWrite();
+    }
     return fill(
         table(),
         "INSERT INTO $t (id, v) VALUES ($n, $v)",
@@ -154,6 +178,28 @@ final class InterleavingGenerator {
         "UPDATE $t SET v = $v WHERE id = $k AND v < 10",
         "UPDATE $t SET id = $n WHERE id = $k",
         "DELETE FROM $t WHERE id = $k");
+  }
+
+  private String newerWrite() {
+    String table = table();
+    // A view has no system columns, and a ctid may repeat in another partition.
+    if (!table.equals("item_view") && !table.equals("part") && choices.percent(50)) {
+      return fill(
+          table,
+          "UPDATE $t SET v = $v WHERE ctid IN (SELECT ctid FROM $t WHERE id = $k)",
+          "DELETE FROM $t WHERE ctid = ANY (ARRAY(SELECT ctid FROM $t WHERE id = $k))",
+          "UPDATE $t SET v = $v WHERE id = 1 AND xmin = (SELECT xmin FROM $t WHERE id = 1)");
+    }
+    return fill(
+        table,
+        "UPDATE $t SET v = v + $v WHERE id = $k RETURNING old.v, new.v",
+        "DELETE FROM $t WHERE id = $k RETURNING old.v, new.v",
+        "INSERT INTO $t (id, v) VALUES ($k, $v) ON CONFLICT (id) DO UPDATE SET v = $t.v + $v"
+            + " RETURNING old.v, new.v",
+        "MERGE INTO $t USING (VALUES ($k)) s (id) ON $t.id = s.id WHEN MATCHED THEN UPDATE SET v ="
+            + " v + $v RETURNING merge_action(), old.v, new.v",
+        "MERGE INTO $t USING (VALUES ($n)) s (id) ON $t.id = s.id WHEN NOT MATCHED BY SOURCE AND"
+            + " $t.id = $k AND v < 10 THEN UPDATE SET v = v + $v RETURNING old.v");
   }
 
   private String read() {
@@ -204,6 +250,7 @@ final class InterleavingGenerator {
     String script =
         switch (theme) {
           case ROWS -> write();
+          case PERIODS -> choices.percent(75) ? statement() : alteration(table());
           case ADVISORY_LOCKS -> advisoryLock();
           case TABLE_LOCKS -> choices.percent(50) ? tableLock() : alteration("item");
           case MIGRATIONS ->
@@ -231,7 +278,10 @@ final class InterleavingGenerator {
                       "",
                       " ON DELETE SET NULL",
                       " DEFERRABLE INITIALLY DEFERRED",
-                      " NOT VALID; COMMIT; BEGIN; ALTER TABLE loose VALIDATE CONSTRAINT fk");
+                      newerSql && choices.percent(50)
+                          ? " NOT ENFORCED; COMMIT; BEGIN; ALTER TABLE loose ALTER CONSTRAINT fk"
+                              + " ENFORCED"
+                          : " NOT VALID; COMMIT; BEGIN; ALTER TABLE loose VALIDATE CONSTRAINT fk");
           case PARTITIONS ->
               choices.any(
                   alteration("part"),
@@ -253,6 +303,16 @@ final class InterleavingGenerator {
   }
 
   private String alteration(String table) {
+    if (newerSql && choices.percent(30)) {
+      return fill(
+          table,
+          "ALTER TABLE $t ADD twice int GENERATED ALWAYS AS (v * 2) CHECK (twice < 26)",
+          "ALTER TABLE $t ADD twice int GENERATED ALWAYS AS (v) STORED; COMMIT; BEGIN; ALTER TABLE"
+              + " $t ALTER twice SET EXPRESSION AS (v * 2)",
+          "ALTER TABLE $t ADD CONSTRAINT known NOT NULL v NOT VALID; COMMIT; BEGIN; ALTER TABLE $t"
+              + " VALIDATE CONSTRAINT known",
+          "ALTER TABLE $t ADD CHECK (v < 10) NOT ENFORCED");
+    }
     return fill(
         table,
         "ALTER TABLE $t ADD extra int DEFAULT $v",

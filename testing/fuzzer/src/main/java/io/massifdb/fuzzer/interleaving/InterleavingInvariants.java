@@ -14,6 +14,10 @@ import java.util.stream.IntStream;
 final class InterleavingInvariants {
   static final String INCREMENT = "UPDATE counter SET n = n + 1 WHERE id = 1";
 
+  private static final String UNCOVERED =
+      "SELECT id + 0 FROM booking b WHERE (during <@ (SELECT range_agg(during) FROM term"
+          + " WHERE room = b.room)) IS NOT TRUE";
+
   private InterleavingInvariants() {}
 
   static void check(Server massif, Interleaving tested, InterleavingTrace trace)
@@ -34,6 +38,14 @@ final class InterleavingInvariants {
       if (table.equals("child") || table.equals("loose")) {
         requireNoOrphan(massif, table);
       }
+    }
+    if (tables.contains("booking")) {
+      CrossDifference.requireEqual(
+          "invariant: a period that is not covered",
+          "the foreign key",
+          List.of(),
+          "the table",
+          CrossDifference.require(massif, UNCOVERED));
     }
     if (tested.mentions(INCREMENT)) {
       int acknowledged =

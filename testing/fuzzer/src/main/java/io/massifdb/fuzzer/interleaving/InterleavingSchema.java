@@ -60,6 +60,22 @@ final class InterleavingSchema {
           new Relation(
               "part_c", List.of("part_c"), "CREATE TABLE part_c (id int PRIMARY KEY, v int);\n"),
           new Relation(
+              "term",
+              List.of("term", "booking"),
+              """
+              CREATE TABLE term (id int PRIMARY KEY, v int, room int4range, during int4range,
+                UNIQUE (room, during WITHOUT OVERLAPS));
+              INSERT INTO term VALUES (1, 1, '[1,2)', '[1,2)'), (2, 2, '[1,2)', '[2,3)');
+              """),
+          new Relation(
+              "booking",
+              List.of("booking"),
+              """
+              CREATE TABLE booking (id int PRIMARY KEY, v int, room int4range, during int4range,
+                FOREIGN KEY (room, PERIOD during) REFERENCES term (room, PERIOD during));
+              INSERT INTO booking VALUES (1, 1, '[1,2)', '[1,2)');
+              """),
+          new Relation(
               "counter",
               List.of("counter"),
               """

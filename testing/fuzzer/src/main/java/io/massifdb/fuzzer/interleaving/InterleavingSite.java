@@ -126,10 +126,17 @@ public final class InterleavingSite implements AutoCloseable {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /// PostgreSQL 15.18 lets an upsert change a row that its view hides. 15.20 and MassifDB refuse.
+  /// PostgreSQL 15.18 and 18.6 let an upsert change a row that its view hides. 15.20 and MassifDB
+  /// refuse.
   boolean upsertsHiddenRows() throws CrossDifference {
-    String version = CrossDifference.require(observer, "SHOW server_version_num").getFirst();
-    return Integer.parseInt(version) < 150_020;
+    CrossDifference.require(
+        observer,
+        "BEGIN; CREATE TEMP TABLE hidden (id int PRIMARY KEY); INSERT INTO hidden VALUES (1);"
+            + " CREATE TEMP VIEW hiding AS SELECT id FROM hidden WHERE id > 1");
+    Outcome upsert =
+        observer.run("INSERT INTO hiding VALUES (1) ON CONFLICT (id) DO UPDATE SET id = 2");
+    CrossDifference.require(observer, "ROLLBACK");
+    return upsert instanceof Outcome.Count;
   }
 
   List<String> rows(Interleaving tested) {

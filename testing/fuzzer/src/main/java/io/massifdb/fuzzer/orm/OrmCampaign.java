@@ -1,5 +1,6 @@
 package io.massifdb.fuzzer.orm;
 
+import io.massifdb.fuzzer.cases.Budget;
 import io.massifdb.fuzzer.cases.Case;
 import io.massifdb.fuzzer.cases.Choices;
 import io.massifdb.fuzzer.cases.Reducer;
@@ -53,14 +54,14 @@ public final class OrmCampaign {
 
   /// Runs generated cases and returns the exit code. Of each kind of finding, the first in a batch
   /// is made small.
-  public int generate(long seed, int firstBatch, int cases, boolean shrinks) throws SQLException {
-    long start = System.nanoTime();
-    for (int batch = firstBatch, left = cases; left > 0; batch++, left -= CASES_PER_BATCH) {
+  public int generate(long seed, int firstBatch, Budget budget, boolean shrinks)
+      throws SQLException {
+    for (int batch = firstBatch; budget.hasMore(); batch++) {
       try (MeteredPair pair = pair("fuzz")) {
-        batch(pair, seed, batch, Math.min(left, CASES_PER_BATCH), shrinks);
+        batch(pair, seed, batch, budget, shrinks);
       }
     }
-    out.printf("seed %d: %d cases in %.0f s%n", seed, cases, (System.nanoTime() - start) / 1e9);
+    out.println(budget.summary(seed, "cases"));
     return summary();
   }
 
@@ -110,14 +111,14 @@ public final class OrmCampaign {
         && !up.expected().outcome().equals(down.expected().outcome());
   }
 
-  private void batch(MeteredPair pair, long seed, int batch, int cases, boolean shrinks)
+  private void batch(MeteredPair pair, long seed, int batch, Budget budget, boolean shrinks)
       throws SQLException {
     OrmSchema schema = new OrmSchema(Choices.of(seed, batch * 1000L));
     List<String> splits = batch % 2 == 1 ? schema.splits() : List.of();
     pair.clear(seed % 2 == 0);
     pair.prepare(schema.script(), splits);
     Set<String> seen = new HashSet<>();
-    for (int i = 0; i < cases; i++) {
+    for (int i = 0; i < CASES_PER_BATCH && budget.take(); i++) {
       OrmGenerator.Generated generated =
           new OrmGenerator(Choices.of(seed, batch * 1000L + i + 1), schema).generate();
       String reads = READS + ": " + generated.shape();

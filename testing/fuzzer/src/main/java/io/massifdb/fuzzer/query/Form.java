@@ -36,11 +36,10 @@ public enum Form {
   /// Temporal keys, NOT ENFORCED, and NOT NULL constraints that are NOT VALID.
   NEWER_CONSTRAINTS;
 
-  /// The forms that PostgreSQL of this major version can answer.
-  public static List<Form> knownTo(int version) {
+  /// @param newerSql whether to include the forms that need PostgreSQL 18
+  public static List<Form> all(boolean newerSql) {
     return Stream.of(values())
-        .filter(it ->
-            (it != NEWER_VALUES && it != SQL_JSON && it != NEWER_CONSTRAINTS) || version >= 18)
+        .filter(it -> (it != NEWER_VALUES && it != SQL_JSON && it != NEWER_CONSTRAINTS) || newerSql)
         .toList();
   }
 }

@@ -27,8 +27,8 @@ public final class Pair implements AutoCloseable {
   }
 
   /// The major version of the PostgreSQL that gives the expected answers.
-  public int expectedVersion() throws SQLException {
-    return expected.majorVersion();
+  public boolean knowsNewerSql() throws SQLException {
+    return expected.knowsNewerSql();
   }
 
   /// A statement of a case with its two answers.

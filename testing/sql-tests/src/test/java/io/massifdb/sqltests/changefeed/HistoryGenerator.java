@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Generates a [History] from a seed, in SQL that PostgreSQL 15 and MassifDB share.
+/// Generates a [History] from a seed, in SQL that PostgreSQL and MassifDB share.
 ///
 /// A history consists of episodes, each in one transaction or in one for each statement. An episode
 /// leaves every table under its name and in its partition tree, so later episodes are valid whether
@@ -28,17 +28,21 @@ public final class HistoryGenerator {
     SCHEMA
   }
 
-  /// PostgreSQL 15 keeps what it knows of a table when only an ancestor or its schema changes,
-  /// until any publication changes. This statement does nothing else.
+  /// PostgreSQL keeps what it knows of a table when only an ancestor or its schema changes, until a
+  /// publication of that table changes. This statement does nothing else.
   private static final String DESCRIBE_AGAIN =
-      "CREATE PUBLICATION passing; DROP PUBLICATION passing";
+      "CREATE PUBLICATION passing FOR ALL TABLES; DROP PUBLICATION passing";
 
   private final Random random;
   private final Scope scope;
+  private final boolean newerSql;
   private final HistoryWrites writes;
 
   /// A consumer cannot read two publications that give one table different columns.
   private final boolean listsColumns;
+
+  /// The `publish_generated_columns` of all publications, for the same reason.
+  private final String generatedColumns;
 
   private final List<HistoryTable> tables =
       List.of(
@@ -57,16 +61,19 @@ public final class HistoryGenerator {
 
   private final List<Step> steps = new ArrayList<>();
 
-  private HistoryGenerator(long seed, Scope scope) {
+  private HistoryGenerator(long seed, Scope scope, boolean newerSql) {
     // Neighbouring seeds of Random begin with similar numbers.
     this.random = new Random(seed * 0x9E3779B97F4A7C15L);
     this.scope = scope;
-    this.writes = new HistoryWrites(random);
+    this.newerSql = newerSql;
+    this.writes = new HistoryWrites(random, newerSql);
     this.listsColumns = random.nextBoolean();
+    this.generatedColumns = newerSql && random.nextBoolean() ? "stored" : "none";
   }
 
-  public static History generate(long seed, Scope scope, int episodes) {
-    return new HistoryGenerator(seed, scope).history(episodes);
+  /// @param newerSql whether the history may use the SQL of PostgreSQL 16 to 18
+  public static History generate(long seed, Scope scope, int episodes, boolean newerSql) {
+    return new HistoryGenerator(seed, scope, newerSql).history(episodes);
   }
 
   private History history(int episodes) {
@@ -233,7 +240,8 @@ public final class HistoryGenerator {
       actions.removeIf(_ -> random.nextInt(3) == 0);
     }
     return "publish = '%s', publish_via_partition_root = %s"
-        .formatted(String.join(", ", actions), viaRoot);
+            .formatted(String.join(", ", actions), viaRoot)
+        + (newerSql ? ", publish_generated_columns = " + generatedColumns : "");
   }
 
   /// A root and its partitions change together: where their identities do not fit, MassifDB sends
@@ -272,6 +280,10 @@ public final class HistoryGenerator {
   private void changeColumns(HistoryTable table) {
     String type = pick(List.of("int", "bigint", "numeric(12, 2)"));
     String add = "DROP COLUMN IF EXISTS extra; ALTER TABLE " + table.name + " ADD extra ";
+    if (newerSql && random.nextInt(3) == 0) {
+      changeGeneratedColumn(table, add);
+      return;
+    }
     alter(
         table,
         switch (random.nextInt(8)) {
@@ -283,6 +295,20 @@ public final class HistoryGenerator {
           case 5 -> table.is("s.other") ? "ALTER id TYPE bigint" : "ALTER n TYPE " + type;
           default -> "ALTER n TYPE %s USING n * 3 %% 11".formatted(type);
         });
+  }
+
+  /// A virtual column is never sent. A stored one is sent with the values of its new expression.
+  private void changeGeneratedColumn(HistoryTable table, String add) {
+    boolean stored = random.nextBoolean();
+    alter(table, add + "int GENERATED ALWAYS AS (length(v))" + (stored ? " STORED" : ""));
+    write(table);
+    if (stored) {
+      alter(table, "ALTER extra SET EXPRESSION AS (length(v) + 1_000)");
+      write(table);
+    }
+    if (random.nextBoolean()) {
+      alter(table, "DROP extra");
+    }
   }
 
   /// Renames the table or moves it to another schema, and back.

@@ -17,14 +17,19 @@ final class HistoryWrites {
   private static final int BULK_REPEATS = 40;
 
   private final Random random;
+  private final boolean newerSql;
   private int serial = 1;
 
-  HistoryWrites(Random random) {
+  HistoryWrites(Random random, boolean newerSql) {
     this.random = random;
+    this.newerSql = newerSql;
   }
 
   Step any(HistoryTable table) {
     String name = table.name;
+    if (newerSql && random.nextInt(5) == 0) {
+      return newerWrite(table);
+    }
     return switch (random.nextInt(14)) {
       case 0, 1, 2 -> insert(table);
       case 3 -> load(table, 1 + random.nextInt(4), 1);
@@ -40,6 +45,33 @@ final class HistoryWrites {
       case 11 -> table.isKeyless() ? insert(table) : upsert(table);
       case 12 -> merge(table);
       default -> table.is("parent", "child") ? adopt() : insert(table);
+    };
+  }
+
+  private Step newerWrite(HistoryTable table) {
+    String name = table.name;
+    return switch (random.nextInt(4)) {
+      case 0 ->
+          new Step(
+              kindOfInsert(table),
+              "COPY %s (id, n, v) FROM STDIN (ON_ERROR ignore, DEFAULT '-')".formatted(name),
+              "%d\t1\t-\nbad\t2\tskipped\n%d\t-\tkept\n"
+                  .formatted(remembered(table), remembered(table)));
+      case 1 ->
+          new Step(
+              Kind.UNORDERED_ROWS,
+              ("MERGE INTO %s t USING (VALUES (%d)) x (id) ON t.id = x.id"
+                      + " WHEN NOT MATCHED BY SOURCE AND t.id %% 7 = 0 THEN DELETE"
+                      + " WHEN NOT MATCHED BY SOURCE AND t.id %% 7 = 1 THEN UPDATE SET n = 0x0A"
+                      + " RETURNING merge_action(), old.n, new.n")
+                  .formatted(name, known(table)));
+      case 2 -> one(table, "UPDATE %s SET n = n", name);
+      default ->
+          new Step(
+              Kind.UNORDERED_ROWS,
+              ("DELETE FROM %s WHERE (tableoid, ctid) IN"
+                      + " (SELECT tableoid, ctid FROM %1$s WHERE id %% 5 = %d)")
+                  .formatted(name, random.nextInt(5)));
     };
   }
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Plays generated histories here and on PostgreSQL 15, and compares their [PublishedHistory]. A
+/// Plays generated histories here and on PostgreSQL, and compares their [PublishedHistory]. A
 /// history that differs is shrunk, and written to `target/histories` as a script for psql. Those of
 /// even seeds run here with a `default_tenant_group`.
 ///
@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// | `massif.fuzz.minutes` | how long to play; without it, a few histories |
 /// | `massif.fuzz.shrink` | the seconds to spend on shrinking each difference |
 /// | `massif.port` | a running MassifDB on the loopback address, in place of this build |
+/// | `massif.postgres` | the version of PostgreSQL, 15 or 18, which MassifDB then reports too |
 /// | `massif.launcher` | the `massif` script of another build, in place of this build |
 @Tag("slow")
 class PublisherFuzzTest {
@@ -42,6 +43,7 @@ class PublisherFuzzTest {
       Double.parseDouble(System.getProperty("massif.fuzz.minutes", "0"));
   private static final Duration SHRINKING =
       Duration.ofSeconds(Integer.getInteger("massif.fuzz.shrink", 30));
+  private static final int VERSION = Integer.getInteger("massif.postgres", 15);
   private static final int HISTORIES_MIN = 3;
   private static final int EPISODES = 15;
 
@@ -58,10 +60,10 @@ class PublisherFuzzTest {
   @Test
   void theMessagesAreThoseOfPostgresql(@TempDir Path folder) throws Exception {
     String launcher = System.getProperty("massif.launcher");
-    try (ThrowawayPostgres postgres = ThrowawayPostgres.start().orElse(null);
+    try (ThrowawayPostgres postgres = ThrowawayPostgres.start(VERSION).orElse(null);
         LaunchedDemo demo =
             launcher == null ? null : LaunchedDemo.start(launcher, folder.resolve("log"))) {
-      assumeTrue(postgres != null, "SKIPPED: needs PostgreSQL 15");
+      assumeTrue(postgres != null, "SKIPPED: needs PostgreSQL " + VERSION);
       postgresPort = postgres.port();
       massifPort =
           demo != null
@@ -69,6 +71,11 @@ class PublisherFuzzTest {
               : Integer.getInteger("massif.port", CLUSTER.running().sqlPort(0));
       try (Connection admin = PublishedHistory.connect(postgresPort, "massif")) {
         run(admin, "ALTER SYSTEM SET wal_level = logical", "CHECKPOINT");
+      }
+      if (VERSION >= 18) {
+        try (Connection admin = PublishedHistory.connect(massifPort, "massif")) {
+          run(admin, "SET CLUSTER SETTING sql.postgresql_version = '18'");
+        }
       }
       postgres.kill();
       postgres.restart();
@@ -85,7 +92,9 @@ class PublisherFuzzTest {
       // Another build may have no tenant groups.
       grouped = seed % 2 == 0 && System.getProperty("massif.launcher") == null;
       Difference difference =
-          compare(HistoryGenerator.generate(seed, HistoryGenerator.Scope.SCHEMA, EPISODES));
+          compare(
+              HistoryGenerator.generate(
+                  seed, HistoryGenerator.Scope.SCHEMA, EPISODES, VERSION >= 18));
       if (difference != null) {
         differing.add(seed);
         report(seed, shrunk(difference));

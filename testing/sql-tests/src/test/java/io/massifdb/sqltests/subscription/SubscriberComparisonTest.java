@@ -20,16 +20,19 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/// MassifDB and PostgreSQL 15 end alike as subscribers of one publisher, for generated cases.
+/// MassifDB and PostgreSQL end alike as subscribers of one publisher, for generated cases.
 ///
 /// | property | meaning |
 /// |---|---|
 /// | `massif.fuzz.seed` | the seed of the first case; each further case takes the next number |
 /// | `massif.fuzz.minutes` | how long it begins new cases; without it, it plays one |
+/// | `massif.postgres` | the version of PostgreSQL, 15 or 18, which MassifDB then reports too |
 /// | `massif.launcher` | the `massif` script of another build, in place of this build |
 /// | `massif.port` | the port of a MassifDB on this machine, in place of this build |
 @Tag("slow")
 class SubscriberComparisonTest {
+  private static final int VERSION = Integer.getInteger("massif.postgres", 15);
+
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
 
   @Test
@@ -39,10 +42,10 @@ class SubscriberComparisonTest {
     double minutes = Double.parseDouble(System.getProperty("massif.fuzz.minutes", "0"));
     String launcher = System.getProperty("massif.launcher");
     List<String> differences = new ArrayList<>();
-    try (ThrowawayPostgres postgres = ThrowawayPostgres.start().orElse(null);
+    try (ThrowawayPostgres postgres = ThrowawayPostgres.start(VERSION).orElse(null);
         LaunchedDemo demo =
             launcher == null ? null : LaunchedDemo.start(launcher, folder.resolve("log"))) {
-      assumeTrue(postgres != null, "SKIPPED: needs PostgreSQL 15");
+      assumeTrue(postgres != null, "SKIPPED: needs PostgreSQL " + VERSION);
       configure(postgres);
       int port =
           demo != null
@@ -52,7 +55,7 @@ class SubscriberComparisonTest {
       long seed = first;
       int stopped = 0;
       do {
-        SubscriberCase played = SubscriberGenerator.generate(seed++);
+        SubscriberCase played = SubscriberGenerator.generate(seed++, VERSION >= 18);
         List<String> found;
         try (var comparison =
             new SubscriberComparison(played, "127.0.0.1:" + port, postgres.port())) {

@@ -37,6 +37,7 @@ final class SubscriberGenerator {
 
   private final Random random;
   private final String database;
+  private final boolean newerSql;
   private final List<String> publisher = new ArrayList<>();
   private final List<String> subscriber = new ArrayList<>();
   private final List<String> observers = new ArrayList<>();
@@ -46,13 +47,15 @@ final class SubscriberGenerator {
   /// The tables with a default from the sequence `places`.
   private final List<String> placed = new ArrayList<>();
 
-  private SubscriberGenerator(long seed) {
+  private SubscriberGenerator(long seed, boolean newerSql) {
+    this.newerSql = newerSql;
     this.random = new Random(seed * 0x9E3779B97F4A7C15L + 1);
     this.database = "compared_" + Long.toUnsignedString(seed);
   }
 
-  static SubscriberCase generate(long seed) {
-    return new SubscriberGenerator(seed).of(seed);
+  /// @param newerSql whether the case may use the SQL of PostgreSQL 16 to 18
+  static SubscriberCase generate(long seed, boolean newerSql) {
+    return new SubscriberGenerator(seed, newerSql).of(seed);
   }
 
   private SubscriberCase of(long seed) {
@@ -62,7 +65,8 @@ final class SubscriberGenerator {
             random.nextInt(3) == 0
                 ? HistoryGenerator.Scope.PUBLICATIONS
                 : HistoryGenerator.Scope.ROWS,
-            EPISODES);
+            EPISODES,
+            newerSql);
     publisher.addAll(history.schema());
     // The history changes `p` and `q`, but nobody reads them.
     publisher.addAll(
@@ -85,10 +89,16 @@ final class SubscriberGenerator {
       }
     }
     sharedTree();
+    if (newerSql) {
+      periods();
+    }
     TypedTable again = typedTable("again", true);
     publisher.add(
         "CREATE PUBLICATION compared FOR TABLE %s WITH (publish_via_partition_root = %s)"
             .formatted(String.join(", ", published), random.nextBoolean()));
+    if (newerSql && random.nextBoolean()) {
+      publisher.add("ALTER PUBLICATION compared SET (publish_generated_columns = stored)");
+    }
     publisher.add("CREATE PUBLICATION again FOR TABLE again");
     observers.addFirst(census());
     return new SubscriberCase(
@@ -175,6 +185,34 @@ final class SubscriberGenerator {
     published.addAll(List.of("trunk", "twig"));
   }
 
+  /// The replica identity is a temporal key. The publisher computes `twice` and may send it, and
+  /// each side computes its own `width`.
+  private void periods() {
+    String create =
+        "CREATE TABLE periods (room int4range, during int4range, id int, twice int %s, width int"
+            + " GENERATED ALWAYS AS (upper(during) - %s), PRIMARY KEY (room, during WITHOUT"
+            + " OVERLAPS))";
+    publisher.add(create.formatted("GENERATED ALWAYS AS (id * 2) STORED", "lower(during)"));
+    publisher.add("INSERT INTO periods VALUES ('[1,2)', '[0,3)', 1), ('[1,2)', '[5,8)', 2)");
+    subscriber.add(create.formatted(pick("", "DEFAULT -1"), pick("lower(during)", "id")));
+    published.add("periods");
+    vary("periods", true);
+  }
+
+  /// A write that would overlap another period does nothing, so that the history goes on.
+  private String writePeriod() {
+    int from = random.nextInt(12);
+    String period = "int4range(%d, %d)".formatted(from, from + 1 + random.nextInt(3));
+    String row = " WHERE during @> " + random.nextInt(12);
+    return pick(
+        "INSERT INTO periods VALUES ('[1,2)', %s, %d) ON CONFLICT DO NOTHING"
+            .formatted(period, from),
+        "UPDATE periods p SET during = %s%s AND NOT EXISTS (SELECT FROM periods WHERE during && %1$s AND during <> p.during)"
+            .formatted(period, row),
+        "UPDATE periods SET id = id + 1" + row,
+        "DELETE FROM periods" + row);
+  }
+
   /// Without a key PostgreSQL compares the local columns too, and then finds no row. So only a
   /// table with a key gets further columns.
   private void vary(String table, boolean hasKey) {
@@ -257,6 +295,9 @@ final class SubscriberGenerator {
   }
 
   private String ownWrite() {
+    if (newerSql && random.nextInt(5) == 0) {
+      return writePeriod();
+    }
     if (random.nextInt(8) > 0) {
       return typed.get(random.nextInt(typed.size())).write();
     }
