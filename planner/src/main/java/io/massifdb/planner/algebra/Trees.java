@@ -251,8 +251,14 @@ public final class Trees {
         ? input
         : LogicalFilter.create(
             input,
-            and(input.getCluster().getRexBuilder(), conditions),
+            flat(input.getCluster().getRexBuilder(), conditions),
             ImmutableSet.copyOf(variables));
+  }
+
+  /// Calcite requires that the AND or OR at the top of a filter has no operand of its own kind.
+  private static RexNode flat(RexBuilder builder, List<RexNode> conditions) {
+    RexNode all = and(builder, conditions);
+    return RexUtil.isFlat(all) ? all : RexUtil.flatten(builder, all);
   }
 
   /// @param conditions at least one; they are tested in this order
