@@ -25,6 +25,11 @@ final class Acquisition {
   private final LockManager manager;
   private final LocalClaims localClaims;
   private final OwnerLocks holder;
+
+  /// Whether a claim goes ahead of the waiters that its owner blocks anyway. It always does if the
+  /// owner has its mode already.
+  private final boolean passes;
+
   private final NodeLease lease;
   private final long sinceNanos;
   private Retreat retreat;
@@ -42,7 +47,9 @@ final class Acquisition {
     IMPOSSIBLE
   }
 
-  Acquisition(LockManager manager, OwnerLocks holder, NodeLease lease, boolean waits) {
+  Acquisition(
+      LockManager manager, OwnerLocks holder, NodeLease lease, boolean waits, boolean passes) {
+    this.passes = passes;
     this.retreat = waits ? Retreat.POSSIBLE : Retreat.IMPOSSIBLE;
     this.services = manager.services;
     this.manager = manager;
@@ -129,7 +136,8 @@ final class Acquisition {
   }
 
   private QueueWriter.Change entry(LocalClaim localClaim, boolean waits) {
-    Set<LockMode> held = holder.modes(localClaim.name());
+    Set<LockMode> modes = holder.modes(localClaim.name());
+    Set<LockMode> held = passes || modes.contains(localClaim.claim.mode()) ? modes : Set.of();
     return new QueueWriter.Change(
         localClaim.name(),
         queue ->

@@ -37,10 +37,10 @@ final class LocalLocks {
   }
 
   /// Returns false if the request must go through the queue.
-  boolean tryFastPath(OwnerLocks holder, GrantedLock hold, boolean waits) {
+  boolean tryFastPath(OwnerLocks holder, GrantedLock hold, boolean passes) {
     mutex.lock();
     try {
-      if (!barriers.isEmpty() && isBarred(holder, hold.request(), waits)) {
+      if (!barriers.isEmpty() && isBarred(holder, hold.request(), passes)) {
         return false;
       }
       add(holder, hold, false);
@@ -50,14 +50,13 @@ final class LocalLocks {
     }
   }
 
-  /// As in PostgreSQL, an owner may pass a barrier whose claim already waits for it, except with
-  /// NOWAIT.
-  private boolean isBarred(OwnerLocks holder, LockRequest request, boolean waits) {
+  /// @param passes whether the owner may pass a barrier whose claim already waits for it
+  private boolean isBarred(OwnerLocks holder, LockRequest request, boolean passes) {
     return barriers.getOrDefault(request.name(), Map.of()).values().stream()
         .anyMatch(it ->
             it.mode().conflictsWith(request.mode())
                 && !owns(holder, it.node(), it.owner())
-                && !(waits && holder.blocks(request.name(), it)));
+                && !(passes && holder.blocks(request.name(), it)));
   }
 
   private boolean owns(OwnerLocks holder, NodeId node, int owner) {

@@ -38,10 +38,9 @@ record LockQueue(List<Claim> claims) {
     return granting(next);
   }
 
-  /// Adds a claim only if nothing blocks it. It passes waiters only if its owner already holds the
-  /// same mode.
+  /// As [#with], but only if nothing then blocks the claim.
   LockQueue withIfFree(Claim claim, Set<LockMode> held) {
-    LockQueue next = with(claim, held.contains(claim.mode()) ? held : Set.of());
+    LockQueue next = with(claim, held);
     return next.blockers(claim).findAny().isEmpty() ? next : this;
   }
 
