@@ -1,17 +1,13 @@
 package io.massifdb.ddl.database;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.Definition;
-import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.definition.VersionMisfits;
 import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.sqlfrontend.deparse.DefinitionTree;
 import io.massifdb.sqlfrontend.tree.Ddl;
-import io.massifdb.sqlfrontend.tree.Expr;
 import org.jspecify.annotations.Nullable;
 
 /// Moves the cluster up to a later version of PostgreSQL.
@@ -36,26 +32,8 @@ public final class PostgresVersionChange {
           null);
     }
     CatalogSnapshot moved = VersionMisfits.settled(catalog.relations(), catalog.at(wanted), HINT);
-    moved.relations().forEach(it -> requireNoStoredQuoting(it, moved));
+    VersionMisfits.requireNoStoredResults(moved.relations(), moved, HINT);
     return SchemaChange.of(moved);
-  }
-
-  /// `quote_ident` is immutable, and yet quotes more words at a later version.
-  private static void requireNoStoredQuoting(Relation relation, CatalogSnapshot catalog) {
-    for (Definition definition : Definition.of(relation)) {
-      if ((definition.kind() == Definition.Kind.INDEXED
-              || definition.kind() == Definition.Kind.GENERATED)
-          && DefinitionTree.any(
-              definition,
-              it -> it instanceof Expr.Call call && call.simpleName().equals("quote_ident"))) {
-        throw new SqlException(
-            SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-            "an index or a generated column stores results of quote_ident, which the version"
-                + " changes",
-            VersionMisfits.describe(relation, catalog),
-            HINT);
-      }
-    }
   }
 
   private static PostgresVersion parse(@Nullable String value) {

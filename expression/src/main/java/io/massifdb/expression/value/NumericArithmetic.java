@@ -1,5 +1,6 @@
 package io.massifdb.expression.value;
 
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import java.math.BigDecimal;
@@ -268,6 +269,11 @@ public final class NumericArithmetic {
   }
 
   public static Numeric power(Numeric base, Numeric exponent) {
+    return power(base, exponent, PostgresVersion.V15);
+  }
+
+  /// @param version decides how many digits the result of a whole exponent has
+  public static Numeric power(Numeric base, Numeric exponent, PostgresVersion version) {
     if (!base.isFinite() || !exponent.isFinite()) {
       return powerOfSpecial(base, exponent);
     }
@@ -285,7 +291,7 @@ public final class NumericArithmetic {
           "a negative number raised to a non-integer power yields a complex result");
     }
     if (b.signum() == 0) {
-      int scale = whole ? Math.max(MIN_SIGNIFICANT_DIGITS, b.scale()) : MIN_SIGNIFICANT_DIGITS;
+      int scale = whole ? wholePowerScale(b, e, 0, version) : MIN_SIGNIFICANT_DIGITS;
       return Numeric.of((e.signum() == 0 ? BigDecimal.ONE : BigDecimal.ZERO).setScale(scale));
     }
     double digits = e.doubleValue() * Math.log10(Math.abs(b.doubleValue()));
@@ -293,7 +299,7 @@ public final class NumericArithmetic {
       throw new SqlException(SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "value overflows numeric format");
     }
     if (whole && e.abs().compareTo(BigDecimal.valueOf(999_999_999)) < 0) {
-      return wholePower(b, e.intValueExact(), digits);
+      return wholePower(b, e.intValueExact(), digits, wholePowerScale(b, e, digits, version));
     }
     if (Math.abs(digits) >= SERIES_DIGITS_MAX) {
       return beyondSeries(digits);
@@ -309,8 +315,17 @@ public final class NumericArithmetic {
     return Numeric.of((negative ? result.negate() : result).setScale(scale, RoundingMode.HALF_UP));
   }
 
-  private static Numeric wholePower(BigDecimal base, int exponent, double digits) {
-    int scale = bounded(Math.max(MIN_SIGNIFICANT_DIGITS, base.scale()));
+  /// @param digits the decimal logarithm of the result
+  private static int wholePowerScale(
+      BigDecimal base, BigDecimal exponent, double digits, PostgresVersion version) {
+    if (version == PostgresVersion.V15) {
+      return bounded(Math.max(MIN_SIGNIFICANT_DIGITS, base.scale()));
+    }
+    int significant = MIN_SIGNIFICANT_DIGITS - (int) Math.max(digits, -Short.MAX_VALUE);
+    return bounded(Math.max(significant, Math.max(base.scale(), exponent.scale())));
+  }
+
+  private static Numeric wholePower(BigDecimal base, int exponent, double digits, int scale) {
     if (digits < -scale - 2.0) {
       return Numeric.of(BigDecimal.ZERO.setScale(scale));
     }

@@ -47,11 +47,11 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
             .filter(it -> it.before() == null && it.after() instanceof Relation)
             .map(it -> (Relation) it.descriptor())
             .toList();
-    CatalogSnapshot settled =
-        VersionMisfits.settled(
-            added,
-            restoration.catalog(),
-            "Restore into a cluster whose sql.postgresql_version is that of the backup.");
+    String hint = "Restore into a cluster whose sql.postgresql_version is that of the backup.";
+    CatalogSnapshot settled = VersionMisfits.settled(added, restoration.catalog(), hint);
+    if (selection.source().postgresVersion() != settled.postgresVersion()) {
+      VersionMisfits.requireNoStoredResults(added, settled, hint);
+    }
     return new Restoration(settled, restoration.remarks());
   }
 

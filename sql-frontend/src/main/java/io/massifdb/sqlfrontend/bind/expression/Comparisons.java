@@ -8,6 +8,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.AsciiFunctions;
 import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.call.Function;
+import io.massifdb.expression.call.VersionedFunctions;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.DataTypes;
 import io.massifdb.expression.function.system.MonitoringFunctions;
@@ -72,7 +73,10 @@ public final class Comparisons {
             ? Operators.binary(name)
             : null;
     Function function =
-        AsciiFunctions.under(binding.codePointCollations().of(values), resolved.function());
+        AsciiFunctions.under(
+            binding.codePointCollations().of(values),
+            VersionedFunctions.at(
+                binding.context().catalog().postgresVersion(), resolved.function()));
     return known == null
         ? binding.call(resolved.result(), true, new ResolvedOperator(function), operands)
         : binding.call(resolved.result(), known, operands);

@@ -10,7 +10,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.AsciiFunctions;
 import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.call.Function;
-import io.massifdb.expression.call.QuotingFunctions;
+import io.massifdb.expression.call.VersionedFunctions;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.search.QueryingFunctions;
 import io.massifdb.expression.registry.FunctionLibrary;
@@ -139,7 +139,7 @@ final class FunctionCalls {
     Function function =
         AsciiFunctions.under(
             binding.codePointCollations().of(arguments),
-            QuotingFunctions.at(
+            VersionedFunctions.at(
                 binding.context().catalog().postgresVersion(), resolved.function()));
     return function.kind() == Function.Kind.SET_RETURNING
         ? set(

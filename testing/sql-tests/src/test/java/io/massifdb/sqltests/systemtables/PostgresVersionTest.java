@@ -2,6 +2,7 @@ package io.massifdb.sqltests.systemtables;
 
 import static io.massifdb.sqltests.TestCluster.rows;
 import static io.massifdb.sqltests.TestCluster.run;
+import static io.massifdb.testkit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +13,8 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -166,6 +169,64 @@ class PostgresVersionTest {
         Connection admin = connect(cluster, 0)) {
       assertFails(admin, restore.formatted(uri("at18")), "55000", "view public.io");
       run(admin, MOVE_UP, restore.formatted(uri("at18")));
+    }
+  }
+
+  @Test
+  void indexedPowersStayAtTheirVersion() throws SQLException {
+    try (EmbeddedCluster cluster = oneNode();
+        Connection admin = connect(cluster, 0)) {
+      run(
+          admin,
+          "CREATE TABLE rates (r numeric, cube numeric GENERATED ALWAYS AS (r ^ 3) STORED)",
+          "INSERT INTO rates VALUES (0.000002)",
+          "CREATE INDEX cubes ON rates ((r ^ 3))",
+          "BACKUP DATABASE massif INTO " + uri("powers"));
+      assertThat(rows(admin, "SELECT r ^ 3 = 0 FROM rates")).containsExactly("t");
+      assertFails(admin, MOVE_UP, "55000", "power", "table public.rates");
+      run(
+          admin,
+          "DROP INDEX cubes",
+          "CREATE TABLE parts (r numeric) PARTITION BY LIST (pow(r, 2))");
+      assertFails(admin, MOVE_UP, "55000", "power", "table public.parts");
+      run(admin, "DROP TABLE parts", MOVE_UP);
+
+      assertThat(rows(admin, "SELECT r ^ 3 = 8e-18 AND cube = 0 FROM rates")).containsExactly("t");
+      String restore = "RESTORE DATABASE massif FROM LATEST IN %s WITH new_db_name = 'copy'";
+      assertFails(admin, restore.formatted(uri("powers")), "55000", "power", "table public.rates");
+    }
+  }
+
+  @Test
+  void nowaitPassesItsOwnWaitersOnlyAt18() throws Exception {
+    try (EmbeddedCluster cluster = oneNode();
+        Connection holder = connect(cluster, 0);
+        Connection waiter = connect(cluster, 0)) {
+      run(holder, "CREATE TABLE busy (id int)");
+      for (String version : List.of("15", "18")) {
+        run(holder, "SET CLUSTER SETTING sql.postgresql_version = '" + version + "'");
+        run(holder, "BEGIN", "SELECT FROM busy");
+        FutureTask<Void> truncation =
+            new FutureTask<>(() -> {
+              run(waiter, "TRUNCATE busy");
+              return null;
+            });
+        Thread.startVirtualThread(truncation);
+        await("the TRUNCATE waits")
+            .until(() -> !rows(holder, "SELECT 1 FROM pg_locks WHERE NOT granted").isEmpty());
+        for (String mode : List.of("ROW EXCLUSIVE", "SHARE")) {
+          String lock = "LOCK busy IN " + mode + " MODE NOWAIT";
+          run(holder, "SAVEPOINT s");
+          if (version.equals("15")) {
+            assertFails(holder, lock, "55P03", "busy");
+          } else {
+            run(holder, lock);
+          }
+          run(holder, "ROLLBACK TO s");
+        }
+        run(holder, "COMMIT");
+        truncation.get();
+      }
     }
   }
 
