@@ -56,3 +56,4 @@ SELECT to_number('?', 'RN');
 SELECT to_number('', 'RN');
 SELECT to_number('X', 'RNRN');
 SELECT to_number('X', 'MIRN');
+SELECT width_bucket(9::numeric, 0, 5, 2147483647);

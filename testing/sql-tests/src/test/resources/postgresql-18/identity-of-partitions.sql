@@ -31,3 +31,8 @@ INSERT INTO t11 VALUES (300, 1);
 ALTER TABLE t ADD other int GENERATED ALWAYS AS IDENTITY;
 DROP TABLE t, t2;
 DROP ROLE partition_writer;
+-- LIKE copies the identity that a partition shares.
+CREATE TABLE ticket (id int GENERATED ALWAYS AS IDENTITY (START 50 INCREMENT 5), day int) PARTITION BY LIST (day);
+CREATE TABLE any_ticket PARTITION OF ticket DEFAULT;
+CREATE TABLE ticket_copy (LIKE any_ticket INCLUDING IDENTITY);
+INSERT INTO ticket_copy (day) VALUES (1), (2) RETURNING *;

@@ -86,3 +86,4 @@ SELECT d, count(*) OVER (ORDER BY d RANGE BETWEEN 'infinity' PRECEDING AND '1 da
   FROM unnest('{-infinity,2020-01-01,2020-01-02,infinity,NULL}'::timestamptz[]) d ORDER BY d;
 SELECT d, count(*) OVER (ORDER BY d RANGE BETWEEN 'infinity' PRECEDING AND CURRENT ROW) FROM unnest('{01:00,02:00}'::time[]) d;
 SELECT count(*) OVER (ORDER BY i RANGE '-infinity' PRECEDING) FROM t;
+SELECT '-2562047788:00:54.775'::interval(1);

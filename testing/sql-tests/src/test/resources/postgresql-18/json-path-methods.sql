@@ -24,3 +24,4 @@ SELECT '0x1F + 0o17 + 0b11 + 1_000.5_5e0_1'::jsonpath, '$[1_0].DECIMAL(+4, -1).t
 SELECT '1__0'::jsonpath;
 SELECT '0x'::jsonpath;
 SELECT '$.date(1)'::jsonpath;
+SELECT '7'::jsonb @? '$.decimal(0)', jsonb_path_query_array('7', '$.decimal(4, 2000)', silent => true);

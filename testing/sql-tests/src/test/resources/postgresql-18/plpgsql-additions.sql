@@ -37,3 +37,4 @@ BEGIN
   RETURN total;
 END $$;
 SELECT named();
+DO $$ DECLARE n int; a n%TYPE ARRAY[]; b n%TYPE ARRAY[2][2]; c n%TYPE ARRAY; BEGIN a := ARRAY[1]; b := a; c := b; END $$;

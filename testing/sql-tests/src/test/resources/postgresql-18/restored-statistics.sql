@@ -56,3 +56,5 @@ SET debug_parallel_query = regress;
 SET io_combine_limit = '256kB';
 SHOW io_combine_limit;
 SET enable_presorted_aggregate = perhaps;
+CREATE TEMP TABLE passing (n int);
+SELECT pg_restore_relation_stats('schemaname', 'pg_temp', 'relname', 'passing', 'reltuples', 12::real);

@@ -19,6 +19,7 @@ import io.massifdb.catalog.grant.Privilege;
 import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.type.RangeDefinition;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -356,6 +357,13 @@ public final class Rights {
 
   /// Whether the user may name the type in a definition.
   public boolean mayUse(TypeDescriptor type) {
+    // From PostgreSQL 17 on, a multirange type has the privileges of its range type.
+    if (catalog().postgresVersion() != PostgresVersion.V15
+        && type.type().user() instanceof RangeDefinition half
+        && half.isMultirange()
+        && catalog().relation(half.range().oid()).orElse(null) instanceof TypeDescriptor range) {
+      return mayUse(range);
+    }
     return may("usage", type.owner(), type.privileges());
   }
 

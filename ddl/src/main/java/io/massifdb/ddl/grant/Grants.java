@@ -24,6 +24,7 @@ import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Ddl.GrantedPrivilege;
 import java.util.ArrayList;
@@ -181,6 +182,13 @@ public final class Grants {
     }
     if (statement.objectKind().equals("domain") && !type.isDomain()) {
       throw new SqlException(SqlState.WRONG_OBJECT_TYPE, "\"" + type.name() + "\" is not a domain");
+    }
+    if (now.catalog().postgresVersion() != PostgresVersion.V15
+        && type.type().user() instanceof RangeDefinition half
+        && half.isMultirange()) {
+      throw new SqlException(
+              SqlState.INVALID_GRANT_OPERATION, "cannot set privileges of multirange types")
+          .withHint("Set the privileges of the range type instead.");
     }
     Held held =
         held(

@@ -24,6 +24,7 @@ import io.massifdb.ddl.column.GeneratedColumnRules;
 import io.massifdb.ddl.definition.Definitions;
 import io.massifdb.ddl.table.ForeignKeyDefinition;
 import io.massifdb.ddl.table.NotNullConstraints;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -48,7 +49,7 @@ final class Attachments {
 
   static SchemaChange attach(
       TableDescriptor parent, AlterAction.AttachPartition action, DdlContext context) {
-    requirePartitioned(parent);
+    requirePartitioned(parent, context.catalog());
     PartitionClauses.Bound bound = action.bound();
     if (bound == null) {
       throw new SqlException(SqlState.SYNTAX_ERROR, "syntax error at end of input");
@@ -67,8 +68,8 @@ final class Attachments {
       throw new SqlException(SqlState.DUPLICATE_TABLE, "circular inheritance not allowed");
     }
     requireSameLifetime(parent, table, "attach", context.catalog());
-    requireSameColumns(parent, table);
     PartitionIdentities.requireAttachable(table, context.catalog());
+    requireSameColumns(parent, table, context.catalog());
     requireChecks(parent, table, context);
     SchemaChange change = Regrouping.ofAttached(linked(parent, table, bound, context), table.id());
     String condition =
@@ -198,7 +199,7 @@ final class Attachments {
 
   static SchemaChange detach(
       TableDescriptor parent, AlterAction.DetachPartition action, DdlContext context) {
-    requirePartitioned(parent);
+    requirePartitioned(parent, context.catalog());
     TableDescriptor table = context.table(action.name());
     if (table.partitioning().leavesId() == parent.id()) {
       if (action.finalizes()) {
@@ -264,10 +265,13 @@ final class Attachments {
     return change;
   }
 
-  private static void requirePartitioned(TableDescriptor table) {
+  private static void requirePartitioned(TableDescriptor table, CatalogSnapshot catalog) {
     if (!table.isPartitioned()) {
       throw new SqlException(
-          SqlState.INVALID_OBJECT_DEFINITION, "table \"" + table.name() + "\" is not partitioned");
+          catalog.postgresVersion() == PostgresVersion.V15
+              ? SqlState.INVALID_OBJECT_DEFINITION
+              : SqlState.WRONG_OBJECT_TYPE,
+          "table \"" + table.name() + "\" is not partitioned");
     }
   }
 
@@ -288,7 +292,8 @@ final class Attachments {
         : "permanent";
   }
 
-  private static void requireSameColumns(TableDescriptor parent, TableDescriptor table) {
+  private static void requireSameColumns(
+      TableDescriptor parent, TableDescriptor table, CatalogSnapshot catalog) {
     for (ColumnDescriptor column : table.visibleColumns()) {
       if (parent.column(column.name()).filter(it -> !it.hidden()).isEmpty()) {
         throw mismatch(
@@ -314,7 +319,9 @@ final class Attachments {
         throw mismatch(
             "column \"" + column.name() + "\" in child table must be a generated column");
       }
-      if (wanted.isComputedOnRead() != column.isComputedOnRead()) {
+      if (GeneratedColumnRules.bindsPartitions(wanted, catalog)
+              != GeneratedColumnRules.bindsPartitions(column, catalog)
+          || wanted.isComputedOnRead() != column.isComputedOnRead()) {
         throw wanted.isGenerated()
             ? GeneratedColumnRules.otherKind(SqlState.DATATYPE_MISMATCH, wanted)
             : mismatch(

@@ -3,6 +3,7 @@ package io.massifdb.ddl.partition;
 import static io.massifdb.ddl.DdlContext.last;
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Partitioning;
@@ -61,7 +62,7 @@ public final class PartitionedTables {
       change = warnings.on(change);
     }
     if (of != null) {
-      table = withOptions(table, written.columns());
+      table = withOptions(table, written.columns(), context.catalog());
     }
     change = change.then(SchemaChange.of(change.catalog().with(table)));
     if (of != null && parent != null) {
@@ -108,11 +109,11 @@ public final class PartitionedTables {
   }
 
   private static TableDescriptor withOptions(
-      TableDescriptor table, List<Ddl.ColumnDefinition> options) {
+      TableDescriptor table, List<Ddl.ColumnDefinition> options, CatalogSnapshot catalog) {
     TableDescriptor result = table;
     for (Ddl.ColumnDefinition option : options) {
       int id = column(table, option.name(), "").id();
-      requireInheritable(table.column(id), option);
+      requireInheritable(table.column(id), option, catalog);
       Statement.Expression value = option.defaultValue();
       result =
           result.withColumn(
@@ -126,17 +127,16 @@ public final class PartitionedTables {
   }
 
   /// A partition may have an expression of its own for a column that its parent generates.
-  private static void requireInheritable(ColumnDescriptor inherited, Ddl.ColumnDefinition option) {
+  private static void requireInheritable(
+      ColumnDescriptor inherited, Ddl.ColumnDefinition option, CatalogSnapshot catalog) {
     ColumnDescriptor.Filling filling = option.filling();
     String column = "column \"" + inherited.name() + "\"";
-    if (inherited.isComputedOnRead()
-        && !filling.isGenerated()
-        && (filling.isIdentity() || option.defaultValue() != null)) {
+    if (GeneratedColumnRules.bindsPartitions(inherited, catalog)
+        && filling == ColumnDescriptor.Filling.DEFAULT
+        && option.defaultValue() != null) {
       throw new SqlException(
           SqlState.INVALID_COLUMN_DEFINITION,
-          column
-              + " inherits from generated column but specifies "
-              + (filling.isIdentity() ? "identity" : "default"));
+          column + " inherits from generated column but specifies default");
     }
     if (filling.isIdentity()) {
       throw new SqlException(

@@ -14,9 +14,11 @@ import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.ShownValues;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.text.Quoting;
@@ -90,7 +92,7 @@ public final class ForeignKeyDefinition {
             definition.enforced(),
             definition.period());
     requireKey(parent, key);
-    requireComparable(key, table, parent);
+    requireComparable(key, table, parent, context.catalog());
     requireNoAction(key);
     TableDescriptor changed = table.withForeignKey(key).withVersion(table.version() + 1);
     CatalogSnapshot catalog = context.catalog().with(changed);
@@ -206,7 +208,7 @@ public final class ForeignKeyDefinition {
   }
 
   private static void requireComparable(
-      ForeignKey key, TableDescriptor table, TableDescriptor target) {
+      ForeignKey key, TableDescriptor table, TableDescriptor target, CatalogSnapshot catalog) {
     List<ColumnDescriptor> columns = Each.map(key.columnIds(), table::column);
     List<ColumnDescriptor> referenced = Each.map(key.referencedColumnIds(), target::column);
     for (int i = 0; i < columns.size(); i++) {
@@ -224,7 +226,22 @@ public final class ForeignKeyDefinition {
                     parent.sqlName()),
             null);
       }
+      if (catalog.postgresVersion() != PostgresVersion.V15
+          && !equalityOf(child).equals(equalityOf(parent))) {
+        throw new SqlException(
+                SqlState.COLLATION_MISMATCH,
+                "foreign key constraint \"" + key.name() + "\" cannot be implemented")
+            .withDetail(
+                "Key columns \"%s\" and \"%s\" need the same collation, since one is nondeterministic."
+                    .formatted(columns.get(i).name(), referenced.get(i).name()));
+      }
     }
+  }
+
+  /// All deterministic collations agree on which strings are equal.
+  private static String equalityOf(SqlType type) {
+    Collation collation = type.statedCollation();
+    return collation == null || collation.deterministic() ? "" : collation.name();
   }
 
   private static boolean comparable(SqlType child, SqlType parent) {
@@ -275,7 +292,7 @@ public final class ForeignKeyDefinition {
     for (TableDescriptor child : withChildren(table, catalog)) {
       for (ForeignKey key : keysWith(table, columnId, child)) {
         TableDescriptor parent = catalog.table(key.referencedTableId()).orElseThrow();
-        requireComparable(key, child, parent);
+        requireComparable(key, child, parent, catalog);
         if (key.validated()) {
           change = change.then(checked(catalog, child, key));
         }

@@ -15,6 +15,8 @@ import io.massifdb.catalog.descriptor.ObjectComments;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.InheritedIdentities;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.declaration.ColumnDeclarations;
@@ -85,7 +87,9 @@ final class TableCopies {
     for (Copy copy : copies) {
       columns.addAll(written.columns().subList(taken, copy.like().position()));
       taken = copy.like().position();
-      copy.source().visibleColumns().forEach(column -> columns.add(column(column, copy)));
+      InheritedIdentities.of(context.catalog(), copy.source())
+          .visibleColumns()
+          .forEach(column -> columns.add(column(column, copy)));
       addConstraints(copy, constraints);
     }
     columns.addAll(written.columns().subList(taken, written.columns().size()));
@@ -111,7 +115,7 @@ final class TableCopies {
         column.declaredType(),
         identity && filled,
         (identity || generated) && filled ? column.filling() : Filling.DEFAULT,
-        identity && filled ? options(column) : null,
+        identity && filled ? options(column, copy.source()) : null,
         !column.rejectsNull(),
         hasDefault && column.defaultSql() != null
             ? copied(Definition.of(copy.source(), column.id()))
@@ -120,7 +124,11 @@ final class TableCopies {
         List.of());
   }
 
-  private Ddl.@Nullable SequenceOptions options(ColumnDescriptor column) {
+  private Ddl.@Nullable SequenceOptions options(ColumnDescriptor column, TableDescriptor table) {
+    TableDescriptor parent = PartitionTree.parent(context.catalog(), table);
+    if (column.ownedSequenceId() == 0 && parent != null) {
+      return options(parent.column(column.name()).orElseThrow(), parent);
+    }
     Relation owned = context.catalog().relation(column.ownedSequenceId()).orElse(null);
     return owned instanceof SequenceDescriptor sequence
         ? new Ddl.SequenceOptions(

@@ -37,7 +37,7 @@ final class JsonPathMethods {
     };
   }
 
-  /// Checks the modifiers of `.decimal()`. Their errors are the path's, not the document's.
+  /// Checks the modifiers of `.decimal()`.
   static void requireValid(List<Integer> modifiers) {
     if (!modifiers.isEmpty()
         && (modifiers.getFirst() < 1 || modifiers.getFirst() > NUMERIC_DIGITS_MAX)) {

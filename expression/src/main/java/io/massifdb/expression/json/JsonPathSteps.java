@@ -376,9 +376,7 @@ public final class JsonPathSteps {
     if (timed) {
       return JsonDateTime.parse(string(item, name), name, modifiers, usesZone ? context : null);
     }
-    invalid = true;
     JsonPathMethods.requireValid(modifiers);
-    invalid = false;
     return JsonPathMethods.apply(name, modifiers, item);
   }
 

@@ -92,7 +92,10 @@ final class Declarations {
       return copied;
     }
     // The bounds mean nothing, so any element type serves to check their syntax.
-    var _ = typeName("int " + typeText());
+    boolean word = in.accept("array");
+    if (!word || in.at("[")) {
+      var _ = typeName("int " + typeText());
+    }
     return new Variable.Type.ArrayOf(copied);
   }
 

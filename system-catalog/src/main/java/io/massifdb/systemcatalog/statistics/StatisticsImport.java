@@ -2,6 +2,7 @@ package io.massifdb.systemcatalog.statistics;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.datatype.TextParser;
@@ -86,7 +87,8 @@ public final class StatisticsImport {
     };
   }
 
-  private static RelationView relation(String schema, String name, DatabaseView database) {
+  private static RelationView relation(String given, String name, DatabaseView database) {
+    String schema = CatalogNames.schema(given, database.order().path());
     if (database.schema(schema).isEmpty()) {
       throw new SqlException(
           SqlState.INVALID_SCHEMA_NAME, "schema \"" + schema + "\" does not exist");

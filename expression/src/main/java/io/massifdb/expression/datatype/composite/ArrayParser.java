@@ -3,6 +3,7 @@ package io.massifdb.expression.datatype.composite;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.memory.LongLoop;
@@ -23,6 +24,11 @@ final class ArrayParser {
   private final List<@Nullable Object> values = new ArrayList<>();
   private final List<Integer> dimensions = new ArrayList<>();
   private int at;
+
+  /// The level of the first element or empty sub-array, which all the others must share.
+  private int innermost = -1;
+
+  private record Bounds(int lower, int length) {}
 
   private ArrayParser(String text, SqlType element, EvaluationContext context) {
     this.text = text;
@@ -57,7 +63,7 @@ final class ArrayParser {
 
   private ArrayValue parse() {
     skipSpace();
-    List<Integer> lowerBounds = parseBounds();
+    List<Bounds> bounds = parseBounds();
     if (peek() != '{') {
       throw malformed("Array value must start with \"{\" or dimension information.");
     }
@@ -66,52 +72,86 @@ final class ArrayParser {
     if (at < text.length()) {
       throw malformed("Junk after closing right brace.");
     }
+    if (!bounds.isEmpty() && !Each.map(bounds, Bounds::length).equals(dimensions)) {
+      throw malformed("Specified array dimensions do not match array contents.");
+    }
     if (values.isEmpty()) {
       return new ArrayValue(element, values, List.of(), List.of());
     }
-    while (lowerBounds.size() < dimensions.size()) {
-      lowerBounds.add(1);
-    }
-    return new ArrayValue(element, values, dimensions, lowerBounds);
+    return new ArrayValue(
+        element,
+        values,
+        dimensions,
+        bounds.isEmpty() ? Each.map(dimensions, _ -> 1) : Each.map(bounds, Bounds::lower));
   }
 
-  private List<Integer> parseBounds() {
-    List<Integer> bounds = new ArrayList<>();
-    if (peek() != '[') {
-      return bounds;
+  private List<Bounds> parseBounds() {
+    List<Bounds> bounds = new ArrayList<>();
+    for (; accept('['); skipSpace()) {
+      requireDimension(bounds.size());
+      int first = parseBound();
+      boolean both = accept(':');
+      int lower = both ? first : 1;
+      int upper = both ? parseBound() : first;
+      if (!accept(']')) {
+        throw malformed("Missing \"]\" after array dimensions.");
+      }
+      if (upper < lower) {
+        throw new SqlException(
+            SqlState.ARRAY_SUBSCRIPT_ERROR, "upper bound cannot be less than lower bound");
+      }
+      long length = (long) upper - lower + 1;
+      if (upper == Integer.MAX_VALUE || length > Integer.MAX_VALUE) {
+        throw boundOutOfRange();
+      }
+      bounds.add(new Bounds(lower, (int) length));
     }
-    int equals = text.indexOf('=', at);
-    if (equals < 0) {
+    if (!bounds.isEmpty() && !accept('=')) {
       throw malformed("Missing \"=\" after array dimensions.");
     }
-    String[] parts = text.substring(at, equals).split("[\\[\\]]+", -1);
-    for (String part : parts) {
-      if (!part.isBlank()) {
-        int colon = part.indexOf(':');
-        try {
-          bounds.add(colon < 0 ? 1 : Integer.parseInt(part.substring(0, colon).trim()));
-        } catch (NumberFormatException _) {
-          throw malformed("\"[\" must introduce explicitly-specified array dimensions.");
-        }
-      }
-    }
-    at = equals + 1;
     skipSpace();
     return bounds;
   }
 
-  /// Parses one `{...}` level.
-  private void parseLevel(int depth) {
+  private int parseBound() {
+    skipSpace();
+    boolean negative = !accept('+') && accept('-');
+    int start = at;
+    long value = 0;
+    for (; peek() >= '0' && peek() <= '9'; at++) {
+      value = value * 10 + (peek() - '0');
+      if (value > (long) Integer.MAX_VALUE + (negative ? 1 : 0)) {
+        throw boundOutOfRange();
+      }
+    }
+    if (at == start) {
+      throw malformed("\"[\" must introduce explicitly-specified array dimensions.");
+    }
+    skipSpace();
+    return (int) (negative ? -value : value);
+  }
+
+  private static SqlException boundOutOfRange() {
+    return new SqlException(SqlState.PROGRAM_LIMIT_EXCEEDED, "array bound is out of integer range");
+  }
+
+  private static void requireDimension(int depth) {
     if (depth >= 6) {
       throw new SqlException(
           SqlState.PROGRAM_LIMIT_EXCEEDED,
           "number of array dimensions exceeds the maximum allowed (6)");
     }
+  }
+
+  /// Parses one `{...}` level.
+  private void parseLevel(int depth) {
+    requireDimension(depth);
     at++;
     int count = 0;
     skipSpace();
-    if (peek() == '}') {
-      at++;
+    if (accept('}')) {
+      requireInnermost(depth);
+      setDimension(depth, 0);
       return;
     }
     while (true) {
@@ -121,9 +161,7 @@ final class ArrayParser {
       } else {
         Headroom.requireNext(values.size());
         values.add(parseElement());
-        if (dimensions.size() > depth + 1) {
-          throw malformed("Multidimensional arrays must have sub-arrays with matching dimensions.");
-        }
+        requireInnermost(depth);
       }
       count++;
       skipSpace();
@@ -145,9 +183,20 @@ final class ArrayParser {
     }
     int before = dimensions.get(depth);
     if (before >= 0 && before != count) {
-      throw malformed("Multidimensional arrays must have sub-arrays with matching dimensions.");
+      throw ragged();
     }
     dimensions.set(depth, count);
+  }
+
+  private void requireInnermost(int depth) {
+    if (innermost >= 0 && innermost != depth) {
+      throw ragged();
+    }
+    innermost = depth;
+  }
+
+  private SqlException ragged() {
+    return malformed("Multidimensional arrays must have sub-arrays with matching dimensions.");
   }
 
   private @Nullable Object parseElement() {
@@ -156,12 +205,12 @@ final class ArrayParser {
     if (quoted) {
       parseQuoted(plain);
     } else {
-      parsePlain(plain);
+      boolean escaped = parsePlain(plain);
       if (plain.isEmpty()) {
         throw malformed(
             "Unexpected \"" + (peek() == 0 ? "" : Character.toString(peek())) + "\" character.");
       }
-      if (plain.toString().equalsIgnoreCase("NULL")) {
+      if (!escaped && plain.toString().equalsIgnoreCase("NULL")) {
         return null;
       }
     }
@@ -182,12 +231,15 @@ final class ArrayParser {
     at++;
   }
 
-  private void parsePlain(StringBuilder plain) {
+  /// Returns whether the element has a backslash, which keeps it from meaning NULL.
+  private boolean parsePlain(StringBuilder plain) {
+    boolean escaped = false;
     int significant = 0;
     while (at < text.length()
         && peek() != element.kind().delimiter()
         && "{}\"".indexOf(peek()) < 0) {
       if (text.charAt(at) == '\\') {
+        escaped = true;
         at++;
         if (at >= text.length()) {
           throw malformed("Unexpected end of input.");
@@ -203,6 +255,15 @@ final class ArrayParser {
       }
     }
     plain.setLength(significant);
+    return escaped;
+  }
+
+  private boolean accept(char wanted) {
+    boolean found = peek() == wanted;
+    if (found) {
+      at++;
+    }
+    return found;
   }
 
   private char peek() {

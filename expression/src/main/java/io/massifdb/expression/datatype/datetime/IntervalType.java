@@ -56,9 +56,14 @@ public final class IntervalType implements DataType {
       return value;
     }
     Interval cut = cut((Interval) value, type.scale());
-    return type.precision() < 0
-        ? cut
-        : new Interval(cut.months(), cut.days(), DateTimes.round(cut.micros(), type.precision()));
+    if (type.precision() < 0 || type.precision() >= 6) {
+      return cut;
+    }
+    long half = Math.powExact(10L, 6 - type.precision()) / 2;
+    if (cut.micros() > Long.MAX_VALUE - half || cut.micros() < half - Long.MAX_VALUE) {
+      throw DateTimes.intervalOutOfRange();
+    }
+    return new Interval(cut.months(), cut.days(), DateTimes.round(cut.micros(), type.precision()));
   }
 
   /// The interval without what is finer than the finest field.

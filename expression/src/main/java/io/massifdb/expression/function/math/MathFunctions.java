@@ -447,6 +447,9 @@ public final class MathFunctions {
       return 0L;
     }
     if (distance.compareTo(width) >= 0) {
+      if (count == Integer.MAX_VALUE) {
+        throw new SqlException(SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "integer out of range");
+      }
       return count + 1L;
     }
     return distance.multiply(BigDecimal.valueOf(count)).divideToIntegralValue(width).longValue()

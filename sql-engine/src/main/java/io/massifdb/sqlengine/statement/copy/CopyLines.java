@@ -1,22 +1,25 @@
 package io.massifdb.sqlengine.statement.copy;
 
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.text.TextEncoding;
 import java.util.Arrays;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Splits text or CSV input into decoded lines by the rules of PostgreSQL 15: the first line
-/// decides whether lines end in LF, CR or CRLF, and a backslash with a period ends the data.
+/// Splits text or CSV input into decoded lines by the rules of PostgreSQL: the first line decides
+/// whether lines end in LF, CR or CRLF, and a backslash with a period ends the data.
 final class CopyLines {
   /// Room for the largest row with each of its bytes escaped.
   static final int LINE_BYTES_MAX = 32 << 20;
 
   private static final byte[] BYTE_ORDER_MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
 
-  /// The bytes after a backslash that can belong to the end marker: a period, CR and LF.
-  private static final int MARKER_LOOKAHEAD = 3;
+  /// The bytes after a backslash that can belong to the end marker: a period, CR and LF. One more
+  /// tells whether data follows.
+  private static final int MARKER_LOOKAHEAD = 4;
 
   private static final int END_OF_INPUT = -1;
 
@@ -28,6 +31,7 @@ final class CopyLines {
   }
 
   private final CopyOptions options;
+  private final Supplier<PostgresVersion> version;
   private final Consumer<String> warnings;
 
   /// The bytes at which the scan must stop.
@@ -46,8 +50,9 @@ final class CopyLines {
   private boolean markerSeen;
   private boolean warnedOfRest;
 
-  CopyLines(CopyOptions options, Consumer<String> warnings) {
+  CopyLines(CopyOptions options, Supplier<PostgresVersion> version, Consumer<String> warnings) {
     this.options = options;
+    this.version = version;
     this.warnings = warnings;
     special['\n'] = true;
     special['\r'] = true;
@@ -223,8 +228,7 @@ final class CopyLines {
     } else if (first == '\r') {
       kind = peek(at + 1) == '\n' && lineEnd != LineEnd.CR ? LineEnd.CRLF : LineEnd.CR;
     } else if (first == END_OF_INPUT && backslash == start) {
-      scanned = end;
-      return true;
+      return endsData(backslash, end);
     } else if (options.csv()) {
       return false;
     } else {
@@ -233,7 +237,24 @@ final class CopyLines {
     if (lineEnd != kind && lineEnd != LineEnd.UNKNOWN) {
       throw malformed("end-of-copy marker does not match previous newline style");
     }
-    scanned = at + (kind == LineEnd.CRLF ? 2 : 1);
+    return endsData(backslash, at + (kind == LineEnd.CRLF ? 2 : 1));
+  }
+
+  /// PostgreSQL 18 wants the marker alone on its line, and has none in CSV. As the last line it
+  /// still counts there, because psql before 18 sends it.
+  private boolean endsData(int backslash, int after) {
+    if (version.get() != PostgresVersion.V15) {
+      if (backslash != start) {
+        throw malformed("end-of-copy marker is not alone on its line");
+      }
+      if (options.csv() && after < end) {
+        return false;
+      }
+      if (options.csv()) {
+        warnings.accept("skipped the end-of-copy marker on line " + number);
+      }
+    }
+    scanned = after;
     return true;
   }
 

@@ -350,6 +350,30 @@ public final class DdlRows {
   }
 
   private void check(SchemaChange.NewCheck check, boolean keptByWriters) {
+    CatalogSnapshot catalog = schema.catalog();
+    TableDescriptor table = catalog.table(check.tableId()).orElse(null);
+    if (table == null
+        || !table.isPartitioned()
+        || !Each.any(table.visibleColumns(), ColumnDescriptor::isComputedOnRead)) {
+      checkRows(check, keptByWriters);
+      return;
+    }
+    // A partition may compute a virtual column by its own expression, which only a query that names
+    // the partition uses.
+    String detail = check.detail();
+    for (TableDescriptor leaf : PartitionTree.leaves(catalog, table)) {
+      checkRows(
+          new SchemaChange.NewCheck(
+              leaf.id(),
+              PartitionTree.text(table, check.violated(), leaf),
+              check.error(),
+              detail == null ? null : PartitionTree.text(table, detail, leaf),
+              check.definerId()),
+          keptByWriters);
+    }
+  }
+
+  private void checkRows(SchemaChange.NewCheck check, boolean keptByWriters) {
     if (!isViolated(check, keptByWriters)) {
       return;
     }

@@ -1,5 +1,6 @@
 package io.massifdb.sqlengine.statement.plpgsql;
 
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;
@@ -165,7 +166,12 @@ final class Interpreter {
     frame.line = new Command.Line(variable.line(), "", block);
     frame.phase = "during statement block local variable initialization";
     frame.define(variable.slot(), new Datum(null, type(variable, frame)));
-    Sql initial = variable.initial();
+    // From PostgreSQL 16 on, a bound cursor is not named after its variable, so that calls can
+    // nest.
+    Sql initial =
+        variable.cursor() != null && frame.evaluation().postgresVersion() != PostgresVersion.V15
+            ? null
+            : variable.initial();
     frame.assign(
         variable.slot(), initial == null ? Datum.ofText(null) : expressions.evaluate(initial));
     frame.phase = "";

@@ -5,6 +5,7 @@ import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableTriggers;
 import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -185,11 +186,14 @@ final class MergeBinder {
     return choose(alternatives);
   }
 
-  /// Released versions ignore what follows an unconditional clause of the two older kinds.
+  /// At version 15, what follows an unconditional clause of the two older kinds is ignored, as in
+  /// released versions.
   private void requireLastOfKind(int place) {
     List<Statement.MergeClause> rest = merge.clauses().subList(place, merge.clauses().size());
-    if (rest.getFirst().match() == Statement.MergeMatch.TARGET_ONLY
-        && Each.filter(rest, it -> it.match() == Statement.MergeMatch.TARGET_ONLY).size() > 1) {
+    Statement.MergeMatch match = rest.getFirst().match();
+    if ((match == Statement.MergeMatch.TARGET_ONLY
+            || binding.context().catalog().postgresVersion() != PostgresVersion.V15)
+        && Each.filter(rest, it -> it.match() == match).size() > 1) {
       throw new SqlException(
           SqlState.SYNTAX_ERROR,
           "unreachable WHEN clause specified after unconditional WHEN clause");

@@ -1,0 +1,51 @@
+package io.massifdb.sqlengine.statement.copy;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.massifdb.expression.PostgresVersion;
+import io.massifdb.expression.text.TextEncoding;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class CopyLinesTest {
+  @Test
+  void aMarkerWithinCsvIsDataAtVersion18() {
+    for (String end : List.of("\n", "\r", "\r\n")) {
+      String csv = String.join(end, "a", "\\.", "b", "");
+      assertThat(read(csv, PostgresVersion.V18)).containsExactly("a", "\\.", "b");
+      assertThat(read(csv, PostgresVersion.V15))
+          .containsExactly("a", "skipped the data after the end-of-copy marker on line 2");
+    }
+  }
+
+  @Test
+  void theMarkerThatAnOlderPsqlSendsStillEndsCsv() {
+    for (String csv : List.of("a\n\\.\n", "a\r\n\\.\r\n", "a\n\\.")) {
+      assertThat(read(csv, PostgresVersion.V18))
+          .containsExactly("a", "skipped the end-of-copy marker on line 2");
+    }
+  }
+
+  /// Returns the lines and warnings of input that arrives byte by byte.
+  private static List<String> read(String csv, PostgresVersion version) {
+    List<String> seen = new ArrayList<>();
+    CopyLines lines =
+        new CopyLines(
+            CopyOptions.of(Map.of("format", "csv"), TextEncoding.UTF8), () -> version, seen::add);
+    byte[] bytes = csv.getBytes(UTF_8);
+    for (int i = 0; i <= bytes.length; i++) {
+      if (i < bytes.length) {
+        lines.append(bytes, i, i + 1);
+      } else {
+        lines.endInput();
+      }
+      for (String line = lines.next(); line != null; line = lines.next()) {
+        seen.add(line);
+      }
+    }
+    return seen;
+  }
+}
