@@ -53,6 +53,8 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
+    <!-- Stack traces need no names of local variables, and those would make the jars a tenth larger. -->
+    <maven.compiler.debuglevel>source,lines</maven.compiler.debuglevel>
     <argLine/>
     <!-- What a test class prints and logs goes into a file beside its report, so that a passing run is quiet. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
@@ -391,8 +393,6 @@
                   <compileSourceRoots><root>${project.build.directory}/generated-sources/protobuf</root></compileSourceRoots>
                   <failOnWarning>false</failOnWarning>
                   <showWarnings>false</showWarnings>
-                  <!-- Nobody debugs the local variables of generated code, and their names enlarge the jars. -->
-                  <debuglevel>source,lines</debuglevel>
                   <compilerArgs combine.self="override"><arg>-Xlint:none</arg><arg>-nowarn</arg></compilerArgs>
                   <annotationProcessorPaths combine.self="override"/>
                   <proc>none</proc>
