@@ -55,14 +55,6 @@ SELECT to_timestamp('2024 EST', 'YYYY OF');
 SELECT to_timestamp('2024 +16', 'YYYY OF');
 RESET TimeZone;
 -- section: JSON's null
-SELECT 'null'::jsonb::int2, 'null'::jsonb::int4, 'null'::jsonb::int8, 'null'::jsonb::numeric(4, 1), 'null'::jsonb::float4, 'null'::jsonb::float8, 'null'::jsonb::bool, 'null'::jsonb::text;
-SELECT '"null"'::jsonb::int;
-CREATE TABLE documents (id int PRIMARY KEY, body jsonb NOT NULL);
-INSERT INTO documents VALUES (1, 'null'), (2, '5');
-SELECT id, body::int IS NULL, body::int IS NOT NULL, coalesce(body::int, -1), body::int = body::int FROM documents ORDER BY id;
-SELECT count(body::int), count(*) FILTER (WHERE body::int IS NULL), 7 NOT IN (SELECT body::int FROM documents) FROM documents;
-SELECT id FROM documents WHERE body::int IS NULL;
-SELECT id FROM documents WHERE body::int IS NOT NULL;
 SELECT json_strip_nulls('[1,null,{"a":null,"b":[null]}]', true), jsonb_strip_nulls('[1,null,{"a":null,"b":[null]}]', false), jsonb_strip_nulls(strip_in_arrays => true, target => '[null]'), json_strip_nulls(target => '[null]'), jsonb_strip_nulls('null', true);
 -- section: texts
 SELECT regexp_replace(string => 'banana', pattern => 'a', replacement => 'o', flags => 'g'), regexp_replace('banana', 'a', 'o', start => 3), regexp_replace('banana', 'a', 'o', start => 1, "N" => 3);

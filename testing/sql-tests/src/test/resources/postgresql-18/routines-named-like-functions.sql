@@ -15,5 +15,18 @@ INSERT INTO copied DEFAULT VALUES RETURNING *;
 SET search_path = public, pg_catalog;
 SELECT array_sort('{2,1}'::int[]), uuidv7();
 RESET search_path;
+-- section: named arguments
+CREATE FUNCTION uuidv7(shift interval) RETURNS uuid LANGUAGE sql AS 'SELECT md5(''a'')::uuid';
+CREATE FUNCTION random(min int, max int) RETURNS int LANGUAGE sql AS 'SELECT -1';
+CREATE FUNCTION random(min text, max text) RETURNS int LANGUAGE sql AS 'SELECT -2';
+CREATE FUNCTION random(low bigint, high bigint) RETURNS int LANGUAGE sql AS 'SELECT -3';
+CREATE FUNCTION make_interval(days int) RETURNS interval LANGUAGE sql AS $$SELECT interval '1 s'$$;
+SELECT uuid_extract_version(uuidv7(shift => '1 day')), public.uuidv7(shift => '1 day'), uuidv7(at => now());
+SELECT random(max => 4, min => 4), random(4, max => 4), random(min => 'a'::text, max => 'b'), random(low => 4, high => 4), public.random(min => 4, max => 4), make_interval(days => 2);
+CREATE VIEW drawn AS SELECT random(min => 4, max => 4) AS built_in, public.random(min => 4, max => 4) AS own;
+SET search_path = public, pg_catalog;
+SELECT random(min => 4, max => 4), make_interval(days => 2), * FROM drawn;
+RESET search_path;
+SELECT * FROM drawn;
 -- section: names that find nothing
 SELECT to_regclass('a b'), to_regrole('a.b'), to_regproc('sum'), to_regoper('+'), to_regprocedure('abs('), to_regclass('1259'), to_regtype('23'), to_regclass('99999999999'), to_regclass('pg_class');

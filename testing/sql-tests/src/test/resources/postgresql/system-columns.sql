@@ -132,5 +132,7 @@ SELECT count(*) FROM heap WHERE xmin::text = (txid_current() % 4294967296)::text
 SELECT count(xmin) > 0 FROM pg_class;
 -- differs: rows do not show who has locked them
 SELECT count(xmax) FROM heap;
--- differs: the row that ON CONFLICT finds is read without its stamp
-INSERT INTO doc VALUES (1) ON CONFLICT (id) DO UPDATE SET n = 0 WHERE doc.xmin = '3';
+CREATE FUNCTION stamped() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN PERFORM OLD.xmin; RETURN NEW; END$$;
+CREATE TRIGGER stamped AFTER UPDATE ON doc FOR EACH ROW EXECUTE FUNCTION stamped();
+-- differs: a trigger's rows have no stamps
+UPDATE doc SET n = 0 WHERE id = 1;

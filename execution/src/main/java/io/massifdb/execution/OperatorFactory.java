@@ -427,7 +427,7 @@ public final class OperatorFactory implements OperatorBuilder {
     return switch (conflict.action()) {
       case Conflict.Nothing _ -> null;
       case Conflict.Assignments assignments ->
-          ConflictUpdate.of(assignments, insert.table(), evaluation);
+          ConflictUpdate.of(assignments, insert.table(), conflict.readsStamp(), evaluation);
       case Conflict.Query(PhysicalPlan query) ->
           ConflictUpdate.of(create(query), query.types(), evaluation);
     };

@@ -10,6 +10,7 @@ import io.massifdb.catalog.descriptor.InstalledExtension;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SearchObject;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Extension;
@@ -101,11 +102,23 @@ public record CatalogExtensions(CatalogSnapshot catalog, long databaseId) {
 
   public @Nullable Configuration configuration(List<String> name, List<String> searchPath) {
     Configuration builtIn = Configurations.find(String.join(".", name));
-    return builtIn == null
-            && defined(SearchObject.Kind.CONFIGURATION, name, searchPath)
-                instanceof DefinedConfiguration it
+    if (builtIn != null) {
+      return builtIn;
+    }
+    return defined(SearchObject.Kind.CONFIGURATION, name, searchPath)
+            instanceof DefinedConfiguration it
         ? it.configuration()
-        : builtIn;
+        : Configurations.all().stream()
+            .filter(each -> meansNewer(name, each.oid(), each.name()))
+            .findFirst()
+            .orElse(null);
+  }
+
+  private boolean meansNewer(List<String> name, long oid, String builtIn) {
+    return Configurations.isNewer(oid)
+        && catalog.postgresVersion().isAtLeast(PostgresVersion.V18)
+        && (name.equals(List.of(builtIn))
+            || name.equals(List.of(SystemSchemas.PG_CATALOG, builtIn)));
   }
 
   /// The value of `default_text_search_config` for a name: with its schema, so that it outlasts a
@@ -137,7 +150,10 @@ public record CatalogExtensions(CatalogSnapshot catalog, long databaseId) {
     }
     return defined(SearchObject.Kind.DICTIONARY, name, searchPath) instanceof DefinedDictionary it
         ? it.dictionary()
-        : null;
+        : Configurations.dictionaries().stream()
+            .filter(each -> meansNewer(name, each.oid(), each.name()))
+            .findFirst()
+            .orElse(null);
   }
 
   public @Nullable Long oid(SearchObject.Kind kind, List<String> name, List<String> searchPath) {
@@ -158,6 +174,15 @@ public record CatalogExtensions(CatalogSnapshot catalog, long databaseId) {
       return (visible ? "" : Quoting.identifier(schemaName(defined.schemaId())) + ".")
           + Quoting.identifier(defined.name());
     }
+    String own = builtInName(kind, oid, searchPath);
+    boolean hidden =
+        own != null
+            && Configurations.isNewer(oid)
+            && defined(kind, List.of(own), searchPath) != null;
+    return hidden ? SystemSchemas.PG_CATALOG + "." + own : own;
+  }
+
+  private @Nullable String builtInName(SearchObject.Kind kind, long oid, List<String> searchPath) {
     if (kind == SearchObject.Kind.CONFIGURATION) {
       Configuration builtIn = Configurations.find(oid);
       return builtIn == null ? null : builtIn.name();

@@ -88,7 +88,12 @@ final class ConflictResolver {
     this.update = update;
     this.holders =
         new ConflictingRows(
-            table, arbiters, update != null, ConflictingRows.strength(plan), context.data());
+            table,
+            arbiters,
+            update != null,
+            conflict.readsStamp(),
+            ConflictingRows.strength(plan),
+            context.data());
     this.meetsDeferrableKey = conflict.meetsDeferrableKey();
     this.exclusions =
         table.secondaries().stream()
@@ -195,7 +200,7 @@ final class ConflictResolver {
               "Ensure that no rows proposed for insertion within the same command have duplicate"
                   + " constrained values.");
     }
-    Batch assigned = update.newRow(pair(present, excluded));
+    Batch assigned = update.newRow(holders.withStamp(pair(present, excluded), present));
     if (assigned != null && triggers.fireBeforeRows()) {
       assigned = afterTriggers(present, assigned);
     }

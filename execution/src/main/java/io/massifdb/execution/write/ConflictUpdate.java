@@ -17,17 +17,23 @@ import org.jspecify.annotations.Nullable;
 
 /// Computes the new row for ON CONFLICT DO UPDATE.
 public interface ConflictUpdate {
-  /// @param pair `old table row ++ excluded table row`
+  /// @param pair `old table row ++ excluded table row`, and the old row's stamp if
+  ///   [Conflict#readsStamp]
   /// @return one row, the new one of the table; null when the old one stays
   @Nullable Batch newRow(@Nullable Object[] pair);
 
   static ConflictUpdate of(
-      Conflict.Assignments action, TableLayout table, EvaluationContext evaluation) {
+      Conflict.Assignments action,
+      TableLayout table,
+      boolean readsStamp,
+      EvaluationContext evaluation) {
     Expressions row = new Expressions(action.row());
     CompiledExpression condition = Expressions.compile(action.condition());
     List<SqlType> types =
-        Stream.concat(table.columns().stream(), table.columns().stream())
-            .map(TableColumn::type)
+        Stream.concat(
+                Stream.concat(table.columns().stream(), table.columns().stream())
+                    .map(TableColumn::type),
+                readsStamp ? Stream.of(SqlType.XID) : Stream.empty())
             .toList();
     return pair -> {
       BatchBuilder builder = new BatchBuilder(types);

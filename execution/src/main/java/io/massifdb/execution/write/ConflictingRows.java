@@ -3,6 +3,7 @@ package io.massifdb.execution.write;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.access.DataAccess;
+import io.massifdb.expression.codec.RowReader;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.kvapi.Key;
@@ -12,10 +13,13 @@ import io.massifdb.planner.plan.Conflict;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.txnlayer.LockNotAvailableException;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -37,18 +41,23 @@ public final class ConflictingRows {
   /// Free keys that were locked, and that no row has taken yet.
   private final Set<Key> unused = new TreeSet<>();
 
+  /// The stamps of the stored rows among the holders; null if the statement does not read them.
+  private final @Nullable IdentityHashMap<@Nullable Object[], Long> stamps;
+
   private DataAccess.Claims claims;
 
   ConflictingRows(
       TableLayout table,
       List<IndexLayout> arbiters,
       boolean updates,
+      boolean readsStamps,
       LockStrength strength,
       DataAccess data) {
     this.strength = strength;
     this.table = table;
     this.arbiters = arbiters;
     this.updates = updates;
+    this.stamps = readsStamps ? new IdentityHashMap<>() : null;
     this.data = data;
     this.claims = data.claims();
   }
@@ -78,6 +87,9 @@ public final class ConflictingRows {
   /// Returns false, with nothing locked, if one of several rows has to wait.
   boolean find(List<@Nullable Object[]> rows) {
     claims = data.claims();
+    if (stamps != null) {
+      stamps.clear();
+    }
     if (locksAllKeys() || (rows.size() == 1 && keys(rows.getFirst()).size() <= 1)) {
       lookUp(rows, WaitPolicy.WAIT);
       return true;
@@ -148,6 +160,9 @@ public final class ConflictingRows {
         @Nullable Object[] holder = new @Nullable Object[table.columns().size()];
         index.decode(key.bytes(), entry, holder);
         holders.put(key, holder);
+        if (index.primary()) {
+          noteStamp(holder, entry);
+        }
         if (updates && !index.primary()) {
           byPrimaryKey.put(table.primary().key(holder), holder);
         }
@@ -170,8 +185,25 @@ public final class ConflictingRows {
         throw new AssertionError("index " + index.name() + " has an entry without a row");
       }
       table.primary().decode(key.bytes(), value, holder);
+      noteStamp(holder, value);
     });
     return true;
+  }
+
+  private void noteStamp(@Nullable Object[] holder, byte[] stored) {
+    if (stamps != null) {
+      stamps.put(holder, new RowReader(table.primary().valueLayout(), new int[0]).stamp(stored));
+    }
+  }
+
+  /// Appends to the input of DO UPDATE the stamp of the stored row, if the statement reads it.
+  @Nullable Object[] withStamp(@Nullable Object[] input, @Nullable Object[] holder) {
+    if (stamps == null) {
+      return input;
+    }
+    @Nullable Object[] longer = Arrays.copyOf(input, input.length + 1);
+    longer[input.length] = Objects.requireNonNull(stamps.get(holder));
+    return longer;
   }
 
   private List<Key> keys(@Nullable Object[] row) {

@@ -11,11 +11,13 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.expression.tree.Expression.Constant;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.planner.access.TableReads;
 import io.massifdb.planner.index.IndexedLayouts;
 import io.massifdb.planner.plan.Conflict;
 import io.massifdb.planner.plan.GeneratedValue;
 import io.massifdb.planner.plan.Locking;
+import io.massifdb.planner.plan.OlderNodes;
 import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Compute;
@@ -327,10 +329,15 @@ public final class DmlPlanner {
     ConflictUpdate update = clause.update();
     Conflict.Action action =
         update == null ? new Conflict.Nothing() : action(update, descriptor, table);
+    boolean readsStamp = update != null && update.readsStamp();
+    if (readsStamp) {
+      OlderNodes.require(FormatFeature.POSTGRESQL_18, "reading xmin or ctid");
+    }
     IndexDescriptor named = clause.arbiter();
     List<IndexDescriptor> candidates = named == null ? descriptor.allIndexes() : List.of(named);
     if (!Each.any(candidates, IndexDescriptor::isDeferrableKey)) {
-      return new Conflict(named == null ? List.of() : List.of(named.id()), false, action);
+      return new Conflict(
+          named == null ? List.of() : List.of(named.id()), false, action, readsStamp);
     }
     // PostgreSQL tries the keys in the order of their creation, up to the first deferrable one.
     List<Integer> earlier =
@@ -341,13 +348,15 @@ public final class DmlPlanner {
             .takeWhile(it -> !it.isDeferrableKey())
             .map(IndexDescriptor::id)
             .toList();
-    return new Conflict(earlier, true, action);
+    return new Conflict(earlier, true, action, readsStamp);
   }
 
   private Conflict.Action action(
       ConflictUpdate update, TableDescriptor descriptor, TableLayout table) {
     int width = table.columns().size();
-    IntUnaryOperator places = pairToLayout(descriptor, table);
+    IntUnaryOperator pair = pairToLayout(descriptor, table);
+    int stamp = 2 * descriptor.publicColumns().size();
+    IntUnaryOperator places = column -> column == stamp ? 2 * width : pair.applyAsInt(column);
     Project project = update.values().values();
     if (RexUtil.SubQueryFinder.containsSubQuery(project) || project.getInput() instanceof Project) {
       Project overRow = ConflictRow.beneath(project, places);

@@ -3,6 +3,7 @@ package io.massifdb.planner.dml;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.StampColumn;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.layout.TableLayout;
@@ -12,6 +13,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.Expression.Column;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.planner.index.IndexedLayouts;
 import io.massifdb.planner.partition.PartitionKeys;
@@ -241,7 +243,9 @@ final class LeafWrites {
   private Conflict conflict(Conflict whole) {
     List<Integer> arbiters =
         Each.map(whole.arbiters(), id -> arbiter(table, parent.findIndex(id).orElseThrow()).id());
-    List<Expression> pair = concat(toParent, shifted(toParent, row.size()));
+    List<Expression> stamp =
+        whole.readsStamp() ? List.of(new Column(2 * row.size(), SqlType.XID)) : List.of();
+    List<Expression> pair = concat(concat(toParent, shifted(toParent, row.size())), stamp);
     return new Conflict(
         arbiters,
         whole.meetsDeferrableKey(),
@@ -254,13 +258,17 @@ final class LeafWrites {
                       ? null
                       : ExpressionTree.substitute(action.condition(), pair));
           case Conflict.Query(PhysicalPlan query) -> new Conflict.Query(overPair(query, pair));
-        });
+        },
+        whole.readsStamp());
   }
 
   /// Converts the existing and the excluded row to the parent's columns, and passes them to the
   /// query under the same correlation id.
   private PhysicalPlan overPair(PhysicalPlan query, List<Expression> pair) {
-    List<OutputColumn> columns = concat(parentRow, parentRow);
+    List<OutputColumn> columns = new ArrayList<>(concat(parentRow, parentRow));
+    if (pair.size() > columns.size()) {
+      columns.add(new OutputColumn(StampColumn.NAME, SqlType.XID));
+    }
     List<Expression> values =
         Each.map(
             pair,

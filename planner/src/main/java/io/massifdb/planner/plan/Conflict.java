@@ -10,7 +10,9 @@ import org.jspecify.annotations.Nullable;
 ///   `meetsDeferrableKey`
 /// @param meetsDeferrableKey whether a deferrable key follows the arbiters. Such a key cannot tell
 ///   yet whether a row conflicts, so a row that passes the arbiters fails
-public record Conflict(List<Integer> arbiters, boolean meetsDeferrableKey, Action action) {
+/// @param readsStamp whether the stamp of the old row follows the two rows that the action sees
+public record Conflict(
+    List<Integer> arbiters, boolean meetsDeferrableKey, Action action, boolean readsStamp) {
   /// The correlation by which a [Query] sees `old table row ++ excluded table row`.
   public static final int ROW = -1;
 

@@ -140,7 +140,7 @@ final class ExtensionTexts {
       return Configurations.UNACCENT.name();
     }
     String name =
-        stores && extensions.installations().find(oid) != null
+        stores && (extensions.installations().find(oid) != null || Configurations.isNewer(oid))
             ? null
             : extensions.name(kind, oid, searchPath);
     return name == null ? oid.toString() : name;

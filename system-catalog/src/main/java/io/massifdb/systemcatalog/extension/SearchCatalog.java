@@ -4,6 +4,7 @@ import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.DefinedConfiguration;
 import io.massifdb.catalog.descriptor.DefinedDictionary;
 import io.massifdb.catalog.descriptor.SearchObject;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.search.Configurations;
@@ -76,8 +77,17 @@ public final class SearchCatalog {
         .toList();
   }
 
+  private static List<Configuration> builtIn(DatabaseView database) {
+    return Configurations.all().stream().filter(it -> exists(it.oid(), database)).toList();
+  }
+
+  private static boolean exists(long builtIn, DatabaseView database) {
+    return !Configurations.isNewer(builtIn)
+        || database.postgresVersion().isAtLeast(PostgresVersion.V18);
+  }
+
   private static void configurations(RowSet rows, DatabaseView database) {
-    Configurations.all()
+    builtIn(database)
         .forEach(it ->
             configuration(rows, it, SystemSchemas.PG_CATALOG_OID, DatabaseView.BOOTSTRAP_ROLE));
     defined(DefinedConfiguration.class, database)
@@ -95,7 +105,7 @@ public final class SearchCatalog {
   }
 
   private static void mappings(RowSet rows, DatabaseView database) {
-    List<Configuration> all = new ArrayList<>(Configurations.all());
+    List<Configuration> all = new ArrayList<>(builtIn(database));
     defined(DefinedConfiguration.class, database).forEach(it -> all.add(it.configuration()));
     for (Configuration configuration : all) {
       configuration
@@ -116,7 +126,7 @@ public final class SearchCatalog {
     ExtensionCatalog extensions = new ExtensionCatalog(database);
     for (Dictionary each : Configurations.dictionaries()) {
       long schema = schema(DictionaryTemplate.of(each), extensions);
-      if (schema != 0) {
+      if (schema != 0 && exists(each.oid(), database)) {
         dictionary(rows, each, builtInOptions(each))
             .set("dictnamespace", schema)
             .set("dictowner", DatabaseView.BOOTSTRAP_ROLE);

@@ -31,6 +31,13 @@ public final class Configurations {
   public static final Dictionary SIMPLE = new Dictionary.Simple(3765, "simple", "", true);
   public static final Dictionary UNACCENT = new Dictionary.Unaccenting(8040, "unaccent");
 
+  /// The oid of the configuration `estonian`, which came with PostgreSQL 18. A user's object may
+  /// have its name or that of its dictionary, so only the catalog finds them by name.
+  private static final long ESTONIAN_OID = 8043;
+
+  private static final Dictionary ESTONIAN_STEMS =
+      new Dictionary.Snowball(8042, "estonian_stem", "estonian", "estonian");
+
   private static final long FIRST_SNOWBALL_OID = 13_151;
   private static final Map<Long, Dictionary> DICTIONARIES = new LinkedHashMap<>();
   private static final Map<Long, Configuration> ALL = new LinkedHashMap<>();
@@ -47,6 +54,8 @@ public final class Configurations {
       add(oid + 1, language, stems, english ? requireNonNull(dictionary("english_stem")) : stems);
       oid += 2;
     }
+    DICTIONARIES.put(ESTONIAN_STEMS.oid(), ESTONIAN_STEMS);
+    add(ESTONIAN_OID, "estonian", ESTONIAN_STEMS, ESTONIAN_STEMS);
     DICTIONARIES.put(UNACCENT.oid(), UNACCENT);
   }
 
@@ -79,7 +88,15 @@ public final class Configurations {
   /// By a name, alone or in `pg_catalog`.
   public static @Nullable Configuration find(String name) {
     String own = name.toLowerCase(Locale.ROOT).replaceFirst("^pg_catalog\\.", "");
-    return all().stream().filter(it -> it.name().equals(own)).findFirst().orElse(null);
+    return all().stream()
+        .filter(it -> it.name().equals(own) && !isNewer(it.oid()))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /// Whether the configuration or dictionary exists only at version 18.
+  public static boolean isNewer(long oid) {
+    return oid == ESTONIAN_OID || oid == ESTONIAN_STEMS.oid();
   }
 
   /// With its schema if it is built in; any other name is looked up when it is used.
@@ -112,7 +129,10 @@ public final class Configurations {
   }
 
   public static @Nullable Dictionary dictionary(String name) {
-    return dictionaries().stream().filter(it -> it.name().equals(name)).findFirst().orElse(null);
+    return dictionaries().stream()
+        .filter(it -> it.name().equals(name) && !isNewer(it.oid()))
+        .findFirst()
+        .orElse(null);
   }
 
   public static Dictionary dictionary(long oid, EvaluationContext context) {

@@ -6,12 +6,15 @@ import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Policy;
+import io.massifdb.catalog.descriptor.StampColumn;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.sqlfrontend.algebra.InputRow;
+import io.massifdb.sqlfrontend.algebra.Scans;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
 import io.massifdb.sqlfrontend.bind.query.TablePolicies;
@@ -30,6 +33,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexLiteral;
@@ -50,6 +54,9 @@ final class ConflictBinder {
 
   private final IndexConstants constants = new IndexConstants();
 
+  /// The stamp of the existing row; null unless the clause reads its `xmin` or `ctid`.
+  private @Nullable Column stamp;
+
   private record Candidate(IndexDescriptor index, Set<RexNode> keys, List<RexNode> conditions) {}
 
   /// The parts of an index key that a conflict target may omit.
@@ -64,7 +71,16 @@ final class ConflictBinder {
     this.target = target;
     this.table = target.table();
     this.scope = scope;
-    this.existing = target.input(scope);
+    this.existing = target.stampedInput(scope, this::readStamp);
+  }
+
+  private RexNode readStamp() {
+    if (stamp == null) {
+      RelOptCluster cluster = scope.binding().cluster();
+      InputRow stamped = new InputRow(cluster, Scans.rowType(cluster, StampColumn.addTo(table)));
+      stamp = scope.rows(stamped).columns().getLast();
+    }
+    return stamp.read();
   }
 
   BoundStatement.ConflictClause bind() {
@@ -256,8 +272,15 @@ final class ConflictBinder {
                   TablePolicies.Test.CONFLICTING_ROW,
                   existing.rows().columns()));
     }
-    Rows row = Returning.input(existing.rows().columns(), excluded.rows().columns(), scope);
+    List<Column> others = new ArrayList<>(excluded.rows().columns());
+    if (stamp != null) {
+      others.add(stamp);
+    }
+    Rows row = Returning.input(existing.rows().columns(), others, scope);
     return new BoundStatement.ConflictUpdate(
-        assignments.columnIds(), TableExpressions.of(row.extend(queried), values), conditional);
+        assignments.columnIds(),
+        TableExpressions.of(row.extend(queried), values),
+        conditional,
+        stamp != null);
   }
 }

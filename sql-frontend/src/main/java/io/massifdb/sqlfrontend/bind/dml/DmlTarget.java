@@ -235,6 +235,16 @@ final class DmlTarget {
     return input(alias, reader);
   }
 
+  /// Like [#input(Scope)], for a row whose stamp the executor supplies too.
+  Row stampedInput(Scope reader, Supplier<RexNode> stamp) {
+    return row(inputRow(), alias, reader, stamp);
+  }
+
+  /// Says where the row that MERGE returns has its stamp from.
+  void returnsStamp(Supplier<RexNode> stamp) {
+    writtenStamp = stamp;
+  }
+
   Row input(String name, Scope reader) {
     return row(inputRow(), name, reader, null);
   }

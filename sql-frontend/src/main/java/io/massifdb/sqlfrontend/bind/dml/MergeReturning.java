@@ -1,8 +1,11 @@
 package io.massifdb.sqlfrontend.bind.dml;
 
+import static java.util.Objects.requireNonNull;
+
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.bind.expression.Coercion;
+import io.massifdb.sqlfrontend.bind.expression.SystemColumns;
 import io.massifdb.sqlfrontend.bind.query.OpenQuery;
 import io.massifdb.sqlfrontend.bind.query.Output;
 import io.massifdb.sqlfrontend.bind.result.BoundQuery;
@@ -10,6 +13,7 @@ import io.massifdb.sqlfrontend.bind.result.BoundStatement;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Column;
 import io.massifdb.sqlfrontend.bind.scope.Namespace;
+import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
 import io.massifdb.sqlfrontend.bind.scope.Rows;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.bind.scope.Value;
@@ -50,6 +54,7 @@ final class MergeReturning {
     RexNode remains =
         byAction(
             SqlType.BOOLEAN, it -> binding.rex().makeLiteral(!(it instanceof MergeAction.Delete)));
+    target.returnsStamp(() -> stamp(remains, join.oldRow().row().entry()));
     this.returning =
         new Returning(
             merge.returning(),
@@ -60,6 +65,15 @@ final class MergeReturning {
             ReturnedXmax.NONE,
             scope);
     returning.alsoRead(order);
+  }
+
+  /// A deleted row is returned with the stamp that it had.
+  private RexNode stamp(RexNode remains, RangeEntry old) {
+    RexNode before = requireNonNull(requireNonNull(old.relation()).stamp()).get();
+    return binding.call(
+        SqlType.XID,
+        SqlStdOperatorTable.CASE,
+        List.of(remains, SystemColumns.ownStamp(binding), before));
   }
 
   private RexNode command(MergeAction kind) {

@@ -6,6 +6,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.registry.PostgresListing;
 import io.massifdb.expression.registry.PostgresSignature;
 import io.massifdb.expression.registry.PostgresSignature.Parameter;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
@@ -53,6 +54,29 @@ final class NamedArguments {
         call.position(),
         SqlState.UNDEFINED_FUNCTION,
         "function " + String.join(".", call.name()) + " with these named arguments does not exist");
+  }
+
+  /// Returns the argument types of each function of PostgreSQL 18 that takes the call's names, in
+  /// the order of the call.
+  static List<List<SqlType>> fittingTypes(Expr.Call call) {
+    List<List<SqlType>> all = new ArrayList<>();
+    for (PostgresSignature function :
+        PostgresListing.functions(call.simpleName(), PostgresVersion.V18)) {
+      List<SqlType> declared = function.types();
+      if (declared != null && ordered(call.arguments(), function.inputs()) != null) {
+        List<String> names = Each.map(function.inputs(), Parameter::name);
+        List<SqlType> types = new ArrayList<>();
+        for (Expr argument : call.arguments()) {
+          types.add(
+              declared.get(
+                  argument instanceof Expr.NamedArgument it
+                      ? names.indexOf(it.name())
+                      : types.size()));
+        }
+        all.add(types);
+      }
+    }
+    return all;
   }
 
   private static List<List<Parameter>> overloads(String name, PostgresVersion version) {

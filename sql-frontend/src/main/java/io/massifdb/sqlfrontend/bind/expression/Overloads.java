@@ -93,15 +93,7 @@ final class Overloads {
     IdentityHashMap<Function, Match> candidates = new IdentityHashMap<>();
     for (Match match : matches) {
       Function candidate =
-          new Function(
-              (match.routine().isOperator() ? "" : "_") + call.simpleName(),
-              match.types(),
-              0,
-              SqlType.VOID,
-              Function.Kind.SCALAR,
-              false,
-              Set.of(),
-              NEVER_CALLED);
+          standIn((match.routine().isOperator() ? "" : "_") + call.simpleName(), match.types());
       candidates.put(candidate, match);
       functions.add(candidate);
     }
@@ -113,6 +105,16 @@ final class Overloads {
       throw ambiguous();
     }
     return match;
+  }
+
+  /// The built-in functions that take the names of the call's arguments, for [#choose].
+  List<Function> builtInByNames() {
+    return Each.map(NamedArguments.fittingTypes(call), it -> standIn("_" + call.simpleName(), it));
+  }
+
+  private static Function standIn(String name, List<SqlType> types) {
+    return new Function(
+        name, types, 0, SqlType.VOID, Function.Kind.SCALAR, false, Set.of(), NEVER_CALLED);
   }
 
   private @Nullable ResolvedFunction resolve(List<Function> functions) {

@@ -8,6 +8,7 @@ import io.massifdb.catalog.descriptor.RoutineOptions;
 import io.massifdb.catalog.descriptor.RoutineOptions.Volatility;
 import io.massifdb.catalog.name.CatalogRoutines;
 import io.massifdb.catalog.routine.RoutineParameter;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.AsciiFunctions;
@@ -79,8 +80,15 @@ final class RoutineCalls {
         !library.isEmpty()
             || (call.name().size() == 1 && !StoredText.isReference(call.simpleName()));
     Overloads overloads = new Overloads(call, names, Value.types(arguments));
-    Overloads.Match match =
-        overloads.choose(routines, named || procedure ? List.of() : library, context.order());
+    List<Function> rivals = named || procedure ? List.of() : library;
+    // At version 15 a routine takes every call with named arguments that it can.
+    if (named
+        && !procedure
+        && !library.isEmpty()
+        && context.catalog().postgresVersion().isAtLeast(PostgresVersion.V18)) {
+      rivals = overloads.builtInByNames();
+    }
+    Overloads.Match match = overloads.choose(routines, rivals, context.order());
     if (match == null) {
       if (procedure
           || !mayBeBuiltIn

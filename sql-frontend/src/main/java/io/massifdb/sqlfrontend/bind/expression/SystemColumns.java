@@ -65,6 +65,11 @@ public final class SystemColumns {
     return binding.call(SqlType.XID, new ResolvedOperator(OWN_STAMP), List.of());
   }
 
+  /// Whether the name is that of a system column that describes one version of a row.
+  static boolean isVersioning(String name) {
+    return NAMES.contains(name) && !name.equals("tableoid");
+  }
+
   static boolean includes(Expr.ColumnRef name) {
     return NAMES.contains(name.parts().getLast());
   }

@@ -69,6 +69,13 @@ final class VariableNames {
     for (int i = found.parts(); i < name.size(); i++) {
       RowType row = value.type().row();
       if (row == null || row.indexOf(name.get(i)) < 0) {
+        if (row != null && row.isNamed() && SystemColumns.isVersioning(name.get(i))) {
+          throw Errors.at(
+              position,
+              SqlState.FEATURE_NOT_SUPPORTED,
+              "system column \"%s\" is not supported in the variable \"%s\""
+                  .formatted(name.get(i), name.get(i - 1)));
+        }
         throw Errors.at(
             position,
             SqlState.UNDEFINED_COLUMN,

@@ -81,8 +81,12 @@ public sealed interface BoundStatement {
   ///
   /// @param values over the existing row and, behind it, the excluded one: one value per assigned
   ///   column, then the WHERE condition if there is one
+  /// @param readsStamp whether the stamp of the existing row follows the two rows
   record ConflictUpdate(
-      List<Integer> assignedColumnIds, RowExpressions values, boolean condition) {}
+      List<Integer> assignedColumnIds,
+      RowExpressions values,
+      boolean condition,
+      boolean readsStamp) {}
 
   /// A statement in several steps that all see the rows as they were before the statement: a
   /// data-modifying WITH, RETURNING with sub-queries, or MERGE. Each step's output is kept as

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.sqltests.TestCluster;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,6 +70,51 @@ class OptimisticLockingTest {
     }
     try (Connection session = CLUSTER.connect(0)) {
       assertThat(rows(session, "SELECT n FROM counter")).containsExactly("" + 3 * INCREMENTS);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"SERIALIZABLE", "READ COMMITTED"})
+  void anUpsertThatWaitedTestsTheNewVersion(String level) throws Exception {
+    create("key");
+    try (ExecutorService pool = Executors.newVirtualThreadPerTaskExecutor();
+        Connection first = CLUSTER.connect(0);
+        Connection second = CLUSTER.connect(1);
+        Connection watcher = CLUSTER.connect(2)) {
+      String upsert =
+          "INSERT INTO counter VALUES (1, %%s) ON CONFLICT (id) DO UPDATE SET n = excluded.n WHERE counter.xmin = '%s' RETURNING n"
+              .formatted(rows(first, "SELECT xmin FROM counter").getFirst());
+      run(first, "BEGIN");
+      assertThat(rows(first, upsert.replace("%s", "1"))).containsExactly("1");
+      run(second, "SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL " + level);
+      Future<List<String>> late = pool.submit(() -> rows(second, upsert.replace("%s", "2")));
+      TestCluster.awaitLockWait(watcher, late);
+      run(first, "COMMIT");
+      assertThat(late.get()).isEmpty();
+      assertThat(rows(watcher, "SELECT n FROM counter")).containsExactly("1");
+    }
+  }
+
+  /// Table editors find a row again by this column.
+  @Test
+  void theVersionColumnOfJdbcFindsOnlyTheVersionThatWasRead() throws SQLException {
+    create("key");
+    try (Connection session = CLUSTER.connect(0);
+        ResultSet columns = session.getMetaData().getVersionColumns(null, "public", "counter")) {
+      assertThat(columns.next()).isTrue();
+      String column = columns.getString("COLUMN_NAME");
+      try (PreparedStatement read = session.prepareStatement("SELECT " + column + " FROM counter");
+          PreparedStatement write =
+              session.prepareStatement("UPDATE counter SET n = n + 1 WHERE " + column + " = ?")) {
+        // The driver prepares a statement at the server after a few runs.
+        for (int i = 0; i < 8; i++) {
+          try (ResultSet row = read.executeQuery()) {
+            assertThat(row.next()).isTrue();
+            write.setObject(1, row.getObject(1));
+          }
+          assertThat(List.of(write.executeUpdate(), write.executeUpdate())).containsExactly(1, 0);
+        }
+      }
     }
   }
 
