@@ -30,3 +30,9 @@ first\.
 second
 \.
 SELECT * FROM note;
+-- The modes of a transaction cannot be reset.
+RESET transaction_isolation;
+SET transaction_deferrable TO DEFAULT;
+BEGIN READ ONLY;
+RESET transaction_read_only;
+ROLLBACK;

@@ -1,5 +1,8 @@
 package io.massifdb.sqlengine.statement.command;
 
+import io.massifdb.expression.PostgresVersion;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.pgwire.ResultSink;
 import io.massifdb.pgwire.ResultSink.Column;
@@ -13,10 +16,14 @@ import io.massifdb.sqlengine.transaction.user.SessionUser;
 import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// SET, RESET and SHOW.
 public final class SettingCommands {
+  private static final Set<String> MODES =
+      Set.of("transaction_isolation", "transaction_read_only", "transaction_deferrable");
+
   private final ResultSink results;
   private final TextRows rows;
   private final BlockStatus status;
@@ -48,6 +55,9 @@ public final class SettingCommands {
     if (values != null && values.isEmpty()) {
       setFromCurrent(set);
       return;
+    }
+    if (values == null) {
+      requireResettable(set.name());
     }
     switch (set.name().toLowerCase(Locale.ROOT)) {
       case SettingDefinition.ROLE, SettingDefinition.SESSION -> setUser(set);
@@ -101,7 +111,17 @@ public final class SettingCommands {
     } else if (SettingDefinition.namesUser(name)) {
       user.set(name, null, false);
     } else {
+      requireResettable(name);
       settings.set(name, null, false);
+    }
+  }
+
+  /// A reset would pass by the rules for changing the modes of a running transaction.
+  private void requireResettable(String name) {
+    if (settings.postgresVersion() != PostgresVersion.V15
+        && MODES.contains(name.toLowerCase(Locale.ROOT))) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "parameter \"" + name + "\" cannot be reset");
     }
   }
 
