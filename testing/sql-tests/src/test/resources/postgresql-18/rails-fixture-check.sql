@@ -69,6 +69,12 @@ ALTER TABLE visits ENABLE TRIGGER ALL;
 INSERT INTO visits_early VALUES (5, 5);
 SELECT * FROM visits ORDER BY 1;
 DROP TABLE visits;
+-- section: a table that hides the catalog
+CREATE TEMP TABLE pg_constraint AS SELECT oid, convalidated FROM pg_catalog.pg_constraint WHERE conname = 'born';
+-- differs: the parser takes the name for that of the catalog
+UPDATE pg_constraint SET convalidated = false;
+UPDATE pg_temp.pg_constraint SET convalidated = false;
+DROP TABLE pg_temp.pg_constraint;
 -- section: switching the enforcement instead
 BEGIN;
 ALTER TABLE pets ALTER CONSTRAINT fk_owner NOT ENFORCED;

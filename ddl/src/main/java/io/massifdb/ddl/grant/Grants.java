@@ -31,6 +31,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
@@ -45,24 +47,10 @@ public final class Grants {
   private static final List<String> OF_SCHEMAS = List.of("usage", "create");
   private static final List<String> OF_DATABASES = List.of("create", "temporary", "connect");
   private static final Set<String> ALL =
-      Set.of(
-          "insert",
-          "select",
-          "update",
-          "delete",
-          "truncate",
-          "references",
-          "trigger",
-          Privilege.MAINTAIN,
-          "usage",
-          "create",
-          "temporary",
-          "temp",
-          "connect",
-          "execute",
-          "all",
-          "set",
-          "rule");
+      Stream.of(
+              OF_TABLES, OF_SCHEMAS, OF_DATABASES, List.of("temp", "execute", "all", "set", "rule"))
+          .flatMap(List::stream)
+          .collect(Collectors.toUnmodifiableSet());
 
   private final Ddl.Grant statement;
   private final DdlContext context;

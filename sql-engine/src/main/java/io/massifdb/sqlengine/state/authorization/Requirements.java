@@ -14,8 +14,6 @@ import io.massifdb.catalog.publication.PublishedTable;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.table.Truncation;
 import io.massifdb.ddl.type.CollationDefinitions;
-import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
 import io.massifdb.sqlfrontend.tree.Ddl.TableConstraint;
@@ -59,15 +57,7 @@ public final class Requirements {
     }
   }
 
-  /// The parser took the name for that of a system catalog, but a table on the search path may hide
-  /// it.
   public void updateCatalog(SqlIdentifier table) {
-    if (!context.isSystemRelation(table)) {
-      throw new SqlException(
-              SqlState.FEATURE_NOT_SUPPORTED,
-              "this UPDATE is not supported for a table that hides a system catalog")
-          .withHint("Write the table's name with its schema.");
-    }
     if (!rights.isUnrestricted()) {
       throw Rights.denied("table", table.names.getLast());
     }

@@ -160,6 +160,13 @@ public final class DdlRunner {
 
   /// Each attempt selects the rows again, because other DDL can change the oid of a check.
   private void invalidate(Ddl.InvalidateConstraints update, String sql, Arguments arguments) {
+    // The parser cannot know whether a table on the search path hides the system catalog.
+    if (!contexts.current().isSystemRelation(update.table())) {
+      throw new SqlException(
+              SqlState.FEATURE_NOT_SUPPORTED,
+              "this UPDATE is not supported for a table that hides a system catalog")
+          .withHint("Write the table's name with its schema.");
+    }
     Authorizer.check(handler(update).rule, contexts::current);
     ArrayValue selected =
         (ArrayValue)
