@@ -25,3 +25,5 @@ SELECT '1__0'::jsonpath;
 SELECT '0x'::jsonpath;
 SELECT '$.date(1)'::jsonpath;
 SELECT '7'::jsonb @? '$.decimal(0)', jsonb_path_query_array('7', '$.decimal(4, 2000)', silent => true);
+SELECT jsonb_path_query('"2031-07-01T23:30:00Z"', '$.datetime()'), jsonb_path_query('"23:30:00EST"', '$.datetime()');
+SELECT '["2031-07-01T23:30:00Z"]'::jsonb @? '$[*] ? (@.datetime() > "2031-07-01T20:00:00+00".datetime())';

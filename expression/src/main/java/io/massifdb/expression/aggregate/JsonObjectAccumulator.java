@@ -47,9 +47,11 @@ final class JsonObjectAccumulator extends BoxedAccumulator<List<String>> {
               SqlState.NULL_VALUE_NOT_ALLOWED, "null value not allowed for object key")
           : new SqlException(SqlState.INVALID_PARAMETER_VALUE, "field name must not be null");
     }
-    boolean absent = arguments[1] == null && options.strict();
     add(group, JsonFunctions.key(key, types.getFirst(), context));
-    add(group, absent ? "" : JsonFunctions.write(arguments[1], types.getLast(), context));
+    String value = JsonFunctions.write(arguments[1], types.getLast(), context);
+    // As in PostgreSQL, a jsonb object also leaves out JSON's own null.
+    boolean isNull = arguments[1] == null || (options.binary() && value.strip().equals("null"));
+    add(group, isNull && options.strict() ? "" : value);
   }
 
   @Override

@@ -64,11 +64,10 @@ public record JsonDateTime(TypeKind kind, long value, int offset) {
         : List.of(local + "TZH:TZM");
   }
 
-  /// Reads a text in one of the forms of ISO 8601.
-  ///
-  /// @param zoneNames whether `Z` or the abbreviation of a zone may take the place of an offset
-  static JsonDateTime parse(String text, boolean zoneNames) {
-    JsonDateTime time = ofIso(zoneNames ? withOffset(text) : text);
+  /// Reads a text in one of the forms of ISO 8601. `Z` or the abbreviation of a zone may take the
+  /// place of an offset.
+  static JsonDateTime parse(String text) {
+    JsonDateTime time = ofIso(withOffset(text));
     if (time == null) {
       throw unrecognized("datetime", text)
           .withHint("Use a datetime template argument to specify the input data format.");

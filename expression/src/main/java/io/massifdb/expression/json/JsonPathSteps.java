@@ -44,7 +44,6 @@ public final class JsonPathSteps {
   private long objects;
   private boolean lenient;
   private boolean usesZone;
-  private boolean readsZoneNames;
 
   /// Whether an error that the document causes is being silenced.
   private boolean silenced;
@@ -78,14 +77,6 @@ public final class JsonPathSteps {
   public JsonPathSteps usingZone(boolean uses) {
     usesZone = uses;
     return this;
-  }
-
-  /// Follows the path for JSON_VALUE and its kin. They use the session's zone, and their
-  /// `.datetime()` reads `Z` and the abbreviations of zones. In the older functions that would
-  /// change the results of existing programs and the entries of their indexes.
-  public JsonPathSteps ofSqlJson() {
-    readsZoneNames = true;
-    return usingZone(true);
   }
 
   /// The items that the path selects, times as [JsonDateTime]; null after a silenced error.
@@ -426,7 +417,7 @@ public final class JsonPathSteps {
   private JsonDateTime dateTime(Object item, @Nullable String template) {
     String text = string(item, "datetime");
     if (template == null) {
-      return JsonDateTime.parse(text, readsZoneNames);
+      return JsonDateTime.parse(text);
     }
     invalid = true;
     List<DatePattern> patterns = DatePattern.parseStandard(template);

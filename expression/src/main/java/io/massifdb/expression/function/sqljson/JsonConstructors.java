@@ -32,8 +32,11 @@ final class JsonConstructors {
       if (keys != null) {
         keys.add(name);
       }
-      if (a[i + 1] != null || !truth(a, 0)) {
-        fields.add(name + " : " + written(a, i + 1, site));
+      String value = written(a, i + 1, site);
+      // As in PostgreSQL, a jsonb object also leaves out JSON's own null.
+      boolean isNull = a[i + 1] == null || (isBinary(site) && value.strip().equals("null"));
+      if (!isNull || !truth(a, 0)) {
+        fields.add(name + " : " + value);
       }
     }
     return result(fields.toString(), site);

@@ -58,6 +58,6 @@ public final class PathVariables {
   }
 
   JsonPathSteps steps(JsonPath path, Object document) {
-    return new JsonPathSteps(path, document, items, site.context()).ofSqlJson();
+    return new JsonPathSteps(path, document, items, site.context()).usingZone(true);
   }
 }
