@@ -44,6 +44,10 @@ final class Conversions {
     if (Literals.isUntyped(expression)) {
       return printer.literals.untyped((Expr.Literal) expression, type, true);
     }
+    if (expression instanceof Expr.Collate it && type.isCollatable()) {
+      // PostgreSQL converts below a COLLATE clause.
+      return printer.expressions.collated(to(it.operand(), type), it);
+    }
     Printed own = printer.expressions.print(expression);
     SqlType from = printer.type(expression);
     boolean same = from.sameKind(type) && (from.domain() == null || from.isEnum());

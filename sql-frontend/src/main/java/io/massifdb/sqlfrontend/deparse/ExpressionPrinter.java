@@ -57,12 +57,7 @@ final class ExpressionPrinter {
       case Expr.QuantifiedQuery it -> predicates.quantified(it);
       case Expr.SubQuery it -> subQuery(it);
       case Expr.Cast it -> conversions.explicit(it);
-      case Expr.Collate it ->
-          printer.operation(
-              printer.operand(print(it.operand()))
-                  + " COLLATE "
-                  + printer.objects.ofCollation(it.collation()),
-              Shape.OPEN);
+      case Expr.Collate it -> collated(print(it.operand()), it);
       case Expr.Case it -> choice(it);
       case Expr.Row it -> row(it, conversions.converted(it));
       case Expr.ArrayOf it ->
@@ -90,6 +85,12 @@ final class ExpressionPrinter {
   /// Prints the expression with its implicit conversion.
   String argument(Expr expression) {
     return conversions.shown(expression).text();
+  }
+
+  Printed collated(Printed operand, Expr.Collate clause) {
+    return printer.operation(
+        printer.operand(operand) + " COLLATE " + printer.objects.ofCollation(clause.collation()),
+        Shape.OPEN);
   }
 
   private Printed parameter(int index) {
