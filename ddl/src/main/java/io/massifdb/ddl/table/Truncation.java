@@ -75,8 +75,9 @@ public final class Truncation {
         Each.filter(PartitionTree.subtree(context.catalog(), table), it -> !tables.contains(it)));
   }
 
-  /// A foreign key to a partitioned table refers to rows of each partition. As in PostgreSQL, one
-  /// that is not enforced does not hinder the statement, but CASCADE follows it.
+  /// A foreign key to a partitioned table refers to rows of each partition. One that is not
+  /// enforced does not hinder the statement, but CASCADE follows it. PostgreSQL does the same for a
+  /// table that has never had a trigger.
   private static List<TableDescriptor> referencing(
       TableDescriptor table, boolean cascade, CatalogSnapshot catalog) {
     return PartitionTree.lineage(catalog, table).stream()

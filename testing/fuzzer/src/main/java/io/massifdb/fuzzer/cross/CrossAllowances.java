@@ -142,6 +142,8 @@ final class CrossAllowances {
   private static final Pattern TRIGGER_MODE =
       Pattern.compile("ALTER TABLE (\\w+) (DISABLE|ENABLE ALWAYS) TRIGGER \\w+");
 
+  private static final Pattern REFERENCED = Pattern.compile("Table \"(\\w+)\" references");
+
   private static final Pattern DENIED_ACTION =
       Pattern.compile(
           "permission denied for table (\\w+)\\s+Where: SQL statement \"(UPDATE|DELETE) [^\n]*"
@@ -186,6 +188,16 @@ final class CrossAllowances {
               "PostgreSQL runs no action for an owner that has revoked its own SELECT",
               Effect.KEYS_TO_CHECK));
     }
+    Matcher referenced = REFERENCED.matcher(first.message());
+    if (sql.startsWith("TRUNCATE")
+        && referenced.find()
+        && enforcesNoKey(referenced.group(1), massif)) {
+      return Optional.of(
+          new Allowance(
+              "PostgreSQL lets a key that is not enforced hinder TRUNCATE, if the table has had"
+                  + " triggers",
+              Effect.CHANGE));
+    }
     Matcher mode = TRIGGER_MODE.matcher(sql);
     return mode.matches() && first.state().equals("42704") && hasNoTriggers(mode.group(1), massif)
         ? Optional.of(new Allowance("MassifDB only warns of a missing trigger", Effect.NONE))
@@ -200,6 +212,13 @@ final class CrossAllowances {
                 + " oid, '%s') AND NOT has_table_privilege(relowner, oid, 'SELECT')")
             .formatted(table, privilege);
     return !CrossDifference.require(massif, query).isEmpty();
+  }
+
+  private static boolean enforcesNoKey(String table, Server massif) throws CrossDifference {
+    String query =
+        "SELECT conname FROM pg_constraint WHERE contype = 'f' AND conrelid = '%s'::regclass"
+            + " AND pg_get_constraintdef(oid) NOT LIKE '%%NOT ENFORCED%%'";
+    return CrossDifference.require(massif, query.formatted(table)).isEmpty();
   }
 
   private static boolean hasNoTriggers(String table, Server massif) throws CrossDifference {

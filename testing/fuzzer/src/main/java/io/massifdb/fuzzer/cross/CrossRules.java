@@ -42,9 +42,9 @@ final class CrossRules {
     if (draft.usesNewerSql(20)) {
       return choices.any(
           "n < 0x1_0",
-          "s IS NOT JSON",
+          "(s IS NOT JSON)",
           "pg_input_is_valid(s, 'char(1)')",
-          "casefold(s COLLATE pg_c_utf8) >= 'b'",
+          "casefold(s::text COLLATE pg_c_utf8) >= 'b'",
           "JSON_EXISTS(to_jsonb(n), '$ ? (@ < $most)' PASSING 14 AS most)",
           "JSON_VALUE(JSON_OBJECT('k': k RETURNING jsonb), '$.k' RETURNING int) <> 2",
           "k IN (SELECT * FROM (SELECT v FROM JSON_TABLE('[0,1,3]', '$[*]' COLUMNS (v int PATH"
