@@ -5,6 +5,7 @@ import static io.massifdb.catalog.codec.DescriptorCodec.map;
 import com.google.protobuf.ByteString;
 import io.massifdb.catalog.descriptor.NotNullConstraint;
 import io.massifdb.catalog.descriptor.Owner;
+import io.massifdb.catalog.descriptor.TypeDeclaration;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.grant.Privilege;
 import io.massifdb.catalog.proto.CatalogProto.Collator;
@@ -42,6 +43,8 @@ final class TypeCodec {
         .setOwnerId(type.owner().roleId())
         .setBaseDomainId(type.baseDomainId())
         .addAllDroppedFields(type.droppedFields())
+        .addAllUnvalidatedChecks(type.declaration().unvalidatedChecks())
+        .setCodePointCollation(type.declaration().codePointCollation())
         .setType(encodeType(type.type()))
         .build();
   }
@@ -62,7 +65,8 @@ final class TypeCodec {
         type.getBaseDomainId(),
         DeclarationCodec.comments(stored.getCommentsList()),
         type.getDroppedFieldsList(),
-        TableCodec.decodeNotNull(type.getNotNull()));
+        TableCodec.decodeNotNull(type.getNotNull()),
+        new TypeDeclaration(type.getUnvalidatedChecksList(), type.getCodePointCollation()));
   }
 
   static Type encodeType(SqlType type) {

@@ -32,7 +32,8 @@ public record TypeDescriptor(
     long baseDomainId,
     ObjectComments comments,
     List<Integer> droppedFields,
-    NotNullConstraint notNull)
+    NotNullConstraint notNull,
+    TypeDeclaration declaration)
     implements Relation, Commented {
 
   public TypeDescriptor {
@@ -69,7 +70,8 @@ public record TypeDescriptor(
         baseDomainId,
         comments,
         List.of(),
-        NotNullConstraint.UNNAMED);
+        NotNullConstraint.UNNAMED,
+        TypeDeclaration.NONE);
   }
 
   /// A type that everybody may use.
@@ -107,7 +109,8 @@ public record TypeDescriptor(
         baseDomainId,
         comments,
         droppedFields,
-        notNull);
+        notNull,
+        declaration);
   }
 
   public TypeDescriptor withBaseDomain(long baseId) {
@@ -123,7 +126,8 @@ public record TypeDescriptor(
         baseId,
         comments,
         droppedFields,
-        notNull);
+        notNull,
+        declaration);
   }
 
   @Override
@@ -140,7 +144,8 @@ public record TypeDescriptor(
         baseDomainId,
         changed,
         droppedFields,
-        notNull);
+        notNull,
+        declaration);
   }
 
   public TypeDescriptor withDroppedFields(List<Integer> numbers) {
@@ -156,7 +161,8 @@ public record TypeDescriptor(
         baseDomainId,
         comments,
         numbers.stream().sorted().toList(),
-        notNull);
+        notNull,
+        declaration);
   }
 
   public TypeDescriptor withNotNull(NotNullConstraint changed) {
@@ -172,6 +178,24 @@ public record TypeDescriptor(
         baseDomainId,
         comments,
         droppedFields,
+        changed,
+        declaration);
+  }
+
+  public TypeDescriptor withDeclaration(TypeDeclaration changed) {
+    return new TypeDescriptor(
+        id,
+        databaseId,
+        schemaId,
+        name,
+        type,
+        version,
+        owner,
+        privileges,
+        baseDomainId,
+        comments,
+        droppedFields,
+        notNull,
         changed);
   }
 
@@ -208,7 +232,8 @@ public record TypeDescriptor(
         baseDomainId,
         comments,
         droppedFields,
-        notNull);
+        notNull,
+        declaration);
   }
 
   @Override
@@ -225,7 +250,8 @@ public record TypeDescriptor(
         baseDomainId,
         comments,
         droppedFields,
-        notNull);
+        notNull,
+        declaration);
   }
 
   public TypeDescriptor withType(SqlType newType) {

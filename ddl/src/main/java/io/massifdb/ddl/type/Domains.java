@@ -9,6 +9,7 @@ import io.massifdb.catalog.descriptor.NotNullConstraint;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TypeDeclaration;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.catalog.privilege.Rights;
@@ -26,6 +27,7 @@ import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.tree.Ddl.TableConstraint;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -285,9 +287,11 @@ public final class Domains {
     TypeDescriptor type = TypeDefinitions.type(add.name(), true, context);
     DomainType.Check check =
         with(definition(type), type.name(), add.check(), context).checks().getLast();
+    boolean marks = add.notValid() && context.values().isActive(FormatFeature.POSTGRESQL_18);
     SchemaChange added =
         tightened(
-            DomainNotNulls.yielding(type, check.name(), context),
+            DomainNotNulls.yielding(type, check.name(), context)
+                .withDeclaration(type.declaration().withValidated(check.name(), !marks)),
             context,
             (each, current) -> {
               SchemaChange change = change(each, domain -> withCopy(domain, check), current);
@@ -295,6 +299,14 @@ public final class Domains {
                   ? change
                   : verified(change, each, type, add.check().condition().sql());
             });
+    if (add.notValid() && !marks) {
+      added =
+          added.with(
+              new SchemaChange.Notice(
+                  SqlState.WARNING.code(),
+                  "constraint \"" + check.name() + "\" will show as validated",
+                  Ignored.NOT_FINALIZED.reason()));
+    }
     return warned(added, List.of(add.check()));
   }
 
@@ -309,7 +321,7 @@ public final class Domains {
     }
     String condition = existing(type, validate.constraint()).sql();
     return withDerived(
-        type,
+        type.withDeclaration(type.declaration().withValidated(validate.constraint(), true)),
         context,
         (each, current) ->
             verified(change(each, UnaryOperator.identity(), current), each, type, condition));
@@ -332,6 +344,7 @@ public final class Domains {
     DomainType.Check renamed = new DomainType.Check(rename.newName(), old.sql(), old.condition());
     return change(
         DomainNotNulls.yielding(type, renamed.name(), context)
+            .withDeclaration(type.declaration().withCheckRenamed(old.name(), renamed.name()))
             .withComments(type.comments().renamed("constraint", old.name(), renamed.name())),
         domain -> {
           requireFree(domain, type.name(), rename.newName());
@@ -454,7 +467,13 @@ public final class Domains {
 
   private static SchemaChange change(
       TypeDescriptor type, UnaryOperator<DomainType> change, DdlContext context) {
-    DomainType domain = Objects.requireNonNull(type.type().domain());
-    return TypeDefinitions.changed(type, SqlType.domain(change.apply(domain)), context);
+    DomainType domain = change.apply(definition(type));
+    TypeDeclaration declaration = type.declaration();
+    for (String name : type.declaration().unvalidatedChecks()) {
+      // The mark of a dropped check goes with it.
+      declaration = declaration.withValidated(name, find(domain, name) == null);
+    }
+    return TypeDefinitions.changed(
+        type.withDeclaration(declaration), SqlType.domain(domain), context);
   }
 }

@@ -4,6 +4,7 @@ import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.descriptor.TypeDeclaration;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
@@ -11,13 +12,17 @@ import io.massifdb.ddl.definition.TypeUses;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.expression.type.RangeDefinition.Identity;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.tree.TypeChange;
 import io.massifdb.systemcatalog.builtin.OrderedClass;
+import java.util.List;
+import java.util.Objects;
 import org.apache.calcite.sql.SqlIdentifier;
 
 /// CREATE TYPE ... AS RANGE, which makes a range type and its multirange type.
@@ -38,8 +43,15 @@ public final class RangeTypes {
             identity(schema, name, context),
             identity(twinSchema, twinName, context),
             false);
-    DdlContext half =
-        context.with(TypeDefinitions.added(schema, name, range.type(), context).catalog());
+    CatalogSnapshot catalog = TypeDefinitions.added(schema, name, range.type(), context).catalog();
+    String codePoints =
+        BuiltInCollations.listedName(Objects.requireNonNullElse(create.collation(), ""));
+    // Before the upgrade is finalized, the type has the default collation, whose order is the same.
+    if (!codePoints.isEmpty() && context.values().isActive(FormatFeature.POSTGRESQL_18)) {
+      TypeDescriptor added = (TypeDescriptor) catalog.relation(range.range().oid()).orElseThrow();
+      catalog = catalog.with(added.withDeclaration(new TypeDeclaration(List.of(), codePoints)));
+    }
+    DdlContext half = context.with(catalog);
     TypeDefinitions.requireFree(twinSchema.id(), twinName, half);
     SchemaChange change = TypeDefinitions.added(twinSchema, twinName, range.twin().type(), half);
     return create.hasDifference()

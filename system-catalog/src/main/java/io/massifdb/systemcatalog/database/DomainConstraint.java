@@ -17,6 +17,10 @@ public record DomainConstraint(long oid, TypeDescriptor type, DomainType.Check c
     return new Definition(type, Definition.Kind.DOMAIN_CHECK, place, check.sql());
   }
 
+  public boolean isValidated() {
+    return type.declaration().isValidated(check.name());
+  }
+
   /// Returns the checks of the domains among `owners`.
   public static List<DomainConstraint> of(List<? extends Relation> owners, DatabaseView database) {
     List<DomainConstraint> constraints = new ArrayList<>();

@@ -403,7 +403,9 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
         .or(() ->
             DomainConstraint.of(database.owners(oid), database).stream()
                 .filter(found -> found.oid() == oid)
-                .map(found -> definitions.check(found.condition(), pretty))
+                .map(found ->
+                    definitions.check(found.condition(), pretty)
+                        + (found.isValidated() ? "" : " NOT VALID"))
                 .findFirst())
         .or(() ->
             DomainNotNull.of(database.owners(oid), database).stream()

@@ -53,6 +53,7 @@ public final class PgConstraint extends CatalogTable {
         .forEach(it ->
             add(rows, it.oid(), it.type(), it.check().name())
                 .set("contype", "c")
+                .set("convalidated", it.isValidated())
                 .set("conbin", NodeTrees.of(it.condition())));
     DomainNotNull.of(rows.wantedTypes(database), database)
         .forEach(it -> add(rows, it.oid(), it.type(), it.name()).set("contype", "n"));

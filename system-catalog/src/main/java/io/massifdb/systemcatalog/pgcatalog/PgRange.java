@@ -1,6 +1,7 @@
 package io.massifdb.systemcatalog.pgcatalog;
 
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.systemcatalog.builtin.OrderedClass;
@@ -35,7 +36,9 @@ public final class PgRange extends CatalogTable {
             .set("rngmultitypid", range.multirange().oid())
             .set(
                 "rngcollation",
-                database.collations().oid(subtype, TypeCatalog.of(subtype).collation()))
+                BuiltInCollations.codePointOid(
+                    type.declaration().codePointCollation(),
+                    database.collations().oid(subtype, TypeCatalog.of(subtype).collation())))
             .set("rngsubopc", OrderedClass.defaultFor(OrderedClass.BTREE, subtype).oid());
       }
     }

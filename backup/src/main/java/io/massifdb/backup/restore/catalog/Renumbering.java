@@ -53,7 +53,8 @@ final class Renumbering {
           oid(Math.toIntExact(type.baseDomainId())),
           type.comments(),
           type.droppedFields(),
-          type.notNull());
+          type.notNull(),
+          type.declaration());
     }
     Descriptor renumbered = DescriptorIdCodec.renumbered(descriptor, ids);
     if (renumbered instanceof RoutineDescriptor routine) {

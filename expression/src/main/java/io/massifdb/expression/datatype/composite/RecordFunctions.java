@@ -142,7 +142,8 @@ public final class RecordFunctions {
       throw new SqlException(
           SqlState.DATATYPE_MISMATCH, "first argument of json_populate_record must be a row type");
     }
-    return DomainChecks.checked(
-        new JsonRows(site.context()).row(json, type, base), type, site.context());
+    RecordValue row = new JsonRows(site.context()).row(json, type, base);
+    DomainChecks.of(site.arguments().getFirst()).check(row, site.context());
+    return row;
   }
 }

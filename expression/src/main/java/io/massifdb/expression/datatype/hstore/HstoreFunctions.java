@@ -137,7 +137,11 @@ public final class HstoreFunctions {
         values.add(a[0] instanceof RecordValue old ? old.values().get(values.size()) : null);
       }
     }
-    return new RecordValue(row.types(), values);
+    RecordValue result = new RecordValue(row.types(), values);
+    if (site.arguments().getFirst().domain() != null) {
+      DomainChecks.of(site.arguments().getFirst()).check(result, site.context());
+    }
+    return result;
   }
 
   private static void registerTests(FunctionRegistry registry) {

@@ -93,7 +93,7 @@ final class Assignments {
     for (int i = 0; i < columns.size(); i++) {
       ColumnDescriptor column = columns.get(i);
       Value value = given.get(i);
-      if (value != null
+      if ((value != null || target.hasViewDefault(target.column(names.get(i))))
           && !target.isDefinition()
           && (column.isGenerated()
               || column.filling() == ColumnDescriptor.Filling.IDENTITY_ALWAYS)) {

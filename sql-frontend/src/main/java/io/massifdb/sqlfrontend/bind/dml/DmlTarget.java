@@ -364,15 +364,7 @@ final class DmlTarget {
       Heading.Origin below =
           views.get(i).columns(scopes.get(i)).get(view.ordinal(present.id())).origin();
       if (below == null) {
-        throw new SqlException(
-            SqlState.FEATURE_NOT_SUPPORTED,
-            "cannot %s column \"%s\" of view \"%s\""
-                .formatted(
-                    merges ? "merge into" : privilege.equals("insert") ? "insert into" : privilege,
-                    present.name(),
-                    view.name()),
-            "View columns that are not columns of their base relation are not updatable.",
-            null);
+        throw notUpdatable(privilege, present, view);
       }
       present = (i == 0 ? table : views.get(i - 1).descriptor()).column(below.columnId());
     }
@@ -394,18 +386,46 @@ final class DmlTarget {
     return TableExpressions.defaultOf(computed ? column : shown, binding);
   }
 
-  /// The default of a column of the table: that of the outermost view that gives it one.
-  RexNode defaultOf(ColumnDescriptor column) {
+  /// Whether this column of the named relation has a default that a view gives it.
+  boolean hasViewDefault(ColumnDescriptor shown) {
+    return !views.isEmpty() && shown.defaultSql() != null;
+  }
+
+  /// Returns the outermost view column that gives a default to this column of the table.
+  @Nullable ColumnDescriptor viewDefault(ColumnDescriptor column) {
     for (int i = views.size() - 1; i >= 0; i--) {
       for (ColumnDescriptor shown : views.get(i).descriptor().columns()) {
-        if (shown.defaultSql() != null
-            && !column.isGenerated()
-            && shownId(i, shown.id()) == column.id()) {
-          return TableExpressions.defaultOf(shown, binding);
+        if (shown.defaultSql() != null && shownId(i, shown.id()) == column.id()) {
+          return shown;
         }
       }
     }
-    return TableExpressions.defaultOf(column, binding);
+    return null;
+  }
+
+  /// Refuses an INSERT if a view has a default for a column that the table lacks.
+  void requireStorableDefaults() {
+    for (int i = views.size() - 1; i >= 0; i--) {
+      TableDescriptor view = views.get(i).descriptor();
+      for (ColumnDescriptor shown : view.columns()) {
+        if (shown.defaultSql() != null && shownId(i, shown.id()) == 0) {
+          throw notUpdatable("insert", shown, view);
+        }
+      }
+    }
+  }
+
+  private SqlException notUpdatable(
+      String privilege, ColumnDescriptor column, TableDescriptor view) {
+    return new SqlException(
+        SqlState.FEATURE_NOT_SUPPORTED,
+        "cannot %s column \"%s\" of view \"%s\""
+            .formatted(
+                merges ? "merge into" : privilege.equals("insert") ? "insert into" : privilege,
+                column.name(),
+                view.name()),
+        "View columns that are not columns of their base relation are not updatable.",
+        null);
   }
 
   /// The id of the table's column that a column of one of the views shows; 0 for none.

@@ -79,6 +79,9 @@ final class InsertedRow {
         throw Assignments.repeated(given.getLast(), 0);
       }
     }
+    if (!target.isDefinition()) {
+      target.requireStorableDefaults();
+    }
     if (width == 0) {
       target.note("insert", Access.ANY_COLUMN);
     }
@@ -118,10 +121,19 @@ final class InsertedRow {
     if (value != null && target.isDefinition()) {
       return TableExpressions.assigned(value, column, binding);
     }
-    boolean identity = column.filling().isIdentity();
-    if (value == null || (identity && overriding.equals("user"))) {
+    if (value == null || isOverridden(column)) {
       return defaultOf(column);
     }
+    requireWritable(column);
+    return TableExpressions.assigned(value, column, binding);
+  }
+
+  private boolean isOverridden(ColumnDescriptor column) {
+    return column.filling().isIdentity() && overriding.equals("user");
+  }
+
+  private void requireWritable(ColumnDescriptor column) {
+    boolean identity = column.filling().isIdentity();
     if (column.isGenerated()
         || (column.filling() == ColumnDescriptor.Filling.IDENTITY_ALWAYS
             && !overriding.equals("system"))) {
@@ -136,11 +148,22 @@ final class InsertedRow {
                       : "a generated column"),
           identity ? "Use OVERRIDING SYSTEM VALUE to override." : null);
     }
-    return TableExpressions.assigned(value, column, binding);
   }
 
   private RexNode defaultOf(ColumnDescriptor column) {
-    return defaults.computeIfAbsent(column.id(), _ -> target.defaultOf(column));
+    return defaults.computeIfAbsent(
+        column.id(), _ -> TableExpressions.defaultOf(giverOfDefault(column), binding));
+  }
+
+  /// For the table, the default of a view is a value like any other that the statement gives.
+  private ColumnDescriptor giverOfDefault(ColumnDescriptor column) {
+    ColumnDescriptor shown =
+        target.isDefinition() || isOverridden(column) ? null : target.viewDefault(column);
+    if (shown == null) {
+      return column;
+    }
+    requireWritable(column);
+    return shown;
   }
 
   /// A value for each written column: the converted one, or the default.

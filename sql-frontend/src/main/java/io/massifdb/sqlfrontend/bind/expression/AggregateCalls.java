@@ -143,8 +143,20 @@ final class AggregateCalls {
       order.add(SortKeys.of(coercion.resolveUnknown(keys.get(i)), call.order().get(i)));
     }
     boolean distinct = call.has(Expr.Call.Flag.DISTINCT);
+    RexNode filter = filter();
+    int direct =
+        ORDERED_SET.contains(name) && call.has(Expr.Call.Flag.WITHIN_GROUP)
+            ? operands.size() - keys.size()
+            : 0;
     return register(
-        new QueryLevel.AggregateUse(function, distinct, operands, order, filter()), result);
+        new QueryLevel.DirectArguments(
+            operands.subList(0, direct),
+            values -> {
+              List<RexNode> all = new ArrayList<>(values);
+              all.addAll(operands.subList(direct, operands.size()));
+              return new QueryLevel.AggregateUse(function, distinct, all, order, filter);
+            }),
+        result);
   }
 
   private void requireFewArguments(List<Value> arguments) {
@@ -155,7 +167,8 @@ final class AggregateCalls {
     }
   }
 
-  RexNode register(QueryLevel.AggregateUse use, RelDataType type) {
+  RexNode register(QueryLevel.DirectArguments direct, RelDataType type) {
+    QueryLevel.AggregateUse use = direct.use().apply(direct.values());
     List<Column.Reference> references = new ArrayList<>();
     use.arguments().forEach(it -> references.addAll(ColumnRewriter.references(it)));
     use.order().forEach(it -> references.addAll(ColumnRewriter.references(it.left)));
@@ -177,12 +190,17 @@ final class AggregateCalls {
     owner.clause().require(Column.Kind.AGGREGATE, call.position());
     int occurrence =
         use.isVolatile() ? owner.level().occurrence(use, call.position(), owner.clause()) : 0;
-    return owner
-        .level()
-        .aggregates()
-        .computeIfAbsent(
-            use.withOccurrence(occurrence), _ -> owner.column(Column.Kind.AGGREGATE, name, type))
-        .read(call.position());
+    Column column =
+        owner
+            .level()
+            .aggregates()
+            .computeIfAbsent(
+                use.withOccurrence(occurrence),
+                _ -> owner.column(Column.Kind.AGGREGATE, name, type));
+    if (!direct.values().isEmpty()) {
+      owner.level().directArguments().put(column, direct);
+    }
+    return column.read(call.position());
   }
 
   private static void requireNoCall(Column.Reference inner) {

@@ -1,6 +1,7 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
@@ -8,8 +9,10 @@ import io.massifdb.sqlfrontend.bind.scope.QueryLevel;
 import io.massifdb.sqlfrontend.bind.scope.Value;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.SortItem;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
@@ -41,16 +44,13 @@ final class HypotheticalSets {
           SqlState.UNDEFINED_FUNCTION,
           "function " + call.simpleName() + " takes one argument for each ordering column");
     }
-    RexNode before = before(values, keys, call.simpleName().equals("cume_dist"));
     // The row is never NULL, and makes the count belong to the query of the keys.
     RexNode row = new RowValues(binding).anonymous(keys).rex();
-    RexNode always = binding.rex().makeLiteral(true);
+    RexNode before = countBefore(row, values, keys);
     return switch (call.simpleName()) {
-      case "rank" -> plusOne(count(row, false, before));
-      case "dense_rank" -> plusOne(count(row, true, before));
-      case "percent_rank" ->
-          share(count(row, false, before), atLeastOne(count(row, false, always)));
-      default -> share(plusOne(count(row, false, before)), plusOne(count(row, false, always)));
+      case "rank", "dense_rank" -> plusOne(before);
+      case "percent_rank" -> share(before, atLeastOne(countAll(row)));
+      default -> share(plusOne(before), plusOne(countAll(row)));
     };
   }
 
@@ -78,14 +78,40 @@ final class HypotheticalSets {
     return condition;
   }
 
-  private RexNode count(RexNode row, boolean distinct, RexNode condition) {
+  private RexNode countBefore(RexNode row, List<Value> values, List<Value> keys) {
+    return count(
+        row,
+        call.simpleName().equals("dense_rank"),
+        Each.map(values, Value::rex),
+        direct -> {
+          List<Value> given = new ArrayList<>();
+          for (Value value : values) {
+            RexNode other = direct.get(given.size());
+            given.add(other.equals(value.rex()) ? value : value.as(other));
+          }
+          return before(given, keys, call.simpleName().equals("cume_dist"));
+        });
+  }
+
+  private RexNode countAll(RexNode row) {
+    return count(row, false, List.of(), _ -> binding.rex().makeLiteral(true));
+  }
+
+  private RexNode count(
+      RexNode row,
+      boolean distinct,
+      List<RexNode> direct,
+      Function<List<RexNode>, RexNode> condition) {
     return aggregates.register(
-        new QueryLevel.AggregateUse(
-            SqlStdOperatorTable.COUNT,
-            distinct,
-            List.of(row),
-            List.of(),
-            operators.and(List.of(filter, condition))),
+        new QueryLevel.DirectArguments(
+            direct,
+            values ->
+                new QueryLevel.AggregateUse(
+                    SqlStdOperatorTable.COUNT,
+                    distinct,
+                    List.of(row),
+                    List.of(),
+                    operators.and(List.of(filter, condition.apply(values))))),
         binding.types().type(SqlType.INT8, false));
   }
 

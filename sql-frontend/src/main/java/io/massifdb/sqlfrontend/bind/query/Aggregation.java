@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
@@ -39,9 +40,12 @@ import org.jspecify.annotations.Nullable;
 
 /// Builds the node of a grouping, over a projection of its keys and of its aggregates' arguments.
 final class Aggregation {
+  /// @param column holds the value above the grouping
+  record Key(RexNode value, Column column) {}
+
   private final Scope scope;
   private final Binding binding;
-  private final Map<RexNode, Column> keys;
+  private final List<Key> keys;
   private final Map<ImmutableBitSet, Integer> counts = new TreeMap<>(ImmutableBitSet.ORDERING);
   private final List<RexNode> inputs = new ArrayList<>();
   private final Map<RexNode, Integer> places = new HashMap<>();
@@ -50,12 +54,16 @@ final class Aggregation {
   private int duplicates;
 
   /// @param sets of the keys' numbers; one may come several times
-  Aggregation(Scope scope, Map<RexNode, Column> keys, List<ImmutableBitSet> sets) {
+  Aggregation(Scope scope, List<Key> keys, List<ImmutableBitSet> sets) {
     this.scope = scope;
     this.binding = scope.binding();
     this.keys = keys;
     sets.forEach(set -> counts.merge(set, 1, Integer::sum));
-    keys.keySet().forEach(this::place);
+    for (Key key : keys) {
+      // Equal keys each have a field, because a set may omit one and keep the other.
+      places.putIfAbsent(key.value(), inputs.size());
+      inputs.add(key.value());
+    }
   }
 
   private int place(RexNode input) {
@@ -74,7 +82,7 @@ final class Aggregation {
       // Calcite requires at least one field.
       var _ = use(SqlStdOperatorTable.COUNT, List.of(), SqlType.INT8);
     }
-    List<Column> columns = new ArrayList<>(keys.values());
+    List<Column> columns = new ArrayList<>(Each.map(keys, Key::column));
     List<AggregateCall> calls = new ArrayList<>();
     uses.forEach((use, column) -> {
       int before = inputs.size();
@@ -101,11 +109,13 @@ final class Aggregation {
     return repeats() > 1 ? repeated(rows, mark) : rows;
   }
 
-  /// The key that an argument of GROUPING repeats.
-  private RexNode key(RexNode argument) {
+  /// The number of the first key whose column or value an argument of GROUPING repeats.
+  private int key(RexNode argument) {
     RexNode wanted = ComparableForm.of(argument, binding);
-    return keys.keySet().stream()
-        .filter(it -> ComparableForm.of(it, binding).equals(wanted))
+    return IntStream.range(0, keys.size())
+        .filter(it ->
+            keys.get(it).column().read().equals(argument)
+                || ComparableForm.of(keys.get(it).value(), binding).equals(wanted))
         .findFirst()
         .orElseThrow(() ->
             new SqlException(
@@ -117,7 +127,7 @@ final class Aggregation {
   private AggregateCall call(QueryLevel.AggregateUse use, Column column) {
     List<Integer> arguments =
         Each.map(
-            use.arguments(), it -> place(use.function().equals(Operators.GROUPING) ? key(it) : it));
+            use.arguments(), it -> use.function().equals(Operators.GROUPING) ? key(it) : place(it));
     Map<Integer, RelFieldCollation> order = new LinkedHashMap<>();
     use.order()
         .forEach(key -> order.putIfAbsent(place(key.left), SortKeys.at(place(key.left), key)));
@@ -161,7 +171,7 @@ final class Aggregation {
           SqlState.STATEMENT_TOO_COMPLEX,
           "repeated grouping sets can have at most " + Limits.GROUPING_ARGUMENTS + " keys");
     }
-    return use(Operators.GROUPING, List.copyOf(keys.keySet()), SqlType.INT4);
+    return use(Operators.GROUPING, Each.map(keys, it -> it.column().read()), SqlType.INT4);
   }
 
   /// Calcite takes each set once. The groups of one that is written several times are joined with

@@ -16,15 +16,16 @@ import io.massifdb.sqlfrontend.bind.scope.Column;
 import io.massifdb.sqlfrontend.bind.scope.ColumnRewriter;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.bind.scope.ExpressionSummary;
+import io.massifdb.sqlfrontend.bind.scope.QueryLevel;
 import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
 import io.massifdb.sqlfrontend.bind.scope.Rows;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.bind.scope.VirtualValue;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.QueryBody;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,13 +42,18 @@ final class Grouping {
   private final Binding binding;
   private final TargetList targets;
 
-  /// Maps each key to its column above the grouping. A key that is a column maps to itself.
-  private final Map<RexNode, Column> keys = new LinkedHashMap<>();
+  /// A key that is a column keeps that column above the grouping.
+  private final List<Aggregation.Key> keys = new ArrayList<>();
+
+  /// The numbers of the keys that GROUP BY has named as results, by the places of those.
+  private final Map<Integer, Integer> results = new HashMap<>();
 
   /// The keys that have a sub-query, by their [ComparableForm].
   private final Map<RexNode, RexNode> queries = new HashMap<>();
 
+  /// The first key with each value.
   private final Map<RexNode, Integer> numbers = new HashMap<>();
+
   private final Set<Column> grouped = new HashSet<>();
   private final boolean hasSets;
   private List<ImmutableBitSet> sets;
@@ -62,7 +68,7 @@ final class Grouping {
   }
 
   List<RexNode> keys() {
-    return List.copyOf(keys.keySet());
+    return Each.map(keys, Aggregation.Key::value);
   }
 
   /// A bare name means a column of FROM rather than a result.
@@ -73,7 +79,10 @@ final class Grouping {
     int result = ofFrom ? -1 : targets.result(key, "GROUP BY");
     if (result < 0) {
       ExpressionBinder expressions = new ExpressionBinder(scope.in(Clause.GROUP_BY));
-      return add(expressions.coercion().resolveUnknown(expressions.bind(key)));
+      RexNode value = expressions.coercion().resolveUnknown(expressions.bind(key));
+      // An expression means the first result that repeats it.
+      int place = hasSets ? targets.values().indexOf(value) : -1;
+      return place < 0 ? add(value) : addResult(place, value);
     }
     RexNode value = targets.settle(result);
     for (Column.Reference reference : ColumnRewriter.references(value)) {
@@ -81,7 +90,21 @@ final class Grouping {
         Clause.GROUP_BY.require(reference.column().kind(), reference.position());
       }
     }
-    return add(value);
+    return addResult(result, value);
+  }
+
+  /// Two results with equal values are two keys: a grouping set may have one without the other, and
+  /// a volatile value is computed for each.
+  private int addResult(int place, RexNode value) {
+    return results.computeIfAbsent(
+        place,
+        _ -> {
+          int number = add(value);
+          return results.containsValue(number)
+                  && (hasSets || ExpressionSummary.of(value).isVolatile())
+              ? append(value, scope.column("$f" + keys.size(), value.getType()))
+              : number;
+        });
   }
 
   private boolean isOwn(Column column) {
@@ -90,7 +113,12 @@ final class Grouping {
 
   /// The column of the key that the expression repeats; null if it repeats none.
   private @Nullable Column keyColumn(RexNode expression) {
-    return keys.get(
+    Integer number = keyNumber(expression);
+    return number == null ? null : keys.get(number).column();
+  }
+
+  private @Nullable Integer keyNumber(RexNode expression) {
+    return numbers.get(
         queries.isEmpty()
             ? expression
             : queries.getOrDefault(ComparableForm.of(expression, binding), expression));
@@ -114,13 +142,25 @@ final class Grouping {
               plain != null && isOwn(plain.column())
                   ? plain.column()
                   : scope.column("$f" + keys.size(), key.getType());
-          if (hasSets) {
-            column.makeNullable();
-          }
-          keys.put(key, column);
-          grouped.add(column);
-          return keys.size() - 1;
+          return append(key, column);
         });
+  }
+
+  private int append(RexNode key, Column column) {
+    if (hasSets) {
+      column.makeNullable();
+    }
+    keys.add(new Aggregation.Key(key, column));
+    grouped.add(column);
+    return keys.size() - 1;
+  }
+
+  /// Rewrites the results as expressions over the groups.
+  void liftTargets() {
+    targets.replaceAll((place, value) -> {
+      Integer number = results.get(place);
+      return number == null ? above(value) : keys.get(number).column().read();
+    });
   }
 
   /// The expression over the groups.
@@ -174,7 +214,10 @@ final class Grouping {
       if (isOwn(column) && column.kind() == Column.Kind.PLAIN && !grouped.contains(column)) {
         addDependent(reference, isInSubQuery());
       }
-      return node;
+      QueryLevel.DirectArguments direct = scope.level().directArguments().get(column);
+      return direct == null || !hasSets
+          ? node
+          : new DirectKeys(scope, keys, Grouping.this::keyNumber).bySet(column, direct, sets);
     }
   }
 

@@ -71,7 +71,7 @@ final class SelectBinder {
     WindowsAndSets computed = new WindowsAndSets(scope.level());
     if (grouping != null) {
       rows = SetExpansion.apply(rows, computed.takeSetsOf(grouping.keys()), scope);
-      targets.replaceAll(grouping::above);
+      grouping.liftTargets();
       having = grouping.above(having);
       computed.replaceAll(grouping::above);
       rows = grouping.apply(rows).filter(having);

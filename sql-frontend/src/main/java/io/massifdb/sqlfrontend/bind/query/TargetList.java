@@ -23,7 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
+import java.util.function.BiFunction;
 import org.apache.calcite.rex.RexNode;
 
 /// A query's result columns, followed by the extra columns that only serve as sort keys.
@@ -177,10 +177,13 @@ public final class TargetList {
     return key;
   }
 
-  void replaceAll(UnaryOperator<RexNode> change) {
-    outputs.replaceAll(it ->
-        it.value().isUntypedConstant()
-            ? it
-            : it.with(it.value().as(change.apply(it.value().rex()))));
+  /// @param change gets the place and the value of an output
+  void replaceAll(BiFunction<Integer, RexNode, RexNode> change) {
+    for (int i = 0; i < outputs.size(); i++) {
+      Value value = outputs.get(i).value();
+      if (!value.isUntypedConstant()) {
+        outputs.set(i, outputs.get(i).with(value.as(change.apply(i, value.rex()))));
+      }
+    }
   }
 }

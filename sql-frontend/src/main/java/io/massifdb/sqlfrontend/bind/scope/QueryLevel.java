@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.calcite.rex.RexFieldCollation;
 import org.apache.calcite.rex.RexNode;
@@ -49,6 +50,12 @@ public final class QueryLevel {
     }
   }
 
+  /// The arguments of an aggregate before WITHIN GROUP. They are values of the group, not of its
+  /// rows, so a key in them is NULL in the grouping sets that omit it.
+  ///
+  /// @param use makes the aggregate's call with these or other values
+  public record DirectArguments(List<RexNode> values, Function<List<RexNode>, AggregateUse> use) {}
+
   /// A call of a set-returning function.
   ///
   /// @param type of a row of the set, with the names of its fields where they are known
@@ -75,6 +82,7 @@ public final class QueryLevel {
   private final List<RangeEntry> entries = new ArrayList<>();
   private final Map<String, WindowSpec> namedWindows = new HashMap<>();
   private final Map<AggregateUse, Column> aggregates = new LinkedHashMap<>();
+  private final Map<Column, DirectArguments> directArguments = new HashMap<>();
   private final Map<RexNode, Column> windows = new LinkedHashMap<>();
   private final Map<SetUse, Column> sets = new LinkedHashMap<>();
 
@@ -127,6 +135,11 @@ public final class QueryLevel {
 
   public Map<AggregateUse, Column> aggregates() {
     return aggregates;
+  }
+
+  /// By the column of the aggregate.
+  public Map<Column, DirectArguments> directArguments() {
+    return directArguments;
   }
 
   /// The keys are `RexOver`s.

@@ -1,0 +1,24 @@
+-- What the catalogs keep of NOT VALID checks of domains and of the collations of ranges.
+CREATE DOMAIN d AS int CONSTRAINT small CHECK (VALUE < 100);
+CREATE DOMAIN over_d AS d;
+CREATE TABLE t (a d);
+INSERT INTO t VALUES (-1);
+CREATE VIEW checks AS SELECT contypid::regtype::text, conname, convalidated, pg_get_constraintdef(oid) LIKE '%) NOT VALID' AS shows_not_valid FROM pg_constraint WHERE contypid IN ('d'::regtype, 'over_d'::regtype) ORDER BY 2;
+ALTER DOMAIN d ADD CONSTRAINT positive CHECK (VALUE > 0) NOT VALID;
+ALTER DOMAIN over_d ADD CHECK (VALUE <> 7) NOT VALID;
+SELECT * FROM checks;
+ALTER DOMAIN d VALIDATE CONSTRAINT positive;
+ALTER DOMAIN d RENAME CONSTRAINT positive TO above_zero;
+ALTER DOMAIN d SET DEFAULT 3;
+SELECT * FROM checks;
+ALTER DOMAIN over_d DROP CONSTRAINT over_d_check;
+ALTER DOMAIN over_d ADD CHECK (VALUE <> 8);
+DELETE FROM t;
+ALTER DOMAIN d VALIDATE CONSTRAINT above_zero;
+SELECT * FROM checks;
+CREATE TYPE in_c AS RANGE (subtype = text, collation = "C");
+CREATE TYPE in_posix AS RANGE (subtype = text, collation = pg_catalog."POSIX");
+CREATE TYPE in_default AS RANGE (subtype = text);
+ALTER TYPE in_c RENAME TO in_c_still;
+ALTER TYPE in_c_multirange RENAME TO many_in_c;
+SELECT rngtypid::regtype::text, rngcollation::regcollation FROM pg_range WHERE rngsubtype = 'text'::regtype ORDER BY 1;

@@ -1,0 +1,23 @@
+-- A function that fills a row of a domain checks the domain.
+CREATE EXTENSION hstore;
+CREATE TYPE pair AS (x int, y int);
+CREATE DOMAIN ordered AS pair CHECK ((VALUE).x <= (VALUE).y);
+CREATE TYPE holder AS (one ordered, many ordered[]);
+SELECT json_populate_record(NULL::ordered, '{"x": 0, "y": 1}');
+SELECT json_populate_record(NULL::ordered, '{"x": 2, "y": 1}');
+SELECT jsonb_populate_record(ROW(1, 2)::ordered, '{"x": 3}');
+SELECT * FROM jsonb_populate_record(ROW(1, 2)::ordered, '{"x": 3}');
+SELECT * FROM jsonb_populate_record(ROW(1, 2)::ordered, '{"x": 0}');
+SELECT json_populate_recordset(ROW(1, 2)::ordered, '[{"x": 0}, {"y": 0}]');
+SELECT * FROM jsonb_populate_recordset(NULL::ordered, '[{"x": 1, "y": 0}]');
+SELECT * FROM jsonb_populate_recordset(NULL::ordered, '[{"x": 0, "y": 0}]');
+SELECT jsonb_populate_record(NULL::holder, '{"one": {"x": 2, "y": 1}}');
+SELECT jsonb_populate_record(NULL::holder, '{"many": [{"x": 2, "y": 1}]}');
+SELECT * FROM jsonb_to_record('{"one": {"x": 2, "y": 1}}') AS r (one ordered);
+SELECT populate_record(ROW(1, 2)::ordered, 'x => 3'::hstore);
+SELECT ROW(1, 2)::ordered #= 'x => 0'::hstore;
+CREATE TABLE t (o ordered);
+INSERT INTO t VALUES (ROW(1, 2));
+UPDATE t SET o = jsonb_populate_record(o, '{"x": 3}');
+UPDATE t SET o = o #= 'x => 3'::hstore;
+SELECT o FROM t;
