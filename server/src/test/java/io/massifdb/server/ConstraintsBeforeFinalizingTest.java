@@ -30,7 +30,8 @@ class ConstraintsBeforeFinalizingTest {
           "ALTER TABLE floors ALTER v SET NOT NULL",
           "ALTER TABLE floors RENAME TO storeys",
           "CREATE DOMAIN needed AS int CONSTRAINT nn NOT NULL",
-          "ALTER DOMAIN needed RENAME TO wanted");
+          "ALTER DOMAIN needed RENAME TO wanted",
+          "CREATE TYPE words AS RANGE (subtype = text, collation = \"C\")");
 
   private static final List<String> WAITING =
       List.of(
@@ -54,6 +55,8 @@ class ConstraintsBeforeFinalizingTest {
       for (String statement : WORKING) {
         sql.execute(statement);
       }
+      sql.execute("ALTER DOMAIN wanted ADD CHECK (VALUE > 0) NOT VALID");
+      assertThat((Throwable) sql.getWarnings()).hasMessageContaining("will show as validated");
       for (String statement : WAITING) {
         assertThatThrownBy(() -> sql.execute(statement), statement)
             .hasMessageContaining("until the upgrade is finalized");

@@ -11,9 +11,12 @@ import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableProperties;
+import io.massifdb.catalog.descriptor.TypeDeclaration;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.grant.DefaultPrivileges;
 import io.massifdb.catalog.proto.CatalogProto;
 import io.massifdb.expression.datatype.Casts;
+import io.massifdb.kvapi.FormatFeature;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +24,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class DescriptorCodecTest {
@@ -30,6 +34,25 @@ final class DescriptorCodecTest {
       byte[] bytes = DescriptorCodec.encode(descriptor);
       assertThat(DescriptorCodec.isLegacy(bytes)).isFalse();
       assertThat(DescriptorCodec.decode(bytes)).isEqualTo(descriptor);
+    }
+  }
+
+  @Test
+  void theDeclarationOfATypeIsStoredAndNeedsItsFormat() {
+    TypeDescriptor plain =
+        SampleDescriptors.all().stream()
+            .flatMap(it ->
+                it instanceof TypeDescriptor type && type.isDomain()
+                    ? Stream.of(type)
+                    : Stream.empty())
+            .findFirst()
+            .orElseThrow();
+    assertThat(DescriptorFormatCodec.featureOf(plain)).isEqualTo(FormatFeature.BASE);
+    for (TypeDeclaration declared :
+        List.of(new TypeDeclaration(List.of("c"), ""), new TypeDeclaration(List.of(), "C"))) {
+      TypeDescriptor type = plain.withDeclaration(declared);
+      assertThat(DescriptorCodec.decode(DescriptorCodec.encode(type))).isEqualTo(type);
+      assertThat(DescriptorFormatCodec.featureOf(type)).isEqualTo(FormatFeature.POSTGRESQL_18);
     }
   }
 

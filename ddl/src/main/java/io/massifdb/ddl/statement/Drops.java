@@ -28,6 +28,7 @@ import io.massifdb.ddl.role.Owners;
 import io.massifdb.ddl.role.Roles;
 import io.massifdb.ddl.table.ConstraintChanges;
 import io.massifdb.ddl.type.CollationDefinitions;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -36,6 +37,7 @@ import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Ddl.ObjectKind;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -54,7 +56,15 @@ public final class Drops {
             .map(Relation::id)
             .collect(toSet());
     SchemaChange change = SchemaChange.of(withSchemasEmptied(statement, context));
+    Set<String> roles = new HashSet<>();
     for (SqlIdentifier name : statement.names()) {
+      // PostgreSQL 15 misses a role that is named for the second time.
+      if (statement.kind() == ObjectKind.ROLE
+          && context.catalog().postgresVersion().isAtLeast(PostgresVersion.V18)
+          && context.catalog().role(last(name)).isPresent()
+          && !roles.add(last(name))) {
+        continue;
+      }
       DdlContext next = context.with(change.catalog());
       if (context
           .findRelation(name)

@@ -43,6 +43,9 @@ final class DateTimeDecoder {
   private static final Set<Field> TIME = EnumSet.of(Field.HOUR, Field.MINUTE, Field.SECOND);
   private static final Pattern DATE_PART = Pattern.compile("\\d+|[a-z]+");
 
+  /// An instant in the year 1653.
+  private static final long BEFORE_ZONES_SECONDS = -10_000_000_000L;
+
   private final DateTimeText input;
   private final EvaluationContext context;
   private final boolean timeOnly;
@@ -415,6 +418,7 @@ final class DateTimeDecoder {
         setZone(Zone.UTC);
       }
       case "now" -> now();
+      case "lmt" -> setZone(localMeanTime());
       default -> {
         if (DateWords.LABELS.contains(word)) {
           label(word, index);
@@ -428,6 +432,16 @@ final class DateTimeDecoder {
         }
       }
     }
+  }
+
+  /// The offset that the session's zone had before its first rule. A DateStyle other than ISO
+  /// prints early times with `LMT`, and they must be read again.
+  private Zone localMeanTime() {
+    Zone session = context.timeZone();
+    if (!session.abbreviationAt(BEFORE_ZONES_SECONDS).equals("LMT")) {
+      throw input.invalid();
+    }
+    return Zone.ofOffset(session.offsetAt(BEFORE_ZONES_SECONDS));
   }
 
   private void now() {

@@ -168,7 +168,7 @@ final class Ordering {
     }
     Map<Column, RexNode> computed = new LinkedHashMap<>();
     keys.forEach((key, column) -> computed.put(column, key));
-    targets.replaceAll(it -> keys.containsKey(it) ? keys.get(it).read() : it);
+    targets.replaceAll((_, it) -> keys.containsKey(it) ? keys.get(it).read() : it);
     Rows chosen = firstOfEach(input.extend(computed), targets.values());
     distinctOn.clear();
     return chosen;

@@ -1,0 +1,5 @@
+-- only at version 18
+CREATE ROLE named_twice;
+DROP ROLE named_twice, named_twice;
+SELECT count(*) FROM pg_roles WHERE rolname = 'named_twice';
+DROP ROLE named_twice, named_twice;
