@@ -49,12 +49,19 @@ final class IndexColumnNames {
 
   static TableDescriptor afterCopy(
       IndexDescriptor original, TableDescriptor table, IndexDescriptor copy, DdlContext context) {
-    List<String> names = original.originalColumnNames();
-    return names.isEmpty()
-        ? table
-        : replaced(
-            table,
-            copy.withName(nameFor(table, copy, names, context)).withOriginalColumnNames(names));
+    if (!namesCopiesAnew(original)) {
+      return table;
+    }
+    List<String> former = original.originalColumnNames();
+    List<String> names = former.isEmpty() ? present(table, copy, context) : former;
+    return replaced(
+        table, copy.withName(nameFor(table, copy, names, context)).withOriginalColumnNames(former));
+  }
+
+  /// PostgreSQL names the copy of a unique key WITHOUT OVERLAPS like an exclusion constraint.
+  private static boolean namesCopiesAnew(IndexDescriptor original) {
+    return !original.originalColumnNames().isEmpty()
+        || (original.isTemporalKey() && !original.primaryKey());
   }
 
   /// Names the indexes that a new table has copied from another.
@@ -62,7 +69,7 @@ final class IndexColumnNames {
       TableDescriptor source, TableDescriptor created, DdlContext context) {
     TableDescriptor table = created;
     for (IndexDescriptor original :
-        Each.filter(source.indexes(), it -> !it.originalColumnNames().isEmpty())) {
+        Each.filter(source.indexes(), IndexColumnNames::namesCopiesAnew)) {
       for (IndexDescriptor copy : table.indexes()) {
         if (copy.originalColumnNames().isEmpty()
             && copy.constraint() == original.constraint()
@@ -78,9 +85,7 @@ final class IndexColumnNames {
 
   private static String nameFor(
       TableDescriptor table, IndexDescriptor index, List<String> columns, DdlContext context) {
-
-    String label =
-        index.excludes() && !index.isTemporalKey() ? "excl" : index.constraint() ? "key" : "idx";
+    String label = index.excludes() ? "excl" : index.constraint() ? "key" : "idx";
     return context
         .with(context.catalog().with(table.withoutIndex(index.id())))
         .freeName(table.schemaId(), table.name(), columns, label, List.of());

@@ -39,6 +39,11 @@ final class CrossAllowances {
               "55006",
               "pending trigger events"),
           new Limit(
+              "an SQL routine whose write would lack a replica identity",
+              "CREATE (FUNCTION|PROCEDURE) .* LANGUAGE sql .*",
+              "42P10",
+              "Replica identity must not"),
+          new Limit(
               "a MERGE beside a pruned partition without a replica identity",
               "MERGE .*",
               "55000",
