@@ -187,6 +187,10 @@ public interface Transaction {
   /// @param again null if the commit does not rely on this check
   void guardRepeatably(Runnable check, int rows, @Nullable Runnable again);
 
+  /// Runs the `again` of each [#guardRepeatably] now and not at the commit, with reads that are
+  /// guards. DDL calls it first, since those checks cannot read a table that it has changed.
+  void replaceChecksByGuards();
+
   /// Returns a step number that marks the locks held now, for [#unlockSince].
   long lockStep();
 

@@ -72,7 +72,7 @@ public final class KvTransaction {
     return snapshot == null ? own : snapshot.reader();
   }
 
-  private void ifBegun(Consumer<Transaction> action) {
+  void ifBegun(Consumer<Transaction> action) {
     Transaction open = current();
     if (open != null) {
       action.accept(open);

@@ -20,6 +20,7 @@ import io.massifdb.sqlengine.state.plancache.PlanLocks;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.StatementRetryException;
+import io.massifdb.txnlayer.Transaction;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -103,6 +104,7 @@ public final class TransactionLocks {
     int mark = owner.mark();
     require(locks);
     schema.lockedForDdl(owner.since(mark));
+    kv.ifBegun(Transaction::replaceChecksByGuards);
   }
 
   /// Takes locks without waiting or checking the catalog. Returns false if one is not free.

@@ -436,6 +436,11 @@ final class BufferedTransaction implements Transaction {
   }
 
   @Override
+  public void replaceChecksByGuards() {
+    reads.checks().replaceByGuards();
+  }
+
+  @Override
   public long lockStep() {
     return locks.step();
   }

@@ -66,7 +66,7 @@ final class ReadSet {
     int spansMax = context.gateway.limits().readSpansMax();
     this.spans = new ReadSpans(spansMax);
     this.guards = new Guards(context.isolation, steps, writes, spans);
-    this.checks = new RepeatableChecks(context.isolation, timestamps, spansMax);
+    this.checks = new RepeatableChecks(context.isolation, timestamps, steps, spansMax);
     this.manyParents = new ParentKeyOverflow(spansMax);
     this.validatesPlainReads = context.isolation == IsolationLevel.SERIALIZABLE;
   }
@@ -229,6 +229,7 @@ final class ReadSet {
     if (context.isolation != IsolationLevel.SERIALIZABLE) {
       long since = steps.undoableTo(undone);
       guards.forgetSince(since);
+      checks.forgetSince(undone);
       Map<Long, Key> later = parentsByStep.tailMap(since, false);
       later.values().forEach(parents::remove);
       later.values().forEach(violations::remove);

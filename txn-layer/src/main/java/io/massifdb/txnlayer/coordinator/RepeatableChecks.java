@@ -10,8 +10,12 @@ import io.massifdb.txnlayer.footprint.ReadSpans;
 import io.massifdb.txnlayer.footprint.ReadSpans.ReadSpan;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The constraint checks of a READ COMMITTED transaction and the spans that they read. A change in
@@ -25,12 +29,22 @@ final class RepeatableChecks {
   private final IsolationLevel isolation;
   private final Timestamps timestamps;
   private final ReadSpans reads;
+  private final Steps steps;
   private final Set<Runnable> checks = new LinkedHashSet<>();
+
+  /// The checks of [#runGuarding] by their steps. Each holds a table's layout, which is valid only
+  /// while its statement's table lock lasts and this transaction runs no DDL.
+  private final NavigableMap<Long, Runnable> guarding = new TreeMap<>();
+
+  /// The checks that [#replaceByGuards] has taken from `guarding`, by the step of that call.
+  private final NavigableMap<Long, Map<Long, Runnable>> replaced = new TreeMap<>();
+
   private int running;
   private boolean takesGuards;
   private long keptRows;
 
-  RepeatableChecks(IsolationLevel isolation, Timestamps timestamps, int spansMax) {
+  RepeatableChecks(IsolationLevel isolation, Timestamps timestamps, Steps steps, int spansMax) {
+    this.steps = steps;
     this.isolation = isolation;
     this.timestamps = timestamps;
     this.reads = new ReadSpans(spansMax);
@@ -58,7 +72,30 @@ final class RepeatableChecks {
       return;
     }
     keptRows += rows;
-    takingGuards(() -> run(work, again));
+    if (again != null) {
+      guarding.put(steps.next(), again);
+    }
+    takingGuards(() -> run(work, null));
+  }
+
+  /// Runs the checks of [#runGuarding] for the last time. Their reads are now guards, so a later
+  /// change fails the commit.
+  void replaceByGuards() {
+    if (!guarding.isEmpty()) {
+      long step = steps.next();
+      Map<Long, Runnable> all = new TreeMap<>(guarding);
+      all.values().forEach(Runnable::run);
+      replaced.put(step, all);
+      guarding.clear();
+    }
+  }
+
+  /// Drops the checks of undone writes, and takes back those whose guards are undone.
+  void forgetSince(long step) {
+    Map<Long, Map<Long, Runnable>> undone = replaced.tailMap(step, false);
+    undone.values().forEach(guarding::putAll);
+    undone.clear();
+    guarding.tailMap(step, false).clear();
   }
 
   private void takingGuards(Runnable work) {
@@ -104,7 +141,7 @@ final class RepeatableChecks {
   /// Repeats the checks at the timestamp, and throws the error of one that fails.
   void repeatAt(Timestamp at) {
     reads.clear();
-    timestamps.readingAt(
-        at, () -> takingGuards(() -> List.copyOf(checks).forEach(check -> run(check, null))));
+    List<Runnable> all = Stream.concat(checks.stream(), guarding.values().stream()).toList();
+    timestamps.readingAt(at, () -> takingGuards(() -> all.forEach(check -> run(check, null))));
   }
 }
