@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Finds which rows of an UPDATE at READ COMMITTED change a unique key, and upgrades their locks
@@ -25,17 +26,21 @@ public final class KeyChanges {
   private final SortedMap<Integer, Key> rows = new TreeMap<>();
   private final Set<Key> leaving = new HashSet<>();
 
-  /// The visible columns of the unique keys that a foreign key could refer to.
-  private static List<Integer> keyColumns(TableLayout table) {
-    return RemovedKeyLocks.referable(table).stream()
-        .flatMap(it -> it.keyOrdinals().stream())
+  /// The visible columns of the unique keys that a foreign key could refer to, and of the temporal
+  /// keys that one does refer to.
+  private static List<Integer> keyColumns(PhysicalPlan.Update plan) {
+    TableLayout table = plan.table();
+    return Stream.concat(
+            RemovedKeyLocks.referable(table).stream().flatMap(it -> it.keyOrdinals().stream()),
+            plan.referenced().stream().flatMap(it -> it.columns().stream()))
+        .distinct()
         .filter(i -> !table.columns().get(i).hidden())
         .toList();
   }
 
   static boolean assignsKey(PhysicalPlan.Update plan) {
     return Each.any(
-        keyColumns(plan.table()),
+        keyColumns(plan),
         i ->
             !(plan.row().get(i) instanceof Expression.Column kept && kept.index() == i)
                 || Each.any(plan.generated(), it -> it.ordinal() == i));
@@ -70,8 +75,9 @@ public final class KeyChanges {
 
   /// @param old each starts with the table row; all calls give selections of one batch
   /// @param moves whether a row of that batch goes to another partition
-  public void add(TableLayout table, Batch old, Batch updated, IntPredicate moves) {
-    List<Integer> columns = keyColumns(table);
+  public void add(PhysicalPlan.Update plan, Batch old, Batch updated, IntPredicate moves) {
+    TableLayout table = plan.table();
+    List<Integer> columns = keyColumns(plan);
     for (int i = 0; i < old.size(); i++) {
       int at = i;
       @Nullable Object[] row = old.datums(i, 0, table.columns().size());

@@ -96,7 +96,7 @@ public final class UpdateOperator extends WritingOperator {
     }
     // A generated value could fail for a row that a trigger will fix.
     changes.add(
-        table,
+        plan,
         old,
         triggers.fireBeforeRows() ? assigned(old) : generated.fill(assigned(old)),
         _ -> false);

@@ -143,7 +143,7 @@ public final class PartitionedWriteOperator extends WritingOperator {
                       requireNonNull(((PhysicalPlan.Compute) update.input()).projections())),
                   some);
           changes.add(
-              update.table(),
+              update,
               old,
               computed(new Expressions(update.row()), old),
               row -> targets != null && targets[row] != leaf);

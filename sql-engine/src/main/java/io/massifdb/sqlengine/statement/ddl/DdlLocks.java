@@ -160,8 +160,12 @@ final class DdlLocks {
                           table.foreignKeys(),
                           now -> now.oid() == it.oid() && now.enforced() != it.enforced())))
           .forEach(it -> {
+            // For the parent, a key that becomes enforced is like a new one.
+            boolean begins = keys.containsKey(it.oid()) && !it.enforced();
             addTree(old.id(), LockMode.ACCESS_EXCLUSIVE);
-            addTree(it.referencedTableId(), LockMode.ACCESS_EXCLUSIVE);
+            addTree(
+                it.referencedTableId(),
+                begins ? LockMode.SHARE_ROW_EXCLUSIVE : LockMode.ACCESS_EXCLUSIVE);
           });
     }
     if (old != null && table != null && !concurrent) {

@@ -306,7 +306,7 @@ final class InterleavingGenerator {
     if (newerSql && choices.percent(30)) {
       return fill(
           table,
-          "ALTER TABLE $t ADD twice int GENERATED ALWAYS AS (v * 2) CHECK (twice < 26)",
+          "ALTER TABLE $t ADD next int GENERATED ALWAYS AS (v + 1) CHECK (next < 14)",
           "ALTER TABLE $t ADD twice int GENERATED ALWAYS AS (v) STORED; COMMIT; BEGIN; ALTER TABLE"
               + " $t ALTER twice SET EXPRESSION AS (v * 2)",
           "ALTER TABLE $t ADD CONSTRAINT known NOT NULL v NOT VALID; COMMIT; BEGIN; ALTER TABLE $t"

@@ -193,6 +193,7 @@ public final class HistoryGenerator {
         Kind.PUBLICATION,
         all
             ? "DROP PUBLICATION p; CREATE PUBLICATION p FOR ALL TABLES"
+                + (newerSql ? " WITH (publish_generated_columns = " + generatedColumns + ")" : "")
             : "ALTER PUBLICATION p ADD TABLE " + member(table, listsColumns, false));
     steps.add(writes.any(table));
     add(

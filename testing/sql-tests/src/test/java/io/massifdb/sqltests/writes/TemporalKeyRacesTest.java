@@ -103,6 +103,50 @@ class TemporalKeyRacesTest {
     }
   }
 
+  /// The commit repeats the search for overlaps, since the other session has changed its span.
+  @Test
+  void aCommitSurvivesOwnDdl() throws Exception {
+    try (Connection migration = CLUSTER.connect(0);
+        Connection other = CLUSTER.connect(1)) {
+      run(
+          migration,
+          "BEGIN ISOLATION LEVEL READ COMMITTED",
+          "INSERT INTO price VALUES (1, '[20,30)')");
+      run(other, "DELETE FROM price WHERE valid @> 12");
+      run(migration, "ALTER TABLE price ADD note int", "UPDATE price SET note = 1", "COMMIT");
+      assertThat(rows(other, "SELECT sum(note) FROM price")).containsExactly("2");
+    }
+  }
+
+  @Test
+  void aCommitSurvivesDdlAfterAnUndoneWrite() throws Exception {
+    try (Connection undoing = CLUSTER.connect(0);
+        Connection migration = CLUSTER.connect(1)) {
+      run(undoing, "BEGIN ISOLATION LEVEL READ COMMITTED", "SAVEPOINT s");
+      run(undoing, "INSERT INTO price VALUES (1, '[20,30)')", "ROLLBACK TO s");
+      run(migration, "ALTER TABLE price ADD note int", "INSERT INTO price VALUES (1, '[20,30)')");
+      run(undoing, "INSERT INTO price VALUES (1, '[30,40)')", "COMMIT");
+      assertThat(rows(migration, "SELECT count(*) FROM price")).containsExactly("4");
+    }
+  }
+
+  @Test
+  void aWaitingChangeOfAPeriodLetsTheHolderOfAReferenceGoFirst() throws Exception {
+    try (ExecutorService threads = Executors.newSingleThreadExecutor();
+        Connection child = CLUSTER.connect(0);
+        Connection parent = CLUSTER.connect(1);
+        Connection watcher = CLUSTER.connect(2)) {
+      run(child, "BEGIN ISOLATION LEVEL READ COMMITTED", "INSERT INTO offer VALUES (1, '[11,15)')");
+      run(parent, "BEGIN ISOLATION LEVEL READ COMMITTED");
+      Future<String> waiter =
+          threads.submit(
+              () -> state(parent, "UPDATE price SET valid = '[10,30)' WHERE valid @> 12"));
+      TestCluster.awaitLockWait(watcher, waiter);
+      run(child, "UPDATE price SET id = 9 WHERE valid @> 12", "COMMIT");
+      assertThat(waiter.get()).isEqualTo("ok");
+    }
+  }
+
   /// Has `late` wait for the transaction of `early`. Returns the SQLSTATE of `late`, or `ok`.
   private static String race(String level, String early, String end, String late) throws Exception {
     try (ExecutorService threads = Executors.newSingleThreadExecutor();
