@@ -160,12 +160,14 @@ public record ForeignKey(
 
   /// The unique index of the referenced table in which the key looks up its rows.
   public Optional<IndexDescriptor> indexIn(TableDescriptor parent) {
-    return parent.allIndexes().stream()
-        .filter(index ->
-            matches(index)
-                && (period ? !index.isDeferrableKey() : index.unique())
-                && index.predicateSql() == null)
-        .findFirst();
+    return parent.allIndexes().stream().filter(this::canUse).findFirst();
+  }
+
+  /// Whether this index of the referenced table keeps the referenced values unique.
+  public boolean canUse(IndexDescriptor index) {
+    return matches(index)
+        && (period ? !index.isDeferrableKey() : index.unique())
+        && index.predicateSql() == null;
   }
 
   /// Whether the index has the referenced columns, and their period if they have one.

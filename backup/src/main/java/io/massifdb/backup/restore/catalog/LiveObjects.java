@@ -204,13 +204,7 @@ public final class LiveObjects {
     ForeignKey bound =
         key.withColumns(id -> id, id -> columnId(table, key.referencedTableId(), id));
     TableDescriptor parent = (TableDescriptor) present(key.referencedTableId());
-    if (!Each.any(
-        parent.allIndexes(),
-        it ->
-            it.unique()
-                && it.state().isPublic()
-                && it.predicateSql() == null
-                && Set.copyOf(it.columnIds()).equals(Set.copyOf(bound.referencedColumnIds())))) {
+    if (!Each.any(parent.allIndexes(), it -> it.state().isPublic() && bound.canUse(it))) {
       throw differs(table, parent, "no unique key for foreign key \"" + key.name() + "\"");
     }
     return bound;

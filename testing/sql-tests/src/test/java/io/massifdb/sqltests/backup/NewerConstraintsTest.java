@@ -48,6 +48,13 @@ class NewerConstraintsTest {
       run(original, "TRUNCATE offer, visit");
       run(original, "RESTORE TABLE offer, visit AS OF SYSTEM TIME '" + moment + "'");
       assertThat(rows(original, "SELECT id FROM offer WHERE note IS NULL")).containsExactly("-1");
+      // The temporal foreign key now finds its key in a table that was not restored.
+      moment = rows(original, "SELECT massif_cluster_time()").getFirst();
+      run(
+          original,
+          "DROP TABLE offer, visit",
+          "RESTORE TABLE offer, visit AS OF SYSTEM TIME '" + moment + "'");
+      assertThat(rows(original, SHOWN)).isEqualTo(shown);
       for (String database : List.of("restored", "cloned")) {
         try (Connection copy = CLUSTER.connect(0, "massif", database)) {
           assertThat(rows(copy, SHOWN)).as(database).isEqualTo(shown);
