@@ -174,5 +174,7 @@ INSERT INTO stay VALUES (2, '[1,5)'), (2, '[4,6)');
 CREATE TABLE shift (room int4range, r int4range, k int4range, UNIQUE (room, r WITHOUT OVERLAPS)) PARTITION BY LIST (room);
 CREATE TABLE shift1 PARTITION OF shift FOR VALUES IN ('[1,2)');
 ALTER TABLE shift ADD UNIQUE (room, k WITHOUT OVERLAPS);
+ALTER TABLE shift ADD UNIQUE (room, k WITHOUT OVERLAPS);
+CREATE TABLE shift2 PARTITION OF shift FOR VALUES IN ('[2,3)');
 CREATE TABLE shift_like (LIKE shift INCLUDING ALL);
 SELECT conname, pg_get_constraintdef(oid) FROM pg_constraint WHERE conname LIKE 'shift%' ORDER BY 1;

@@ -8,7 +8,9 @@ import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.index.IndexDefinition;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.tree.Ddl;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -68,14 +70,16 @@ final class IndexColumnNames {
   static TableDescriptor afterLike(
       TableDescriptor source, TableDescriptor created, DdlContext context) {
     TableDescriptor table = created;
+    Set<Integer> named = new HashSet<>();
     for (IndexDescriptor original :
         Each.filter(source.indexes(), IndexColumnNames::namesCopiesAnew)) {
       for (IndexDescriptor copy : table.indexes()) {
-        if (copy.originalColumnNames().isEmpty()
+        if (!named.contains(copy.id())
             && copy.constraint() == original.constraint()
             && copy.name().startsWith(created.name())
             && TableParts.areAlike(source, original, created, copy, context)) {
           table = afterCopy(original, table, copy, context);
+          named.add(copy.id());
           break;
         }
       }
