@@ -3,6 +3,7 @@ package io.massifdb.ddl.database;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.definition.StoredResults;
 import io.massifdb.ddl.definition.VersionMisfits;
 import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
@@ -32,8 +33,11 @@ public final class PostgresVersionChange {
           null);
     }
     CatalogSnapshot moved = VersionMisfits.settled(catalog.relations(), catalog.at(wanted), HINT);
-    VersionMisfits.requireNoStoredResults(moved.relations(), moved, HINT);
-    return SchemaChange.of(moved);
+    SchemaChange change = SchemaChange.of(moved);
+    for (String warning : StoredResults.check(moved.relations(), moved, HINT)) {
+      change = change.with(new SchemaChange.Notice(SqlState.WARNING.code(), warning));
+    }
+    return change;
   }
 
   private static PostgresVersion parse(@Nullable String value) {

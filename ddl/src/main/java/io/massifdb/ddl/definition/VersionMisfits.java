@@ -16,14 +16,11 @@ import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
-import io.massifdb.expression.call.VersionedFunctions;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.bind.context.BindContext;
-import io.massifdb.sqlfrontend.deparse.DefinitionTree;
 import io.massifdb.sqlfrontend.deparse.Deparser;
-import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.systemcatalog.database.RelationView;
 import io.massifdb.systemcatalog.database.SystemRelationViews;
 import io.massifdb.systemcatalog.listing.ListedRelations;
@@ -33,9 +30,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Finds the objects that rely on a system table or a function as another version of PostgreSQL has
-/// it. They keep a cluster from moving up, and a backup from being restored into a cluster of the
-/// other version.
+/// Finds the objects that rely on a system table as another version of PostgreSQL has it. They keep
+/// a cluster from moving up, and a backup from being restored into a cluster of the other version.
 public final class VersionMisfits {
   private static final int NAMED_MAX = 20;
 
@@ -69,67 +65,24 @@ public final class VersionMisfits {
     return settled;
   }
 
-  /// Refuses relations that were filled at another version than the catalog's, if they store
-  /// results of [VersionedFunctions]. A search would compute other values and miss their rows.
-  public static void requireNoStoredResults(
-      Collection<Relation> relations, CatalogSnapshot catalog, String hint) {
-    for (Relation relation : relations) {
-      for (Definition definition : Definition.of(relation)) {
-        if (storesVersionedResult(definition)) {
-          throw new SqlException(
-              SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-              "an index, a partition key or a generated column stores results of quote_ident or of"
-                  + " a power, which the version changes",
-              describe(relation, catalog),
-              hint);
-        }
-      }
-    }
-  }
-
-  /// A visible generated column may keep its powers, which differ only in their last digits. A
-  /// hidden one is a partition key.
-  private static boolean storesVersionedResult(Definition definition) {
-    boolean indexed = definition.kind() == Definition.Kind.INDEXED;
-    if (!indexed && definition.kind() != Definition.Kind.GENERATED) {
-      return false;
-    }
-    boolean searched =
-        indexed
-            || !Each.any(
-                ((TableDescriptor) definition.owner()).visibleColumns(),
-                it -> it.id() == definition.number());
-    return DefinitionTree.any(
-        definition,
-        it ->
-            switch (it) {
-              case Expr.Call call ->
-                  call.simpleName().equals("quote_ident")
-                      || (searched && VersionedFunctions.POWERS.contains(call.simpleName()));
-              case Expr.Operator operator ->
-                  searched && VersionedFunctions.POWERS.contains(operator.symbol());
-              default -> false;
-            });
-  }
-
   private static void requireNone(List<Relation> misfits, CatalogSnapshot catalog, String hint) {
     if (!misfits.isEmpty()) {
       throw new SqlException(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
           "some objects use system tables in a form that PostgreSQL %s does not have"
               .formatted(catalog.postgresVersion()),
-          misfits.stream()
-                  .limit(NAMED_MAX)
-                  .map(it -> describe(it, catalog))
-                  .collect(Collectors.joining("\n"))
-              + (misfits.size() > NAMED_MAX
-                  ? "\nand " + (misfits.size() - NAMED_MAX) + " others"
-                  : ""),
+          listed(Each.map(misfits, it -> describe(it, catalog))),
           hint);
     }
   }
 
-  private static String describe(Relation relation, CatalogSnapshot catalog) {
+  /// The detail of an error, with a line for each of the first objects.
+  static String listed(List<String> objects) {
+    return objects.stream().limit(NAMED_MAX).collect(Collectors.joining("\n"))
+        + (objects.size() > NAMED_MAX ? "\nand " + (objects.size() - NAMED_MAX) + " others" : "");
+  }
+
+  static String describe(Relation relation, CatalogSnapshot catalog) {
     return "%s %s.%s of database %s"
         .formatted(
             relation.kindName(),

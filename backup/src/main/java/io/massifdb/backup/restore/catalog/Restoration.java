@@ -14,6 +14,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableReplication;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.name.CatalogRoutines;
+import io.massifdb.ddl.definition.StoredResults;
 import io.massifdb.ddl.definition.VersionMisfits;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -49,10 +50,11 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
             .toList();
     String hint = "Restore into a cluster whose sql.postgresql_version is that of the backup.";
     CatalogSnapshot settled = VersionMisfits.settled(added, restoration.catalog(), hint);
+    List<String> remarks = new ArrayList<>(restoration.remarks());
     if (selection.source().postgresVersion() != settled.postgresVersion()) {
-      VersionMisfits.requireNoStoredResults(added, settled, hint);
+      remarks.addAll(StoredResults.check(added, settled, hint));
     }
-    return new Restoration(settled, restoration.remarks());
+    return new Restoration(settled, remarks);
   }
 
   static Restoration withOldGroups(Selection selection, IdMap ids, CatalogSnapshot target) {

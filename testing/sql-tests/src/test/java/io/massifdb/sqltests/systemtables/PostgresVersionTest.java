@@ -183,13 +183,30 @@ class PostgresVersionTest {
           "CREATE INDEX cubes ON rates ((r ^ 3))",
           "BACKUP DATABASE massif INTO " + uri("powers"));
       assertThat(rows(admin, "SELECT r ^ 3 = 0 FROM rates")).containsExactly("t");
-      assertFails(admin, MOVE_UP, "55000", "power", "table public.rates");
       run(
           admin,
-          "DROP INDEX cubes",
-          "CREATE TABLE parts (r numeric) PARTITION BY LIST (pow(r, 2))");
-      assertFails(admin, MOVE_UP, "55000", "power", "table public.parts");
-      run(admin, "DROP TABLE parts", MOVE_UP);
+          "CREATE FUNCTION cubed(numeric) RETURNS numeric IMMUTABLE RETURN $1 ^ 3",
+          "CREATE FUNCTION indirect(numeric) RETURNS numeric IMMUTABLE LANGUAGE plpgsql AS $$ BEGIN"
+              + " -- It's cubed.\nRETURN Cubed($1); END $$",
+          "CREATE FUNCTION starts(t text) RETURNS boolean IMMUTABLE RETURN t ~ '^a'",
+          "CREATE TABLE parts (r numeric) PARTITION BY LIST (indirect(r))",
+          "CREATE TABLE squares (r numeric CHECK (r ^ 2 > 0), t text)",
+          "CREATE INDEX large ON squares (r) WHERE pow(r, 2) > 1",
+          "CREATE INDEX ON squares (starts(t))");
+      assertFails(
+          admin,
+          MOVE_UP,
+          "55000",
+          "index cubes of table public.rates",
+          "the partition key of table public.parts",
+          "index large of table public.squares");
+      run(admin, "DROP INDEX cubes, large", "DROP TABLE parts");
+      try (Statement move = admin.createStatement()) {
+        move.execute(MOVE_UP);
+        assertThat(move.getWarnings().getMessage()).startsWith("column cube of table public.rates");
+        assertThat(move.getWarnings().getNextWarning().getMessage())
+            .startsWith("constraint squares_r_check of table public.squares");
+      }
 
       assertThat(rows(admin, "SELECT r ^ 3 = 8e-18 AND cube = 0 FROM rates")).containsExactly("t");
       String restore = "RESTORE DATABASE massif FROM LATEST IN %s WITH new_db_name = 'copy'";
