@@ -250,9 +250,6 @@ final class CopyLines {
       if (options.csv() && after < end) {
         return false;
       }
-      if (options.csv()) {
-        warnings.accept("skipped the end-of-copy marker on line " + number);
-      }
     }
     scanned = after;
     return true;

@@ -24,8 +24,7 @@ class CopyLinesTest {
   @Test
   void theMarkerThatAnOlderPsqlSendsStillEndsCsv() {
     for (String csv : List.of("a\n\\.\n", "a\r\n\\.\r\n", "a\n\\.")) {
-      assertThat(read(csv, PostgresVersion.V18))
-          .containsExactly("a", "skipped the end-of-copy marker on line 2");
+      assertThat(read(csv, PostgresVersion.V18)).containsExactly("a");
     }
   }
 

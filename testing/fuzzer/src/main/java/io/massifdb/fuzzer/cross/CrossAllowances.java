@@ -221,9 +221,11 @@ final class CrossAllowances {
 
   private static boolean enforcesNoKey(String table, Server massif) throws CrossDifference {
     String query =
-        "SELECT conname FROM pg_constraint WHERE contype = 'f' AND conrelid = '%s'::regclass"
-            + " AND pg_get_constraintdef(oid) NOT LIKE '%%NOT ENFORCED%%'";
-    return CrossDifference.require(massif, query.formatted(table)).isEmpty();
+        "SELECT conname FROM pg_constraint WHERE contype = 'f' AND conrelid = '"
+            + table
+            + "'::regclass"
+            + " AND pg_get_constraintdef(oid) NOT LIKE '%NOT ENFORCED%'";
+    return CrossDifference.require(massif, query).isEmpty();
   }
 
   private static boolean hasNoTriggers(String table, Server massif) throws CrossDifference {

@@ -209,8 +209,9 @@ class PostgresVersionTest {
       }
 
       assertThat(rows(admin, "SELECT r ^ 3 = 8e-18 AND cube = 0 FROM rates")).containsExactly("t");
-      String restore = "RESTORE DATABASE massif FROM LATEST IN %s WITH new_db_name = 'copy'";
-      assertFails(admin, restore.formatted(uri("powers")), "55000", "power", "table public.rates");
+      String restore =
+          "RESTORE DATABASE massif FROM LATEST IN " + uri("powers") + " WITH new_db_name = 'copy'";
+      assertFails(admin, restore, "55000", "index cubes of table public.rates");
     }
   }
 
