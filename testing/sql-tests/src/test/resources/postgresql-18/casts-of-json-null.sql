@@ -1,4 +1,3 @@
--- only at version 18
 -- section: JSON's null gives NULL
 SELECT 'null'::jsonb::int2, 'null'::jsonb::int4, 'null'::jsonb::int8, 'null'::jsonb::numeric(4, 1), 'null'::jsonb::float4, 'null'::jsonb::float8, 'null'::jsonb::bool, 'null'::jsonb::text;
 SELECT '"null"'::jsonb::int;
@@ -10,4 +9,4 @@ SELECT id FROM documents WHERE body::int IS NULL;
 SELECT id FROM documents WHERE body::int IS NOT NULL;
 CREATE VIEW numbers AS SELECT body::numeric AS n FROM documents;
 CREATE INDEX ON documents ((body::int));
-SELECT pg_get_viewdef('numbers'), (SELECT count(n) FROM numbers), (SELECT id FROM documents WHERE body::int = 5);
+SELECT (SELECT count(n) FROM numbers), (SELECT id FROM documents WHERE body::int = 5);

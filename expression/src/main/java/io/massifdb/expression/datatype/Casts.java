@@ -228,13 +228,16 @@ public final class Casts {
     if (fromTimestamp && toTimeOfDay && DateTimes.isInfinite((Long) value)) {
       return null;
     }
+    if (value.equals("null") && mayGiveNull(from, to)) {
+      return null;
+    }
     Pair pair = pair(from, to);
     DataType converter = DataTypes.of(pair == null ? to.kind() : pair.converter());
     return applyModifiers(converter.convert(value, from, to, explicit, context), to, explicit);
   }
 
-  /// Whether the cast takes a number or a boolean out of a jsonb.
-  public static boolean readsJsonScalar(SqlType from, SqlType to) {
+  /// Whether the cast makes NULL of JSON's null.
+  public static boolean mayGiveNull(SqlType from, SqlType to) {
     return from.kind() == TypeKind.JSONB
         && (to.kind() == TypeKind.BOOLEAN || to.kind().category() == 'N')
         && pair(from, to) != null;

@@ -132,10 +132,6 @@ public final class ComparisonFunctions {
   private static @Nullable Object nullIf(@Nullable Object[] a, CallSite site) {
     Object left = a[0];
     Object right = a[1];
-    // At version 18 every cast of a jsonb to a number comes here, and JSON's null has one spelling.
-    if (site.result().kind() == TypeKind.JSONB && "null".equals(right)) {
-      return "null".equals(left) ? null : left;
-    }
     boolean same = left != null && right != null && Comparisons.equal(left, right, site.result());
     return same ? null : left;
   }

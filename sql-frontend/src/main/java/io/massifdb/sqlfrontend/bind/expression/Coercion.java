@@ -1,6 +1,5 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Function;
@@ -220,27 +219,12 @@ public final class Coercion {
   }
 
   private RexNode cast(RexNode operand, SqlType to) {
-    if (isPlainNull(operand, to)) {
-      return binding.nullOf(to);
-    }
-    // JSON's null fails such a cast in PostgreSQL 15, and gives NULL in 18.
-    RexNode value =
-        Casts.readsJsonScalar(TypeFactory.sqlType(operand.getType()), to)
-                && binding.context().catalog().postgresVersion().isAtLeast(PostgresVersion.V18)
-            ? withoutJsonNull(operand)
-            : operand;
-    return binding
-        .rex()
-        .makeAbstractCast(binding.types().type(to, value.getType().isNullable()), value, false);
-  }
-
-  private RexNode withoutJsonNull(RexNode json) {
-    List<SqlType> both = List.of(SqlType.JSONB, SqlType.JSONB);
-    return binding.call(
-        SqlType.JSONB,
-        true,
-        new ResolvedOperator(Comparisons.resolve("nullif", both, 0).function()),
-        List.of(json, cast(Constants.string("null", binding).rex(), SqlType.JSONB)));
+    boolean nullable =
+        operand.getType().isNullable()
+            || Casts.mayGiveNull(TypeFactory.sqlType(operand.getType()), to);
+    return isPlainNull(operand, to)
+        ? binding.nullOf(to)
+        : binding.rex().makeAbstractCast(binding.types().type(to, nullable), operand, false);
   }
 
   /// A domain may not admit NULL.
