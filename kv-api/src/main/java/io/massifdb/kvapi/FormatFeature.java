@@ -42,7 +42,16 @@ public enum FormatFeature {
   COMBINED_DRAWS(15),
 
   /// Definitions, values and privileges of the SQL that PostgreSQL 16 to 18 added.
-  POSTGRESQL_18(15);
+  POSTGRESQL_18(15),
+
+  /// The types, functions and indexes of the extension `vector`.
+  VECTORS(15),
+
+  /// A table names when its rows expire, and a job deletes them.
+  ROW_TTL(15),
+
+  /// A prepared transaction outlives its gateway, and any node may commit it.
+  PREPARED_TRANSACTIONS(15);
 
   private final int version;
 
