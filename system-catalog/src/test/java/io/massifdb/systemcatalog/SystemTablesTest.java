@@ -151,7 +151,8 @@ class SystemTablesTest {
     Set<Object> oids = new LinkedHashSet<>();
     types.rows(CONTEXT).forEach(row -> oids.add(String.valueOf(row.getFirst())));
     for (TypeKind kind : TypeKind.values()) {
-      if (Set.of("citext", "hstore", "ltree", "lquery", "ltxtquery").contains(kind.catalogName())) {
+      if (Set.of("citext", "hstore", "ltree", "lquery", "ltxtquery", "vector", "halfvec")
+          .contains(kind.catalogName())) {
         continue; // listed once their extension is created
       }
       if (kind.oid() != 0) {

@@ -1,9 +1,12 @@
 package io.massifdb.catalog.codec;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Message;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.proto.CatalogProto;
+import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.kvapi.FormatFeature;
 import java.util.List;
@@ -24,6 +27,9 @@ public final class DescriptorFormatCodec {
       case CatalogProto.Type.BuiltIn type ->
           FormatFeature.later(TypeKind.valueOf(type.getKind()).feature(), ofFields(type));
       case CatalogProto.Collator collator -> TypeCodec.decodeCollation(collator).feature();
+      case CatalogProto.Database.Extension installed ->
+          FormatFeature.later(
+              requireNonNull(Extension.named(installed.getName())).feature(), ofFields(installed));
       case Message message -> ofFields(message);
       case List<?> values ->
           values.stream()

@@ -52,7 +52,7 @@ public final class CatalogTypes {
     }
     SqlType element = type.element();
     if (element != null && element.kind() == TypeKind.NAMED) {
-      return arrayOf(resolve(element, order, system, usage));
+      return arrayOf(resolve(type.declaredElement(), order, system, usage));
     }
     if (type.user() instanceof RowType row && !row.isNamed()) {
       return SqlType.row(
@@ -68,13 +68,17 @@ public final class CatalogTypes {
     order.qualifier(name.parts()).ifPresent(usage);
     Optional<Relation> found = defined(name.parts(), order);
     if (found.isPresent()) {
+      if (type.precision() >= 0) {
+        throw new SqlException(
+            SqlState.SYNTAX_ERROR, "type modifier is not allowed for type \"" + name.name() + "\"");
+      }
       return definedBy(found.get());
     }
     CatalogExtensions extensions = new CatalogExtensions(catalog, databaseId);
     SqlType added = builtIn(name.parts(), extensions);
     if (added != null) {
       extensions.home(Extension.of(added)).ifPresent(usage);
-      return added;
+      return added.withPrecision(type.precision());
     }
     Relation ofElements = ArrayTypeNames.element(name.parts(), order).orElse(null);
     if (ofElements != null) {
@@ -142,13 +146,15 @@ public final class CatalogTypes {
   /// Resolves a parsed type where no user's type can stand. Other names stay unresolved.
   public static SqlType asBuiltIn(SqlType type) {
     if (type.isArray() && type.elementType().kind() == TypeKind.NAMED) {
-      return SqlType.declaredArray(asBuiltIn(type.elementType()));
+      return SqlType.declaredArray(asBuiltIn(type.declaredElement()));
     }
     SqlType builtIn =
         type.user() instanceof UserType.Name(List<String> name) && name.size() == 1
             ? builtIn(name.getFirst())
             : null;
-    return builtIn == null ? type : builtIn.withCollation(type.statedCollation());
+    return builtIn == null
+        ? type
+        : builtIn.withPrecision(type.precision()).withCollation(type.statedCollation());
   }
 
   /// The built-in type that has exactly this name in `pg_type`; else null.

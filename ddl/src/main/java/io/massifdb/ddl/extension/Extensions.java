@@ -126,7 +126,8 @@ public final class Extensions {
   private static void requireVersion(Extension extension, @Nullable String version) {
     if (version != null
         && !extension.isAlwaysAccepted()
-        && !(version.matches("1\\.[0-9]") && version.compareTo(extension.version()) <= 0)) {
+        && !(version.matches(extension == Extension.VECTOR ? "0\\.[1-9]\\.[0-9]" : "1\\.[0-9]")
+            && version.compareTo(extension.version()) <= 0)) {
       throw new SqlException(
           SqlState.INVALID_PARAMETER_VALUE,
           "extension \"%s\" has no installation script nor update path for version \"%s\""

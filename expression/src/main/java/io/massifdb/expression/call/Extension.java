@@ -1,6 +1,7 @@
 package io.massifdb.expression.call;
 
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.FormatFeature;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -23,7 +24,8 @@ public enum Extension {
   PLPGSQL("1.0", "PL/pgSQL procedural language"),
   UNACCENT("1.1", "text search dictionary that removes accents"),
   UUID_OSSP("1.1", "generate universally unique identifiers (UUIDs)"),
-  BLOOM("1.0", "bloom access method - signature file based index");
+  BLOOM("1.0", "bloom access method - signature file based index"),
+  VECTOR("0.8.1", "vector data type and ivfflat and hnsw access methods");
 
   /// Functions that need no CREATE EXTENSION, since format version 5 had them without.
   private static final Map<String, Extension> ALWAYS_KNOWN =
@@ -47,6 +49,11 @@ public enum Extension {
 
   public String comment() {
     return comment;
+  }
+
+  /// What a node needs to know the extension.
+  public FormatFeature feature() {
+    return this == VECTOR ? FormatFeature.VECTORS : FormatFeature.BASE;
   }
 
   /// Whether the extension's objects are in `pg_catalog` of every database, created or not.
@@ -73,6 +80,7 @@ public enum Extension {
       case "citext" -> CITEXT;
       case "hstore" -> HSTORE;
       case "ltree", "lquery", "ltxtquery" -> LTREE;
+      case "vector", "halfvec" -> VECTOR;
       default -> null;
     };
   }

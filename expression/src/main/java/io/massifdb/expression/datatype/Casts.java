@@ -14,7 +14,7 @@ import io.massifdb.expression.value.NetworkAddresses;
 import io.massifdb.expression.value.RecordValue;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +33,8 @@ public final class Casts {
   /// A listed conversion, with the type whose [DataType#convert] makes it.
   private record Pair(Context context, TypeKind converter) {}
 
-  private static final Map<TypeKind, Map<TypeKind, Pair>> PAIRS = new EnumMap<>(TypeKind.class);
+  /// By the oids of source and target. A domain has the oid of its base type.
+  private static final Map<Integer, Map<Integer, Pair>> PAIRS = new HashMap<>();
 
   private Casts() {}
 
@@ -79,16 +80,13 @@ public final class Casts {
 
   /// Returns the context of a built-in `pg_cast` pair; null for any other pair.
   public static @Nullable Context listed(SqlType from, SqlType to) {
-    if (to.kind() == TypeKind.HSTORE && SqlType.TEXT.equals(from.element())) {
-      return Context.EXPLICIT;
-    }
     Pair pair = pair(from, to);
     return pair == null ? null : pair.context();
   }
 
   private static @Nullable Pair pair(SqlType from, SqlType to) {
-    Map<TypeKind, Pair> targets = PAIRS.get(from.kind());
-    return targets == null ? null : targets.get(to.kind());
+    Map<Integer, Pair> targets = PAIRS.get(from.oid());
+    return targets == null ? null : targets.get(to.oid());
   }
 
   /// A row without a type of its own converts to any composite type, and back.
@@ -173,20 +171,22 @@ public final class Casts {
   private static void add(Context context, String groups, @Nullable TypeKind converter) {
     for (String group : groups.isEmpty() ? new String[0] : groups.split(" ", -1)) {
       int arrow = group.indexOf('>');
-      Map<TypeKind, Pair> targets =
-          PAIRS.computeIfAbsent(
-              kind(group.substring(0, arrow)), _ -> new EnumMap<>(TypeKind.class));
+      Map<Integer, Pair> targets =
+          PAIRS.computeIfAbsent(type(group.substring(0, arrow)).oid(), _ -> new HashMap<>());
       for (String name : group.substring(arrow + 1).split(",", -1)) {
-        TypeKind target = kind(name);
-        targets.put(target, new Pair(context, converter == null ? target : converter));
+        SqlType target = type(name);
+        targets.put(target.oid(), new Pair(context, converter == null ? target.kind() : converter));
       }
     }
   }
 
-  private static TypeKind kind(String catalogName) {
+  private static SqlType type(String catalogName) {
+    if (catalogName.startsWith("_")) {
+      return SqlType.array(type(catalogName.substring(1)));
+    }
     for (TypeKind kind : TypeKind.values()) {
       if (kind.catalogName().equals(catalogName)) {
-        return kind;
+        return SqlType.of(kind);
       }
     }
     throw new AssertionError("no type " + catalogName);

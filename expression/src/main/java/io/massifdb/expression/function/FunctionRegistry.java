@@ -99,6 +99,9 @@ public final class FunctionRegistry {
       for (SqlType argument : arguments) {
         owner = owner != null ? owner : Extension.of(argument);
       }
+      if (owner != null && owner.feature() != FormatFeature.BASE) {
+        since(FormatFeature.later(feature, owner.feature()));
+      }
       Function.Origin origin =
           owner == null ? Function.Origin.BUILT_IN : new Function.Origin.OfExtension(owner);
       return new Function(

@@ -10,6 +10,7 @@ import io.massifdb.expression.call.Function;
 import io.massifdb.expression.datatype.bit.BitFunctions;
 import io.massifdb.expression.datatype.citext.CitextFunctions;
 import io.massifdb.expression.datatype.composite.RecordFunctions;
+import io.massifdb.expression.datatype.embedding.EmbeddingFunctions;
 import io.massifdb.expression.datatype.geometry.ShapeFunctions;
 import io.massifdb.expression.datatype.hstore.HstoreFunctions;
 import io.massifdb.expression.datatype.ltree.LtreeFunctions;
@@ -137,6 +138,7 @@ public final class FunctionLibrary {
     registry.extension(Extension.LTREE, LtreeFunctions::register);
     registry.extension(Extension.PGCRYPTO, CryptoFunctions::register);
     registry.extension(Extension.UUID_OSSP, UuidFunctions::register);
+    registry.extension(Extension.VECTOR, EmbeddingFunctions::register);
     registry.yieldFromHereOn();
     TransitionFunctions.register(registry);
     InformationFunctions.register(registry);

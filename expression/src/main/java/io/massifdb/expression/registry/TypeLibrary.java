@@ -12,6 +12,7 @@ import io.massifdb.expression.datatype.datetime.IntervalType;
 import io.massifdb.expression.datatype.datetime.TimeType;
 import io.massifdb.expression.datatype.datetime.TimestampType;
 import io.massifdb.expression.datatype.datetime.ZonedTimeType;
+import io.massifdb.expression.datatype.embedding.EmbeddingType;
 import io.massifdb.expression.datatype.geometry.ShapeType;
 import io.massifdb.expression.datatype.hstore.HstoreType;
 import io.massifdb.expression.datatype.ltree.LtreeType;
@@ -75,6 +76,7 @@ public final class TypeLibrary implements BuiltIns {
       case TSVECTOR -> new TsVectorType();
       case TSQUERY -> new TsQueryType();
       case HSTORE -> new HstoreType();
+      case VECTOR, HALFVEC -> new EmbeddingType(kind);
       case LTREE -> LtreeType.ltree();
       case LQUERY -> LtreeType.lquery();
       case LTXTQUERY -> LtreeType.ltxtquery();

@@ -311,7 +311,7 @@ public record SqlType(
             null);
       }
       case TIME, TIMETZ, TIMESTAMP, TIMESTAMPTZ -> new SqlType(kind, typmod, -1, null);
-      default -> kind.category() == 'V' ? new SqlType(kind, typmod, -1, null) : this;
+      default -> kind.hasPlainModifier() ? new SqlType(kind, typmod, -1, null) : this;
     };
   }
 
@@ -324,6 +324,11 @@ public record SqlType(
       return array(elementType());
     }
     return precision < 0 && scale < 0 ? this : new SqlType(kind, -1, -1, element, user, stated);
+  }
+
+  /// The same type with a length or a number of dimensions; -1 for none.
+  public SqlType withPrecision(int other) {
+    return new SqlType(kind, other, scale, element, user, stated);
   }
 
   /// Returns the type used to parse text before modifiers are applied. An interval keeps its
@@ -355,7 +360,7 @@ public record SqlType(
       case TIMESTAMP -> "timestamp(" + precision + ") without time zone";
       case TIMESTAMPTZ -> "timestamp(" + precision + ") with time zone";
       case VARCHAR, CHAR, INTERVAL -> kind.sqlName() + "(" + precision + ")";
-      default -> kind.category() == 'V' ? kind.sqlName() + "(" + precision + ")" : kind.sqlName();
+      default -> kind.hasPlainModifier() ? kind.sqlName() + "(" + precision + ")" : kind.sqlName();
     };
   }
 

@@ -90,6 +90,8 @@ public enum TypeKind {
   LTREE(8012, 8013, "ltree", 'U', -1, Datum.TEXT, BASE),
   LQUERY(8014, 8015, "lquery", 'U', -1, Datum.TEXT, BASE),
   LTXTQUERY(8016, 8017, "ltxtquery", 'U', -1, Datum.TEXT, BASE),
+  VECTOR(8018, 8019, "vector", 'U', -1, Datum.BYTES, FormatFeature.VECTORS),
+  HALFVEC(8020, 8021, "halfvec", 'U', -1, Datum.BYTES, FormatFeature.VECTORS),
   ARRAY(0, 0, "anyarray", 'A', -1, Datum.ARRAY),
   /// A user-defined enum, described by [SqlType#labels].
   ENUM(0, 0, "anyenum", 'E', 4, Datum.LONG),
@@ -277,6 +279,16 @@ public enum TypeKind {
   /// gets its comparison operators, shards and kernels without being listed anywhere.
   public boolean isAdded() {
     return feature != null && !isRegistered();
+  }
+
+  /// Whether it is pgvector's `vector` or `halfvec`.
+  public boolean isEmbedding() {
+    return this == VECTOR || this == HALFVEC;
+  }
+
+  /// Whether the type's modifier is simply its number of bits or of dimensions.
+  boolean hasPlainModifier() {
+    return category == 'V' || isEmbedding();
   }
 
   public boolean isInteger() {

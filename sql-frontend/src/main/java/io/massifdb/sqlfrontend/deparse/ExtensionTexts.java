@@ -56,7 +56,7 @@ final class ExtensionTexts {
   String type(SqlType type) {
     if (type.user() instanceof UserType.Name name) {
       SqlType builtIn = SqlType.fromName(name.parts().getLast());
-      return builtIn == null ? type.sqlName() : type(builtIn);
+      return builtIn == null ? type.sqlName() : type(builtIn.withPrecision(type.precision()));
     }
     Extension owner = Extension.of(type);
     // The parser does not look up the built-in types of a stored text.

@@ -5,10 +5,12 @@ import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.datatype.bit.BitType;
+import io.massifdb.expression.datatype.embedding.EmbeddingType;
 import io.massifdb.expression.type.IntervalFields;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.type.TypeSpelling;
+import io.massifdb.expression.type.UserType;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants;
 import java.util.ArrayList;
@@ -105,10 +107,11 @@ final class TypeNames {
   }
 
   /// Whether the search path decides between this built-in type and a user's of the same name. A
-  /// stored text refers to users' types by id, and they take no modifiers.
+  /// stored text refers to users' types by id, and they take no modifiers. An extension's type with
+  /// modifiers is still looked up, because the database may lack it.
   private static boolean mayBeOfUser(QueryParser in, SqlToken word, SqlType builtIn) {
     if (word.stored
-        || in.at(MassifGrammarConstants.LPAREN)
+        || (in.at(MassifGrammarConstants.LPAREN) && !builtIn.kind().isEmbedding())
         || (!word.quoted && TypeSpelling.isKeyWord(word.value))) {
       return false;
     }
@@ -232,6 +235,17 @@ final class TypeNames {
   }
 
   private static SqlType modified(QueryParser in, SqlType type) {
+    SqlType meant =
+        type.user() instanceof UserType.Name name ? SqlType.fromName(name.parts().getLast()) : type;
+    if (meant != null && meant.kind().isEmbedding() && in.at(MassifGrammarConstants.LPAREN)) {
+      SqlToken word = in.peek(0);
+      List<Integer> modifiers = modifiers(in);
+      try {
+        return type.withPrecision(EmbeddingType.declaredDimensions(modifiers, meant.kind()));
+      } catch (SqlException invalid) {
+        throw invalid.withPosition(in.position(word));
+      }
+    }
     if (type.kind() == TypeKind.NAMED && in.at(MassifGrammarConstants.LPAREN)) {
       throw in.unsupported("a modifier of the type \"" + in.peek(0).value + "\"", in.peek(0));
     }
@@ -312,7 +326,7 @@ final class TypeNames {
         }
       }
       case "timestamp", "time", "varchar", "numeric", "decimal", "interval", "float", "bpchar" -> {}
-      case "timestamptz", "timetz", "dec" -> {}
+      case "timestamptz", "timetz", "dec", "vector", "halfvec" -> {}
       default -> {
         return false;
       }

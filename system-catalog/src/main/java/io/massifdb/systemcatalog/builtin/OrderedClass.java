@@ -38,7 +38,9 @@ public record OrderedClass(
           new OrderedClass(8492, "hash", "citext_ops", CITEXT, true, Extension.CITEXT),
           ofExtension(8493, BTREE, "btree_hstore_ops", TypeKind.HSTORE, Extension.HSTORE),
           ofExtension(8494, "hash", "hash_hstore_ops", TypeKind.HSTORE, Extension.HSTORE),
-          ofExtension(8495, BTREE, "ltree_ops", TypeKind.LTREE, Extension.LTREE));
+          ofExtension(8495, BTREE, "ltree_ops", TypeKind.LTREE, Extension.LTREE),
+          ofExtension(8496, BTREE, "vector_ops", TypeKind.VECTOR, Extension.VECTOR),
+          ofExtension(8497, BTREE, "halfvec_ops", TypeKind.HALFVEC, Extension.VECTOR));
 
   private static final List<OrderedClass> ALL = list();
 

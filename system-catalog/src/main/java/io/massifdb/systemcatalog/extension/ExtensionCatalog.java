@@ -152,7 +152,11 @@ public final class ExtensionCatalog {
     if (function != null) {
       return Extension.of(function);
     }
-    // An input or output function belongs to its type's extension.
+    // The support functions of a type belong to its extension.
+    if (entry.name().endsWith("_typmod_in")) {
+      SqlType modified = SqlType.fromName(entry.name().replace("_typmod_in", ""));
+      return modified == null ? null : Extension.of(modified);
+    }
     Extension ofResult = ownerOfType(entry.result());
     return ofResult != null || entry.arguments().isEmpty()
         ? ofResult

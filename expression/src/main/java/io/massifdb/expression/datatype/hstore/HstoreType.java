@@ -83,7 +83,7 @@ public final class HstoreType implements DataType {
 
   @Override
   public String casts(Casts.Context context) {
-    return context == Casts.Context.EXPLICIT ? "hstore>json,jsonb" : "";
+    return context == Casts.Context.EXPLICIT ? "hstore>json,jsonb _text>hstore" : "";
   }
 
   @Override

@@ -348,8 +348,11 @@ public final class CatalogFunctionSignatures {
     }
     SqlType type = SqlType.fromOid((int) oid, typmod);
     if (type != null && Extension.of(type) != null) {
-      return Objects.requireNonNullElse(
-          context.catalog().display(TypeKind.REGTYPE, oid), type.sqlName());
+      // The catalog knows whether the name needs its schema, but not the modifier.
+      String name = context.catalog().display(TypeKind.REGTYPE, oid);
+      return name == null || !name.endsWith(type.displayName())
+          ? Objects.requireNonNullElse(name, type.sqlName())
+          : name.substring(0, name.length() - type.displayName().length()) + type.sqlName();
     }
     if (type == null) {
       String name = context.catalog().display(TypeKind.REGTYPE, oid);
