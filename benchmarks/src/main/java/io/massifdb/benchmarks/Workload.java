@@ -7,6 +7,7 @@ import io.massifdb.benchmarks.replication.LogLoadCommand;
 import io.massifdb.benchmarks.replication.LogNodeCommand;
 import io.massifdb.benchmarks.tpcc.TpccCommand;
 import io.massifdb.benchmarks.tpch.TpchCommand;
+import io.massifdb.benchmarks.vectors.VectorsCommand;
 import io.massifdb.server.log.ProcessLog;
 import io.massifdb.server.log.Severity;
 import java.util.ServiceLoader;
@@ -27,6 +28,7 @@ import picocli.CommandLine.Command;
       TpccCommand.class,
       TpchCommand.class,
       EverydayCommand.class,
+      VectorsCommand.class,
       LogNodeCommand.class,
       LogLoadCommand.class
     })

@@ -12,6 +12,9 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /// Reads what the servers of one system spend: from Linux's /proc for the processes and their
@@ -81,6 +84,22 @@ public record Meter(List<Long> processes, List<URI> metrics) {
     return kibibytes / 1024.0;
   }
 
+  /// Adds up each node's series whose name and labels match the regular expression. Returns the
+  /// highest of these sums, or NaN if no node has such a series.
+  public double highest(String series) throws IOException {
+    Pattern pattern = Pattern.compile("(?:" + series + ") (?<value>\\S+)");
+    DoubleStream.Builder sums = DoubleStream.builder();
+    for (URI node : metrics) {
+      page(node).stream()
+          .map(pattern::matcher)
+          .filter(Matcher::matches)
+          .mapToDouble(line -> Double.parseDouble(line.group("value")))
+          .reduce(Double::sum)
+          .ifPresent(sums);
+    }
+    return sums.build().max().orElse(Double.NaN);
+  }
+
   /// The processes last, so that answering for /metrics is not charged to the window.
   Reading start() throws IOException {
     Reading reading = new Reading();
@@ -99,20 +118,23 @@ public record Meter(List<Long> processes, List<URI> metrics) {
   private void readMetrics(Reading reading) throws IOException {
     reading.metricsNanos = System.nanoTime();
     for (URI node : metrics) {
-      var connection = node.toURL().openConnection(Proxy.NO_PROXY);
-      connection.setConnectTimeout(PATIENCE_MILLIS);
-      connection.setReadTimeout(PATIENCE_MILLIS);
-      try (InputStream page = connection.getInputStream()) {
-        for (String line :
-            new String(page.readAllBytes(), StandardCharsets.UTF_8).lines().toList()) {
-          for (Cost cost : Cost.values()) {
-            if (cost.metric != null && line.startsWith(cost.metric + " ")) {
-              reading.totals.merge(
-                  cost, Double.valueOf(line.substring(cost.metric.length())), Double::sum);
-            }
+      for (String line : page(node)) {
+        for (Cost cost : Cost.values()) {
+          if (cost.metric != null && line.startsWith(cost.metric + " ")) {
+            reading.totals.merge(
+                cost, Double.valueOf(line.substring(cost.metric.length())), Double::sum);
           }
         }
       }
+    }
+  }
+
+  private static List<String> page(URI node) throws IOException {
+    var connection = node.toURL().openConnection(Proxy.NO_PROXY);
+    connection.setConnectTimeout(PATIENCE_MILLIS);
+    connection.setReadTimeout(PATIENCE_MILLIS);
+    try (InputStream page = connection.getInputStream()) {
+      return new String(page.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
     }
   }
 
