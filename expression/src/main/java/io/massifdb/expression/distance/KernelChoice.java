@@ -2,6 +2,7 @@ package io.massifdb.expression.distance;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.ManagementFactory;
+import java.lang.module.ModuleFinder;
 
 /// Chooses the [Kernels] of this JVM, when the first distance is computed.
 final class KernelChoice {
@@ -18,7 +19,7 @@ final class KernelChoice {
           ? new SimdKernels()
           : PlainKernels.INSTANCE;
     } catch (ReflectiveOperationException | IllegalArgumentException | LinkageError _) {
-      // The JVM is not HotSpot, its image lacks a module, or the incubating API has changed.
+      // The JVM is not HotSpot, we may not load the module, or the incubating API has changed.
       return PlainKernels.INSTANCE;
     }
   }
@@ -33,7 +34,15 @@ final class KernelChoice {
         && Integer.parseInt(jvm.getVMOption("TieredStopAtLevel").getValue()) >= OPTIMIZING_TIER;
   }
 
+  /// An application adds the module with `--add-modules`. That option prints a warning at each
+  /// start and slows the start down, so the launcher instead exports `jdk.internal.module`, with
+  /// which the JDK loads the module now.
   private static boolean hasModule() throws ReflectiveOperationException {
-    return ModuleLayer.boot().findModule(MODULE).isPresent();
+    return ModuleLayer.boot().findModule(MODULE).isPresent()
+        || (ModuleFinder.ofSystem().find(MODULE).isPresent()
+            && Class.forName("jdk.internal.module.Modules")
+                    .getMethod("loadModule", String.class)
+                    .invoke(null, MODULE)
+                != null);
   }
 }

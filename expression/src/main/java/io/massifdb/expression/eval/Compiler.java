@@ -103,6 +103,9 @@ final class Compiler {
     if (kernel == null) {
       kernel = LikeKernel.find(call, left);
     }
+    if (kernel == null) {
+      kernel = DistanceKernel.find(call, left, right);
+    }
     return kernel != null ? kernel : JsonbTestKernel.find(call, left);
   }
 

@@ -49,6 +49,9 @@ public final class OmittedNames {
           "information_schema",
           Set.of("cardinal_number", "character_data", "sql_identifier", "time_stamp", "yes_or_no"));
 
+  /// An extension may be installed in any schema.
+  private static final Set<String> TYPES_OF_EXTENSIONS = Set.of("sparsevec");
+
   private OmittedNames() {}
 
   /// The error for the name of a relation that was not found.
@@ -66,7 +69,9 @@ public final class OmittedNames {
   public static boolean isType(List<String> name) {
     List<String> element = new ArrayList<>(name);
     element.add(element.removeLast().replaceFirst("^_", ""));
-    return isIn(TYPES, element) || isIn(RELATIONS, element);
+    return isIn(TYPES, element)
+        || isIn(RELATIONS, element)
+        || TYPES_OF_EXTENSIONS.contains(element.getLast());
   }
 
   private static boolean isIn(Map<String, Set<String>> omitted, List<String> name) {

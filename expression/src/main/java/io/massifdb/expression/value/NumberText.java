@@ -142,6 +142,11 @@ public final class NumberText {
   }
 
   public static String formatFloat(double value, int extraDigits) {
+    if (extraDigits > 0 && Math.abs(value) >= 1e-3 && Math.abs(value) < 1e6) {
+      // Java writes such a number as PostgreSQL does, except for the ".0" of a whole one.
+      String java = Float.toString((float) value);
+      return java.endsWith(".0") ? java.substring(0, java.length() - 2) : java;
+    }
     return extraDigits > 0
         ? general(value, it -> ShortestDecimal.ofFloat((float) it), 6)
         : rounded(value, 6 + extraDigits);

@@ -79,8 +79,10 @@ public final class Failures {
     };
   }
 
+  /// Embeddings cannot be added up if their dimensions differ.
   private static boolean isTotal(AggregateCall call) {
-    return TOTAL_AGGREGATES.contains(call.getAggregation().getName().toLowerCase(Locale.ROOT));
+    return TOTAL_AGGREGATES.contains(call.getAggregation().getName().toLowerCase(Locale.ROOT))
+        && !RelTypes.toSqlType(call.getType()).kind().isEmbedding();
   }
 
   private static boolean partMayFail(RexNode part) {

@@ -7,6 +7,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.datatype.bit.BitType;
 import io.massifdb.expression.datatype.embedding.EmbeddingType;
 import io.massifdb.expression.type.IntervalFields;
+import io.massifdb.expression.type.OmittedNames;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.type.TypeSpelling;
@@ -246,7 +247,10 @@ final class TypeNames {
         throw invalid.withPosition(in.position(word));
       }
     }
-    if (type.kind() == TypeKind.NAMED && in.at(MassifGrammarConstants.LPAREN)) {
+    if (type.user() instanceof UserType.Name name && in.at(MassifGrammarConstants.LPAREN)) {
+      if (OmittedNames.isType(name.parts())) {
+        throw OmittedNames.noType(name.parts(), name.name()).withPosition(in.position(in.peek(0)));
+      }
       throw in.unsupported("a modifier of the type \"" + in.peek(0).value + "\"", in.peek(0));
     }
     if (!in.at(MassifGrammarConstants.LPAREN) || in.peek(2).kind != MassifGrammarConstants.ICONST) {

@@ -49,6 +49,7 @@ public final class ExtensionCatalog {
   private static final long TYPES = 1247;
   private static final long FUNCTIONS = 1255;
   private static final long OPERATORS = 2617;
+  private static final long CASTS = 2605;
   private static final long ACCESS_METHODS = 2601;
   private static final long OPERATOR_CLASSES = 2616;
   private static final long OPERATOR_FAMILIES = 2753;
@@ -179,6 +180,16 @@ public final class ExtensionCatalog {
     return owner(requireNonNull(FunctionCatalog.operator(oid)));
   }
 
+  /// The functions behind the casts of extensions, which take a value, a modifier and whether the
+  /// cast is explicit. Each cast has the oid of its function.
+  public static List<FunctionCatalog.Entry> castFunctions() {
+    List<Long> rest = List.of((long) TypeKind.INT4.oid(), (long) TypeKind.BOOLEAN.oid());
+    return FunctionCatalog.of(PostgresVersion.V15).functions().stream()
+        .filter(it -> it.arguments().size() == 3 && it.arguments().subList(1, 3).equals(rest))
+        .filter(it -> owner(it) != null)
+        .toList();
+  }
+
   /// Keeps the rows about built-in objects that the database has, and gives each its schema.
   ///
   /// @param rows with the object's oid in their first column
@@ -278,6 +289,7 @@ public final class ExtensionCatalog {
           .forEach(it -> add(members, FUNCTIONS, it.oid(), ExtensionCatalog.owner(it)));
       FunctionCatalog.operators()
           .forEach(it -> add(members, OPERATORS, it.oid(), ExtensionCatalog.owner(it)));
+      castFunctions().forEach(it -> add(members, CASTS, it.oid(), ExtensionCatalog.owner(it)));
       for (OperatorClass each : OperatorClasses.all()) {
         Extension owner = Extension.named(each.extension());
         add(members, OPERATOR_CLASSES, AccessMethods.oid(each), owner);

@@ -1,13 +1,18 @@
 package io.massifdb.systemcatalog.pgcatalog;
 
+import static java.util.Objects.requireNonNull;
+
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.expression.PostgresVersion;
+import io.massifdb.expression.call.Function;
+import io.massifdb.expression.datatype.Casts;
 import io.massifdb.expression.datatype.Casts.Context;
 import io.massifdb.expression.datatype.UserCasts.UserCast;
 import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.systemcatalog.builtin.FunctionCatalog;
 import io.massifdb.systemcatalog.database.DatabaseView;
+import io.massifdb.systemcatalog.extension.ExtensionCatalog;
 import io.massifdb.systemcatalog.table.CatalogTable;
 import io.massifdb.systemcatalog.table.FixedTable;
 import io.massifdb.systemcatalog.table.RowSet;
@@ -53,6 +58,7 @@ public final class PgCast extends CatalogTable {
     if (!rows.wantsRest()) {
       return;
     }
+    fillOfExtensions(rows, new ExtensionCatalog(database));
     List<UserCast> casts =
         database
             .descriptor()
@@ -67,6 +73,22 @@ public final class PgCast extends CatalogTable {
           .set("castfunc", 0)
           .set("castcontext", letter(cast.context()))
           .set("castmethod", "i");
+    }
+  }
+
+  private static void fillOfExtensions(RowSet rows, ExtensionCatalog extensions) {
+    for (FunctionCatalog.Entry entry : ExtensionCatalog.castFunctions()) {
+      if (extensions.namespace(ExtensionCatalog.owner(entry)) != 0) {
+        Function function = requireNonNull(entry.function());
+        Context context = Casts.context(function.arguments().getFirst(), function.result());
+        rows.add()
+            .set("oid", entry.oid())
+            .set("castsource", entry.arguments().getFirst())
+            .set("casttarget", entry.result())
+            .set("castfunc", entry.oid())
+            .set("castcontext", letter(requireNonNull(context)))
+            .set("castmethod", "f");
+      }
     }
   }
 

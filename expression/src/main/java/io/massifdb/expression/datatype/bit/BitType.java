@@ -17,6 +17,7 @@ import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.CheckedArithmetic;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.function.IntPredicate;
 
 /// `bit` and `bit varying`. A datum is the bits from the left, filled up to bytes with zeros, and a
 /// last byte that counts those zeros. Functions work on the digits.
@@ -25,19 +26,24 @@ public final class BitType implements DataType, KeyOrder {
   public static final int LENGTH_MAX = 83_886_080;
 
   static byte[] datum(CharSequence digits) {
-    int bytes = (digits.length() + 7) / 8;
+    return datum(digits.length(), i -> digits.charAt(i) == '1');
+  }
+
+  /// @param isOne tells the bit at a position, counted from the left
+  public static byte[] datum(int length, IntPredicate isOne) {
+    int bytes = (length + 7) / 8;
     byte[] datum = new byte[bytes + 1];
-    for (int i = 0; i < digits.length(); i++) {
+    for (int i = 0; i < length; i++) {
       LongLoop.turn(i);
-      if (digits.charAt(i) == '1') {
+      if (isOne.test(i)) {
         datum[i / 8] |= (byte) (0x80 >> (i % 8));
       }
     }
-    datum[bytes] = (byte) (bytes * 8L - digits.length());
+    datum[bytes] = (byte) (bytes * 8L - length);
     return datum;
   }
 
-  static int length(Object value) {
+  public static int length(Object value) {
     byte[] datum = (byte[]) value;
     return (datum.length - 1) * 8 - datum[datum.length - 1];
   }
