@@ -321,6 +321,12 @@ public final class CatalogSnapshot implements Owner.Roles {
     return indexed(Kind.TENANT_ROOT, databaseId, TableDescriptor.class);
   }
 
+  /// The tables of all databases that have a TTL.
+  public List<TableDescriptor> tablesWithTtl() {
+    dependOnWholeCatalog();
+    return indexed(Kind.TTL, 0, TableDescriptor.class);
+  }
+
   /// The tables with a column that has the row type of this one, or is made of it.
   public List<TableDescriptor> usersOfRowType(long tableId) {
     dependOnWholeCatalog();

@@ -48,7 +48,9 @@ public record Definition(Relation owner, Kind kind, int number, String text) {
     /// No SQL: only the references to what a routine's signature and body need.
     ROUTINE,
     DOMAIN_DEFAULT,
-    DOMAIN_CHECK
+    DOMAIN_CHECK,
+    /// The time at which a row expires.
+    TTL
   }
 
   public static List<Definition> of(Relation owner) {
@@ -69,6 +71,9 @@ public record Definition(Relation owner, Kind kind, int number, String text) {
         all.add(new Definition(table, Kind.CHECK, i, table.checks().get(i).expressionSql()));
       }
       table.properties().security().policies().forEach(it -> all.addAll(of(table, it)));
+      if (table.ttl() != null) {
+        all.add(ttlOf(table));
+      }
     } else if (owner instanceof RoutineDescriptor routine) {
       for (int i = 0; i < routine.parameters().size(); i++) {
         String text = routine.parameters().get(i).defaultSql();
@@ -158,6 +163,11 @@ public record Definition(Relation owner, Kind kind, int number, String text) {
     return new Definition(view, Kind.QUERY, 0, requireNonNull(view.viewSql()));
   }
 
+  /// The expiration expression of a table that has a TTL.
+  public static Definition ttlOf(TableDescriptor table) {
+    return new Definition(table, Kind.TTL, 0, requireNonNull(table.ttl()).expressionSql());
+  }
+
   private static Kind kindOf(ColumnDescriptor column) {
     return !column.isGenerated() ? Kind.DEFAULT : column.hidden() ? Kind.INDEXED : Kind.GENERATED;
   }
@@ -187,6 +197,9 @@ public record Definition(Relation owner, Kind kind, int number, String text) {
       return trigger().conditionSql() == null
           ? table
           : table.withTriggers(table.triggers().with(trigger().withCondition(other)));
+    }
+    if (kind == Kind.TTL) {
+      return table.withTtl(requireNonNull(table.ttl()).withExpression(other));
     }
     if (isOfPolicy()) {
       RowSecurity security = table.properties().security();

@@ -52,6 +52,8 @@ record LookupKey(Kind kind, long scope, String name) implements Comparable<Looku
     PARTITION,
     /// The tables of a database that have the parameter `tenant_group`.
     TENANT_ROOT,
+    /// The tables of all databases that have a TTL.
+    TTL,
     /// The sequences that a table owns.
     OWNED_SEQUENCE,
     /// The other objects whose definitions refer to a relation or a type.
@@ -142,6 +144,9 @@ record LookupKey(Kind kind, long scope, String name) implements Comparable<Looku
         }
         if (!table.tenancy().groupName().isEmpty()) {
           keys.add(new LookupKey(Kind.TENANT_ROOT, table.databaseId()));
+        }
+        if (table.ttl() != null) {
+          keys.add(new LookupKey(Kind.TTL, 0));
         }
         if (table.partitioning().boundingId() != 0) {
           keys.add(new LookupKey(Kind.PARTITION, table.partitioning().boundingId()));

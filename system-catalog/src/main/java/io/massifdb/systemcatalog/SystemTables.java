@@ -22,6 +22,7 @@ import io.massifdb.systemcatalog.cluster.MassifMetrics;
 import io.massifdb.systemcatalog.cluster.MassifNodes;
 import io.massifdb.systemcatalog.cluster.MassifPlacementViolations;
 import io.massifdb.systemcatalog.cluster.MassifRanges;
+import io.massifdb.systemcatalog.cluster.MassifRowTtl;
 import io.massifdb.systemcatalog.cluster.MassifStorageKeys;
 import io.massifdb.systemcatalog.cluster.MassifZones;
 import io.massifdb.systemcatalog.extension.ExtensionCatalog;
@@ -271,6 +272,7 @@ public final class SystemTables implements SystemRelations {
         new PgTimezones("pg_timezone_names", true),
         new PgTimezones("pg_timezone_abbrevs", false),
         new MassifHistoryHolds(),
+        new MassifRowTtl(),
         new MassifStorageKeys(),
         new MassifHotRanges(),
         new MassifZones(),

@@ -8,6 +8,7 @@ import io.massifdb.backup.restore.catalog.LossReport;
 import io.massifdb.backup.restore.catalog.PastCatalog;
 import io.massifdb.backup.restore.catalog.Restoration;
 import io.massifdb.backup.restore.catalog.RestoreRequest;
+import io.massifdb.backup.restore.catalog.RestoredTtls;
 import io.massifdb.backup.restore.catalog.Selection;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
@@ -134,8 +135,9 @@ final class TableRestore {
     if (isInPlace(selection.request())) {
       keys.run();
     }
-    CatalogSnapshot after = transaction.context().catalog();
     List<String> remarks = new ArrayList<>(keys.remarks());
+    remarks.addAll(pauseTtls(ids));
+    CatalogSnapshot after = transaction.context().catalog();
     remarks.addAll(
         new LossReport(selection, ids, source.then(), after, /* sameCluster= */ true)
             .lines(refills.keySet(), keys.obstacles()));
@@ -150,6 +152,18 @@ final class TableRestore {
                 after,
                 positions)
             .advance(source.moment(), rights::mayMove));
+    return remarks;
+  }
+
+  /// Rows that return to an existing table, or to a partition of one, would expire by its TTL.
+  private List<String> pauseTtls(IdMap ids) {
+    List<Long> tables = new ArrayList<>(refills.keySet());
+    orphans.forEach(it -> tables.add(ids.id(it.old().id())));
+    JobTransaction transaction = job.transaction();
+    List<String> remarks = RestoredTtls.over(tables, transaction.context().catalog()).remarks();
+    if (!remarks.isEmpty()) {
+      transaction.change(statement, _ -> List.of(), it -> RestoredTtls.over(tables, it).catalog());
+    }
     return remarks;
   }
 

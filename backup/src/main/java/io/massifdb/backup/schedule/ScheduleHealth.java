@@ -13,7 +13,7 @@ public enum ScheduleHealth {
   /// The next run should have begun, as when the job of the last one hangs or is paused.
   OVERDUE;
 
-  /// Longer than the greatest [Schedules#INTERVAL] and a change of the leader together.
+  /// Longer than the greatest `backup.schedule_interval` and a change of the leader together.
   private static final Duration GRACE = Duration.ofMinutes(5);
 
   public static ScheduleHealth of(ScheduleState state, long nowMillis) {

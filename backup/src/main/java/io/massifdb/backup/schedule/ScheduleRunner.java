@@ -11,6 +11,7 @@ import io.massifdb.backup.schedule.ScheduleStore.Folders;
 import io.massifdb.cluster.job.Job;
 import io.massifdb.cluster.job.JobErrors;
 import io.massifdb.cluster.job.JobStatus;
+import io.massifdb.cluster.schedule.Recurrence;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.archive.ArchiveException;
 import java.time.Duration;

@@ -2,6 +2,7 @@ package io.massifdb.backup.schedule;
 
 import static io.massifdb.expression.SqlException.invalidParameter;
 
+import io.massifdb.cluster.schedule.Recurrence;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.type.SqlType;

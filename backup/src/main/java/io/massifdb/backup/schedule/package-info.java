@@ -1,5 +1,5 @@
 /// Schedules of backups: their records ([Schedule]), their statements ([ScheduleCommands]), the
-/// loop that runs them ([Schedules]), and retention.
+/// round that advances them ([Schedules]), and retention.
 @NullMarked
 package io.massifdb.backup.schedule;
 

@@ -52,6 +52,9 @@ public final class DescriptorFormatCodec {
     if (number == CatalogProto.Table.LOCAL_READS_FIELD_NUMBER) {
       return FormatFeature.LOCAL_READS;
     }
+    if (number == CatalogProto.Table.TTL_FIELD_NUMBER) {
+      return FormatFeature.ROW_TTL;
+    }
     if (number >= 6100) {
       return FormatFeature.POSTGRESQL_18;
     }

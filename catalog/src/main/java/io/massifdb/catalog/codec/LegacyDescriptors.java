@@ -142,6 +142,7 @@ final class LegacyDescriptors {
         Declarations.NONE,
         RowRewrites.NONE,
         Tenancy.NONE,
+        null,
         TableProperties.FIRST_ICU);
   }
 

@@ -14,6 +14,7 @@ import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Partitioning;
 import io.massifdb.catalog.descriptor.RowRewrites;
 import io.massifdb.catalog.descriptor.RowSecurity;
+import io.massifdb.catalog.descriptor.RowTtl;
 import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableProperties;
@@ -80,6 +81,13 @@ final class TableCodec {
     if (!properties.replication().equals(TableReplication.NONE)) {
       message.setReplication(ReplicationCodec.encode(properties.replication()));
     }
+    RowTtl ttl = table.ttl();
+    if (ttl != null) {
+      message
+          .getTtlBuilder()
+          .setExpressionSql(ttl.expressionSql())
+          .addAllParameters(ttl.options().entries());
+    }
     Optional.ofNullable(table.viewSql()).ifPresent(message::setViewSql);
     return message.build();
   }
@@ -119,6 +127,11 @@ final class TableCodec {
                 table.getTenantGroup(),
                 Integer.toUnsignedLong(table.getGroupNumber()),
                 Tenancy.LocalReads.valueOf(table.getLocalReads().name())),
+            table.hasTtl()
+                ? new RowTtl(
+                    table.getTtl().getExpressionSql(),
+                    new OptionList(table.getTtl().getParametersList()))
+                : null,
             table.getCollationVersion().isEmpty()
                 ? TableProperties.FIRST_ICU
                 : table.getCollationVersion()));

@@ -16,6 +16,9 @@ public final class StoredText {
   /// The same row within a sub-query, where [#OWN_ROW] would mean a table of that query.
   public static final String OUTER_ROW = MARK + "a00";
 
+  /// The hidden key of a table without a primary key. Only the server's own statements name it.
+  public static final String ROW_NUMBER = MARK + "n";
+
   /// Ends every text of the stored form, and means nothing to the parser.
   private static final String RESOLVED = MARK + "v";
 

@@ -439,6 +439,15 @@ public record TableDescriptor(
     return withProperties(properties.withTenancy(tenancy));
   }
 
+  /// Null unless the table itself has a TTL. The rows of a partition may expire by an ancestor's.
+  public @Nullable RowTtl ttl() {
+    return properties.ttl();
+  }
+
+  public TableDescriptor withTtl(@Nullable RowTtl ttl) {
+    return withProperties(properties.withTtl(ttl));
+  }
+
   /// The number with which all keys of the table begin.
   public StorageId storageId() {
     return StorageId.of(tenancy().groupNumber(), id);
@@ -449,7 +458,7 @@ public record TableDescriptor(
     return tenancy().localReads() == Tenancy.LocalReads.ON;
   }
 
-  /// The options of a table as `pg_class.reloptions` shows them.
+  /// The options of a table as `pg_class.reloptions` shows them, without those of its TTL.
   public OptionList storageParameters() {
     return declarations().parameters().with(tenancy().parameters());
   }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// The properties of a table or view other than columns and constraints.
 ///
@@ -13,6 +14,7 @@ import java.util.function.Consumer;
 /// @param checkOption restricts the rows written through a view
 /// @param replication the replica identity, and the publications that list the table
 /// @param zone the placement of the rows
+/// @param ttl null unless the rows expire
 /// @param collationVersion the version of ICU that computed the index expressions, generated
 ///   columns and checks which name a collation; see [#FIRST_ICU]
 public record TableProperties(
@@ -29,6 +31,7 @@ public record TableProperties(
     Declarations declarations,
     RowRewrites rewrites,
     Tenancy tenancy,
+    @Nullable RowTtl ttl,
     String collationVersion) {
   /// The ICU of all releases up to format 13, which recorded no version. It is never stored, and
   /// stands also in a table that names no collation.
@@ -49,6 +52,7 @@ public record TableProperties(
           Declarations.NONE,
           RowRewrites.NONE,
           Tenancy.NONE,
+          null,
           FIRST_ICU);
 
   public TableProperties {
@@ -88,6 +92,10 @@ public record TableProperties(
 
   public TableProperties withTenancy(Tenancy newTenancy) {
     return edit(copy -> copy.tenancy = newTenancy);
+  }
+
+  TableProperties withTtl(@Nullable RowTtl newTtl) {
+    return edit(copy -> copy.ttl = newTtl);
   }
 
   public TableProperties withCollationVersion(String newVersion) {
@@ -170,6 +178,7 @@ public record TableProperties(
     Declarations declarations = declarations();
     RowRewrites rewrites = rewrites();
     Tenancy tenancy = tenancy();
+    @Nullable RowTtl ttl = ttl();
     String collationVersion = collationVersion();
 
     TableProperties build() {
@@ -187,6 +196,7 @@ public record TableProperties(
           declarations,
           rewrites,
           tenancy,
+          ttl,
           collationVersion);
     }
   }

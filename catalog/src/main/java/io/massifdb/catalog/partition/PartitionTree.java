@@ -41,6 +41,12 @@ public final class PartitionTree {
     return found;
   }
 
+  /// Returns the table or the ancestor by whose TTL the table's rows expire. There is at most one.
+  public static Optional<TableDescriptor> ttlHolder(
+      CatalogSnapshot catalog, TableDescriptor table) {
+    return lineage(catalog, table).stream().filter(it -> it.ttl() != null).findFirst();
+  }
+
   public static List<TableDescriptor> children(CatalogSnapshot catalog, TableDescriptor table) {
     return table.partitioning().partitions().stream()
         .flatMap(it -> catalog.table(it.tableId()).stream())
@@ -53,6 +59,13 @@ public final class PartitionTree {
     for (int i = 0; i < found.size(); i++) {
       found.addAll(children(catalog, found.get(i)));
     }
+    return found;
+  }
+
+  /// The tables that share rows with this one: its ancestors, itself and all below it.
+  public static List<TableDescriptor> relatives(CatalogSnapshot catalog, TableDescriptor table) {
+    List<TableDescriptor> found = ancestors(catalog, table);
+    found.addAll(subtree(catalog, table));
     return found;
   }
 

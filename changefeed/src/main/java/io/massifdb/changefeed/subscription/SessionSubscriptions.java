@@ -9,6 +9,7 @@ import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.changefeed.subscription.source.ConnectionInfo;
 import io.massifdb.changefeed.subscription.source.Publisher;
+import io.massifdb.changefeed.subscription.store.SubscribedTable;
 import io.massifdb.changefeed.subscription.store.Subscription;
 import io.massifdb.changefeed.subscription.store.SubscriptionStore;
 import io.massifdb.changefeed.subscription.worker.SubscriptionJob;
@@ -118,7 +119,7 @@ final class SessionSubscriptions implements SubscriptionStatements.OfSession {
   }
 
   @Override
-  public void run(SubscriptionChange change, @Nullable String newOwner, DdlContext context) {
+  public List<Long> run(SubscriptionChange change, @Nullable String newOwner, DdlContext context) {
     if (characteristics.isReadOnly()) {
       throw new SqlException(
           SqlState.READ_ONLY_SQL_TRANSACTION,
@@ -128,6 +129,7 @@ final class SessionSubscriptions implements SubscriptionStatements.OfSession {
     kv.open().beginStatement();
     hasChanges = true;
     Subscription found = store().lock(session.databaseId(), change.name());
+    List<Long> left = new ArrayList<>(tableIds(found));
     if (change instanceof SubscriptionChange.Create create) {
       create(create, found, alone, context);
     } else if (found != null && newOwner != null) {
@@ -141,6 +143,18 @@ final class SessionSubscriptions implements SubscriptionStatements.OfSession {
       throw new SqlException(
           SqlState.UNDEFINED_OBJECT, "subscription \"" + change.name() + "\" does not exist");
     }
+    if (!left.isEmpty()) {
+      // Only a later statement sees what this one has written.
+      kv.open().beginStatement();
+      left.removeAll(Set.copyOf(tableIds(found)));
+    }
+    return left;
+  }
+
+  private List<Long> tableIds(@Nullable Subscription subscription) {
+    return subscription == null
+        ? List.of()
+        : Each.map(store().tables(subscription.id()), SubscribedTable::id);
   }
 
   private void create(

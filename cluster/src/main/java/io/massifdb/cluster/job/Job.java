@@ -6,6 +6,7 @@ import java.util.Objects;
 
 /// The record of a resumable job. Times come from the oracle.
 ///
+/// @param dueMillis see [JobDefinition]
 /// @param committed whether it has passed its point of no return; see [JobRun#markCommitted()]
 public record Job(
     long id,
@@ -13,6 +14,7 @@ public record Job(
     String description,
     String owner,
     Target target,
+    long dueMillis,
     long startedMillis,
     JobStatus status,
     Claim claim,
@@ -21,7 +23,7 @@ public record Job(
     Outcome outcome) {
   private static final int TEXT_MAX = 4096;
 
-  /// The index on which a job works. The owner of its table may see the job.
+  /// The table or index on which a job works. The owner of its table may see the job.
   public record Target(long tableId, int indexId) {
     public static final Target NONE = new Target(0, 0);
   }
@@ -69,6 +71,7 @@ public record Job(
         cut(definition.description()),
         definition.owner(),
         definition.target(),
+        definition.dueMillis(),
         nowMillis,
         JobStatus.RUNNING,
         Claim.NONE,
@@ -77,7 +80,8 @@ public record Job(
         Outcome.NONE);
   }
 
-  private static String cut(String text) {
+  /// Shortens a text to what a record holds.
+  public static String cut(String text) {
     return text.length() <= TEXT_MAX ? text : text.substring(0, TEXT_MAX);
   }
 
@@ -139,6 +143,17 @@ public record Job(
 
   private Job with(JobStatus state, Claim by, JobProgress done, boolean commits, Outcome end) {
     return new Job(
-        id, kind, description, owner, target, startedMillis, state, by, done, commits, end);
+        id,
+        kind,
+        description,
+        owner,
+        target,
+        dueMillis,
+        startedMillis,
+        state,
+        by,
+        done,
+        commits,
+        end);
   }
 }

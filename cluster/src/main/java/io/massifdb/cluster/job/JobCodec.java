@@ -17,6 +17,7 @@ final class JobCodec {
         .setOwner(job.owner())
         .setTableId(job.target().tableId())
         .setIndexId(job.target().indexId())
+        .setDueMillis(job.dueMillis())
         .setStartedMillis(job.startedMillis())
         .setNode(job.claim().node())
         .setEpoch(job.claim().epoch())
@@ -43,6 +44,7 @@ final class JobCodec {
           job.getDescription(),
           job.getOwner(),
           new Job.Target(job.getTableId(), job.getIndexId()),
+          job.getDueMillis(),
           job.getStartedMillis(),
           JobStatus.valueOf(job.getStatus()),
           new Job.Claim(job.getNode(), job.getEpoch(), job.getClaimedUntilMillis()),

@@ -8,7 +8,9 @@ public enum JobKind {
   CLONE,
   CREATE_INDEX,
   DROP_INDEX,
-  SUBSCRIPTION;
+  SUBSCRIPTION,
+  /// One pass over a table that deletes its expired rows.
+  ROW_LEVEL_TTL;
 
   /// Whether the job works on one index, which its [Job.Target] names.
   public boolean isOnIndex() {

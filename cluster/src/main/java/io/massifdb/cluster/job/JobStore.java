@@ -35,6 +35,7 @@ final class JobStore {
   private static final Duration FINISHED_KEPT = Duration.ofDays(14);
   private static final int FINISHED_MAX = 1000;
   private static final int FINISHED_DDL_JOBS_MAX = 100;
+  private static final int FINISHED_TTL_JOBS_MAX = 100;
 
   private final TransactionCoordinator transactions;
   private final JobTransactions records;
@@ -152,12 +153,18 @@ final class JobStore {
     finished.addAll(inLegacy);
     finished.sort(Comparator.comparingLong(Job::finishedMillis).reversed());
     List<Job> old = new ArrayList<>();
-    // Jobs of DDL are counted apart, so that a migration does not push out the records of backups.
+    // Jobs of DDL and of TTLs are counted apart, so that they do not push out the records of
+    // backups.
     int ddlJobs = 0;
+    int ttlJobs = 0;
     int others = 0;
     for (Job job : finished) {
       boolean surplus =
-          job.kind().isPartOfDdl() ? ++ddlJobs > FINISHED_DDL_JOBS_MAX : ++others > FINISHED_MAX;
+          job.kind() == JobKind.ROW_LEVEL_TTL
+              ? ++ttlJobs > FINISHED_TTL_JOBS_MAX
+              : job.kind().isPartOfDdl()
+                  ? ++ddlJobs > FINISHED_DDL_JOBS_MAX
+                  : ++others > FINISHED_MAX;
       if (surplus || job.finishedMillis() < nowMillis - FINISHED_KEPT.toMillis()) {
         if (inLegacy.contains(job)) {
           legacy.forget(job.id());

@@ -80,6 +80,11 @@ public final class Jobs implements AutoCloseable {
     drivers.values().forEach(JobDriver::abandon);
   }
 
+  /// Whether the node is stopping, so that errors of background work are to be expected.
+  public boolean isClosed() {
+    return rounds.isClosed();
+  }
+
   public JobCounts counts() {
     return counts;
   }
@@ -161,6 +166,11 @@ public final class Jobs implements AutoCloseable {
         cancel(job.id());
       }
     }
+  }
+
+  /// Returns the time from when the job's work was due until its end, or until now.
+  public long lagMillis(Job job) {
+    return (job.status().isFinished() ? job.finishedMillis() : store.nowMillis()) - job.dueMillis();
   }
 
   public Optional<Job> find(long id) {

@@ -127,6 +127,7 @@ final class LegacyIndexJobs {
           statement,
           "",
           target,
+          0,
           started,
           status,
           claim,

@@ -99,6 +99,9 @@ public final class Cascades {
         gone.add("policy " + policy.name() + " on table " + name(before));
       }
     }
+    if (before.ttl() != null && after.ttl() == null) {
+      gone.add("the TTL" + of);
+    }
     for (CheckConstraint check : before.checks()) {
       if (!after.hasConstraint(check.name()) && isWhole(check.columnIds(), after)) {
         gone.add("constraint " + check.name() + " on table " + name(before));

@@ -104,6 +104,7 @@ public final class ColumnDrops {
     List<String> found =
         new ArrayList<>(Dependents.lines(Dependents.ofColumn(table, column.id(), catalog), object));
     found.addAll(Dependents.lines(Dependents.triggersOf(table, column.id()), object));
+    found.addAll(Dependents.lines(Dependents.ttlOf(table, column.id()), object));
     for (SequenceDescriptor sequence : catalog.ownedSequences(table.id(), column.id())) {
       List<Definition> others =
           catalog.dependents(sequence.id()).stream()
@@ -141,9 +142,10 @@ public final class ColumnDrops {
   }
 
   /// Removes the column and the parts of its table that need it: indexes, checks, generated
-  /// columns, foreign keys, triggers and policies.
+  /// columns, foreign keys, triggers, policies and the TTL.
   private static TableDescriptor without(TableDescriptor table, ColumnDescriptor column) {
-    TableDescriptor result = table;
+    TableDescriptor result =
+        Dependents.ttlOf(table, column.id()).isEmpty() ? table : table.withTtl(null);
     for (Definition each : Definition.of(table)) {
       if (each.isOfPolicy() && each.dependsOn(table.id(), column.id())) {
         result = Policies.without(each.policy(), result);

@@ -290,6 +290,7 @@ public final class Dependencies {
           ColumnDrops.withoutColumn((TableDescriptor) owner, number, context).catalog();
       case POLICY_USING, POLICY_CHECK ->
           context.store(Policies.without(definition.policy(), (TableDescriptor) owner)).catalog();
+      case TTL -> context.store(((TableDescriptor) owner).withTtl(null)).catalog();
       case CHECK -> {
         TableDescriptor table = (TableDescriptor) owner;
         List<CheckConstraint> checks = new ArrayList<>(table.checks());

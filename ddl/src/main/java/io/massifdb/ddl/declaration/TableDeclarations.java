@@ -43,6 +43,16 @@ public final class TableDeclarations {
         change.then(SchemaChange.of(withSequences(table, change.catalog().with(table)))));
   }
 
+  /// Applies the parameters that have an effect to a table that the change creates, once it has its
+  /// place in a tree of partitions.
+  ///
+  /// @param context the context before the change
+  public static SchemaChange withOwnParameters(
+      SchemaChange change, Ddl.TableOptions options, DdlContext context) {
+    return TtlOptions.ofNew(
+        TenancyOptions.ofNew(change, options, context), options.parameters(), context);
+  }
+
   public static SchemaChange alter(
       TableDescriptor table, Declaration declaration, DdlContext context) {
     Warnings warnings = new Warnings();
@@ -69,6 +79,7 @@ public final class TableDeclarations {
     SchemaChange change = stored(table, changed, context);
     if (declaration instanceof Declaration.Parameters(var options, boolean reset)) {
       change = TenancyOptions.alter(change, table.id(), options, reset, context);
+      change = TtlOptions.alter(change, table.id(), options, reset, context);
     }
     return warnings.on(
         changed.declarations().unlogged() == table.declarations().unlogged()

@@ -18,17 +18,16 @@ import io.massifdb.sqlfrontend.tree.Ddl;
 import java.util.List;
 import java.util.Map;
 
-/// The storage parameters that only MassifDB has. Unlike the others they have an effect, so a wrong
-/// one is an error.
-public final class TenancyOptions {
+/// The storage parameters `tenant_group` and `local_reads`. Unlike those of PostgreSQL they have an
+/// effect, so a wrong one is an error.
+final class TenancyOptions {
   private TenancyOptions() {}
 
   /// Applies the parameters of a table that the change creates, once it has its place in a tree of
   /// partitions.
   ///
   /// @param context the context before the change
-  public static SchemaChange ofNew(
-      SchemaChange change, Ddl.TableOptions options, DdlContext context) {
+  static SchemaChange ofNew(SchemaChange change, Ddl.TableOptions options, DdlContext context) {
     SchemaChange result = change;
     for (TableDescriptor table : change.catalog().tablesChangedSince(context.catalog())) {
       if (context.catalog().table(table.id()).isEmpty()) {

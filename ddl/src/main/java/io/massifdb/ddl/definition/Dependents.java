@@ -39,6 +39,13 @@ public final class Dependents {
         .toList();
   }
 
+  /// Returns the table's expiration expression if it reads the column.
+  public static List<Definition> ttlOf(TableDescriptor table, int columnId) {
+    return table.ttl() != null && Definition.ttlOf(table).dependsOn(table.id(), columnId)
+        ? List.of(Definition.ttlOf(table))
+        : List.of();
+  }
+
   /// Returns one line per dependent, for the detail of an error.
   public static List<String> lines(List<Definition> dependents, String object) {
     return dependents.stream()
@@ -84,6 +91,7 @@ public final class Dependents {
       case CHECK -> "constraint " + table.checks().get(number).name() + " on " + name;
       case TRIGGER -> "trigger " + definition.trigger().name() + " on " + name;
       case POLICY_USING, POLICY_CHECK -> "policy " + definition.policy().name() + " on " + name;
+      case TTL -> "the TTL of " + name;
       case INDEXED ->
           table.indexes().stream()
               .filter(it -> it.uses(number))

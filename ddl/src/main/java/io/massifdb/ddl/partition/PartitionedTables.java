@@ -14,7 +14,7 @@ import io.massifdb.ddl.column.ColumnTypes;
 import io.massifdb.ddl.column.ExpressionColumns;
 import io.massifdb.ddl.column.GeneratedColumnRules;
 import io.massifdb.ddl.declaration.IndexDeclarations;
-import io.massifdb.ddl.declaration.TenancyOptions;
+import io.massifdb.ddl.declaration.TableDeclarations;
 import io.massifdb.ddl.declaration.Warnings;
 import io.massifdb.ddl.index.OrderedClasses;
 import io.massifdb.ddl.table.TableDefinition;
@@ -70,7 +70,7 @@ public final class PartitionedTables {
           change.then(
               Attachments.ofNew(parent.id(), table, of.bound(), context.with(change.catalog())));
     }
-    return TenancyOptions.ofNew(change, written.options(), context);
+    return TableDeclarations.withOwnParameters(change, written.options(), context);
   }
 
   private static TableDescriptor parent(SqlIdentifier name, DdlContext context) {

@@ -21,7 +21,6 @@ import io.massifdb.ddl.column.GeneratedColumnRules;
 import io.massifdb.ddl.declaration.ColumnDeclarations;
 import io.massifdb.ddl.declaration.IndexDeclarations;
 import io.massifdb.ddl.declaration.TableDeclarations;
-import io.massifdb.ddl.declaration.TenancyOptions;
 import io.massifdb.ddl.declaration.Warnings;
 import io.massifdb.ddl.definition.Definitions;
 import io.massifdb.ddl.index.IndexDefinition;
@@ -78,7 +77,8 @@ public final class TableDefinition {
   }
 
   public static SchemaChange create(Ddl.CreateTable written, DdlContext given) {
-    return TenancyOptions.ofNew(create(written, false, given), written.options(), given);
+    return TableDeclarations.withOwnParameters(
+        create(written, false, given), written.options(), given);
   }
 
   /// @param partitioned whether the caller will give the table a partition key
@@ -193,7 +193,7 @@ public final class TableDefinition {
                   : result;
             }));
     change = TableDeclarations.ofNew(change, definition.tableId, statement.options(), false);
-    return TenancyOptions.ofNew(change, statement.options(), given);
+    return TableDeclarations.withOwnParameters(change, statement.options(), given);
   }
 
   private static SqlType storable(SqlType type) {

@@ -101,7 +101,12 @@ public record StorageParameter(
 
   /// Whether this is a parameter of a table that only MassifDB has.
   public static boolean isOwn(String name) {
-    return name.equals(TENANT_GROUP) || name.equals(LOCAL_READS);
+    return name.equals(TENANT_GROUP) || name.equals(LOCAL_READS) || isOfTtl(name);
+  }
+
+  /// A misspelt parameter of a TTL counts too, so that it is an error and is not ignored.
+  public static boolean isOfTtl(String name) {
+    return name.equals("ttl") || name.startsWith("ttl_");
   }
 
   /// Returns the name of a tenant group. A blank value is refused, and so is one that treats the

@@ -235,7 +235,7 @@ final class Definitions {
             WHERE attrelid = r.oid AND attnum > 0 AND NOT attisdropped),
           relpersistence,
           (SELECT string_agg(item, ' ' ORDER BY item) FROM unnest(reloptions) item
-            WHERE item !~ '^security_(invoker|barrier)=false$|^(tenant_group|local_reads)='),
+            WHERE item !~ '^security_(invoker|barrier)=false$|^(tenant_group|local_reads|ttl_pause)='),
           relrowsecurity, relforcerowsecurity, relreplident,
           CASE relkind WHEN 'p' THEN pg_get_partkeydef(oid) END,
           (SELECT inhparent::regclass FROM pg_inherits WHERE inhrelid = r.oid),

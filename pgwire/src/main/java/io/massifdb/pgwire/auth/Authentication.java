@@ -5,6 +5,9 @@ public sealed interface Authentication {
   /// The server trusts every user, also one for whom there is no role.
   record Trust() implements Authentication {}
 
+  /// The server itself works in the role's name. The role needs neither LOGIN nor CONNECT.
+  record Internal() implements Authentication {}
+
   /// The client proved that it knows the password behind this stored verifier. The verifier is
   /// salted, so it also tells a role from a later one of the same name.
   record Password(String verifier) implements Authentication {}

@@ -15,12 +15,12 @@ public record JobMetrics(JobCounts counts) implements MetricSource {
   public void report(Scrape scrape) {
     scrape.counters(
         "massif_jobs_succeeded_total",
-        "Backups, restores and jobs of subscriptions that succeeded on this node",
+        "Backups, restores and jobs of subscriptions and TTLs that succeeded on this node",
         "kind",
         ended(JobStatus.SUCCEEDED));
     scrape.counters(
         "massif_jobs_failed_total",
-        "Backups, restores and jobs of subscriptions that failed on this node",
+        "Backups, restores and jobs of subscriptions and TTLs that failed on this node",
         "kind",
         ended(JobStatus.FAILED));
   }

@@ -20,8 +20,10 @@ import io.massifdb.server.metrics.Polled;
 import io.massifdb.server.metrics.RaftMetrics;
 import io.massifdb.server.metrics.ReplicaMetrics;
 import io.massifdb.server.metrics.SlotCounts;
+import io.massifdb.server.metrics.TtlMetrics;
 import io.massifdb.server.placement.CatalogPlacements;
 import io.massifdb.server.placement.PlacementMetrics;
+import io.massifdb.systemcatalog.state.TtlStatus;
 import io.massifdb.txnlayer.oracle.IssuedTimestamps;
 import java.util.List;
 
@@ -32,6 +34,7 @@ final class HealthPart {
   final Repairs repairs;
   final BackupMetrics backups;
   final Polled<SlotCounts> slots;
+  final Polled<List<TtlStatus>> ttls;
   private final NodeSeams seams;
 
   HealthPart(StoragePart storage, ClusterPart cluster, SqlPart sql, Metrics metrics) {
@@ -74,6 +77,8 @@ final class HealthPart {
     this.slots =
         new Polled<>(
             "slot-metrics", seams.clock(), () -> SlotCounts.of(sql.streams.slots().status()));
+    this.ttls = new Polled<>("ttl-metrics", seams.clock(), sql.ttls::statuses);
+    metrics.source(new TtlMetrics(sql.ttls.counters(), ttls::current));
     metrics.source(repairs);
     metrics.source(storage.diskWatch);
     metrics.source(backups);
@@ -130,12 +135,14 @@ final class HealthPart {
     monitor.start(seams.scheduler());
     backups.schedules().start(seams.scheduler());
     slots.start(seams.scheduler());
+    ttls.start(seams.scheduler());
   }
 
   void close() {
     monitor.close();
     backups.schedules().close();
     slots.close();
+    ttls.close();
     repairs.close();
   }
 }

@@ -44,6 +44,7 @@ import io.massifdb.sqlengine.session.services.SqlServices;
 import io.massifdb.sqlengine.state.DefaultIsolation;
 import io.massifdb.sqlengine.state.localreads.NodeCopies;
 import io.massifdb.sqlengine.state.monitor.ClusterBackends;
+import io.massifdb.sqlengine.ttl.RowTtls;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.io.IOException;
 import java.time.Duration;
@@ -198,6 +199,10 @@ public final class Node implements ClusterService, AutoCloseable {
 
   public BackupServices backups() {
     return sql.backups;
+  }
+
+  public RowTtls ttls() {
+    return sql.ttls;
   }
 
   public SqlServices services() {

@@ -28,6 +28,7 @@ import io.massifdb.systemcatalog.state.PlacementState;
 import io.massifdb.systemcatalog.state.RangeActivity;
 import io.massifdb.systemcatalog.state.SlotStatus;
 import io.massifdb.systemcatalog.state.SystemState;
+import io.massifdb.systemcatalog.state.TtlStatus;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -109,6 +110,11 @@ final class NodeSystemState implements SystemState {
   public List<ClusterSettingRow> clusterSettings() {
     return ClusterSettingCommands.rows(
         node.version(), node.settings(), node.catalog().latest().postgresVersion());
+  }
+
+  @Override
+  public List<TtlStatus> ttls() {
+    return node.ttls().statuses();
   }
 
   @Override

@@ -18,6 +18,7 @@ import io.massifdb.changefeed.subscription.worker.SubscriptionServices;
 import io.massifdb.cluster.job.JobKind;
 import io.massifdb.cluster.job.Jobs;
 import io.massifdb.cluster.metrics.Metrics;
+import io.massifdb.cluster.schedule.ScheduleRounds;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.execution.flow.Flows;
 import io.massifdb.execution.flow.worker.FragmentFlow;
@@ -31,10 +32,9 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.seam.Transport.Channel;
-import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.pgwire.auth.Authentication;
 import io.massifdb.rangestore.versions.SpanCuts;
-import io.massifdb.sqlengine.session.Session;
+import io.massifdb.sqlengine.session.BackgroundSession;
 import io.massifdb.sqlengine.session.services.SqlServices;
 import io.massifdb.sqlengine.state.history.History;
 import io.massifdb.sqlengine.state.localreads.NodeCopies;
@@ -49,9 +49,12 @@ import io.massifdb.sqlengine.statement.ddl.job.IndexJobs;
 import io.massifdb.sqlengine.statement.telemetry.Telemetry;
 import io.massifdb.sqlengine.transaction.usage.NodeUsage;
 import io.massifdb.sqlengine.transaction.usage.StatisticsCollection;
+import io.massifdb.sqlengine.ttl.RowTtls;
+import io.massifdb.sqlengine.ttl.TtlServices;
 import io.massifdb.systemcatalog.SystemTables;
 import io.massifdb.txnlayer.coordinator.GatewayTransactions;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 
 /// The part of a [Node] that runs SQL: the services of sessions, change streams, backups, and the
@@ -61,12 +64,14 @@ final class SqlPart {
   final BackupServices backups;
   final SqlServices services;
   final NodeCopies copies;
+  final RowTtls ttls;
   final SubscriptionMetrics subscriptionMetrics;
   private final StoragePart storage;
   private final NodeSeams seams;
   private final StatisticsCollection statistics;
   private final IndexJobs indexJobs;
   private final Schedules schedules;
+  private final ScheduleRounds scheduleRounds;
   private final SlotUpkeep slotUpkeep;
   private final RestoreRunner restores;
 
@@ -133,7 +138,6 @@ final class SqlPart {
             catalog,
             backups.jobs(),
             seams.publishers(),
-            cluster.backends.local(),
             this::openWorkerSession,
             clock,
             scheduler);
@@ -231,15 +235,30 @@ final class SqlPart {
             self);
     services.jobs().register(JobKind.RESTORE, restores);
     services.jobs().register(JobKind.CLONE, restores);
-    this.schedules = new Schedules(backups, storage.localRanges, scheduler);
+    this.schedules = new Schedules(backups, scheduler);
+    this.ttls =
+        new RowTtls(
+            new TtlServices(
+                transactions,
+                catalog,
+                services.jobs(),
+                services.subscriptions(),
+                services.planner().statistics(),
+                storage.clusterSettings,
+                it -> BackgroundSession.open(services, it, new Authentication.Internal()),
+                clock,
+                scheduler));
+    this.scheduleRounds =
+        new ScheduleRounds(
+            clock,
+            storage.clusterSettings,
+            storage.localRanges,
+            List.of(ttls::round, schedules::round));
     backups.backups().serve(backups, self, storage.localRanges, scheduler);
   }
 
-  private Session openWorkerSession(
-      MessageWriter writer, int processId, Map<String, String> parameters) {
-    // A client that guessed the key could cancel the worker's statement.
-    int key = (int) services.random().nextLong();
-    return new Session(services, writer, processId, key, parameters, new Authentication.Trust());
+  private BackgroundSession openWorkerSession(Map<String, String> parameters) {
+    return BackgroundSession.open(services, parameters, new Authentication.Trust());
   }
 
   private RestoreRunner restores() {
@@ -280,7 +299,8 @@ final class SqlPart {
     statistics.start(seams.scheduler());
     indexJobs.start(seams.scheduler());
     services.jobs().startAdopting();
-    schedules.start();
+    schedules.serve();
+    scheduleRounds.start(seams.scheduler());
   }
 
   void startSlotUpkeep() {
@@ -292,7 +312,7 @@ final class SqlPart {
     copies.close();
     indexJobs.close();
     slotUpkeep.close();
-    schedules.close();
+    scheduleRounds.close();
     services.jobs().close();
     services.notifications().close();
     services.flows().close();

@@ -26,6 +26,7 @@ import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
+import io.massifdb.expression.vector.Vector;
 import io.massifdb.planner.effects.EvaluationOrder;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.execution.bulk.BulkLoads;
@@ -167,6 +168,27 @@ public final class PlanExecutor {
 
   public RowSpool spool(List<SqlType> types) {
     return new RowSpool(types, context(null, evaluation(List.of()), null, false).workspace());
+  }
+
+  /// Returns a spool that holds the rows.
+  public RowSpool spool(List<SqlType> types, List<@Nullable Object[]> rows) {
+    RowSpool spool = spool(types);
+    try {
+      for (int from = 0; from < rows.size(); from += Batch.CAPACITY) {
+        int count = Math.min(Batch.CAPACITY, rows.size() - from);
+        Vector[] columns = Batch.vectors(types, count);
+        for (@Nullable Object[] row : rows.subList(from, from + count)) {
+          for (int i = 0; i < columns.length; i++) {
+            columns[i].append(row[i]);
+          }
+        }
+        spool.append(new Batch(count, columns));
+      }
+      return spool;
+    } catch (RuntimeException e) {
+      spool.close();
+      throw e;
+    }
   }
 
   public BulkLoads bulk() {

@@ -28,6 +28,7 @@ import io.massifdb.sqlengine.state.settings.Timeouts;
 import io.massifdb.sqlengine.statement.ddl.TemporaryTables;
 import io.massifdb.sqlengine.statement.lifecycle.StatementLifecycle;
 import io.massifdb.sqlengine.statement.subscription.ReplicaWrites;
+import io.massifdb.sqlengine.statement.ttl.ExpiredRows;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlfrontend.lexer.LegacyStrings;
@@ -36,6 +37,7 @@ import io.massifdb.systemcatalog.state.SystemState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -70,6 +72,7 @@ public final class Session implements SessionPort {
   private final Runnable commitImplicit;
   private final StatementLifecycle lifecycle;
   private final ReplicaWrites replicaWrites;
+  private final Supplier<ExpiredRows> expiredRows;
 
   /// Null unless this is a replication connection.
   private ChangeStreams.@Nullable Commands replication;
@@ -107,6 +110,7 @@ public final class Session implements SessionPort {
     this.commitImplicit = parts.lifecycle::commitImplicit;
     this.lifecycle = parts.lifecycle;
     this.replicaWrites = parts.replicaWrites;
+    this.expiredRows = parts::expiredRows;
     context.usage().opened();
   }
 
@@ -178,6 +182,11 @@ public final class Session implements SessionPort {
   /// Returns the writes of a subscription's worker. They check no privileges.
   public ReplicaWrites replicaWrites() {
     return replicaWrites;
+  }
+
+  /// Creates the transactions of a TTL's job.
+  public ExpiredRows expiredRows() {
+    return expiredRows.get();
   }
 
   // ---- simple queries
@@ -294,6 +303,11 @@ public final class Session implements SessionPort {
   @Override
   public Work.Scope serve(boolean inRound) {
     return admission.serve(inRound);
+  }
+
+  /// Like [#serve], for a thread that runs a job, whose low priority it keeps.
+  public Work.Scope serveInBackground() {
+    return admission.serveInBackground();
   }
 
   @Override

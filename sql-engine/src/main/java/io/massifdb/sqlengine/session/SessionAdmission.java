@@ -44,6 +44,16 @@ final class SessionAdmission implements StopSignal {
     return begun::close;
   }
 
+  /// The thread's own work continues, and stops when a statement of the session is cancelled.
+  Work.Scope serveInBackground() {
+    Work.Scope stoppable = Work.stoppedOnlyBy(this);
+    Work.waitsFor(waits);
+    return () -> {
+      Work.waitsFor(null);
+      stoppable.close();
+    };
+  }
+
   void beginRound() {
     account = new Account(Priority.FRESH);
     if (work != null) {

@@ -98,8 +98,10 @@ final class SessionOpening {
             this::catalogOfRights,
             new CatalogPast(
                 transaction.status(), transaction.kv(), transaction.schema(), services.history()));
-    Authorizer.checkConnect(
-        user.rights(), database, services.catalog().latest().database(databaseId).orElse(null));
+    if (!(authentication instanceof Authentication.Internal)) {
+      Authorizer.checkConnect(
+          user.rights(), database, services.catalog().latest().database(databaseId).orElse(null));
+    }
     if (ChangeStreams.areAskedFor(parameters)) {
       Authorizer.checkReplication(user.rights(), login, "start walsender");
     }

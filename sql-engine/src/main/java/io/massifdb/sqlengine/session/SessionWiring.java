@@ -64,6 +64,7 @@ import io.massifdb.sqlengine.statement.lifecycle.StatementWatch;
 import io.massifdb.sqlengine.statement.plpgsql.PlPgSql;
 import io.massifdb.sqlengine.statement.prepared.StatementPreparer;
 import io.massifdb.sqlengine.statement.subscription.ReplicaWrites;
+import io.massifdb.sqlengine.statement.ttl.ExpiredRows;
 import io.massifdb.sqlengine.transaction.BlockStatus;
 import io.massifdb.sqlengine.transaction.KvTransaction;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
@@ -489,6 +490,12 @@ final class SessionWiring {
         status,
         contexts,
         ddl);
+  }
+
+  /// Only the session of a TTL's job needs this.
+  ExpiredRows expiredRows() {
+    return new ExpiredRows(
+        session, transaction, executor, lifecycle, services.planner(), services.subscriptions());
   }
 
   /// Forwards to the commit, which is built after [Attempts] because its components need that.

@@ -378,6 +378,7 @@ public final class Deparser {
               binder.expression(tree, Clause.GENERATED, table, table.column(definition.number()));
           case INDEXED -> binder.expression(tree, Clause.INDEX, table, null);
           case POLICY_USING, POLICY_CHECK -> binder.expression(tree, Clause.POLICY, table, null);
+          case TTL -> binder.expression(tree, Clause.TTL, table, null);
           case CHECK -> binder.expression(tree, Clause.CHECK, table, null);
           case QUERY, TRIGGER, PARAMETER_DEFAULT, ROUTINE, DOMAIN_DEFAULT, DOMAIN_CHECK ->
               throw new AssertionError(definition.kind());

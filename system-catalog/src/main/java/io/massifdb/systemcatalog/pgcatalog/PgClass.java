@@ -1,8 +1,10 @@
 package io.massifdb.systemcatalog.pgcatalog;
 
+import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.OptionList;
 import io.massifdb.catalog.descriptor.RowSecurity;
+import io.massifdb.catalog.descriptor.RowTtl;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.grant.Privilege;
@@ -95,6 +97,15 @@ public final class PgClass extends CatalogTable {
       row.set("reloptions", array(options(relation)));
       TableDescriptor table = relation.table();
       if (table != null) {
+        RowTtl ttl = table.ttl();
+        if (ttl != null) {
+          row.setOnRead(
+              "reloptions",
+              session ->
+                  array(
+                      options(relation)
+                          .with(ttl.parameters(session.text(Definition.ttlOf(table))))));
+        }
         RowSecurity security = table.properties().security();
         row.set("relrowsecurity", security.has(RowSecurity.Option.ENABLED))
             .set("relforcerowsecurity", security.has(RowSecurity.Option.FORCED));

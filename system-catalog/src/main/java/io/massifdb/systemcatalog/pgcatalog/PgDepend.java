@@ -79,9 +79,10 @@ public final class PgDepend extends CatalogTable {
       Each.filter(List.copyOf(targets), it -> it.column() != 0)
           .forEach(it -> targets.remove(new Address(it.catalog(), it.oid())));
       boolean index = from.catalog() == PgClass.OID && from.oid() != relation.id();
-      // The structure ties an index to its table and columns.
+      boolean ttl = from.equals(new Address(PgClass.OID, relation.id()));
+      // The structure ties an index to its table and columns, and no table depends on itself.
       targets.stream()
-          .filter(to -> !index || to.catalog() != PgClass.OID || to.oid() != relation.id())
+          .filter(to -> !(index || ttl) || to.catalog() != PgClass.OID || to.oid() != relation.id())
           .forEach(to -> add(rows, from, to, "n"));
     });
   }
@@ -147,7 +148,7 @@ public final class PgDepend extends CatalogTable {
       case TRIGGER -> List.of(new Address(PgTrigger.OID, definition.trigger().oid()));
       case POLICY_USING, POLICY_CHECK ->
           List.of(new Address(PgPolicy.OID, definition.policy().id()));
-      case PARAMETER_DEFAULT, ROUTINE, DOMAIN_DEFAULT -> List.of(whole);
+      case PARAMETER_DEFAULT, ROUTINE, DOMAIN_DEFAULT, TTL -> List.of(whole);
       case INDEXED ->
           ((TableDescriptor) owner)
               .indexes().stream()

@@ -102,6 +102,8 @@ public interface StatisticsPort {
   /// @param status as `running`, `succeeded` or `failed`
   /// @param rows dealt with so far
   /// @param fraction null if the job does not know it
+  /// @param lagSeconds from when its work was due until its end, or until now; null unless it is
+  ///   the job of a TTL
   record Job(
       long id,
       String kind,
@@ -114,5 +116,6 @@ public interface StatisticsPort {
       long startedMicros,
       @Nullable Long finishedMicros,
       @Nullable String error,
-      @Nullable Double fraction) {}
+      @Nullable Double fraction,
+      @Nullable Double lagSeconds) {}
 }

@@ -72,6 +72,11 @@ public interface SystemState {
     return List.of();
   }
 
+  /// The tables of all databases that have a TTL.
+  default List<TtlStatus> ttls() {
+    return List.of();
+  }
+
   /// The holds on history, by name.
   default List<HoldStatus> holds() {
     return List.of();

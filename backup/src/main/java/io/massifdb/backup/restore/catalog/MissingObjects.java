@@ -219,6 +219,10 @@ final class MissingObjects {
       leaveOut("trigger \"" + trigger.name() + "\" of " + describe(table), missing, null);
       return table.withTriggers(table.triggers().without(it -> it.oid() == trigger.oid()));
     }
+    if (owner instanceof TableDescriptor table && definition.kind() == Definition.Kind.TTL) {
+      leaveOut("the TTL of " + describe(table), missing, null);
+      return table.withTtl(null);
+    }
     if (!isGone(missing)) {
       throw refusal(describe(owner), missing, null);
     }

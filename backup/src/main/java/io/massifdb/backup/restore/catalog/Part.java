@@ -10,6 +10,7 @@ import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RowTtl;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.StatisticsObject;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -40,6 +41,7 @@ record Part(Kind kind, Object identity, String name) {
     INDEX("index"),
     STATISTICS("statistics object"),
     TRIGGER("trigger"),
+    TTL("parameter"),
     POLICY("policy"),
     RESTRICTIVE_POLICY("restrictive policy");
 
@@ -118,6 +120,7 @@ record Part(Kind kind, Object identity, String name) {
         String name = requireNonNull(type.type().domain()).checks().get(number).name();
         yield List.of(new Part(Kind.CHECK, definition.text(), name));
       }
+      case TTL -> List.of(new Part(Kind.TTL, 0, RowTtl.EXPRESSION));
       case TRIGGER ->
           List.of(new Part(Kind.TRIGGER, definition.trigger().oid(), definition.trigger().name()));
       case POLICY_USING, POLICY_CHECK -> {

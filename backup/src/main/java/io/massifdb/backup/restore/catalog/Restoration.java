@@ -54,7 +54,7 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
     if (selection.source().postgresVersion() != settled.postgresVersion()) {
       remarks.addAll(StoredResults.check(added, settled, hint));
     }
-    return new Restoration(settled, remarks);
+    return RestoredTtls.ofAdded(new Restoration(settled, remarks), target);
   }
 
   static Restoration withOldGroups(Selection selection, IdMap ids, CatalogSnapshot target) {

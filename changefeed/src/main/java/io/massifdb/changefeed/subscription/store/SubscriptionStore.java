@@ -19,6 +19,8 @@ import io.massifdb.txnlayer.Transaction;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -94,6 +96,15 @@ public record SubscriptionStore(Transaction transaction) {
   public List<SubscribedTable> tables(long id) {
     return Each.map(
         transaction.withoutValidation(() -> values(key(TABLES, id))), SubscriptionCodec::table);
+  }
+
+  /// Returns the ids of the tables of all subscriptions.
+  public Set<Long> allTableIds() {
+    return new TreeSet<>(Each.map(values(TABLES), it -> SubscriptionCodec.table(it).id()));
+  }
+
+  public boolean hasAny(long id, List<Long> tableIds) {
+    return Each.any(tableIds, it -> transaction.get(key(key(TABLES, id), it)) != null);
   }
 
   /// Returns the newest committed state of a table, and locks it.

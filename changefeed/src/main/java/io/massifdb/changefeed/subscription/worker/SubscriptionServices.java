@@ -7,9 +7,7 @@ import io.massifdb.cluster.job.Jobs;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
-import io.massifdb.pgwire.MessageWriter;
-import io.massifdb.sqlengine.session.Session;
-import io.massifdb.sqlengine.state.activity.LocalBackends;
+import io.massifdb.sqlengine.session.BackgroundSession;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -21,7 +19,6 @@ public record SubscriptionServices(
     CatalogStore catalog,
     Jobs jobs,
     Publishers publishers,
-    LocalBackends backends,
     Sessions sessions,
     Clock clock,
     Scheduler scheduler) {
@@ -29,7 +26,7 @@ public record SubscriptionServices(
   /// Opens sessions that need no login.
   @FunctionalInterface
   public interface Sessions {
-    Session open(MessageWriter writer, int processId, Map<String, String> parameters);
+    BackgroundSession open(Map<String, String> parameters);
   }
 
   /// Reads in a transaction of its own.

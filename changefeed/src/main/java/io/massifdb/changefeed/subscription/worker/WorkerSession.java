@@ -7,21 +7,15 @@ import io.massifdb.changefeed.subscription.store.Subscription;
 import io.massifdb.changefeed.subscription.store.SubscriptionStore;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.sqlengine.session.BackgroundSession;
 import io.massifdb.sqlengine.session.Session;
-import io.massifdb.sqlengine.state.activity.Backend;
-import io.massifdb.sqlengine.state.activity.LocalBackends;
-import io.massifdb.sqlengine.state.activity.SessionReport;
 import io.massifdb.sqlengine.statement.subscription.ReplicaWrites;
-import io.massifdb.systemcatalog.state.Activity;
-import io.massifdb.systemcatalog.state.SystemState;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/// The local session of a worker. It shows in `pg_stat_activity`, and can be cancelled and
-/// terminated like a client's. Confined to one thread, except the methods of [Backend].
-final class WorkerSession implements Backend, AutoCloseable {
+/// The local session of a worker. Confined to one thread, except [#terminate].
+final class WorkerSession implements AutoCloseable {
   /// These win over the defaults of the role and of the database, whose owner need not be a
   /// superuser. A standby's database is read-only by default, but not for its subscription. All
   /// other defaults apply, as in PostgreSQL, since columns, defaults and triggers depend on them.
@@ -39,7 +33,7 @@ final class WorkerSession implements Backend, AutoCloseable {
           Map.entry("transaction_timeout", "0"),
           Map.entry("lock_timeout", "0"));
 
-  private final LocalBackends backends;
+  private final BackgroundSession backend;
   private final Session session;
   private final Subscription subscription;
 
@@ -57,12 +51,8 @@ final class WorkerSession implements Backend, AutoCloseable {
                 new SqlException(SqlState.INVALID_CATALOG_NAME, "the database does not exist"))
             .name());
     parameters.put("application_name", "subscription " + subscription.name());
-    this.backends = services.backends();
-    this.session =
-        services
-            .sessions()
-            .open(new MessageWriter((_, _) -> {}), backends.newProcessId(), parameters);
-    backends.add(this);
+    this.backend = services.sessions().open(parameters);
+    this.session = backend.session();
   }
 
   private static void requireSuperuser(Subscription subscription, CatalogSnapshot catalog) {
@@ -124,42 +114,17 @@ final class WorkerSession implements Backend, AutoCloseable {
     }
   }
 
-  @Override
-  public int processId() {
+  int processId() {
     return session.processId();
   }
 
-  @Override
-  public int secretKey() {
-    return session.secretKey();
-  }
-
-  @Override
-  public SystemState.SessionActivity activity() {
-    return session.activity(null, -1);
-  }
-
-  @Override
-  public SessionReport report() {
-    return session.report(activity(), Activity.Encryption.NONE);
-  }
-
-  @Override
-  public void cancel() {
-    session.cancel();
-  }
-
-  @Override
-  public void terminate() {
+  /// Callable from any thread.
+  void terminate() {
     session.terminate();
   }
 
   @Override
   public void close() {
-    try {
-      session.close();
-    } finally {
-      backends.remove(processId());
-    }
+    backend.close();
   }
 }

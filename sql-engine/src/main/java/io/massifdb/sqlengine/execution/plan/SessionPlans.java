@@ -351,6 +351,12 @@ public final class SessionPlans {
   /// need not be the transaction's. It ignores statistics, which may be from a time when the table
   /// was empty, so the plan looks each row up however the table grows. The plan is not cached.
   public PlannedStatement lookingUp(StoredRows rows, String sql, CatalogSnapshot catalog) {
+    return lookingUp(rows, sql, catalog, null);
+  }
+
+  /// @param user the user whose policies apply; null for none
+  public PlannedStatement lookingUp(
+      StoredRows rows, String sql, CatalogSnapshot catalog, @Nullable Rights user) {
     return statementPlanner
         .withoutStatistics()
         .plan(
@@ -360,7 +366,7 @@ public final class SessionPlans {
             session.searchPath().all(),
             List.of(),
             PlannerSettings.DEFAULT,
-            null,
+            user,
             rows,
             Variables.NONE,
             new CatalogDependencies());

@@ -244,7 +244,7 @@ public final class CommandRunner {
       case Utility.DefineSubscription(SubscriptionChange it) ->
           new CommandHandler(
                   role -> role.superuser("create or change subscriptions"),
-                  () -> resources.subscriptions().run(it, contexts.current()))
+                  () -> ddl.pauseTtls(resources.subscriptions().run(it, contexts.current())))
               .audited(Kind.DDL);
       case Utility.Listen it ->
           forAnyRole(() -> resources.notifications().request(new Request.Listen(it.channel())));

@@ -26,6 +26,7 @@ import io.massifdb.systemcatalog.state.SlotStatus;
 import io.massifdb.systemcatalog.state.StatisticsPort;
 import io.massifdb.systemcatalog.state.SubscriptionStatus;
 import io.massifdb.systemcatalog.state.SystemState;
+import io.massifdb.systemcatalog.state.TtlStatus;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -253,6 +254,11 @@ public final class SessionState implements SystemState {
   @Override
   public NodeMetrics metrics() {
     return node.metrics();
+  }
+
+  @Override
+  public List<TtlStatus> ttls() {
+    return node.ttls();
   }
 
   @Override

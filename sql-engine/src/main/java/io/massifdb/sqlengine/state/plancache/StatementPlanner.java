@@ -234,6 +234,19 @@ public final class StatementPlanner {
         binder.expression(filter, Clause.CHECK, table, null), catalog, statistics);
   }
 
+  /// A stored expiration expression, over the table's public columns.
+  public Expression expiration(String sql, TableDescriptor table, CatalogSnapshot catalog) {
+    Planner planner = new Planner(PlannerSettings.DEFAULT);
+    Binder binder =
+        planner.binder(
+            BindContext.of(catalog, table.databaseId(), List.of(), SystemTables.standard()));
+    Expr time = SqlParser.parseExpression(sql).node();
+    return casts(catalog, table.databaseId())
+        .during(() ->
+            planner.condition(
+                binder.expression(time, Clause.TTL, table, null), catalog, statistics));
+  }
+
   private static UserCasts casts(CatalogSnapshot catalog, long databaseId) {
     return catalog.database(databaseId).map(DatabaseDescriptor::casts).orElse(NO_CASTS);
   }

@@ -8,6 +8,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.sqlengine.state.monitor.ClusterBackends;
+import io.massifdb.sqlengine.statement.ttl.ExpiredRows;
 import io.massifdb.systemcatalog.state.SystemState.SessionActivity;
 import java.time.Duration;
 import java.util.List;
@@ -46,8 +47,12 @@ public final class DatabaseUse {
   private void end(DatabaseDescriptor database, boolean force) {
     List<SessionActivity> users = users(database);
     for (int look = 0; !users.isEmpty() && look < LOOKS; look++) {
-      if (force) {
-        users.forEach(user -> backends.terminate(user.processId(), Duration.ZERO));
+      for (SessionActivity user : users) {
+        // The job of a TTL gives way, as PostgreSQL's autovacuum does.
+        if (force
+            || (user.clientPort() < 0 && user.applicationName().equals(ExpiredRows.APPLICATION))) {
+          var _ = backends.terminate(user.processId(), Duration.ZERO);
+        }
       }
       pause();
       users = users(database);

@@ -15,6 +15,7 @@ import io.massifdb.ddl.collation.CollationRefresh;
 import io.massifdb.ddl.column.VirtualColumnRules;
 import io.massifdb.ddl.database.Schemas;
 import io.massifdb.ddl.declaration.DeclarationUpkeep;
+import io.massifdb.ddl.declaration.TtlOptions;
 import io.massifdb.ddl.definition.Definitions;
 import io.massifdb.ddl.grant.DefaultGrants;
 import io.massifdb.ddl.grant.OwnerGrants;
@@ -205,6 +206,17 @@ public final class DdlRunner {
     }
   }
 
+  /// Pauses the TTLs by which the rows of these tables expire, as one step of another statement.
+  public void pauseTtls(List<Long> tableIds) {
+    for (long id : tableIds) {
+      CatalogSnapshot catalog = transaction.schema().catalog();
+      for (TableDescriptor table : TtlOptions.runningOver(id, catalog)) {
+        runAsPart("ALTER TABLE " + Names.qualified(table, catalog) + " SET (ttl_pause = true)");
+        results.notice("NOTICE", "00000", TtlOptions.pausedRemark(table, catalog));
+      }
+    }
+  }
+
   /// Runs DDL as one step of another statement, which sends the command tag.
   void runAsPart(String sql) {
     Ddl statement = (Ddl) SqlParser.parseOne(sql).statement();
@@ -324,6 +336,7 @@ public final class DdlRunner {
     change = DeclarationUpkeep.withoutOrphans(NotNullUpkeep.settle(change, context), before);
     VirtualColumnRules.check(before, change.catalog());
     ReplicationDdl.check(before, change.catalog(), planner);
+    change = TtlDdl.checked(change, before, planner);
     largeObjects.follow(statement, context, change.catalog());
     change = backups.followRoles(statement, context, change, transaction.kv());
     subscriptions.follow(statement, context, change.catalog());

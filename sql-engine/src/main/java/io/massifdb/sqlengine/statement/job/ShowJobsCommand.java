@@ -35,7 +35,8 @@ public final class ShowJobsCommand {
         TextRows.column("started"),
         TextRows.column("finished"),
         TextRows.column("error"),
-        TextRows.column("fraction_completed"));
+        TextRows.column("fraction_completed"),
+        TextRows.column("lag_seconds"));
   }
 
   public void run(boolean describeRows) {
@@ -55,7 +56,8 @@ public final class ShowJobsCommand {
           time(job.startedMicros()),
           time(job.finishedMicros()),
           Objects.toString(job.error(), ""),
-          Objects.toString(job.fraction(), ""));
+          Objects.toString(job.fraction(), ""),
+          Objects.toString(job.lagSeconds(), ""));
     }
   }
 

@@ -14,10 +14,10 @@ public final class ShownJobs {
   private ShownJobs() {}
 
   public static List<StatisticsPort.Job> all(Jobs jobs) {
-    return Each.map(jobs.all(), ShownJobs::shown);
+    return Each.map(jobs.all(), it -> shown(it, jobs));
   }
 
-  private static StatisticsPort.Job shown(Job job) {
+  private static StatisticsPort.Job shown(Job job, Jobs jobs) {
     boolean onIndex = job.kind().isOnIndex();
     // The result of an index job is a remark, and such a job does not know its fraction.
     String error = job.error() + (onIndex ? new String(job.result(), StandardCharsets.UTF_8) : "");
@@ -33,7 +33,8 @@ public final class ShownJobs {
         job.startedMillis() * 1000,
         micros(job.finishedMillis()),
         error.isEmpty() ? null : error,
-        onIndex ? null : (Double) job.progress().fraction());
+        onIndex ? null : (Double) job.progress().fraction(),
+        job.dueMillis() == 0 ? null : (Double) (jobs.lagMillis(job) / 1000.0));
   }
 
   private static @Nullable Long micros(long millis) {

@@ -24,7 +24,6 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
-import io.massifdb.expression.vector.Vector;
 import io.massifdb.planner.effects.PlanEffects;
 import io.massifdb.sqlengine.execution.OwnerWork;
 import io.massifdb.sqlengine.execution.PlanExecutor;
@@ -167,8 +166,8 @@ public final class ReplicaWrites {
 
   /// Returns how many rows the write has changed.
   public long write(Write write) {
-    try (RowSpool rows = executor.spool(write.types())) {
-      return write(write.plan(), filled(rows, write));
+    try (RowSpool rows = executor.spool(write.types(), write.rows())) {
+      return write(write.plan(), rows);
     }
   }
 
@@ -182,29 +181,14 @@ public final class ReplicaWrites {
   /// Runs two writes, and then the AFTER triggers of both. Returns how many rows the first has
   /// changed.
   public long writeBoth(Write first, Write second) {
-    try (RowSpool firstRows = executor.spool(first.types());
-        RowSpool secondRows = executor.spool(second.types());
-        ResultCursor one = drained(first.plan(), filled(firstRows, first));
-        ResultCursor other = drained(second.plan(), filled(secondRows, second))) {
+    try (RowSpool firstRows = executor.spool(first.types(), first.rows());
+        RowSpool secondRows = executor.spool(second.types(), second.rows());
+        ResultCursor one = drained(first.plan(), firstRows);
+        ResultCursor other = drained(second.plan(), secondRows)) {
       executor.runKeyActionsAndTriggers(one.references());
       executor.runKeyActionsAndTriggers(other.references());
       return one.rowCount();
     }
-  }
-
-  private static RowSpool filled(RowSpool spool, Write write) {
-    List<@Nullable Object[]> rows = write.rows();
-    for (int from = 0; from < rows.size(); from += Batch.CAPACITY) {
-      int count = Math.min(Batch.CAPACITY, rows.size() - from);
-      Vector[] columns = Batch.vectors(write.types(), count);
-      for (@Nullable Object[] row : rows.subList(from, from + count)) {
-        for (int i = 0; i < columns.length; i++) {
-          columns[i].append(row[i]);
-        }
-      }
-      spool.append(new Batch(count, columns));
-    }
-    return spool;
   }
 
   private ResultCursor drained(PlannedStatement plan, RowSpool rows) {

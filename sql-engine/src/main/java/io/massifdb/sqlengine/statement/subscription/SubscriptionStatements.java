@@ -12,7 +12,9 @@ import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.SubscriptionChange;
 import io.massifdb.systemcatalog.state.SubscriptionStatus;
+import io.massifdb.txnlayer.Transaction;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the statements on subscriptions. The module `changefeed` implements it once for each node.
@@ -29,15 +31,22 @@ public interface SubscriptionStatements {
       TransactionSchema schema,
       Runnable noRetry);
 
+  /// Returns the ids of the tables that any subscription fills, also a disabled one.
+  Set<Long> subscribedTables(Transaction reader);
+
+  /// Whether any of these tables is among the [#subscribedTables]. It reads only their entries.
+  boolean fillsAny(Transaction reader, List<Long> tableIds);
+
   /// One session's view of the subscriptions. Its changes are part of the session's transaction.
   interface OfSession {
     /// Runs a statement that a superuser has sent.
     ///
     /// @param newOwner the role of OWNER TO, which the statement may give as CURRENT_USER
-    void run(SubscriptionChange change, @Nullable String newOwner, DdlContext context);
+    /// @return the ids of the tables that have left the subscription
+    List<Long> run(SubscriptionChange change, @Nullable String newOwner, DdlContext context);
 
-    default void run(SubscriptionChange change, DdlContext context) {
-      run(
+    default List<Long> run(SubscriptionChange change, DdlContext context) {
+      return run(
           change,
           change instanceof SubscriptionChange.SetOwner it ? context.roleName(it.owner()) : null,
           context);

@@ -18,7 +18,7 @@ public record Login(String name, @Nullable RoleDescriptor role, boolean byPasswo
     RoleDescriptor role = catalog.role(name).orElse(null);
     boolean admitted =
         switch (authentication) {
-          case Authentication.Trust _ -> true;
+          case Authentication.Trust _, Authentication.Internal _ -> true;
           case Authentication.Password(String verifier) ->
               role != null && role.login() && verifier.equals(role.scramVerifier());
         };

@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.bind.expression;
 
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Partitioning;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /// so a column of a table wins.
 public final class SystemColumns {
   private static final Set<String> NAMES =
-      Set.of("tableoid", "ctid", "xmin", "xmax", "cmin", "cmax");
+      Set.of("tableoid", "ctid", "xmin", "xmax", "cmin", "cmax", StoredText.ROW_NUMBER);
 
   private static final Function OWN_STAMP =
       new Function(
@@ -132,6 +133,9 @@ public final class SystemColumns {
       // Privileges cannot be granted on a system column alone.
       relation.access().reads(table, 0);
     }
+    if (word.equals(StoredText.ROW_NUMBER)) {
+      return Value.of(read(entry, requireNonNull(table), storageKey(table).getFirst()));
+    }
     if (word.equals("tableoid")) {
       return Value.of(tableOid(entry, relation));
     }
@@ -139,7 +143,7 @@ public final class SystemColumns {
       throw unsupported("of a system table or a sequence");
     }
     switch (scope.clause()) {
-      case CHECK, GENERATED, INDEX, INDEX_PREDICATE, POLICY, TRIGGER_WHEN ->
+      case CHECK, GENERATED, INDEX, INDEX_PREDICATE, POLICY, TRIGGER_WHEN, TTL ->
           throw unsupported("in the definition of a table");
       default -> binding.resolutions().noteFeature(FormatFeature.POSTGRESQL_18);
     }

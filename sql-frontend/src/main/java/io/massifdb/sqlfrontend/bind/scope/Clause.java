@@ -28,6 +28,7 @@ public enum Clause {
   DEFAULT("DEFAULT expressions"),
   CHECK("check constraints"),
   GENERATED("column generation expressions"),
+  TTL("TTL expressions"),
   INDEX("index expressions"),
   INDEX_PREDICATE("index predicates");
 

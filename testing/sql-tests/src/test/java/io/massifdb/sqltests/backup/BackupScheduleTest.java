@@ -34,7 +34,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -69,9 +68,7 @@ class BackupScheduleTest {
     mount = NodeDestinations.mount("scheduled", STORAGE);
     for (NodeProcess process : CLUSTER.running().nodes()) {
       services = process.node().services();
-      RUNNERS.add(
-          new Schedules(
-              process.node().backups(), _ -> OptionalLong.empty(), new VirtualThreadScheduler()));
+      RUNNERS.add(new Schedules(process.node().backups(), new VirtualThreadScheduler()));
     }
     store = new ScheduleStore(services.transactions(), services.clock());
     sql = CLUSTER.connect(0);

@@ -1,4 +1,4 @@
-package io.massifdb.backup.schedule;
+package io.massifdb.cluster.schedule;
 
 import static io.massifdb.expression.SqlException.invalidParameter;
 
@@ -17,7 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /// The moments that a cron expression names, in UTC.
-interface Recurrence {
+public interface Recurrence {
   /// Returns the first moment after `millis`, in milliseconds since 1970.
   long after(long millis);
 

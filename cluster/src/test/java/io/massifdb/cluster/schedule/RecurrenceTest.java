@@ -1,4 +1,4 @@
-package io.massifdb.backup.schedule;
+package io.massifdb.cluster.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,0 +1,312 @@
+package io.massifdb.sqlengine.ttl;
+
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.RowTtl;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.cluster.job.JobErrors;
+import io.massifdb.cluster.job.JobProgress;
+import io.massifdb.cluster.job.JobRun;
+import io.massifdb.cluster.job.JobStoppedException;
+import io.massifdb.cluster.job.Pauses;
+import io.massifdb.cluster.schedule.TtlCodec;
+import io.massifdb.cluster.schedule.TtlPosition;
+import io.massifdb.ddl.Names;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.admission.Pace;
+import io.massifdb.sqlengine.statement.ttl.ExpiredPage;
+import io.massifdb.sqlengine.statement.ttl.ExpiredRows;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.DoubleConsumer;
+import org.jspecify.annotations.Nullable;
+
+/// One pass of a job over a table and its partitions: it reads a page, deletes the page's expired
+/// rows in small transactions, and continues behind it. It looks at the table again before each
+/// transaction, so a change of the parameters takes effect at once. Confined to the job's thread.
+///
+/// Deleting an expired row is right on any node and at any time, so only checkpoints are fenced.
+final class TtlPass implements AutoCloseable {
+  private static final long CHECKPOINT_NANOS = 5_000_000_000L;
+
+  /// A transaction that takes longer, as with large cascades, gets fewer rows the next time.
+  private static final long SLOW_NANOS = 1_000_000_000L;
+
+  private static final Duration LOOK = Duration.ofMillis(100);
+
+  /// Lets the statement that has terminated the session drop or rename the database.
+  private static final Duration AFTER_TERMINATION = Duration.ofSeconds(2);
+
+  /// Locked rows get a second try after this pause, unless there are more than the maximum.
+  private static final Duration BEFORE_SECOND_TRY = Duration.ofSeconds(1);
+
+  private static final int SECOND_TRIES_MAX = 10_000;
+
+  /// A full disk and an overloaded node, which fail any row.
+  private static final Set<String> NODE_TROUBLE = Set.of(SqlState.DISK_FULL.code(), "53000");
+
+  private final TtlServices services;
+  private final TtlCounters counters;
+  private final JobRun run;
+  private final OwnerSession session;
+  private final long cutoffMicros;
+  private final Pace pace = Pace.begin();
+  private final List<Key> lockedKeys = new ArrayList<>();
+  private CatalogSnapshot catalog;
+  private TtlPosition position;
+  private JobProgress progress;
+  private long checkpointNanos;
+
+  /// Halves after a failure and doubles after a success, which isolates the rows that fail.
+  private int batchSize = Integer.MAX_VALUE;
+
+  TtlPass(TtlServices services, TtlCounters counters, JobRun run) {
+    this.services = services;
+    this.counters = counters;
+    this.run = run;
+    this.session = new OwnerSession(services);
+    this.cutoffMicros = services.nowMillis() * 1000;
+    this.catalog = services.catalog().latest();
+    List<byte[]> checkpoints = run.checkpoints();
+    this.position =
+        checkpoints.isEmpty() ? TtlPosition.START : TtlCodec.position(checkpoints.getLast());
+    this.progress = run.job().progress();
+    this.checkpointNanos = services.clock().monotonicNanos();
+  }
+
+  long deleted() {
+    return progress.rows();
+  }
+
+  /// Returns the position at the end of the table, which counts the rows that are left.
+  TtlPosition run() {
+    List<Long> leaves =
+        PartitionTree.leaves(catalog, table()).stream().map(TableDescriptor::id).sorted().toList();
+    for (int i = 0; i < leaves.size(); i++) {
+      long leafId = leaves.get(i);
+      if (leafId >= position.leafId()) {
+        int done = i;
+        passLeaf(leafId, part -> advance((done + part) / leaves.size(), 0));
+      }
+    }
+    return position;
+  }
+
+  /// @param reached is told which part of the leaf is done, from 0 to 1
+  private void passLeaf(long leafId, DoubleConsumer reached) {
+    position = position.at(leafId, leafId == position.leafId() ? position.lastKey() : null);
+    lockedKeys.clear();
+    long read = 0;
+    Long firstMicros = null;
+    do {
+      ExpiredPage page = nextPage();
+      if (page == null) {
+        return;
+      }
+      position = position.at(leafId, page.lastKey());
+      read += page.read();
+      Long micros = page.lastMicros();
+      firstMicros = firstMicros == null ? micros : firstMicros;
+      double part =
+          micros != null && firstMicros != null
+              ? ((double) micros - firstMicros) / Math.max(1.0, (double) cutoffMicros - firstMicros)
+              : read / Math.max(1, services.statistics().rowCount(leafId));
+      reached.accept(Math.clamp(part, 0, 0.99));
+      if (page.lastKey() != null) {
+        checkpointIfDue();
+      }
+    } while (position.lastKey() != null);
+    if (!lockedKeys.isEmpty()) {
+      rest(BEFORE_SECOND_TRY.toNanos());
+      List<Key> again = List.copyOf(lockedKeys);
+      TtlPosition counted = position;
+      position = position.withLocked(-again.size());
+      position = deleteAll(again) ? position : counted;
+    }
+    reached.accept(1);
+    position = position.at(leafId + 1, null);
+    checkpointIfDue();
+  }
+
+  /// Reads a page and deletes its rows. Returns null if the leaf has left the table.
+  private @Nullable ExpiredPage nextPage() {
+    while (true) {
+      TableDescriptor table = table();
+      if (catalog
+          .table(position.leafId())
+          .filter(it -> PartitionTree.lineage(catalog, it).contains(table))
+          .isEmpty()) {
+        return null;
+      }
+      RowTtl ttl = requireNonNull(table.ttl());
+      long began = services.clock().monotonicNanos();
+      int limit = withinRate(ttl.selectBatchSize(), ttl.selectRateLimit());
+      ExpiredPage page =
+          session
+              .run(table, catalog, it -> it.read(target(table), position.lastKey(), limit))
+              .orElse(null);
+      TtlPosition before = position;
+      int lockedBefore = lockedKeys.size();
+      if (page != null) {
+        counters.addRead(page.read());
+        pace.afterStep();
+        if (deleteAll(page.keys())) {
+          keepRate(page.read(), ttl.selectRateLimit(), began);
+          return page;
+        }
+      }
+      // The page is read again, so the rows that it has left must not count twice.
+      position = before;
+      lockedKeys.subList(lockedBefore, lockedKeys.size()).clear();
+      rest(LOOK.toNanos());
+    }
+  }
+
+  /// Returns false if the table was locked or has changed before all rows were tried.
+  private boolean deleteAll(List<Key> keys) {
+    for (int from = 0; from < keys.size(); ) {
+      TableDescriptor table = table();
+      RowTtl ttl = requireNonNull(table.ttl());
+      batchSize = Math.min(batchSize, withinRate(ttl.deleteBatchSize(), ttl.deleteRateLimit()));
+      List<Key> batch = keys.subList(from, Math.min(keys.size(), from + batchSize));
+      long began = services.clock().monotonicNanos();
+      switch (session.run(table, catalog, it -> it.delete(target(table), batch))) {
+        case ExpiredRows.Outcome.Postponed _ -> {
+          return false;
+        }
+        case ExpiredRows.Outcome.Subscribed _ -> throw cancel();
+        case ExpiredRows.Outcome.Done done -> {
+          boolean slow = services.clock().monotonicNanos() - began > SLOW_NANOS;
+          batchSize = slow ? Math.max(1, batch.size() / 2) : batchSize * 2;
+          from += batch.size();
+          count(done, table);
+        }
+        case ExpiredRows.Outcome.Failed(SqlException error) -> {
+          requireOfRows(error);
+          batchSize = Math.max(1, batch.size() / 2);
+          if (batch.size() == 1) {
+            from++;
+            leave(batch.getFirst(), error, table);
+          }
+        }
+      }
+      pace.afterStep();
+      keepRate(batch.size(), ttl.deleteRateLimit(), began);
+    }
+    return true;
+  }
+
+  private void count(ExpiredRows.Outcome.Done done, TableDescriptor table) {
+    counters.addDeleted(done.deleted());
+    advance(0, done.deleted());
+    done.locked().forEach(this::leaveLocked);
+    for (Key key : done.kept()) {
+      leave(
+          key,
+          new SqlException(
+              SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, "a policy or a trigger keeps it"),
+          table);
+    }
+  }
+
+  /// Throws an error that says nothing about the rows, so that the job starts again or fails.
+  private static void requireOfRows(SqlException error) {
+    if (NODE_TROUBLE.contains(error.state().code())
+        || (JobErrors.isTransient(error) && !isContention(error))) {
+      throw error;
+    }
+  }
+
+  private static boolean isContention(SqlException error) {
+    return Set.of("40001", "40P01", SqlState.LOCK_NOT_AVAILABLE.code())
+        .contains(error.state().code());
+  }
+
+  private void leave(Key key, SqlException error, TableDescriptor table) {
+    if (isContention(error)) {
+      leaveLocked(key);
+    } else {
+      String row = session.run(table, catalog, it -> it.describe(key));
+      position = position.withFailed(new SqlException(error.state(), row + ": " + error.message()));
+    }
+  }
+
+  private void leaveLocked(Key key) {
+    position = position.withLocked(1);
+    if (lockedKeys.size() < SECOND_TRIES_MAX) {
+      lockedKeys.add(key);
+    }
+  }
+
+  private ExpiredRows.Target target(TableDescriptor table) {
+    return new ExpiredRows.Target(
+        table.id(), position.leafId(), Names.qualified(table, catalog), cutoffMicros);
+  }
+
+  /// Returns the table as it is now, or ends the job if it must no longer delete there.
+  private TableDescriptor table() {
+    run.check();
+    if (session.isTerminated()) {
+      throw new SqlException(SqlState.ADMIN_SHUTDOWN, "the job's session was terminated");
+    }
+    catalog = services.catalog().latest();
+    TableDescriptor table = catalog.table(run.job().target().tableId()).orElse(null);
+    if (table == null
+        || !(table.ttl() instanceof RowTtl ttl)
+        || ttl.isPaused()
+        || !services.settings().get(TtlSettings.ENABLED)) {
+      throw cancel();
+    }
+    return table;
+  }
+
+  private JobStoppedException cancel() {
+    services.jobs().cancel(run.id());
+    return new JobStoppedException(run.id());
+  }
+
+  private static int withinRate(int rows, int rate) {
+    return rate == 0 ? rows : Math.min(rows, rate);
+  }
+
+  private void keepRate(int rows, int rate, long beganNanos) {
+    if (rate > 0) {
+      rest(beganNanos + rows * 1_000_000_000L / rate - services.clock().monotonicNanos());
+    }
+  }
+
+  /// No rest takes much over a second, so the job need not look whether it should stop.
+  private void rest(long nanos) {
+    if (nanos > 0) {
+      var _ = Pauses.await(services.clock(), new CompletableFuture<>(), Duration.ofNanos(nanos));
+    }
+  }
+
+  private void advance(double fraction, long rows) {
+    progress = progress.plus(new JobProgress(fraction, rows, 0));
+    run.report(progress);
+  }
+
+  private void checkpointIfDue() {
+    if (services.clock().monotonicNanos() - checkpointNanos >= CHECKPOINT_NANOS) {
+      run.checkpoint(TtlCodec.encode(position), _ -> progress);
+      checkpointNanos = services.clock().monotonicNanos();
+    }
+  }
+
+  @Override
+  public void close() {
+    boolean terminated = session.isTerminated();
+    session.close();
+    if (terminated) {
+      rest(AFTER_TERMINATION.toNanos());
+    }
+  }
+}
