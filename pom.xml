@@ -121,6 +121,7 @@
     <netty.version>4.2.20.Final</netty.version>
     <nullaway.version>0.14.3</nullaway.version>
     <opentelemetry.version>1.69.1</opentelemetry.version>
+    <pgvector.version>0.1.6</pgvector.version>
     <picocli.version>4.7.7</picocli.version>
     <postgresql.version>42.7.14</postgresql.version>
     <preact.version>10.26.4</preact.version>
@@ -222,6 +223,7 @@
       <dependency><groupId>com.cronutils</groupId><artifactId>cron-utils</artifactId><version>${cron-utils.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${postgresql.version}</version></dependency>
+      <dependency><groupId>com.pgvector</groupId><artifactId>pgvector</artifactId><version>${pgvector.version}</version></dependency>
       <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>${hikaricp.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-core</artifactId><version>${prometheus.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>${prometheus.version}</version></dependency>

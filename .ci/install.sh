@@ -69,18 +69,22 @@ fi
 # The other versions of PostgreSQL are sources of the tests of the import, which say so when they go without.
 if [ -z "${MASSIF_POSTGRES:-}" ] && command -v micromamba >/dev/null; then
   postgres_versions=(14.23 16.14 17.10 18.6)
+  # The tests of vectors compare with this extension, which only version 18 gets.
+  pgvector_version=0.8.1
   postgres_cache=$cache
   # Root's tests run the servers as the user postgres, who may not enter root's home.
   if [ "$(id -u)" = 0 ] && ! runuser -u postgres -- test -x "$cache" 2>/dev/null; then
     postgres_cache=/var/cache/massif-ci
   fi
-  MASSIF_POSTGRES=$postgres_cache/postgresql$(printf -- '-%s' "${postgres_versions[@]}")
+  MASSIF_POSTGRES=$postgres_cache/postgresql$(printf -- '-%s' "${postgres_versions[@]}")-pgvector-$pgvector_version
   export MASSIF_POSTGRES
   for postgres_version in "${postgres_versions[@]}"; do
     postgres_prefix=$MASSIF_POSTGRES/${postgres_version%%.*}
+    postgres_packages=("postgresql=$postgres_version")
+    [[ $postgres_version != 18.* ]] || postgres_packages+=("pgvector=$pgvector_version")
     [ -x "$postgres_prefix/bin/initdb" ] ||
       (umask 022 && micromamba create -y -q -p "$postgres_prefix" --override-channels -c conda-forge \
-        "postgresql=$postgres_version" >/dev/null 2>&1) ||
+        "${postgres_packages[@]}" >/dev/null 2>&1) ||
       echo "SKIPPED: imports from PostgreSQL $postgres_version (its package cannot be installed)"
   done
 fi

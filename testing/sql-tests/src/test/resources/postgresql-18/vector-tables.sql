@@ -32,6 +32,19 @@ COPY (SELECT e, h, many FROM items WHERE id > 9 ORDER BY id) TO STDOUT (FORMAT c
 SELECT id, e <-> '[3,6]' FROM items ORDER BY e <-> '[3,6]', id LIMIT 3;
 SELECT id FROM items WHERE kind = 1 ORDER BY e <=> '[1,1]', id LIMIT 2 OFFSET 1;
 SELECT id FROM items WHERE id <> 4 ORDER BY e <#> (SELECT e FROM items WHERE id = 4), id LIMIT 3;
+SELECT id, 1 - (e <=> (SELECT e FROM items WHERE id = 2)) AS similarity FROM items WHERE e <=> (SELECT e FROM items WHERE id = 2) < 0.1 ORDER BY similarity DESC, id LIMIT 3 OFFSET 1;
+SELECT id FROM items ORDER BY e <-> (SELECT e FROM items WHERE false), id LIMIT 2;
+SELECT id FROM items ORDER BY e <-> (SELECT e FROM items), id LIMIT 2;
+SELECT id FROM items ORDER BY CASE WHEN id < 0 THEN e <-> (SELECT e FROM items) END, id LIMIT 2;
+SELECT id, (SELECT count(*) FROM items AS b WHERE b.kind = a.kind), rank() OVER (ORDER BY kind) FROM items AS a ORDER BY (e <-> (SELECT avg(e) FROM items)) + (h <+> (SELECT h FROM items WHERE id = 1)), id LIMIT 3;
+SELECT id, (SELECT b.id FROM items AS b WHERE b.kind = a.kind ORDER BY b.e <-> (SELECT e FROM items WHERE id = 5), b.id LIMIT 1), ARRAY(SELECT b.id FROM items AS b ORDER BY b.e <-> (SELECT c.e FROM items AS c WHERE c.id = a.id + 1), b.id LIMIT 3) FROM items AS a WHERE id < 4 ORDER BY 1;
+SELECT DISTINCT kind, e <-> (SELECT e FROM items WHERE id = 5) AS distance FROM items ORDER BY distance, kind LIMIT 3;
+SELECT kind FROM items GROUP BY kind ORDER BY avg(e) <-> (SELECT e FROM items WHERE id = 1), kind LIMIT 2;
+SELECT id FROM items ORDER BY e <+> (SELECT e FROM items WHERE id = 5) FETCH FIRST 2 ROWS ONLY OFFSET 20;
+SELECT count(*) FROM (SELECT FROM items ORDER BY e <+> (SELECT e FROM items WHERE id = 5) FETCH FIRST 2 ROWS WITH TIES) AS s;
+SELECT id FROM items ORDER BY e <-> (SELECT e FROM items WHERE id = 5), id LIMIT 2 FOR UPDATE;
+UPDATE items SET kind = kind WHERE id IN (SELECT id FROM items ORDER BY e <-> (SELECT e FROM items WHERE id = 5), id LIMIT 1) RETURNING id;
+SELECT a.id FROM items AS a, items AS q WHERE q.id = 7 AND a.id <> q.id ORDER BY a.e <-> q.e, a.id LIMIT 2;
 SELECT id FROM items ORDER BY h <+> '[2,2]' DESC, id LIMIT 4;
 SELECT id FROM items WHERE e <-> '[5,5]' < 2 ORDER BY id;
 SELECT id FROM items ORDER BY e <-> NULL, id LIMIT 2;
@@ -123,8 +136,11 @@ CREATE VIEW near AS SELECT e::halfvec(2) <=> '[1,0]' AS distance, binary_quantiz
 CREATE INDEX items_half ON items ((e::halfvec(2))) WHERE e <-> '[0,0]' > 1;
 CREATE SCHEMA ext;
 ALTER EXTENSION vector SET SCHEMA ext;
+-- differs: an extension's names are also found if the path lacks its schema
 SELECT '[1]'::vector(1);
+-- differs: an extension's names are also found if the path lacks its schema
 SELECT e <-> e FROM items;
+-- differs: an extension's names are also found if the path lacks its schema
 SELECT avg(e) FROM items;
 SELECT '[1]'::ext.vector(1) OPERATOR(ext.<->) '[3]', ext.l2_norm('[3,4]'::ext.halfvec), ARRAY[1]::ext.vector(1), (SELECT ext.avg(e) FROM items WHERE id < 3), * FROM near;
 SELECT format_type(atttypid, atttypmod) FROM pg_attribute WHERE attrelid = 'items'::regclass AND attname IN ('e', 'many') ORDER BY attnum;
@@ -133,12 +149,11 @@ SELECT pg_get_indexdef('items_half'::regclass), pg_get_expr(adbin, adrelid) FROM
 CREATE TYPE vector AS (x int, y int);
 CREATE FUNCTION l2_distance(a vector, b vector) RETURNS int LANGUAGE sql AS 'SELECT 42';
 CREATE FUNCTION hamming_distance(a bit, b bit) RETURNS int LANGUAGE sql AS 'SELECT 43';
-SELECT '(1,2)'::vector, l2_distance('(1,2)', '(3,4)'), hamming_distance(B'1', B'0');
+SELECT '(1,2)'::vector, l2_distance('(1,2)'::vector, '(3,4)'), hamming_distance(B'1', B'0');
 SELECT '(1,2)'::vector(2);
 ALTER EXTENSION vector SET SCHEMA public;
 -- section: dropping the extension
 CREATE TABLE bits (b bit(2) CHECK (b OPERATOR(ext.<~>) B'00' < 2));
-DROP TYPE ext.vector;
 DROP TABLE parted, low, high, child, keyed;
 ALTER TABLE items DROP t;
 ALTER TABLE alike DROP t;

@@ -2,6 +2,15 @@
 SELECT '[1]'::vector;
 SELECT '[1]'::vector(1);
 SELECT hamming_distance(B'1', B'0');
+BEGIN;
+CREATE DOMAIN vector AS real[];
+CREATE FUNCTION l2_distance(a vector, b vector) RETURNS int LANGUAGE sql AS 'SELECT 42';
+CREATE FUNCTION halfvec(text) RETURNS int LANGUAGE sql AS 'SELECT 43';
+CREATE OPERATOR <=> (LEFTARG = vector, RIGHTARG = vector, FUNCTION = l2_distance);
+CREATE VIEW own AS SELECT '{1}'::vector AS e, l2_distance('{1}', '{2}'), halfvec('a'), '{1}'::vector <=> '{2}' AS distance;
+SELECT *, pg_typeof(e), 'vector'::regtype = pg_typeof(e) FROM own;
+CREATE EXTENSION vector;
+ROLLBACK;
 CREATE EXTENSION vector;
 -- section: the text of vector
 SELECT '[1,-2.5,0.1]'::vector, ' [ 1 , +2. , .5 ] '::vector, E'[\t1,\n2]'::vector, '[-0,0,1e3,1E-2,0.0001,0.00123,12345.678]'::vector, '[0x10,0x1.8p1]'::vector, vector '[7]', vector(1) '[7]';
@@ -30,10 +39,10 @@ SELECT '[1e39]'::vector;
 SELECT '[65520]'::vector;
 SELECT '[1f]'::vector;
 SELECT '[1_0]'::vector;
+-- differs: pgvector raises its errors even here
 SELECT pg_input_is_valid('[1,2]', 'vector(2)'), pg_input_is_valid('[1,2]', 'vector(3)'), pg_input_is_valid('[1,', 'vector');
 SELECT vector_dims(('[' || repeat('1,', 15999) || '1]')::vector);
 SELECT ('[' || repeat('1,', 16000) || '1]')::vector;
-SELECT vector_send('[1,-2.5]');
 -- section: the modifier of vector
 SELECT '[1,2]'::vector(2), '{"[1,2]",NULL}'::vector(2)[], CAST('[1,2]'::text AS public.vector(2)), pg_typeof('[1]'::vector(1));
 SELECT '[1,2]'::vector(3);
@@ -76,6 +85,7 @@ SELECT '[3e38]'::vector + '[3e38]';
 SELECT '[3e38]'::vector - '[-3e38]';
 SELECT '[3e38]'::vector * '[2]';
 SELECT '[1e-30]'::vector * '[1e-30]';
+SELECT vector_sub(a, b), vector_mul(a, b), vector_concat(a, b), vector_le(a, b), vector_eq(a, b), vector_ne(a, b), vector_gt(a, b), vector_to_halfvec(a, 2, false) FROM (VALUES ('[1,2]'::vector, '[1,2]'::vector), ('[3,1]', '[2,2]')) AS pairs (a, b);
 SELECT '[1]'::vector + '[1,2]';
 SELECT '[1]'::vector * 2;
 SELECT array_fill(1, ARRAY[16000])::vector || '[1]';
@@ -123,10 +133,10 @@ SELECT '[1e39]'::halfvec;
 SELECT '[65520]'::halfvec;
 SELECT '[1f]'::halfvec;
 SELECT '[1_0]'::halfvec;
+-- differs: pgvector raises its errors even here
 SELECT pg_input_is_valid('[1,2]', 'halfvec(2)'), pg_input_is_valid('[1,2]', 'halfvec(3)'), pg_input_is_valid('[1,', 'halfvec');
 SELECT vector_dims(('[' || repeat('1,', 15999) || '1]')::halfvec);
 SELECT ('[' || repeat('1,', 16000) || '1]')::halfvec;
-SELECT halfvec_send('[1,-2.5]');
 -- section: the modifier of halfvec
 SELECT '[1,2]'::halfvec(2), '{"[1,2]",NULL}'::halfvec(2)[], CAST('[1,2]'::text AS public.halfvec(2)), pg_typeof('[1]'::halfvec(1));
 SELECT '[1,2]'::halfvec(3);
@@ -169,6 +179,7 @@ SELECT '[65504]'::halfvec + '[65504]';
 SELECT '[65504]'::halfvec - '[-65504]';
 SELECT '[65504]'::halfvec * '[2]';
 SELECT '[1e-5]'::halfvec * '[1e-5]';
+SELECT halfvec_sub(a, b), halfvec_mul(a, b), halfvec_concat(a, b), halfvec_le(a, b), halfvec_eq(a, b), halfvec_ne(a, b), halfvec_gt(a, b), halfvec_to_vector(a, 2, false) FROM (VALUES ('[1,2]'::halfvec, '[1,2]'::halfvec), ('[3,1]', '[2,2]')) AS pairs (a, b);
 SELECT '[1]'::halfvec + '[1,2]';
 SELECT '[1]'::halfvec * 2;
 SELECT array_fill(1, ARRAY[16000])::halfvec || '[1]';

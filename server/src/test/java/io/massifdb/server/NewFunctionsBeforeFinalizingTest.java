@@ -43,7 +43,11 @@ class NewFunctionsBeforeFinalizingTest {
           "CREATE AGGREGATE last_bytes (bytea) (SFUNC = bytea_larger, STYPE = bytea)",
           "INSERT INTO paths VALUES ('a-b')",
           "UPDATE paths SET path = path || 'c-d'::text",
-          "INSERT INTO paths SELECT text2ltree(repeat('a', 256))");
+          "INSERT INTO paths SELECT text2ltree(repeat('a', 256))",
+          "CREATE TABLE embedded (e pg_catalog.vector(2))",
+          "CREATE VIEW embedded_view AS SELECT '[1]'::pg_catalog.halfvec::text AS e",
+          "CREATE INDEX ON drawn ((n::bit(4) OPERATOR(pg_catalog.<~>) B'0000'))",
+          "CREATE EXTENSION vector");
 
   @TempDir private Path directory;
 

@@ -52,6 +52,72 @@ class ImportFrom18Test extends ImportFromNewerVersion {
   }
 
   @Test
+  void embeddingsArriveAndFollowTheSource() throws Exception {
+    source.sql("massif", "CREATE DATABASE embedded");
+    source.sql(
+        "embedded",
+        """
+        CREATE SCHEMA ext; CREATE EXTENSION vector SCHEMA ext;
+        CREATE TABLE item (id int PRIMARY KEY, e ext.vector(1536), h ext.halfvec(2) DEFAULT '[0.1,-0]',
+          many ext.vector(1)[] DEFAULT '{[1e-40],NULL}', sparse ext.sparsevec(5));
+        INSERT INTO item (id, e) SELECT i, array_agg(sin(i * d)) FROM generate_series(1, 20) i,
+          generate_series(1, 1536) d GROUP BY i;
+        CREATE VIEW near AS SELECT id FROM item ORDER BY h OPERATOR(ext.<=>) '[1,1]', id LIMIT 1\
+        """);
+    assertThat(String.join("\n", blockers(run("embedded", "--check"))))
+        .contains("type \"ext.sparsevec\" is not supported");
+
+    source.sql("embedded", "ALTER TABLE item DROP sparse");
+    run("embedded").succeeded();
+    // The source does not send the large embedding again when another column changes.
+    source.sql("embedded", "UPDATE item SET h = '[2,2]' WHERE id = 7");
+    source.sql("embedded", "UPDATE item SET e = ext.l2_normalize(e) WHERE id = 8");
+    String digest = "SELECT md5(string_agg(item::text, '' ORDER BY id)), (TABLE near) FROM item";
+    String expected = source.sql("embedded", digest);
+    run("embedded", "--cut-over").succeeded();
+    assertThat(target("embedded", digest)).isEqualTo(expected).endsWith("|7");
+  }
+
+  /// PostgreSQL publishes to MassifDB, which publishes the same rows back to a second database.
+  @Test
+  void embeddingsAreStreamedInBothDirections() throws Exception {
+    streamEmbeddings(/* binary= */ false);
+    streamEmbeddings(/* binary= */ true);
+  }
+
+  private void streamEmbeddings(boolean binary) throws Exception {
+    String first = "first_" + binary;
+    String last = "last_" + binary;
+    String schema =
+        """
+        CREATE EXTENSION vector; CREATE PUBLICATION p FOR ALL TABLES;
+        CREATE TABLE t (e vector(2) PRIMARY KEY, h halfvec, many vector[])\
+        """;
+    String subscribe =
+        "CREATE SUBSCRIPTION s CONNECTION 'host=127.0.0.1 port=%d user=massif dbname=%s'"
+            + " PUBLICATION p WITH (binary = %s)";
+    source.sql("massif", "CREATE DATABASE " + first);
+    source.sql("massif", "CREATE DATABASE " + last);
+    target("massif", "CREATE DATABASE " + first);
+    source.sql(first, schema + "; INSERT INTO t VALUES ('[0.1,-0]', '[0.1]', '{[1],[2]}')");
+    source.sql(last, schema);
+    target(first, schema);
+    target(first, subscribe.formatted(source.port(), first, binary));
+    source.sql(last, subscribe.formatted(cluster.sqlPort(0), first, binary));
+    try {
+      await("the row arrives").until(() -> !source.sql(last, "TABLE t").isEmpty());
+      source.sql(first, "INSERT INTO t SELECT e + e, h || h, many FROM t");
+      source.sql(first, "UPDATE t SET e = e * '[3,1]', many = many || e");
+      String rows = "TABLE t ORDER BY e";
+      String expected = source.sql(first, rows);
+      await("the changes arrive").until(() -> source.sql(last, rows).equals(expected));
+    } finally {
+      source.sql(last, "DROP SUBSCRIPTION s");
+      target(first, "DROP SUBSCRIPTION s");
+    }
+  }
+
+  @Test
   void newerPropertiesAreNamedByTheirColumns() throws Exception {
     source.sql(
         "massif",

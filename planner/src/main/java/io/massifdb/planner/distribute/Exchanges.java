@@ -1,6 +1,8 @@
 package io.massifdb.planner.distribute;
 
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.piece.FirstRows;
 import io.massifdb.planner.plan.Distribution;
@@ -11,11 +13,13 @@ import io.massifdb.planner.plan.PhysicalPlan.Compute;
 import io.massifdb.planner.plan.PhysicalPlan.Gather;
 import io.massifdb.planner.plan.PhysicalPlan.HashJoin;
 import io.massifdb.planner.plan.PhysicalPlan.IndexScan;
+import io.massifdb.planner.plan.PhysicalPlan.NestedLoopJoin;
 import io.massifdb.planner.plan.PhysicalPlan.Shuffle;
 import io.massifdb.planner.plan.PhysicalPlan.Sort;
 import io.massifdb.planner.plan.PhysicalPlan.TopN;
 import io.massifdb.planner.settings.PlannerSettings;
 import io.massifdb.planner.settings.Technique;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Moves work from the gateway to the nodes of a large scan (ADR 0038). For example,
@@ -31,6 +35,9 @@ public final class Exchanges {
   private static final double BROADCAST_ROWS_MAX = 50_000;
 
   private static final double BROADCAST_SHARE_MAX = 0.1;
+
+  /// A row with an embedding has kilobytes, and so counts as this many ordinary rows.
+  private static final double EMBEDDING_ROWS = 100;
 
   private final CardinalityEstimator estimator;
   private final PlannerSettings settings;
@@ -132,7 +139,7 @@ public final class Exchanges {
       return null;
     }
     double scanned = estimator.spanRows(scan.index(), scan.spans());
-    if (scanned < settings.flowRowsMin()) {
+    if (scanned * (readsEmbeddings(scan) ? EMBEDDING_ROWS : 1) < settings.flowRowsMin()) {
       return null;
     }
     PhysicalPlan spread =
@@ -142,6 +149,17 @@ public final class Exchanges {
                 ? Double.MAX_VALUE
                 : Math.min(BROADCAST_ROWS_MAX, scanned * BROADCAST_SHARE_MAX));
     return Distribution.of(spread) == Distribution.SPANS ? spread : null;
+  }
+
+  private static boolean readsEmbeddings(IndexScan scan) {
+    return hasEmbeddings(scan)
+        || Each.any(
+            scan.projections(),
+            it -> ExpressionTree.any(it, part -> part.type().kind().isEmbedding()));
+  }
+
+  private static boolean hasEmbeddings(PhysicalPlan plan) {
+    return Each.any(plan.types(), type -> type.kind().isEmbedding());
   }
 
   private PhysicalPlan withBroadcasts(PhysicalPlan plan, double rowsMax) {
@@ -158,8 +176,28 @@ public final class Exchanges {
               && estimator.rows(join.right()) <= rowsMax ->
           with(
               join, withBroadcasts(join.left(), rowsMax), new PhysicalPlan.Broadcast(join.right()));
+      case NestedLoopJoin join when hasEmbeddings(join.right()) -> {
+        PhysicalPlan hashed = withBroadcasts(withConstantKey(join), rowsMax);
+        yield hashed.children().getLast() instanceof PhysicalPlan.Broadcast ? hashed : plan;
+      }
       default -> plan;
     };
+  }
+
+  /// A flow runs no nested loop, so a join with the embeddings that a search looks for becomes a
+  /// hash join in which all rows have the same key.
+  private static HashJoin withConstantKey(NestedLoopJoin join) {
+    List<Expression> key = List.of(new Expression.Constant(0L, SqlType.INT4));
+    return new HashJoin(
+        join.columns(),
+        join.left(),
+        join.right(),
+        join.kind(),
+        key,
+        key,
+        List.of(false),
+        join.condition(),
+        /* ordered= */ false);
   }
 
   private static HashJoin with(HashJoin join, PhysicalPlan left, PhysicalPlan right) {

@@ -19,6 +19,7 @@ import io.massifdb.planner.rule.CalciteRules;
 import io.massifdb.planner.rule.EarlyLimitRule;
 import io.massifdb.planner.rule.FilteredArgumentRule;
 import io.massifdb.planner.rule.OuterToAntiJoinRule;
+import io.massifdb.planner.rule.QueryEmbeddingRule;
 import io.massifdb.planner.rule.VolatileAfterSortRule;
 import io.massifdb.sqlfrontend.algebra.LockingScan;
 import java.util.List;
@@ -39,6 +40,8 @@ public final class Phases {
           new VolatileAfterSortRule(),
           new EarlyLimitRule(),
           new FilteredArgumentRule());
+
+  private static final Phase SEARCHES = new Phase("searches", new QueryEmbeddingRule());
 
   /// Shields subqueries that may fail or are volatile from the later rules.
   private static final Phase GUARDS =
@@ -82,6 +85,7 @@ public final class Phases {
   public static List<String> ruleNames() {
     return Stream.of(
             EVALUATION_ORDER,
+            SEARCHES,
             GUARDS,
             SEMI_JOINS,
             SUB_QUERIES,
@@ -104,7 +108,7 @@ public final class Phases {
       tree = new Survey(LockPlacement.placed(tree.root()));
     }
     if (tree.hasSubQueries()) {
-      tree = GUARDS.apply(tree, trace);
+      tree = GUARDS.apply(SEARCHES.apply(tree, trace), trace);
       tree = decorrelates ? SEMI_JOINS.apply(tree, trace) : tree;
       tree = SUB_QUERIES.apply(tree, trace);
     }

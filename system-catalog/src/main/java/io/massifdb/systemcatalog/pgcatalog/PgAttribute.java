@@ -98,7 +98,7 @@ public final class PgAttribute extends CatalogTable {
             .set("attnum", attribute.number())
             .set("attndims", type.isArray() && relation.index() == null ? 1 : 0)
             .set("attcacheoff", -1)
-            .set("atttypmod", attribute.type().typmod())
+            .set("atttypmod", attribute.type().domain() == null ? attribute.type().typmod() : -1)
             .set("attbyval", type.byValue())
             .set("attalign", type.alignment())
             .set("attstorage", declared.storage().isEmpty() ? type.storage() : declared.storage())

@@ -50,6 +50,13 @@ public final class Server implements AutoCloseable {
     return open().getConnection().getMetaData().getDatabaseMajorVersion() >= 18;
   }
 
+  /// Whether `CREATE EXTENSION vector` would work.
+  public boolean offersVectors() {
+    return run("SELECT FROM pg_available_extensions WHERE name = 'vector'")
+            instanceof Outcome.Rows found
+        && !found.rows().isEmpty();
+  }
+
   /// Chooses whether MassifDB puts the partitioned tables that this connection creates into tenant
   /// groups. A release without them goes on as before.
   public void useTenantGroups(boolean grouped) {

@@ -100,7 +100,9 @@ public final class CrossCampaign {
 
   private boolean batch(CrossServers servers, int batch, boolean newerSql) {
     Copy copy = copy(batch);
-    List<Tree> steps = new CrossGenerator(Choices.of(seed, batch), newerSql).steps(copy);
+    boolean vectors =
+        servers.postgres().admin().offersVectors() && servers.massif().admin().offersVectors();
+    List<Tree> steps = new CrossGenerator(Choices.of(seed, batch), newerSql, vectors).steps(copy);
     boolean grouped = seed % 2 == 0;
     CrossRun run = new CrossRun(servers, grouped, this::count);
     Optional<Finding> found = run.play(steps);

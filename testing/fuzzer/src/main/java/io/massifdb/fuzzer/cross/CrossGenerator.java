@@ -25,6 +25,7 @@ final class CrossGenerator {
   private final CrossStatements statements;
   private final CrossMigrations migrations;
   private final CrossUndos undos;
+  private final CrossEmbeddings embeddings;
   private final List<Supplier<Tree>> shapes = new ArrayList<>();
 
   /// The kind of copy that a case compares besides answers and rows.
@@ -37,11 +38,13 @@ final class CrossGenerator {
     CLONE
   }
 
-  CrossGenerator(Choices choices, boolean newerSql) {
+  /// @param vectors whether the servers offer the extension `vector`
+  CrossGenerator(Choices choices, boolean newerSql, boolean vectors) {
     this.choices = choices;
     draft = new CrossDraft(choices, newerSql);
     routines = new CrossRoutines(draft);
-    tables = new CrossTables(draft, routines);
+    embeddings = new CrossEmbeddings(draft, choices.aside(), newerSql && vectors);
+    tables = new CrossTables(draft, routines, embeddings.typeAndLiterals());
     rules = new CrossRules(draft, routines);
     statements = new CrossStatements(draft, routines, rules);
     migrations = new CrossMigrations(draft, routines, tables, rules);
@@ -57,7 +60,7 @@ final class CrossGenerator {
     if (copy == Copy.BACKUP) {
       draft.add(backup + CrossBackup.PLACE);
     }
-    work(migrations::any);
+    work(migrations::any, /* mayReshape= */ true);
     if (copy == Copy.BACKUP && choices.percent(50)) {
       draft.add(backup + "LATEST IN " + CrossBackup.PLACE);
     }
@@ -69,9 +72,9 @@ final class CrossGenerator {
       boolean standby = copy == Copy.STANDBY;
       draft.add(CrossSubscriber.publication(viaRoot, standby));
       // A standby has the source's partitions, and would lack a new one.
-      work(table -> migrations.whilePublished(table, viaRoot && !standby));
+      work(table -> migrations.whilePublished(table, viaRoot && !standby), /* mayReshape= */ false);
     } else {
-      work(migrations::any);
+      work(migrations::any, /* mayReshape= */ true);
     }
     if (copy == Copy.DUMP) {
       draft.add(CrossDump.COMMAND);
@@ -90,6 +93,7 @@ final class CrossGenerator {
     }
     for (int i = 0; i < ROUNDS / 2; i++) {
       draft.add(migrations.any(draft.table()));
+      embeddings.maybeAdd(/* mayReshape= */ true);
     }
     draft.tables.forEach(new UndoDependents(draft)::add);
     return draft.steps();
@@ -132,7 +136,7 @@ final class CrossGenerator {
     }
   }
 
-  private void work(Function<CrossTable, Tree> migration) {
+  private void work(Function<CrossTable, Tree> migration, boolean mayReshape) {
     for (int round = 0; round < ROUNDS; round++) {
       CrossTable table = draft.table();
       switch (choices.below(10)) {
@@ -150,6 +154,7 @@ final class CrossGenerator {
         }
       }
       undos.maybeAdd();
+      embeddings.maybeAdd(mayReshape);
     }
   }
 

@@ -33,11 +33,13 @@ final class CrossTables {
   /// The type of `x` is the same in all tables, since they may exchange their names.
   private final List<String> type;
 
-  CrossTables(CrossDraft draft, CrossRoutines routines) {
+  /// @param givenType an entry like those of [#TYPES]; empty to have one chosen
+  CrossTables(CrossDraft draft, CrossRoutines routines, List<String> givenType) {
     this.draft = draft;
     this.choices = draft.choices;
     this.routines = routines;
-    this.type = draft.usesNewerSql(15) ? INTERVALS : choices.of(TYPES);
+    List<String> chosen = draft.usesNewerSql(15) ? INTERVALS : choices.of(TYPES);
+    this.type = givenType.isEmpty() ? chosen : givenType;
   }
 
   CrossTable create() {

@@ -61,7 +61,7 @@ public final class UndoCampaign {
             site, pgDump, backups.resolve("case" + number), choices.aside().aside(), this::count);
     try {
       run.play(
-          new CrossGenerator(choices, newerSql).stepsBeforeMistakes(),
+          new CrossGenerator(choices, newerSql, site.admin().offersVectors()).stepsBeforeMistakes(),
           seed % 2 == 0,
           it -> report(it, number, run));
     } catch (CrossDifference difference) {
