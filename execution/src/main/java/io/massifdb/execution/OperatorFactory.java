@@ -41,6 +41,7 @@ import io.massifdb.execution.operator.scan.PointGetOperator;
 import io.massifdb.execution.operator.scan.Retester;
 import io.massifdb.execution.operator.scan.ScanOperator;
 import io.massifdb.execution.operator.scan.SystemTableOperator;
+import io.massifdb.execution.operator.scan.VectorScanOperator;
 import io.massifdb.execution.operator.sort.IncrementalOperator;
 import io.massifdb.execution.operator.sort.LimitOperator;
 import io.massifdb.execution.operator.sort.MergeAppendOperator;
@@ -173,6 +174,8 @@ public final class OperatorFactory implements OperatorBuilder {
     return switch (plan) {
       case IndexScan scan -> new ScanOperator(scan, context.data(), scope, context.parts());
       case PhysicalPlan.InvertedScan scan -> new InvertedScanOperator(scan, context, scope);
+      case PhysicalPlan.VectorScan scan ->
+          new VectorScanOperator(scan, context, scope, () -> create(scan.exact()));
       case PointGet get ->
           new PointGetOperator(get, batchRows(plan), context.data(), scope, context.parts());
       case KeyLookup lookup -> new KeyLookupOperator(lookup, input(lookup), context.data(), scope);

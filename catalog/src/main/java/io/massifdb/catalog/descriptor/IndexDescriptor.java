@@ -103,6 +103,10 @@ public record IndexDescriptor(
     return edit(copy -> copy.method = newMethod);
   }
 
+  public boolean isForVectors() {
+    return method != null && method.isForVectors();
+  }
+
   public boolean excludes() {
     // The copy that REINDEX CONCURRENTLY builds has the entries, but is not the constraint.
     return constraint && method != null && method.excludes();

@@ -1,17 +1,21 @@
 package io.massifdb.catalog.descriptor;
 
+import static java.util.Objects.requireNonNull;
+
 import io.massifdb.expression.inverted.OperatorClass;
 import io.massifdb.expression.inverted.ScalarTerms;
 import io.massifdb.expression.inverted.TermScheme;
+import io.massifdb.expression.nearest.Nearness;
+import io.massifdb.expression.nearest.VectorClasses;
 import io.massifdb.expression.registry.OperatorClasses;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The access method of an inverted index.
+/// The access method of an inverted index or a vector index.
 ///
 /// @param name `btree` and `hash` occur only for an exclusion constraint
 /// @param classes the operator class of each key column; empty for `btree` and `hash`
-/// @param options storage parameters, which are shown but have no effect
+/// @param options storage parameters, of which only a vector index heeds some
 /// @param operators one for each key column of an exclusion constraint; otherwise empty
 /// @param withoutOverlaps whether the exclusion constraint is a key whose last column is a period
 public record IndexMethod(
@@ -26,8 +30,14 @@ public record IndexMethod(
     operators = List.copyOf(operators);
   }
 
-  public static boolean isInverted(String name) {
-    return List.of("gin", "gist", "spgist", "brin", "bloom").contains(name);
+  /// Whether the access method makes an inverted index or a vector index.
+  public static boolean isUnordered(String name) {
+    return List.of("gin", "gist", "spgist", "brin", "bloom").contains(name)
+        || VectorClasses.isMethod(name);
+  }
+
+  public boolean isForVectors() {
+    return VectorClasses.isMethod(name);
   }
 
   public IndexMethod withOptions(OptionList changed) {
@@ -53,6 +63,11 @@ public record IndexMethod(
 
   public TermScheme scheme(int place) {
     OperatorClass named = operatorClass(place);
-    return named == null ? ScalarTerms.SCHEME : named.scheme();
+    return named == null ? ScalarTerms.SCHEME : (TermScheme) named.scheme();
+  }
+
+  /// The distance of a vector index.
+  public Nearness nearness() {
+    return (Nearness) requireNonNull(operatorClass(0)).scheme();
   }
 }

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /// | unique | index columns; when one of them is NULL, then the primary key columns too | primary key columns, stored columns, lossy ones |
 ///
 /// An inverted index has a term and the primary key as key columns, and any number of entries for a
-/// row: see [InvertedLayout].
+/// row: see [InvertedLayout]. The keys of a vector index have the same form: see [VectorKeys].
 ///
 /// A unique entry with a NULL carries the primary key, since NULLs are distinct from one another. A
 /// key form is *lossy* when two values that compare as equal are not the same (1.0 and 1.00, 0.0
@@ -49,7 +49,8 @@ import org.jspecify.annotations.Nullable;
 /// @param condition ordinal of the column that must be true for a row to have an entry; -1 when all
 ///   rows have one
 /// @param nullsConflict UNIQUE NULLS NOT DISTINCT: a NULL is a value like others
-/// @param inverted null for an ordered index
+/// @param inverted null unless it is an inverted index
+/// @param vectors null unless it is a vector index
 public record IndexLayout(
     StorageId storageId,
     long tableVersion,
@@ -69,7 +70,8 @@ public record IndexLayout(
     List<String> valueNames,
     int condition,
     boolean nullsConflict,
-    @Nullable InvertedLayout inverted) {
+    @Nullable InvertedLayout inverted,
+    @Nullable VectorLayout vectors) {
 
   public IndexLayout {
     keyColumns = List.copyOf(keyColumns);
@@ -168,7 +170,8 @@ public record IndexLayout(
         names(table, valueIds),
         index.conditionColumnId() == 0 ? -1 : table.ordinal(index.conditionColumnId()),
         index.nullsNotDistinct(),
-        method == null ? null : InvertedLayout.of(table, index, method));
+        method == null || method.isForVectors() ? null : InvertedLayout.of(table, index, method),
+        method != null && method.isForVectors() ? VectorLayout.of(table, index, method) : null);
   }
 
   private static List<String> names(TableDescriptor table, List<Integer> ids) {
@@ -220,12 +223,18 @@ public record IndexLayout(
   /// Whether the column is in the key, or gives terms.
   public boolean hasKeyFrom(int ordinal) {
     return keyOrdinals.contains(ordinal)
+        || (vectors != null && vectors.ordinal() == ordinal)
         || (inverted != null && Each.any(inverted.parts(), part -> part.ordinal() == ordinal));
   }
 
   /// Whether the column decides which entries a row has, or what they hold.
   public boolean dependsOn(int ordinal) {
     return condition == ordinal || hasKeyFrom(ordinal) || valueOrdinals.contains(ordinal);
+  }
+
+  /// Whether each row has one entry, whose key begins with the indexed columns.
+  public boolean isOrdered() {
+    return inverted == null && vectors == null;
   }
 
   public boolean excludes() {
@@ -251,7 +260,7 @@ public record IndexLayout(
   }
 
   public Key key(@Nullable Object[] row) {
-    if (inverted != null) {
+    if (!isOrdered()) {
       throw new AssertionError("a row has no single entry in " + name);
     }
     List<@Nullable Object> values = pick(row, keyOrdinals);
@@ -293,7 +302,7 @@ public record IndexLayout(
   /// Writes the columns that an entry holds into a table row; the others stay as they are.
   public void decode(byte[] key, byte[] value, @Nullable Object[] row) {
     @Nullable Object[] keyValues = KeyCodec.decode(key, keyColumns);
-    for (int i = inverted == null ? 0 : 1; i < keyOrdinals.size(); i++) {
+    for (int i = isOrdered() ? 0 : 1; i < keyOrdinals.size(); i++) {
       row[keyOrdinals.get(i)] = keyValues[i];
     }
     @Nullable Object[] values = RowCodec.decode(valueLayout, value);

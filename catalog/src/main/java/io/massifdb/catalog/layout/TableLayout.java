@@ -135,7 +135,7 @@ public record TableLayout(
     return all;
   }
 
-  /// The keys of the entries that a row has in one of the indexes.
+  /// The keys of the entries that a row has in one of the indexes, which is not a vector index.
   public Set<Key> keys(IndexLayout index, @Nullable Object[] row) {
     InvertedLayout inverted = index.inverted();
     if (!index.includes(row)) {

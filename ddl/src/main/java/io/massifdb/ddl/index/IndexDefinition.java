@@ -119,7 +119,7 @@ public final class IndexDefinition {
       } else {
         column = column(table, named);
       }
-      if (!IndexMethod.isInverted(statement.method())) {
+      if (!IndexMethod.isUnordered(statement.method())) {
         ColumnTypes.requireKeyType(column);
         if (exclusion != null) {
           OrderedClasses.requireNoEffect(element, column.type(), false);
@@ -140,7 +140,7 @@ public final class IndexDefinition {
     }
     for (Statement.IndexElement element : statement.elements()) {
       Optional.ofNullable(element.operatorClass())
-          .filter(_ -> IndexMethod.isInverted(statement.method()))
+          .filter(_ -> IndexMethod.isUnordered(statement.method()))
           .ifPresent(it -> context.order().requireUsage(it.names, context.rights()));
     }
     IndexMethod method =
@@ -247,6 +247,7 @@ public final class IndexDefinition {
   }
 
   public static SchemaChange add(DdlContext context, TableDescriptor table, IndexDescriptor index) {
+    IndexMethods.requireNoRoutines(table, index, context.catalog());
     TableDescriptor changed = table.withIndex(index).withVersion(table.version() + 1);
     return SchemaChange.of(context.catalog().with(changed))
         .with(new SchemaChange.NewIndex(table.id(), index.id()));
@@ -296,7 +297,7 @@ public final class IndexDefinition {
       return;
     }
     if (!statement.method().isEmpty()
-        && !IndexMethod.isInverted(statement.method())
+        && !IndexMethod.isUnordered(statement.method())
         && !statement.method().toLowerCase(Locale.ROOT).equals("btree")) {
       throw new SqlException(
           SqlState.UNDEFINED_OBJECT, "access method \"" + statement.method() + "\" does not exist");

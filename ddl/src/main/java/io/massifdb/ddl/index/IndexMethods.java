@@ -1,8 +1,13 @@
 package io.massifdb.ddl.index;
 
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.IndexMethod;
 import io.massifdb.catalog.descriptor.OptionList;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.layout.VectorLayout;
 import io.massifdb.catalog.name.CatalogExtensions;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -11,18 +16,21 @@ import io.massifdb.expression.datatype.range.RangeType;
 import io.massifdb.expression.inverted.OperatorClass;
 import io.massifdb.expression.inverted.ScalarTerms;
 import io.massifdb.expression.inverted.TermScheme;
+import io.massifdb.expression.nearest.VectorClasses;
 import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.registry.OperatorClasses;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.systemcatalog.builtin.AccessMethods;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/// The access method and the operator classes of an inverted index or an exclusion constraint.
+/// The access method and the operator classes of an inverted index, a vector index or an exclusion
+/// constraint.
 public final class IndexMethods {
   private static final int COLUMNS_MAX = 32;
 
@@ -38,8 +46,8 @@ public final class IndexMethods {
       List<String> operators,
       CatalogExtensions extensions) {
     String name = statement.method();
-    boolean inverted = IndexMethod.isInverted(name);
-    if (!inverted && operators.isEmpty()) {
+    boolean unordered = IndexMethod.isUnordered(name);
+    if (!unordered && operators.isEmpty()) {
       return null;
     }
     if (types.size() > COLUMNS_MAX) {
@@ -48,9 +56,11 @@ public final class IndexMethods {
           "cannot use more than " + COLUMNS_MAX + " columns in an index");
     }
     List<String> classes = new ArrayList<>();
-    if (inverted) {
-      if (name.equals("bloom") && extensions.schema(Extension.BLOOM) == null) {
-        throw new SqlException(SqlState.UNDEFINED_OBJECT, "access method \"bloom\" does not exist");
+    if (unordered) {
+      Extension provider = AccessMethods.OF_EXTENSIONS.get(name);
+      if (provider != null && extensions.schema(provider) == null) {
+        throw new SqlException(
+            SqlState.UNDEFINED_OBJECT, "access method \"" + name + "\" does not exist");
       }
       checkAbilities(statement, !operators.isEmpty());
       for (int i = 0; i < types.size(); i++) {
@@ -65,6 +75,7 @@ public final class IndexMethods {
     for (int place = 0; place < operators.size(); place++) {
       checkOperator(method, place, types.get(place));
     }
+    checkDimensions(method, types.getFirst());
     return method;
   }
 
@@ -94,7 +105,40 @@ public final class IndexMethods {
     if (place >= 0 && changed.excludes()) {
       checkOperator(changed, place, type);
     }
+    if (place >= 0) {
+      checkDimensions(changed, type);
+    }
     return index.withMethod(changed);
+  }
+
+  private static void checkDimensions(IndexMethod method, SqlType type) {
+    if (method.isForVectors() && type.precision() < 1) {
+      throw new SqlException(SqlState.INVALID_PARAMETER_VALUE, "column does not have dimensions");
+    }
+    if (method.isForVectors() && type.precision() > VectorLayout.DIMENSIONS_MAX) {
+      throw new SqlException(
+          SqlState.PROGRAM_LIMIT_EXCEEDED,
+          "column cannot have more than %d dimensions for %s index"
+              .formatted(VectorLayout.DIMENSIONS_MAX, method.name()));
+    }
+  }
+
+  /// The upkeep of a vector index computes its expression and predicate without a session, which a
+  /// routine would need.
+  static void requireNoRoutines(
+      TableDescriptor table, IndexDescriptor index, CatalogSnapshot catalog) {
+    boolean callsRoutine =
+        index.isForVectors()
+            && table.expressionsOf(index).stream()
+                .flatMap(column -> Definition.of(table, column.id()).references().stream())
+                .flatMap(it -> catalog.relation(it.objectId()).stream())
+                .anyMatch(RoutineDescriptor.class::isInstance);
+    if (callsRoutine) {
+      throw new SqlException(
+              SqlState.FEATURE_NOT_SUPPORTED,
+              "the expression or predicate of a vector index cannot call a user-defined function")
+          .withHint("Index a stored generated column instead.");
+    }
   }
 
   /// Checks the type of the column that a key marks WITHOUT OVERLAPS.
@@ -111,7 +155,10 @@ public final class IndexMethods {
     boolean isTree = name.endsWith("gist");
     refuse(statement.unique(), name, "unique indexes");
     refuse(!statement.include().isEmpty() && !isTree, name, "included columns");
-    refuse(statement.elements().size() > 1 && name.equals("spgist"), name, "multicolumn indexes");
+    refuse(
+        statement.elements().size() > 1 && (name.equals("spgist") || VectorClasses.isMethod(name)),
+        name,
+        "multicolumn indexes");
     refuse(excludes && !isTree, name, "exclusion constraints");
     for (Statement.IndexElement element : statement.elements()) {
       refuse(element.descending(), name, "ASC/DESC options");

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The operators' view of a transaction. [TransactionAccess] implements it; tests use a sorted map.
@@ -228,6 +229,18 @@ public interface DataAccess {
     } else {
       put(key, value);
     }
+  }
+
+  /// Deletes a key that never has a value, so that the transactions which rely on its span conflict
+  /// with this one. See [#readInPlaceOf].
+  default void touch(Key key) {
+    writeEntry(key, null);
+  }
+
+  /// Runs plain reads whose spans the commit does not validate. It validates `witness` instead,
+  /// which every writer that could change their outcome must [#touch].
+  default <T> T readInPlaceOf(KeySpan witness, Supplier<T> reads) {
+    return reads.get();
   }
 
   /// The locks taken since a call of [#claims]. The defaults assume no concurrent transactions.

@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Implements [DataAccess] on a transaction.
@@ -336,6 +337,13 @@ public record TransactionAccess(
     } else {
       transaction.put(key, value, null);
     }
+  }
+
+  @Override
+  public <T> T readInPlaceOf(KeySpan witness, Supplier<T> reads) {
+    T result = transaction.withoutValidation(reads);
+    transaction.addReads(List.of(witness), guards);
+    return result;
   }
 
   private record ClaimsSince(Transaction transaction, long step, long moves) implements Claims {

@@ -1,13 +1,17 @@
 package io.massifdb.execution.bulk;
 
+import static java.util.Objects.requireNonNull;
+
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.catalog.layout.VectorLayout;
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.write.row.DuplicateKeys;
 import io.massifdb.execution.write.row.ExclusionCheck;
 import io.massifdb.execution.write.row.IndexValues;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.value.RowStamps;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
@@ -72,6 +76,8 @@ public final class IndexBackfill {
           values.ofNew(row);
           if (target.mayConflict(row)) {
             unique.add(target.entry(row));
+          } else if (target.vectors() != null) {
+            addPending(data, target, pair.key(), row);
           } else {
             layout.keys(target, row).forEach(key -> data.put(key, target.value(row)));
           }
@@ -90,6 +96,16 @@ public final class IndexBackfill {
     }
     boolean more = last != null && rows >= STEP_ROWS && last.next().compareTo(span.end()) < 0;
     return new Progress(rows, more && last != null ? new KeySpan(last.next(), span.end()) : null);
+  }
+
+  private static void addPending(
+      DataAccess data, IndexLayout index, Key rowKey, @Nullable Object[] row) {
+    VectorLayout vectors = requireNonNull(index.vectors());
+    KeyValue entry =
+        index.includes(row) ? vectors.added(rowKey, row[vectors.ordinal()], RowStamps.NONE) : null;
+    if (entry != null) {
+      data.writeEntry(entry.key(), entry.value());
+    }
   }
 
   /// An entry that a concurrent writer has already made for the same row is no conflict.

@@ -4,10 +4,15 @@ import io.massifdb.catalog.layout.EntryEncoder;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.InvertedLayout;
 import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.catalog.layout.VectorLayout;
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.spill.EntrySorter;
+import io.massifdb.execution.vectorindex.RowPoints;
+import io.massifdb.execution.vectorindex.TreeBuild;
 import io.massifdb.execution.write.row.DuplicateKeys;
+import io.massifdb.execution.write.row.IndexedRows;
 import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.SortedEntries;
 import io.massifdb.kvapi.Timestamp;
@@ -28,6 +33,10 @@ public final class IndexBuild implements AutoCloseable {
   private final BulkServices services;
   private final Listener listener;
   private final EntrySorter sorter;
+
+  /// Null unless the index is a vector index.
+  private @Nullable TreeBuild tree;
+
   private long entries;
   private int unreported;
 
@@ -60,6 +69,20 @@ public final class IndexBuild implements AutoCloseable {
       listener.scanned(few.getAsLong());
       return false;
     }
+    KeySpans all = KeySpans.of(table.primary().span());
+    VectorLayout vectors = index.vectors();
+    if (vectors != null) {
+      tree =
+          new TreeBuild(
+              vectors,
+              services.memory(),
+              services.spill(),
+              () -> services.sorter(2),
+              services.cancelled());
+      new RowPoints(table, index, services.evaluation()).read(data, all, tree::add, this::scanned);
+      entries = tree.rows();
+      return true;
+    }
     EntryEncoder encoder = new EntryEncoder(table, index);
     SortedEntries.Visitor sink =
         (key, value) -> {
@@ -67,14 +90,13 @@ public final class IndexBuild implements AutoCloseable {
           sorter.add(key, value);
         };
     new IndexedRows(table, index, encoder.inputs(), services.evaluation())
-        .read(
-            data,
-            rows -> entries += encoder.encode(rows, sink),
-            rows -> {
-              listener.scanned(rows);
-              services.cancelled().run();
-            });
+        .read(data, all, rows -> entries += encoder.encode(rows, sink), this::scanned);
     return true;
+  }
+
+  private void scanned(long rows) {
+    listener.scanned(rows);
+    services.cancelled().run();
   }
 
   private @Nullable Object[] decode(IndexLayout layout, KeyValue entry) {
@@ -107,10 +129,27 @@ public final class IndexBuild implements AutoCloseable {
 
   private void load(Timestamp snapshot, @Nullable Timestamp at, Consumer<KeyValue> collisions) {
     listener.loadingBegins(entries);
-    try (Ingester ingester = services.ingester(snapshot, at, collisions)) {
-      BulkServices.ingestSorted(sorter, ingester, this::duplicate, this::count);
+    if (tree != null) {
+      loadTree(tree, snapshot, at);
+    } else {
+      try (Ingester ingester = services.ingester(snapshot, at, collisions)) {
+        BulkServices.ingestSorted(sorter, ingester, this::duplicate, this::count);
+      }
     }
     listener.loaded(unreported);
+  }
+
+  /// Writers touch no key of a tree, and each attempt of a job has its own generation. So only the
+  /// head can collide, with that of an earlier attempt, whose tree is then complete and serves.
+  private void loadTree(TreeBuild build, Timestamp snapshot, @Nullable Timestamp at) {
+    try (Ingester ingester = services.ingester(snapshot, at, _ -> {})) {
+      KeyValue head = build.write(snapshot.millis(), ingester::add, this::count);
+      ingester.finish();
+      if (head != null) {
+        ingester.add(head.key(), Objects.requireNonNull(head.value()));
+        ingester.finish();
+      }
+    }
   }
 
   private void count() {
@@ -127,6 +166,10 @@ public final class IndexBuild implements AutoCloseable {
 
   @Override
   public void close() {
-    sorter.close();
+    try (sorter) {
+      if (tree != null) {
+        tree.close();
+      }
+    }
   }
 }

@@ -29,6 +29,11 @@ abstract class LoadAccess implements DataAccess {
   }
 
   @Override
+  public void touch(Key key) {
+    transaction.touch(key);
+  }
+
+  @Override
   public void delete(Key key) {
     throw new AssertionError("a bulk load only inserts");
   }

@@ -11,6 +11,7 @@ import io.massifdb.execution.spill.EntrySorter;
 import io.massifdb.execution.write.row.ExclusionCheck;
 import io.massifdb.execution.write.row.IndexValues;
 import io.massifdb.execution.write.row.RowText;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpans;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class IndexCheck {
   private final TableLayout table;
   private final List<IndexLayout> indexes;
+  private final List<IndexLayout> vectorIndexes;
   private final DataAccess data;
   private final BulkServices services;
   private final RowText text;
@@ -41,7 +43,9 @@ public final class IndexCheck {
       TableLayout table, DataAccess data, BulkServices services, Consumer<Problem> report) {
     this.table = table;
     // An index that a job is building or dropping is incomplete by design.
-    this.indexes = table.secondaries().stream().filter(it -> it.state().isPublic()).toList();
+    List<IndexLayout> complete = Each.filter(table.secondaries(), it -> it.state().isPublic());
+    this.indexes = Each.filter(complete, it -> it.vectors() == null);
+    this.vectorIndexes = Each.filter(complete, it -> it.vectors() != null);
     this.data = data;
     this.services = services;
     this.text = new RowText(table, services.evaluation());
@@ -63,6 +67,7 @@ public final class IndexCheck {
       }
       if (readable) {
         indexes.stream().filter(IndexLayout::excludes).forEach(this::checkExclusion);
+        vectorIndexes.forEach(it -> new VectorIndexCheck(table, it, data, services, report).run());
       }
       return readable;
     } finally {

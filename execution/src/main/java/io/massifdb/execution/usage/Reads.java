@@ -54,6 +54,7 @@ public final class Reads {
     return switch (plan) {
       case IndexScan scan -> scan.index();
       case PhysicalPlan.InvertedScan scan -> scan.table().index();
+      case PhysicalPlan.VectorScan scan -> scan.table().index();
       case PhysicalPlan.PointGet get -> get.index();
       case KeyLookup lookup -> lookup.index();
       case LookupJoin join -> join.entries().index();

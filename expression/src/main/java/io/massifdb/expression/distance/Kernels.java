@@ -34,4 +34,8 @@ public interface Kernels {
   float l1(float[] a, int aOffset, float[] b, int bOffset, int length);
 
   float l1(byte[] a, int aOffset, byte[] b, int bOffset, int length);
+
+  /// The inner product of the weights with as many numbers of 4 bits. These fill `n` little-endian
+  /// words, and nibble `j` of word `i`, counted from the lowest, belongs to weight `j × n + i`.
+  int dotNibbles(int[] weights, byte[] nibbles, int offset);
 }

@@ -176,4 +176,23 @@ final class PlainKernels implements Kernels {
     }
     return sum;
   }
+
+  @Override
+  public int dotNibbles(int[] weights, byte[] nibbles, int offset) {
+    return dotNibblesFrom(0, weights, nibbles, offset);
+  }
+
+  /// The part of [#dotNibbles] from one word on.
+  static int dotNibblesFrom(int firstWord, int[] weights, byte[] nibbles, int offset) {
+    int words = weights.length / 8;
+    int sum = 0;
+    for (int i = firstWord; i < words; i++) {
+      for (int pair = 0; pair < Integer.BYTES; pair++) {
+        int two = nibbles[offset + i * Integer.BYTES + pair];
+        sum += (two & 15) * weights[2 * pair * words + i];
+        sum += ((two >> 4) & 15) * weights[(2 * pair + 1) * words + i];
+      }
+    }
+    return sum;
+  }
 }

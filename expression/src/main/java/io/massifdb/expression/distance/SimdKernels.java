@@ -5,6 +5,8 @@ import static io.massifdb.expression.distance.Lanes.square;
 
 import jdk.incubator.vector.ByteVector;
 import jdk.incubator.vector.FloatVector;
+import jdk.incubator.vector.IntVector;
+import jdk.incubator.vector.VectorOperators;
 import jdk.incubator.vector.VectorSpecies;
 
 /// The [Kernels] on the JDK's Vector API. Each pass over the elements computes two registers of
@@ -17,6 +19,8 @@ final class SimdKernels implements Kernels {
   private static final VectorSpecies<Float> FLOATS =
       PREFERRED_BITS >= 256 ? FloatVector.SPECIES_256 : FloatVector.SPECIES_128;
   private static final VectorSpecies<Byte> BYTES = FLOATS.withLanes(byte.class);
+  private static final VectorSpecies<Integer> INTS = IntVector.SPECIES_PREFERRED;
+  private static final VectorSpecies<Byte> INT_BYTES = INTS.withLanes(byte.class);
   private static final int WIDTH = FLOATS.length();
   private static final int WIDTH_BYTES = BYTES.length();
 
@@ -187,5 +191,23 @@ final class SimdKernels implements Kernels {
       sum += Math.abs(at(a, aOffset, i) - at(b, bOffset, i));
     }
     return sum;
+  }
+
+  /// Integers add up alike in any order, so this may use the widest registers.
+  @Override
+  public int dotNibbles(int[] weights, byte[] nibbles, int offset) {
+    int words = weights.length / 8;
+    int inRegisters = INTS.loopBound(words);
+    IntVector sum = IntVector.zero(INTS);
+    for (int i = 0; i < inRegisters; i += INTS.length()) {
+      IntVector packed =
+          ByteVector.fromArray(INT_BYTES, nibbles, offset + i * Integer.BYTES).reinterpretAsInts();
+      for (int j = 0; j < 8; j++) {
+        IntVector nibble = packed.lanewise(VectorOperators.LSHR, 4 * j).and(15);
+        sum = sum.add(nibble.mul(IntVector.fromArray(INTS, weights, j * words + i)));
+      }
+    }
+    return sum.reduceLanes(VectorOperators.ADD)
+        + PlainKernels.dotNibblesFrom(inRegisters, weights, nibbles, offset);
   }
 }

@@ -7,6 +7,8 @@ public enum Ignored {
   STATISTICS_OPTION(false, "ANALYZE samples all columns in the same way."),
   UNUSED_STATISTICS(false, "The planner has no use for these statistics."),
   OPERATOR_CLASS(false, "An index uses the default order of its types."),
+  GRAPH_OPTION(false, "A vector index is a tree of k-means cells, not a graph."),
+  ITERATIVE_SCAN(false, "A search of a vector index always goes on until it has enough rows."),
   VACUUM(false, "Old row versions are removed in the background."),
   CLUSTER(false, "Rows are always stored in primary key order."),
   CHECKPOINT(false, "A commit is durable when it returns."),

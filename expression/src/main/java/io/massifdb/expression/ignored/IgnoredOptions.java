@@ -17,6 +17,12 @@ public final class IgnoredOptions {
     if (name.equals("oids") && isOff(value)) {
       return Optional.empty();
     }
+    if (name.equals("m") || name.equals("ef_construction")) {
+      return notice(Ignored.GRAPH_OPTION, "storage parameter", name);
+    }
+    if (name.equals(StorageParameter.MAX_CELL_SIZE) || name.equals(StorageParameter.LISTS)) {
+      return Optional.empty();
+    }
     boolean known = StorageParameter.isKnown(name);
     return Optional.of(
         (known ? Ignored.STORAGE_PARAMETER : Ignored.UNKNOWN_OPTION).of("storage parameter", name));

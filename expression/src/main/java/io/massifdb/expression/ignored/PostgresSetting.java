@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// A setting of PostgreSQL's sessions, whose values are checked and shown as there. MassifDB reads
-/// none of them but `log_min_duration_statement`.
+/// only a few of them, such as `log_min_duration_statement`.
 ///
 /// @param type as in `pg_settings.vartype`
 /// @param domain the comma-separated words of an enum, or the two bounds of a number

@@ -19,6 +19,7 @@ final class PostgresSettings {
     PostgresSettings table = new PostgresSettings();
     table.thatChangeResults();
     table.thatHaveNoEffect();
+    table.ofVectorIndexes();
     table.add("log_min_duration_statement integer -1 -1 max ms", null, null);
     table.add("plan_cache_mode enum auto auto,force_generic_plan,force_custom_plan", null, null);
     // The server checks no cleartext password against a verifier with more iterations.
@@ -48,6 +49,20 @@ final class PostgresSettings {
     only("Default", "timezone_abbreviations string Default");
     only("off", "transform_null_equals bool off");
     only("off", "zero_damaged_pages bool off");
+  }
+
+  private void ofVectorIndexes() {
+    add("hnsw.ef_search integer 40 1 1000", null, null);
+    add("ivfflat.probes integer 1 1 32768", null, null);
+    ignored(
+        Ignored.ITERATIVE_SCAN,
+        """
+        hnsw.iterative_scan enum off off,relaxed_order,strict_order
+        hnsw.max_scan_tuples integer 20000 1 max
+        hnsw.scan_mem_multiplier real 1 1 1000
+        ivfflat.iterative_scan enum off off,relaxed_order
+        ivfflat.max_probes integer 32768 1 32768
+        """);
   }
 
   private void thatHaveNoEffect() {

@@ -27,6 +27,11 @@ public record StorageParameter(
 
   public static final String LOCAL_READS = "local_reads";
 
+  /// The parameters of a vector index that have an effect. PostgreSQL refuses the first.
+  public static final String MAX_CELL_SIZE = "max_cell_size";
+
+  public static final String LISTS = "lists";
+
   /// Begins the names of the options for the relation in which PostgreSQL keeps long values.
   public static final String TOAST_PREFIX = "toast.";
 
@@ -57,12 +62,16 @@ public record StorageParameter(
       buffering SWITCH 0 0 gist
       col INTEGER 1 4095 bloom
       deduplicate_items BOOLEAN 0 0 btree
+      ef_construction INTEGER 4 1000 hnsw
       false_positive_rate REAL 0.0001 0.25 _bloom_ops
       fastupdate BOOLEAN 0 0 gin
       fillfactor INTEGER 10 100 heap btree hash gist spgist
       gin_pending_list_limit INTEGER 64 2147483647 gin
       length INTEGER 1 4096 bloom
+      lists INTEGER 1 32768 ivfflat
       log_autovacuum_min_duration INTEGER -1 2147483647 heap toast
+      m INTEGER 2 100 hnsw
+      max_cell_size INTEGER 4 1024 hnsw ivfflat
       n_distinct REAL -1 1e308 column
       n_distinct_inherited REAL -1 1e308 column
       n_distinct_per_range REAL -1 2147483647 _bloom_ops

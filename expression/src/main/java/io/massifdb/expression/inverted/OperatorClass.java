@@ -3,10 +3,10 @@ package io.massifdb.expression.inverted;
 import io.massifdb.expression.type.SqlType;
 import java.util.function.Predicate;
 
-/// A [TermScheme] under the name that PostgreSQL has for it with an access method. Descriptors
+/// An [IndexScheme] under the name that PostgreSQL has for it with an access method. Descriptors
 /// store the name.
 ///
-/// @param method `gin`, `gist` or `spgist`
+/// @param method the name of the access method
 /// @param isDefault whether a column that it accepts gets it when the index names no class
 /// @param extension the one that brings it; empty when it is built in
 /// @param inputType `typname` of `pg_opclass.opcintype`
@@ -17,4 +17,4 @@ public record OperatorClass(
     String extension,
     String inputType,
     Predicate<SqlType> accepts,
-    TermScheme scheme) {}
+    IndexScheme scheme) {}

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 /// query.** The opposite need not hold, because the rows that an index finds are tested again.
 ///
 /// Terms are stored, so those of a value must never change (docs/internals/formats/rows.md).
-public interface TermScheme {
+public interface TermScheme extends IndexScheme {
   /// Gives the terms of a value that is not NULL: of any length, in any order, repeated or not.
   void terms(Object value, SqlType type, Consumer<byte[]> terms);
 

@@ -4,6 +4,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.call.NodeContext;
 import io.massifdb.expression.codec.BatchCodec;
 import io.massifdb.expression.codec.SqlFailures;
+import io.massifdb.expression.nearest.NearestProgram;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.port.ScanEvaluator;
@@ -56,7 +57,10 @@ public final class ScanProgramEvaluator implements ScanEvaluator {
   @Override
   public Evaluation begin(byte[] program, long rowLimit, boolean rowByRow) {
     try {
-      return new ScanEvaluation(scans.get(program), rowLimit, rowByRow);
+      // Each search of a vector index has its own program, which would only fill the cache.
+      return NearestProgram.isEncodedIn(program)
+          ? NearestProgram.begin(program)
+          : new ScanEvaluation(scans.get(program), rowLimit, rowByRow);
     } catch (SqlException exception) {
       throw SqlFailures.toProgramFailure(exception);
     }

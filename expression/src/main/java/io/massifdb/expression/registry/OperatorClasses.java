@@ -14,6 +14,7 @@ import io.massifdb.expression.inverted.NetworkTerms;
 import io.massifdb.expression.inverted.OperatorClass;
 import io.massifdb.expression.inverted.ScalarClasses;
 import io.massifdb.expression.inverted.TermScheme;
+import io.massifdb.expression.nearest.VectorClasses;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// All operator classes of inverted indexes.
+/// All operator classes of inverted indexes and vector indexes.
 public final class OperatorClasses {
   private static final List<OperatorClass> ALL = list();
 
@@ -37,6 +38,7 @@ public final class OperatorClasses {
     classes.addAll(HstoreTerms.classes());
     classes.addAll(LtreeTerms.classes());
     classes.addAll(ScalarClasses.ofBloom());
+    classes.addAll(VectorClasses.all());
     return List.copyOf(classes);
   }
 

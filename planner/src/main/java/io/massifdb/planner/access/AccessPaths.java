@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// - the intersection of what two indexes find, when that saves enough fetches of rows;
 /// - the rows that inverted indexes find for the terms of conditions;
 /// - when only the first rows of an order are wanted, an index that has this order or its first
-///   keys.
+///   keys, or a vector index that has it nearly.
 public final class AccessPaths {
   private static final double SPAN_COST = 2;
 
@@ -139,6 +139,11 @@ public final class AccessPaths {
     if (ordered != null) {
       return ofOutput.of(ordered.read(wide), ordered.order().keys());
     }
+    PhysicalPlan nearly =
+        indexScans ? VectorPaths.plan(wide, first, rows, sorting, estimator) : null;
+    if (nearly != null) {
+      return first.limit() == null ? first.limited(nearly) : ofOutput.ofNearlyOrdered(nearly);
+    }
     PhysicalPlan nearest =
         indexScans ? NearestPaths.plan(wide, first, rows, sorting, estimator) : null;
     return ofOutput.of(nearest == null ? whole.plan() : nearest, 0);
@@ -215,10 +220,7 @@ public final class AccessPaths {
     List<Path> paths = new ArrayList<>();
     addPaths(read, read.table().primary(), builder, paths);
     for (IndexLayout index : read.table().secondaries()) {
-      if (indexScans
-          && index.inverted() == null
-          && index.state().isPublic()
-          && applies(read, index)) {
+      if (indexScans && index.isOrdered() && index.state().isPublic() && applies(read, index)) {
         addPaths(read, index, builder, paths);
       }
     }

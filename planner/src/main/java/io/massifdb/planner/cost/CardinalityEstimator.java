@@ -81,6 +81,7 @@ public final class CardinalityEstimator {
     Work.checkpoint();
     return switch (plan) {
       case IndexScan scan -> limited(rowsWithoutLimit(scan), scan.limit());
+      case PhysicalPlan.VectorScan scan -> rows(scan.table());
       case PhysicalPlan.InvertedScan scan -> Math.min(scan.rows(), rows(scan.table()));
       case PointGet get ->
           Math.min(pointCount(get.spans()), statistics.rowCount(get.index().tableId()));

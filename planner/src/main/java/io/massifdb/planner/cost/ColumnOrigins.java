@@ -111,6 +111,7 @@ final class ColumnOrigins {
   private List<Origin> origins(PhysicalPlan plan, int column) {
     return switch (plan) {
       case IndexScan scan -> projected(scan.index(), scan.sources(), scan.projections(), column);
+      case PhysicalPlan.VectorScan scan -> origins(scan.table(), column);
       case PhysicalPlan.InvertedScan scan -> origins(scan.table(), column);
       case PointGet get -> projected(get.index(), get.sources(), get.projections(), column);
       case KeyLookup lookup -> {

@@ -31,6 +31,10 @@ public final class PlanCosts {
   /// The cost of a read before it meets its first entry.
   public static final double READ = JoinCosts.REQUEST + JoinCosts.SEEK;
 
+  /// The cost of each row that a search of a vector index passes. It is far below that of a seek,
+  /// because the scan that it competes with must compute a distance for each unit of its cost.
+  public static final double VECTOR_FETCH = 10;
+
   /// One comparison of two rows; a sort makes log2(n) of them for each row.
   private static final double COMPARISON = 0.25;
 
@@ -84,6 +88,11 @@ public final class PlanCosts {
       case IndexScan scan -> scan(scan);
       case PointGet get -> Cost.blocking(JoinCosts.REQUEST + rows(get) * JoinCosts.SEEK);
       case PhysicalPlan.InvertedScan scan -> Cost.blocking(2 * READ + scan.rows() * JoinCosts.SEEK);
+      case PhysicalPlan.VectorScan scan ->
+          new Cost(
+              3 * READ,
+              3 * READ
+                  + estimator.spanRows(scan.table().index(), scan.table().spans()) * VECTOR_FETCH);
       case SystemTableScan scan -> Cost.blocking(scan.access().cost());
       case PhysicalPlan.Leaf leaf -> new Cost(0, rows(leaf) * JoinCosts.OUTPUT);
       case LookupJoin join -> lookups(join, JoinCosts.SEEK + entriesRead(join));

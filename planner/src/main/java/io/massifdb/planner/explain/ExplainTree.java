@@ -88,6 +88,8 @@ final class ExplainTree {
                   .collect(Collectors.joining(", "))
               + " on "
               + scan.table().tableName();
+      case PhysicalPlan.VectorScan scan ->
+          "Vector Index Scan using " + scan.index().name() + " on " + scan.table().tableName();
       case PointGet get -> "Point Get using " + get.index().name() + " on " + get.tableName();
       case KeyLookup lookup ->
           "Key Lookup using " + lookup.index().name() + " on " + lookup.tableName();
@@ -181,6 +183,14 @@ final class ExplainTree {
             scan.nearest() == null ? "Index Cond" : "Nearest By",
             scan.shown(),
             scan.names());
+        add(
+            found,
+            "Filter",
+            scan.table().filter(),
+            names(scan.table().index(), scan.table().sources()));
+      }
+      case PhysicalPlan.VectorScan scan -> {
+        add(found, "Nearest By", scan.measures().getFirst(), names(scan));
         add(
             found,
             "Filter",

@@ -50,7 +50,7 @@ public final class LookupPaths {
     Path best = path(target, read.table().primary(), given);
     for (IndexLayout index : read.table().secondaries()) {
       if (secondaries
-          && index.inverted() == null
+          && index.isOrdered()
           && index.state().isPublic()
           && AccessPaths.applies(read, index)) {
         Path path = path(target, index, given);

@@ -31,8 +31,14 @@ import org.jspecify.annotations.Nullable;
 /// @param keys empty if any rows will do
 /// @param limit references no columns; nor does the offset
 /// @param count the estimated number of rows that will be requested, including skipped ones
+/// @param approximate whether a vector index may choose the rows. Without a limit they then come
+///   only nearly in order
 public record FirstRows(
-    List<Key> keys, @Nullable Expression limit, @Nullable Expression offset, double count) {
+    List<Key> keys,
+    @Nullable Expression limit,
+    @Nullable Expression offset,
+    double count,
+    boolean approximate) {
   public record Key(Expression value, boolean descending, boolean nullsFirst) {
     public Key with(Expression other) {
       return new Key(other, descending, nullsFirst);
@@ -43,7 +49,7 @@ public record FirstRows(
   private static final Expression MANY = new Constant(Long.MAX_VALUE / 2, SqlType.INT8);
 
   public FirstRows(List<Key> keys, @Nullable Expression limit, @Nullable Expression offset) {
-    this(keys, limit, offset, estimate(limit, offset));
+    this(keys, limit, offset, estimate(limit, offset), false);
   }
 
   private static double estimate(@Nullable Expression limit, @Nullable Expression offset) {
@@ -53,11 +59,15 @@ public record FirstRows(
 
   /// Returns the same order without a limit, for a caller that expects to need `rows` rows.
   public FirstRows expecting(double rows) {
-    return new FirstRows(keys, null, null, Math.max(1, rows));
+    return new FirstRows(keys, null, null, Math.max(1, rows), approximate);
+  }
+
+  public FirstRows withApproximate(boolean allowed) {
+    return new FirstRows(keys, limit, offset, count, allowed);
   }
 
   public FirstRows orderedBy(List<Key> others) {
-    return new FirstRows(others, limit, offset, count);
+    return new FirstRows(others, limit, offset, count, approximate);
   }
 
   public FirstRows prefix(Predicate<Expression> test) {
@@ -79,7 +89,8 @@ public record FirstRows(
 
   /// Moves the offset into the limit, so that the skipped rows are included.
   public FirstRows fromStart() {
-    return new FirstRows(keys, limit == null ? null : withSkipped(limit, offset), null, count);
+    return new FirstRows(
+        keys, limit == null ? null : withSkipped(limit, offset), null, count, approximate);
   }
 
   /// The sum of a limit and an offset, either of which may be NULL or huge.
@@ -147,6 +158,13 @@ public record FirstRows(
 
   private double rowsOf(Piece input) {
     return limit == null ? input.rows() : Math.min(input.rows(), count);
+  }
+
+  /// Takes the first rows of an input that has the first key nearly in order, and sorts them. With
+  /// further keys, it sorts the rows that tie in the first one before it chooses.
+  public PhysicalPlan ofNearlyOrdered(PhysicalPlan input) {
+    FirstRows enough = fromStart();
+    return of(keys.size() == 1 ? enough.limited(input) : enough.of(input, 1), 0);
   }
 
   /// Keys that are computed become further columns.

@@ -1,5 +1,6 @@
 package io.massifdb.planner.piece;
 
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Compute;
@@ -41,5 +42,12 @@ public final class RowOrders {
       below.add(new SortKey(column.index(), key.descending(), key.nullsFirst()));
     }
     return has(compute.input(), below);
+  }
+
+  /// Whether the plan passes on rows of a vector index without having sorted them all.
+  public static boolean isNearlyOrdered(PhysicalPlan plan) {
+    return plan instanceof PhysicalPlan.VectorScan
+        || (!(plan instanceof PhysicalPlan.TopN)
+            && Each.any(plan.children(), RowOrders::isNearlyOrdered));
   }
 }

@@ -30,7 +30,7 @@ public final class SortPlans {
     PhysicalPlan ordered =
         input instanceof IndexScan scan
             ? ordered(scan, keys)
-            : RowOrders.has(input, keys) ? input : null;
+            : RowOrders.has(input, keys) && !RowOrders.isNearlyOrdered(input) ? input : null;
     if (ordered != null || keys.isEmpty()) {
       return limited(ordered == null ? input : ordered, limit, offset);
     }

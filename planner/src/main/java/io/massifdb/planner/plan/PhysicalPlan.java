@@ -101,6 +101,28 @@ public sealed interface PhysicalPlan {
     }
   }
 
+  /// Gives the rows of a full table scan, *nearly* in the order of their distance from an operand.
+  /// Whoever takes the first rows must sort them again.
+  ///
+  /// @param table that scan, without locks and without a limit
+  /// @param operand an expression without columns
+  /// @param measures the distance and the indexed value, over the output
+  /// @param exact gives the primary keys of the same rows in their exact order
+  /// @param goal the estimated number of rows that will be requested
+  record VectorScan(
+      IndexScan table,
+      IndexLayout index,
+      Expression operand,
+      List<Expression> measures,
+      PhysicalPlan exact,
+      int goal)
+      implements Leaf {
+    @Override
+    public List<OutputColumn> columns() {
+      return table.columns();
+    }
+  }
+
   /// Fetches rows of a unique index by key: the spans bind all key columns to points. The order of
   /// the rows is that of the keys.
   record PointGet(
@@ -869,7 +891,14 @@ public sealed interface PhysicalPlan {
   /// Whether [#tables] has any. It stops at the first.
   default boolean usesTables() {
     return switch (this) {
-      case Mutation _, IndexScan _, PointGet _, KeyLookup _, LookupJoin _, InvertedScan _ -> true;
+      case Mutation _,
+          IndexScan _,
+          PointGet _,
+          KeyLookup _,
+          LookupJoin _,
+          InvertedScan _,
+          VectorScan _ ->
+          true;
       default -> Each.any(children(), PhysicalPlan::usesTables);
     };
   }
@@ -894,6 +923,7 @@ public sealed interface PhysicalPlan {
           found.add(new TableVersion(lookup.index().tableId(), lookup.index().tableVersion()));
       case LookupJoin join -> collectTables(join.entries(), found);
       case InvertedScan scan -> collectTables(scan.table(), found);
+      case VectorScan scan -> collectTables(scan.table(), found);
       default -> {}
     }
     for (PhysicalPlan child : plan.children()) {

@@ -216,7 +216,10 @@ public final class AggregateTranslator {
       return List.of();
     }
     if (!first.keys().isEmpty()) {
-      FirstRows order = first.prefix(key -> key instanceof Column it && keys.contains(it.index()));
+      FirstRows order =
+          first
+              .prefix(key -> key instanceof Column it && keys.contains(it.index()))
+              .withApproximate(false);
       return order.keys().isEmpty() ? List.of() : List.of(order);
     }
     List<SqlType> types = RelTypes.types(aggregate);
@@ -224,7 +227,7 @@ public final class AggregateTranslator {
         .filter(key -> KeyCodec.isSupported(types.get(key)) && KeyCodec.keepsOrder(types.get(key)))
         .limit(UNORDERED_KEYS_MAX)
         .map(key -> new FirstRows.Key(new Column(key, types.get(key)), false, false))
-        .map(key -> first.orderedBy(List.of(key)))
+        .map(key -> first.orderedBy(List.of(key)).withApproximate(false))
         .toList();
   }
 

@@ -2,6 +2,7 @@ package io.massifdb.planner.translate;
 
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
+import io.massifdb.planner.access.VectorPaths;
 import io.massifdb.planner.algebra.Leaks;
 import io.massifdb.planner.locking.LockPlacement;
 import io.massifdb.planner.piece.FirstRows;
@@ -33,7 +34,7 @@ public final class Barriers {
             ExpressionTree.withColumns(needed, kept), first == null ? List.of() : first.values());
     boolean locks = LockPlacement.holdsLock(barrier, false);
     if (kept.isEmpty()) {
-      boolean orders = first != null && !Each.any(first.values(), Barriers::mayLeak);
+      boolean orders = first != null && !Each.any(first.values(), Barriers::orderMayLeak);
       Piece rows =
           first != null && orders
               ? translator.first(barrier.getInput(), needed, pushed, first)
@@ -51,7 +52,7 @@ public final class Barriers {
       return rows;
     }
     RowGoals.Choice choice = translator.goals().choose(rows, first);
-    FirstRows order = first.prefix(it -> !mayLeak(it));
+    FirstRows order = first.prefix(it -> !orderMayLeak(it));
     if (!order.keys().isEmpty() && choice.isOpen()) {
       FirstRows goal = choice.goalFor(order, below.rows());
       Piece ordered = translator.first(barrier.getInput(), carried, pushed, goal);
@@ -71,6 +72,10 @@ public final class Barriers {
       case PhysicalPlan.Limit limit -> locksOnlyItsRows(limit.input());
       default -> false;
     };
+  }
+
+  private static boolean orderMayLeak(Expression key) {
+    return mayLeak(key) && !VectorPaths.failsAlike(key);
   }
 
   private static boolean mayLeak(Expression condition) {

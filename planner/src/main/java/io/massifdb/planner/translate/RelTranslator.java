@@ -27,6 +27,7 @@ import io.massifdb.planner.piece.JoinInput;
 import io.massifdb.planner.piece.LookupTarget;
 import io.massifdb.planner.piece.Piece;
 import io.massifdb.planner.piece.RowGoals;
+import io.massifdb.planner.piece.RowOrders;
 import io.massifdb.planner.piece.SortPlans;
 import io.massifdb.planner.plan.AggregateCall;
 import io.massifdb.planner.plan.ExpressionTree;
@@ -550,13 +551,28 @@ final class RelTranslator implements JoinInput.Translator {
     FirstRows first =
         new FirstRows(keys(sort), sort.fetch == null ? null : count(sort.fetch), offset);
     if (sort.fetch != null) {
-      return exchanged(first(sort.getInput(), carried, pushed, first)).filtered(above);
+      return exchanged(nearest(sort.getInput(), carried, pushed, first)).filtered(above);
     }
     Piece input =
         translate(sort.getInput(), ExpressionTree.withColumns(carried, first.values()), pushed);
     PhysicalPlan plan =
         SortPlans.create(input.plan(), first.map(input::map).sortKeys(), 0, null, offset);
     return exchanged(new Piece(plan, input.positions(), input.rows())).filtered(above);
+  }
+
+  /// As [#first] with a limit, but a vector index may choose the rows. They are sorted all the
+  /// same.
+  Piece nearest(
+      RelNode node, SortedSet<Integer> needed, List<Expression> conditions, FirstRows exact) {
+    FirstRows first = exact.withApproximate(exact.isRepeatable() && !exact.keys().isEmpty());
+    Piece rows = first(node, needed, conditions, first);
+    if (!first.approximate() || !RowOrders.isNearlyOrdered(rows.plan())) {
+      return rows;
+    }
+    // A join, a policy or a lock has taken its rows straight from the index.
+    SortedSet<Integer> wide = ExpressionTree.withColumns(needed, first.values());
+    Piece enough = first(node, wide, conditions, first.fromStart());
+    return exact.of(enough);
   }
 
   Piece exchanged(Piece sorted) {

@@ -115,9 +115,15 @@ final class WindowProjects {
   }
 
   private Piece input(@Nullable FirstRows first) {
-    return first == null
-        ? translator.translate(project.getInput(), inputNeeded, pushed)
-        : translator.exchanged(translator.first(project.getInput(), inputNeeded, pushed, first));
+    if (first == null) {
+      return translator.translate(project.getInput(), inputNeeded, pushed);
+    }
+    // A window needs its rows in their exact order, which only a limit restores.
+    return translator.exchanged(
+        first.approximate() && first.limit() != null
+            ? translator.nearest(project.getInput(), inputNeeded, pushed, first)
+            : translator.first(
+                project.getInput(), inputNeeded, pushed, first.withApproximate(false)));
   }
 
   /// The first input rows from which all wanted results can be computed; null if that takes all.

@@ -45,6 +45,7 @@ import io.massifdb.sqlengine.state.sequence.RowIds;
 import io.massifdb.sqlengine.state.sequence.SequenceStore;
 import io.massifdb.sqlengine.state.statistics.StatisticsStore;
 import io.massifdb.sqlengine.state.statistics.TableSampler;
+import io.massifdb.sqlengine.state.vectorindex.VectorUpkeep;
 import io.massifdb.sqlengine.statement.ddl.job.IndexJobs;
 import io.massifdb.sqlengine.statement.telemetry.Telemetry;
 import io.massifdb.sqlengine.transaction.usage.NodeUsage;
@@ -161,6 +162,13 @@ final class SqlPart {
             plans,
             tableStatistics,
             new TableSampler(transactions, memory, spill, seams.random().split("statistics")),
+            new VectorUpkeep(
+                transactions,
+                catalog,
+                streams.planner(),
+                tableStatistics,
+                new NodeContext(storage.version::isActive),
+                clock),
             usage,
             new RowIds(catalog.entries()),
             new SequenceStore(catalog.entries()),
@@ -188,6 +196,7 @@ final class SqlPart {
             cluster.storedSettings,
             clock,
             seams.random().split("sql"));
+    services.vectors().reportTo(metrics);
     this.statistics =
         new StatisticsCollection(
             catalog,
@@ -297,6 +306,7 @@ final class SqlPart {
 
   void start() {
     statistics.start(seams.scheduler());
+    services.vectors().start(seams.scheduler());
     indexJobs.start(seams.scheduler());
     services.jobs().startAdopting();
     schedules.serve();
@@ -309,6 +319,7 @@ final class SqlPart {
 
   void close() {
     statistics.close();
+    services.vectors().close();
     copies.close();
     indexJobs.close();
     slotUpkeep.close();

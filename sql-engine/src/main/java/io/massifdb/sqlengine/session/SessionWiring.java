@@ -466,6 +466,7 @@ final class SessionWiring {
                 services.planner(),
                 services.statistics(),
                 services.sampler(),
+                services.vectors(),
                 services.usage(),
                 status,
                 schema,

@@ -109,7 +109,7 @@ final class DdlParser {
     in.expect(ON);
     SqlIdentifier table = statements.relation();
     String method = in.accept(USING) ? statements.word() : "btree";
-    List<IndexElement> elements = indexElements(unique || IndexMethod.isInverted(method));
+    List<IndexElement> elements = indexElements(unique || IndexMethod.isUnordered(method));
     List<SqlIdentifier> include = List.of();
     if (in.accept("include")) {
       include = statements.columnList();

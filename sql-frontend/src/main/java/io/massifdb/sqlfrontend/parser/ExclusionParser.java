@@ -30,7 +30,7 @@ final class ExclusionParser {
     List<String> operators = new ArrayList<>();
     in.expect(LPAREN);
     do {
-      elements.add(ddl.indexElement(IndexMethod.isInverted(method)));
+      elements.add(ddl.indexElement(IndexMethod.isUnordered(method)));
       in.expect(WITH);
       operators.add(operator(statements));
     } while (in.accept(COMMA));

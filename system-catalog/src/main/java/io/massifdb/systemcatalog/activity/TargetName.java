@@ -59,7 +59,7 @@ public record TargetName(
     for (IndexLayout index : layout.indexes()) {
       if (index.span().contains(key)) {
         boolean mayRead =
-            index.inverted() == null
+            index.isOrdered()
                 && !rights.isSubjectToPolicies(table)
                 && index.keyOrdinals().stream()
                     .allMatch(

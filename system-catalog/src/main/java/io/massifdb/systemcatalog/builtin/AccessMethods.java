@@ -8,30 +8,60 @@ import io.massifdb.catalog.descriptor.IndexMethod;
 import io.massifdb.catalog.descriptor.OptionList;
 import io.massifdb.catalog.descriptor.Partitioning;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.function.hash.Shards;
 import io.massifdb.expression.inverted.OperatorClass;
+import io.massifdb.expression.nearest.VectorClasses;
 import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.registry.OperatorClasses;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.systemcatalog.database.TableIndex;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// The oids of index access methods and operator classes.
 public final class AccessMethods {
   private static final long BTREE = 403;
 
-  /// The method of the extension of that name.
-  public static final long BLOOM = 8489;
+  /// The methods that a database has only with an extension.
+  public static final SortedMap<String, Extension> OF_EXTENSIONS =
+      Collections.unmodifiableSortedMap(
+          new TreeMap<>(
+              Map.of(
+                  "bloom",
+                  Extension.BLOOM,
+                  VectorClasses.HNSW,
+                  Extension.VECTOR,
+                  VectorClasses.IVFFLAT,
+                  Extension.VECTOR)));
 
   private static final Map<String, Long> OIDS =
       Map.of(
-          "btree", BTREE, "gin", 2742L, "gist", 783L, "spgist", 4000L, "brin", 3580L, "hash", 405L,
-          "bloom", BLOOM);
+          "btree",
+          BTREE,
+          "gin",
+          2742L,
+          "gist",
+          783L,
+          "spgist",
+          4000L,
+          "brin",
+          3580L,
+          "hash",
+          405L,
+          "bloom",
+          8489L,
+          VectorClasses.HNSW,
+          8488L,
+          VectorClasses.IVFFLAT,
+          8487L);
 
   /// The classes of inverted indexes are numbered from here, each with a family of the same oid.
   private static final long FIRST_CLASS = 8500;

@@ -95,12 +95,14 @@ public final class ExtensionCatalog {
             "pg_am",
             (rows, database) -> {
               rows.addAll(methods.content());
-              if (new ExtensionCatalog(database).installed(Extension.BLOOM) != null) {
-                rows.add()
-                    .set("oid", AccessMethods.BLOOM)
-                    .set("amname", "bloom")
-                    .set("amtype", "i");
-              }
+              AccessMethods.OF_EXTENSIONS.forEach((name, extension) -> {
+                if (new ExtensionCatalog(database).installed(extension) != null) {
+                  rows.add()
+                      .set("oid", AccessMethods.oid(name))
+                      .set("amname", name)
+                      .set("amtype", "i");
+                }
+              });
             }),
         table(
             "pg_extension",
@@ -299,7 +301,8 @@ public final class ExtensionCatalog {
         add(members, OPERATOR_CLASSES, each.oid(), each.extension());
         add(members, OPERATOR_FAMILIES, each.oid(), each.extension());
       }
-      add(members, ACCESS_METHODS, AccessMethods.BLOOM, Extension.BLOOM);
+      AccessMethods.OF_EXTENSIONS.forEach(
+          (name, extension) -> add(members, ACCESS_METHODS, AccessMethods.oid(name), extension));
       add(members, DICTIONARIES, Configurations.UNACCENT.oid(), Extension.UNACCENT);
       add(members, TEMPLATES, DictionaryTemplate.UNACCENT.oid(), Extension.UNACCENT);
 

@@ -4,6 +4,7 @@ import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.nearest.VectorClasses;
 import io.massifdb.systemcatalog.builtin.AccessMethods;
 import io.massifdb.systemcatalog.database.TableIndex;
 import java.util.ArrayList;
@@ -23,16 +24,18 @@ final class IndexProperties {
     }
     return switch (property) {
       case "can_order", "can_unique" -> name.equals("btree");
-      case "can_multi_col" -> !name.equals("spgist");
-      case "can_include", "can_exclude" -> !List.of("gin", "brin", "bloom").contains(name);
+      case "can_multi_col" -> !name.equals("spgist") && !VectorClasses.isMethod(name);
+      case "can_include", "can_exclude" ->
+          !List.of("gin", "brin", "bloom").contains(name) && !VectorClasses.isMethod(name);
       default -> null;
     };
   }
 
   static @Nullable Boolean ofIndex(IndexDescriptor index, String property) {
     return switch (property) {
-      case "index_scan", "backward_scan" -> index.method() == null;
-      case "bitmap_scan" -> index.method() != null;
+      case "index_scan" -> index.method() == null || index.isForVectors();
+      case "backward_scan" -> index.method() == null;
+      case "bitmap_scan" -> index.method() != null && !index.isForVectors();
       case "clusterable" -> false;
       default -> null;
     };
@@ -43,6 +46,9 @@ final class IndexProperties {
     if (number < 1 || number > index.columns().size()) {
       return null;
     }
+    if (property.equals("distance_orderable")) {
+      return index.isForVectors();
+    }
     IndexColumn column = index.columns().get((int) number - 1);
     Boolean ifOrdered =
         switch (property) {
@@ -51,7 +57,6 @@ final class IndexProperties {
           case "nulls_first" -> column.nullsFirst();
           case "nulls_last" -> !column.nullsFirst();
           case "orderable", "returnable", "search_array", "search_nulls" -> true;
-          case "distance_orderable" -> false;
           default -> null;
         };
     return ifOrdered == null ? null : ifOrdered && index.method() == null;

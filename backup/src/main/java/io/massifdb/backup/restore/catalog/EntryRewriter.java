@@ -226,7 +226,7 @@ public final class EntryRewriter {
           i < count ? layout.keyOrdinals().get(i) : layout.suffixOrdinals().get(i - count);
       int start = in.position();
       Object old = in.read(column);
-      boolean isTerm = i == 0 && layout.inverted() != null;
+      boolean isTerm = i == 0 && !layout.isOrdered();
       if (isTerm || columns.changed().get(ordinal) == null) {
         // The bytes are copied, because a sort key may be that of another ICU.
         out.writeRaw(Arrays.copyOfRange(key.bytes(), start, in.position()));

@@ -5,6 +5,7 @@ import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.flow.FlowTargets;
 import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.planner.plan.Locking;
@@ -14,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Collects the reads that trials request, fetches them together and caches the results for the
@@ -155,6 +157,11 @@ public final class BatchedReads extends SubQueryAccess {
     wantedKeys.clear();
     wantedPages.clear();
     bytes = 0;
+  }
+
+  @Override
+  public <T> T readInPlaceOf(KeySpan witness, Supplier<T> reads) {
+    return data.readInPlaceOf(witness, reads);
   }
 
   @Override

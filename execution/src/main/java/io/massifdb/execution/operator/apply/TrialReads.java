@@ -4,10 +4,12 @@ import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.flow.FlowTargets;
 import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.planner.plan.Locking;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The data as a trial sees it: only what has been fetched already.
@@ -44,6 +46,12 @@ final class TrialReads extends SubQueryAccess {
         return null;
       }
     };
+  }
+
+  /// Ends the trial, because a batch would validate these reads.
+  @Override
+  public <T> T readInPlaceOf(KeySpan witness, Supplier<T> unvalidated) {
+    throw new TrialEnded();
   }
 
   private static void endIfLocks(Locking locking) {

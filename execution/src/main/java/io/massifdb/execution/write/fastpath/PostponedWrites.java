@@ -36,6 +36,8 @@ public final class PostponedWrites implements DataAccess {
 
   private record Require(List<Key> keys, IntConsumer missing) implements Step {}
 
+  private record Touch(Key key) implements Step {}
+
   private record Run(Runnable work) implements Step {}
 
   public PostponedWrites(TableUsage usage, Journal journal) {
@@ -95,6 +97,7 @@ public final class PostponedWrites implements DataAccess {
     for (Step step : steps) {
       switch (step) {
         case Run run -> run.work().run();
+        case Touch touch -> data.touch(touch.key());
         case Put put -> data.put(put.key(), put.value());
         case Insert insert -> data.insert(insert.entries(), insert.taken());
         case Require require -> data.requirePresent(require.keys(), require.missing());
@@ -106,6 +109,12 @@ public final class PostponedWrites implements DataAccess {
   public void put(Key key, byte[] value) {
     steps.add(new Put(key, value));
     count(key, value);
+  }
+
+  @Override
+  public void touch(Key key) {
+    steps.add(new Touch(key));
+    count(key, null);
   }
 
   private void count(Key key, byte @Nullable [] value) {

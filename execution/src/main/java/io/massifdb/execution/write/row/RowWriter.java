@@ -26,6 +26,7 @@ public final class RowWriter {
   private final TableLayout table;
   private final List<IndexLayout> indexes;
   private final InvertedEntries inverted;
+  private final PendingEntries vectors;
   private final DataAccess data;
   private final EvaluationContext context;
   private final @Nullable RowJournal journal;
@@ -43,8 +44,9 @@ public final class RowWriter {
 
   public RowWriter(TableLayout table, DataAccess data, EvaluationContext context) {
     this.table = table;
-    this.indexes = Each.filter(table.indexes(), index -> index.inverted() == null);
+    this.indexes = Each.filter(table.indexes(), index -> index.isOrdered());
     this.inverted = new InvertedEntries(table, data, context);
+    this.vectors = new PendingEntries(table, data, context);
     this.journal = RowJournal.of(table, data, inverted.exclusions());
     RowMoves all = data.rowMoves();
     this.moves = all != null && all.isWatched(table) ? all : null;
@@ -78,6 +80,7 @@ public final class RowWriter {
       }
     }
     inverted.add(null, row);
+    vectors.change(null, row);
     record(null, row);
     if (moves != null) {
       moves.arrive(table, null, row);
@@ -144,6 +147,7 @@ public final class RowWriter {
       insertPending();
     }
     inverted.check();
+    vectors.flush();
     if (journal != null) {
       journal.flush();
     }
@@ -172,6 +176,7 @@ public final class RowWriter {
       moves.leave(table, row);
     }
     inverted.remove(row, null);
+    vectors.change(row, null);
     for (IndexLayout index : indexes) {
       delete(index, row);
     }
@@ -277,6 +282,7 @@ public final class RowWriter {
       moves.arrive(table, oldRow, newRow);
     }
     inverted.add(oldRow, newRow);
+    vectors.change(oldRow, newRow);
     for (IndexLayout index : indexes) {
       if (!index.state().isWritten() || !index.includes(newRow)) {
         continue;

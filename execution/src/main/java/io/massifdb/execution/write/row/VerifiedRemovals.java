@@ -60,7 +60,7 @@ final class VerifiedRemovals {
 
   static boolean areNeeded(TableLayout table, IndexLayout index) {
     return !index.primary()
-        && index.inverted() == null
+        && index.isOrdered()
         && Each.any(
             table.expressions(),
             it -> !it.repeatable() && !it.inOldRows() && index.dependsOn(it.ordinal()));

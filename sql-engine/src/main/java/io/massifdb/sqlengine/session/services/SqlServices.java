@@ -22,6 +22,7 @@ import io.massifdb.sqlengine.state.plancache.StatementPlanner;
 import io.massifdb.sqlengine.state.sequence.SequenceStore;
 import io.massifdb.sqlengine.state.statistics.StatisticsStore;
 import io.massifdb.sqlengine.state.statistics.TableSampler;
+import io.massifdb.sqlengine.state.vectorindex.VectorUpkeep;
 import io.massifdb.sqlengine.statement.job.BackupStatements;
 import io.massifdb.sqlengine.statement.subscription.SubscriptionStatements;
 import io.massifdb.sqlengine.statement.telemetry.Telemetry;
@@ -42,6 +43,7 @@ public record SqlServices(
     PlanCache plans,
     StatisticsStore statistics,
     TableSampler sampler,
+    VectorUpkeep vectors,
     NodeUsage usage,
     RowIdSource rowIds,
     SequenceStore sequences,
@@ -74,6 +76,7 @@ public record SqlServices(
         plans,
         statistics,
         sampler,
+        vectors,
         usage,
         rowIds,
         sequences,

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 /// The indexes that may be copied, by the node's newest catalog. Thread-safe.
 ///
 /// Only public indexes are listed, because index builds and bulk loads fill the others outside of
-/// sessions' transactions. Any change of a table's descriptor gives it new, empty slots.
+/// sessions' transactions. So does the upkeep of a vector index. Any change of a table's descriptor
+/// gives it new, empty slots.
 final class CopyDirectory {
   private final Supplier<CatalogSnapshot> newest;
   private final ReentrantLock updating = new ReentrantLock();
@@ -65,7 +66,9 @@ final class CopyDirectory {
         }
         if (change.after() instanceof TableDescriptor table && table.readsLocally()) {
           add(table, table.primary(), slots);
-          table.publicIndexes().forEach(index -> add(table, index, slots));
+          table.publicIndexes().stream()
+              .filter(index -> !index.isForVectors())
+              .forEach(index -> add(table, index, slots));
         }
       }
       Listing next = new Listing(catalog, slots);

@@ -209,6 +209,7 @@ public final class PlanLocks {
       case PhysicalPlan.PointGet it -> Stream.of(it.index().tableId());
       case PhysicalPlan.KeyLookup it -> Stream.of(it.index().tableId());
       case PhysicalPlan.InvertedScan it -> Stream.of(it.table().index().tableId());
+      case PhysicalPlan.VectorScan it -> Stream.of(it.index().tableId());
       case PhysicalPlan.LookupJoin it -> Stream.of(it.entries().index().tableId());
       default -> Stream.empty();
     };

@@ -10,6 +10,7 @@ import io.massifdb.expression.datetime.TimeZoneSetting;
 import io.massifdb.expression.function.trigram.Similarity;
 import io.massifdb.expression.ignored.PostgresSetting;
 import io.massifdb.expression.ignored.StorageParameter;
+import io.massifdb.expression.nearest.VectorClasses;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.kvapi.trace.TraceParent;
 import java.math.BigDecimal;
@@ -380,6 +381,20 @@ public record SettingDefinition(
         false,
         null,
         "Iterations with which a new password is hashed");
+    define(
+        VectorClasses.EF_SEARCH,
+        Kind.POSTGRES,
+        "40",
+        false,
+        null,
+        "Width of a search of a vector index; more gives a higher recall");
+    define(
+        VectorClasses.PROBES,
+        Kind.POSTGRES,
+        "1",
+        false,
+        null,
+        "A search of an ivfflat index reads at least this share of it, counted in its lists");
     define(
         TRACE_PARENT,
         Kind.TRACE_PARENT,

@@ -145,6 +145,12 @@ public final class StatisticsStore {
     }
   }
 
+  /// Returns a number that changes when a transaction of this node commits rows of the table.
+  public long writers(long tableId) {
+    TableState table = tables.get(tableId);
+    return table == null ? 0 : table.writers();
+  }
+
   /// Resets the counts after another node has analysed the table.
   public void restartCounts(long tableId) {
     state(tableId).restartCounts();

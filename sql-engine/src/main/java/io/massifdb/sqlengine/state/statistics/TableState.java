@@ -25,6 +25,9 @@ final class TableState {
   /// this count.
   private final AtomicLong uncommitted = new AtomicLong();
 
+  /// Counts the committed transactions that wrote rows. Nothing resets it.
+  private final AtomicLong writers = new AtomicLong();
+
   private final ReentrantLock lock = new ReentrantLock();
   private byte @Nullable [] stored;
   private volatile @Nullable TableStatistics analyzed;
@@ -67,9 +70,16 @@ final class TableState {
     added.set(0);
   }
 
+  long writers() {
+    return writers.get();
+  }
+
   /// Returns whether [#current] has changed.
   boolean count(long changedRows, long addedRows, long uncommittedRows) {
-    changed.addAndGet(changedRows);
+    if (changedRows > 0) {
+      changed.addAndGet(changedRows);
+      writers.incrementAndGet();
+    }
     if (addedRows == 0 && uncommittedRows == 0) {
       return false;
     }

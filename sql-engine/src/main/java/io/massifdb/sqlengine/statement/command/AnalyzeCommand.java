@@ -15,6 +15,7 @@ import io.massifdb.sqlengine.state.authorization.Authorizer;
 import io.massifdb.sqlengine.state.plancache.StatementPlanner;
 import io.massifdb.sqlengine.state.statistics.StatisticsStore;
 import io.massifdb.sqlengine.state.statistics.TableSampler;
+import io.massifdb.sqlengine.state.vectorindex.VectorUpkeep;
 import io.massifdb.sqlengine.transaction.BlockStatus;
 import io.massifdb.sqlengine.transaction.CatalogView;
 import io.massifdb.sqlengine.transaction.TransactionLocks;
@@ -29,12 +30,14 @@ import java.util.function.Consumer;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/// Runs ANALYZE on the named tables, or on all tables of the database.
+/// Runs ANALYZE on the named tables, or on all tables of the database. It also brings their vector
+/// indexes up to date.
 public final class AnalyzeCommand {
   private final SessionContext session;
   private final StatementPlanner planner;
   private final StatisticsStore statistics;
   private final TableSampler sampler;
+  private final VectorUpkeep vectors;
   private final NodeUsage usage;
   private final BlockStatus status;
   private final CatalogView catalogView;
@@ -46,6 +49,7 @@ public final class AnalyzeCommand {
       StatementPlanner planner,
       StatisticsStore statistics,
       TableSampler sampler,
+      VectorUpkeep vectors,
       NodeUsage usage,
       BlockStatus status,
       CatalogView catalogView,
@@ -54,6 +58,7 @@ public final class AnalyzeCommand {
     this.planner = planner;
     this.statistics = statistics;
     this.sampler = sampler;
+    this.vectors = vectors;
     this.usage = usage;
     this.status = status;
     this.catalogView = catalogView;
@@ -108,6 +113,7 @@ public final class AnalyzeCommand {
           table.id(),
           sampler.sample(
               planner.indexedLayout(locked, catalogView.catalog()), session.interruption()::check));
+      vectors.catchUp(locked, session.interruption()::check);
       analyzed.add(table.id());
       if (!status.inBlock()) {
         locks.owner().releaseTo(mark);

@@ -1,11 +1,10 @@
-package io.massifdb.execution.bulk;
+package io.massifdb.execution.write.row;
 
 import io.massifdb.catalog.layout.IndexExpression;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.operator.WideRows;
-import io.massifdb.execution.write.row.IndexValues;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.program.ScanOutput;
@@ -26,7 +25,7 @@ import java.util.stream.IntStream;
 
 /// Reads a table for one of its indexes. The ranges send only the columns that the index needs, and
 /// the gateway computes its expressions for a batch at a time.
-final class IndexedRows {
+public final class IndexedRows {
   /// Expressions that may make large values get no more rows than this at once.
   private static final int SLICE_ROWS = 16;
 
@@ -42,7 +41,7 @@ final class IndexedRows {
   private final List<Integer> virtual = new ArrayList<>();
 
   /// @param wanted the ordinals of the columns that the batches must have
-  IndexedRows(
+  public IndexedRows(
       TableLayout table, IndexLayout index, IntStream wanted, EvaluationContext evaluation) {
     this.table = table;
     this.values = new IndexValues(table, List.of(index), evaluation);
@@ -75,9 +74,8 @@ final class IndexedRows {
 
   /// @param batches receives table rows, in which a column that is not needed has no vector
   /// @param pages receives the number of rows after each page
-  void read(DataAccess data, Consumer<Batch> batches, LongConsumer pages) {
-    KeySpans all = KeySpans.of(table.primary().span());
-    try (DataAccess.Chunks chunks = data.scan(all, false, program.encode(), 0, Locking.NONE)) {
+  public void read(DataAccess data, KeySpans spans, Consumer<Batch> batches, LongConsumer pages) {
+    try (DataAccess.Chunks chunks = data.scan(spans, false, program.encode(), 0, Locking.NONE)) {
       for (DataAccess.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
         byte[] output = chunk.output();
         if (chunk.rows() > 0 && output != null) {

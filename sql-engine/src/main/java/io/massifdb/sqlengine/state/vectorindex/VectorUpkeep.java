@@ -1,0 +1,214 @@
+package io.massifdb.sqlengine.state.vectorindex;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.DescriptorChange;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.cluster.metrics.Metrics;
+import io.massifdb.ddl.store.CatalogReader;
+import io.massifdb.ddl.store.CatalogStore;
+import io.massifdb.execution.vectorindex.TreeUpkeep;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.WaitPolicy;
+/// Files the pending entries of vector indexes in their trees.
+///
+/// Each node looks after the tables that its own sessions have written. It also visits an index
+/// when it first sees it and then every few minutes, for the entries that a stopped node, a restore
+/// or a prepared transaction has left. Thread-safe.
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.kvapi.task.PeriodicTask;
+import io.massifdb.sqlengine.state.StatementErrors;
+import io.massifdb.sqlengine.state.plancache.StatementPlanner;
+import io.massifdb.sqlengine.state.statistics.StatisticsStore;
+import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.LockNotAvailableException;
+import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.TransactionException;
+import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.LongAdder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+public final class VectorUpkeep implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(VectorUpkeep.class);
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+  private static final Duration REVISIT = Duration.ofMinutes(5);
+
+  /// After so many transactions, the other indexes get their turn.
+  private static final int STEPS_MAX = 32;
+
+  /// A statement that waits for another node's upkeep can be cancelled this often.
+  private static final Duration LOCK_PATIENCE = Duration.ofSeconds(1);
+
+  private final TransactionCoordinator transactions;
+  private final CatalogStore catalog;
+  private final StatementPlanner planner;
+  private final StatisticsStore statistics;
+  private final EvaluationContext evaluation;
+  private final Clock clock;
+  private final PeriodicTask rounds;
+  private final LongAdder filed = new LongAdder();
+  private final LongAdder splits = new LongAdder();
+
+  // These belong to the rounds.
+  private CatalogSnapshot listed = CatalogSnapshot.empty();
+  private final SortedMap<Long, List<Visits>> tables = new TreeMap<>();
+
+  /// What this node has done for one index.
+  private static final class Visits {
+    final int indexId;
+
+    /// [StatisticsStore#writers] when the last complete pass began.
+    long writers = -1;
+
+    long passedNanos;
+
+    Visits(int indexId) {
+      this.indexId = indexId;
+    }
+  }
+
+  public VectorUpkeep(
+      TransactionCoordinator transactions,
+      CatalogStore catalog,
+      StatementPlanner planner,
+      StatisticsStore statistics,
+      EvaluationContext evaluation,
+      Clock clock) {
+    this.transactions = transactions;
+    this.catalog = catalog;
+    this.planner = planner;
+    this.statistics = statistics;
+    this.evaluation = evaluation;
+    this.clock = clock;
+    this.rounds =
+        new PeriodicTask(
+            "vector-indexes",
+            clock,
+            () -> INTERVAL,
+            this::round,
+            e -> LOG.warn("the upkeep of vector indexes failed", e));
+  }
+
+  public void reportTo(Metrics metrics) {
+    metrics.counter(
+        "massif_vector_entries_filed_total",
+        "Pending entries of vector indexes that this node has filed in their trees",
+        filed::sum);
+    metrics.counter(
+        "massif_vector_cell_splits_total",
+        "Cells of vector indexes that this node has split",
+        splits::sum);
+  }
+
+  public void start(Scheduler scheduler) {
+    rounds.startOn(scheduler::spawnBackground);
+  }
+
+  @Override
+  public void close() {
+    rounds.close();
+  }
+
+  /// Files the entries that were committed before this call, in all vector indexes of the table.
+  ///
+  /// @param cancelled throws to stop
+  public void catchUp(TableDescriptor table, Runnable cancelled) {
+    for (int indexId : vectorIndexes(table)) {
+      TreeUpkeep pass = new TreeUpkeep();
+      for (boolean done = false; !done; ) {
+        cancelled.run();
+        try {
+          done = step(pass, table.id(), indexId, WaitPolicy.WAIT);
+        } catch (TransactionException e) {
+          if (!isConflict(e)) {
+            throw e;
+          }
+        }
+      }
+    }
+  }
+
+  private static boolean isConflict(TransactionException failure) {
+    return failure instanceof LockNotAvailableException || StatementErrors.isRetryable(failure);
+  }
+
+  private static List<Integer> vectorIndexes(TableDescriptor table) {
+    return table.isPartitioned()
+        ? List.of()
+        : Each.map(
+            Each.filter(table.publicIndexes(), IndexDescriptor::isForVectors), IndexDescriptor::id);
+  }
+
+  private void round() {
+    CatalogSnapshot latest = catalog.latest();
+    for (DescriptorChange change : latest.changesSince(listed)) {
+      if (change.before() instanceof TableDescriptor old) {
+        tables.remove(old.id());
+      }
+      if (change.after() instanceof TableDescriptor table && !vectorIndexes(table).isEmpty()) {
+        tables.put(table.id(), Each.map(vectorIndexes(table), Visits::new));
+      }
+    }
+    listed = latest;
+    tables.forEach((tableId, indexes) -> indexes.forEach(index -> visit(tableId, index)));
+  }
+
+  private void visit(long tableId, Visits index) {
+    long writers = statistics.writers(tableId);
+    long now = clock.monotonicNanos();
+    if (writers == index.writers && now - index.passedNanos < REVISIT.toNanos()) {
+      return;
+    }
+    try {
+      TreeUpkeep pass = new TreeUpkeep();
+      for (int steps = 0;
+          !rounds.isClosed() && !step(pass, tableId, index.indexId, WaitPolicy.NO_WAIT); ) {
+        if (++steps == STEPS_MAX) {
+          rounds.wake();
+          return;
+        }
+      }
+    } catch (TransactionException e) {
+      // Another node is at work, or the ranges are unavailable. The next round tries again.
+      LOG.debug("the upkeep of a vector index of table {} was put off", tableId, e);
+      return;
+    } catch (RuntimeException | AssertionError e) {
+      // A damaged index must not keep the others from their upkeep.
+      LOG.warn("the upkeep of a vector index of table {} failed", tableId, e);
+    }
+    index.writers = writers;
+    index.passedNanos = now;
+  }
+
+  /// Returns whether the pass is complete.
+  ///
+  /// It holds neither a table lock nor a catalog lease, so it delays no DDL. It reads the table's
+  /// descriptor at its own snapshot instead. DDL that changes what the entries of an index must be
+  /// gives the index a new id, and a late write under the old one is dropped with it.
+  private boolean step(TreeUpkeep pass, long tableId, int indexId, WaitPolicy waitPolicy) {
+    Transaction own = transactions.begin(IsolationLevel.REPEATABLE_READ, false);
+    try {
+      own.setLockTimeout(LOCK_PATIENCE);
+      own.beginStatement();
+      TableDescriptor table = CatalogReader.table(own, tableId).orElse(null);
+      if (table == null || !vectorIndexes(table).contains(indexId)) {
+        return true;
+      }
+      TableLayout layout = planner.indexedLayout(table, catalog.latest());
+      TreeUpkeep.Step step = pass.step(own, layout, layout.index(indexId), waitPolicy, evaluation);
+      filed.add(step.filed());
+      splits.add(step.splits());
+      return step.isLast();
+    } finally {
+      own.rollback();
+    }
+  }
+}
