@@ -112,7 +112,7 @@ public final class IndexMethods {
   }
 
   private static void checkDimensions(IndexMethod method, SqlType type) {
-    if (method.isForVectors() && type.precision() < 1) {
+    if (method.isForVectors() && !VectorClasses.hasDimensions(type)) {
       throw new SqlException(SqlState.INVALID_PARAMETER_VALUE, "column does not have dimensions");
     }
     if (method.isForVectors() && type.precision() > VectorLayout.DIMENSIONS_MAX) {

@@ -4,7 +4,6 @@ import io.massifdb.expression.bytes.ByteReader;
 import io.massifdb.expression.bytes.ByteWriter;
 import io.massifdb.kvapi.Key;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 
@@ -12,11 +11,8 @@ import java.util.PriorityQueue;
 /// scores it keeps the earlier ones. Confined to one thread.
 
 public final class Candidates {
-  private static final Comparator<Candidate> BEST_FIRST =
-      Comparator.comparingDouble(Candidate::score).thenComparing(Candidate::key);
-
   private final int countMax;
-  private final PriorityQueue<Candidate> worstFirst = new PriorityQueue<>(BEST_FIRST.reversed());
+  private final PriorityQueue<Candidate> worstFirst = new PriorityQueue<>((a, b) -> compare(b, a));
   private float bound = Float.POSITIVE_INFINITY;
 
   /// The key of an index entry, with its score.
@@ -64,7 +60,7 @@ public final class Candidates {
 
   byte[] toOutput() {
     ByteWriter out = new ByteWriter(48 * size());
-    bestFirst().forEach(candidate -> candidate.writeTo(out));
+    worstFirst.forEach(candidate -> candidate.writeTo(out));
     return out.toBytes();
   }
 
@@ -74,7 +70,12 @@ public final class Candidates {
 
   public List<Candidate> bestFirst() {
     List<Candidate> sorted = new ArrayList<>(worstFirst);
-    sorted.sort(BEST_FIRST);
+    sorted.sort(Candidates::compare);
     return sorted;
+  }
+
+  private static int compare(Candidate one, Candidate other) {
+    int order = Float.compare(one.score(), other.score());
+    return order != 0 ? order : one.key().compareTo(other.key());
   }
 }

@@ -1,6 +1,7 @@
 package io.massifdb.expression.nearest;
 
 import io.massifdb.expression.inverted.OperatorClass;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 /// The access methods and operator classes of the extension `vector`. Both methods create the same
 /// kind of index.
@@ -50,5 +51,13 @@ public final class VectorClasses {
         kind.catalogName(),
         type -> type.kind() == kind,
         nearness);
+  }
+
+  /// Whether a vector index can hold the type, whose modifier then gives the dimensions.
+  public static boolean hasDimensions(SqlType type) {
+    return type.precision() > 0
+        && (type.kind() == TypeKind.VECTOR
+            || type.kind() == TypeKind.HALFVEC
+            || type.kind() == TypeKind.BIT);
   }
 }

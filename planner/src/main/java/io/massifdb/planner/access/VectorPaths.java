@@ -8,8 +8,8 @@ import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.layout.VectorLayout;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.nearest.Nearness;
+import io.massifdb.expression.nearest.VectorClasses;
 import io.massifdb.expression.tree.Expression;
-import io.massifdb.expression.type.TypeKind;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.cost.PlanCosts;
 import io.massifdb.planner.index.IndexExpressions;
@@ -24,7 +24,6 @@ import io.massifdb.planner.plan.SortKey;
 import io.massifdb.planner.plan.SpanTemplate;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 public final class VectorPaths {
@@ -146,7 +145,6 @@ public final class VectorPaths {
 
   private static boolean hasDimensions(Expression value) {
     return InvertedPaths.withoutRelabeling(value) instanceof Expression.Column column
-        && column.type().precision() > 0
-        && Set.of(TypeKind.VECTOR, TypeKind.HALFVEC, TypeKind.BIT).contains(column.type().kind());
+        && VectorClasses.hasDimensions(column.type());
   }
 }

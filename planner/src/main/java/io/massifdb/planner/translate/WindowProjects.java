@@ -31,6 +31,7 @@ import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexOver;
 import org.apache.calcite.rex.RexShuttle;
+import org.apache.calcite.rex.RexUtil;
 import org.jspecify.annotations.Nullable;
 
 /// Translates a projection with window functions, and reads no more input than its conditions and
@@ -169,13 +170,15 @@ final class WindowProjects {
     return new Piece(plan, ordered.positions(), Math.min(ordered.rows(), first.count()));
   }
 
-  /// Maps a key that shows an input column to that column, and any other key to a placeholder that
-  /// matches no sort key.
+  /// Maps a key that shows a value of the input to that value, and any other key to a placeholder
+  /// that matches no sort key.
   private Expression overInput(Expression key) {
-    return key instanceof Column column
-            && project.getProjects().get(column.index()) instanceof RexInputRef source
-        ? new Column(source.getIndex(), types.get(source.getIndex()))
-        : new Column(types.size(), key.type());
+    RexNode shown = key instanceof Column column ? project.getProjects().get(column.index()) : null;
+    return shown == null
+            || RexOver.containsOver(shown)
+            || RexUtil.SubQueryFinder.find(shown) != null
+        ? new Column(types.size(), key.type())
+        : translator.rex().translate(shown, types);
   }
 
   /// The highest result of a ranking function that the conditions let through, as a limit; null if

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A request with many spans is usually a join's lookups. Keys between two cached blocks are read
 /// with one engine iterator. A request with very many keys also caches blocks at its misses, in
-/// proportion to its keys, so that a table which is only ever looked up gets cached too.
+/// proportion to its keys, so that a table which is only ever looked up gets cached too. So does
+/// one whose spans are long, such as the cells of a vector index, in proportion to their rows.
 public final class CachedScan {
   /// A key this short holds little more than a table id and an index id.
   private static final int INDEX_PREFIX_BYTES = 5;
@@ -28,6 +29,9 @@ public final class CachedScan {
 
   /// The rows that a request may read ahead per key. They take half as long as the key's seek.
   private static final int ROWS_AHEAD_PER_KEY = 16;
+
+  /// Spans with this many rows on average cost more to read than to find.
+  private static final int LONG_SPAN_ROWS = 32;
 
   /// A wider row counts as several.
   private static final int ROW_BYTES = 256;
@@ -111,7 +115,7 @@ public final class CachedScan {
       position = span.start().compareTo(position) > 0 ? span.start() : position;
       while (position.compareTo(span.end()) < 0) {
         CachedBlock block = walk.blockAt(position, span.end());
-        if (block == null && readsAhead(position, last)) {
+        if (block == null && readAhead(position, last) != null) {
           block = walk.blockAt(position, span.end());
         }
         Key stop;
@@ -132,23 +136,26 @@ public final class CachedScan {
     return new MvccScan.Outcome(null, Map.of());
   }
 
-  /// Caches the block that starts at a key, if the request's read-ahead budget allows it.
-  private boolean readsAhead(Key from, Key last) {
+  /// Caches the block that starts at a key, if the request's read-ahead budget allows it. Returns
+  /// where it stopped, or null if it read nothing.
+  private @Nullable Key readAhead(Key from, Key last) {
     if (rowsAhead < cache.blockRows() || !cache.hasRoomForBlock()) {
-      return false;
+      return null;
     }
     long left = rowsAhead - cache.blockRows();
-    new Gap(new KeySpan(from, cache.nextBlock(from, last)), null, false)
-        .read((_, value) -> {
-          Work.checkpoint();
-          rowsAhead -= 1 + value.length / ROW_BYTES;
-          return rowsAhead <= left;
-        });
-    return true;
+    KeySpan gap = new KeySpan(from, cache.nextBlock(from, last));
+    Key stop =
+        new Gap(gap, null, false)
+            .read((_, value) -> {
+              Work.checkpoint();
+              rowsAhead -= weightOf(value);
+              return rowsAhead <= left;
+            });
+    return stop == null ? gap.end() : stop;
   }
 
-  /// Reads the parts inside the gap of the spans from index `first` on, and caches nothing. Returns
-  /// the key to resume at if it stopped early.
+  /// Reads the parts inside the gap of the spans from index `first` on. Returns the key to resume
+  /// at if it stopped early.
   private @Nullable Key lookUp(int first, KeySpan gap, Rows rows) {
     List<KeySpan> parts = new ArrayList<>();
     for (KeySpan span : spans.all().subList(first, spans.all().size())) {
@@ -158,14 +165,39 @@ public final class CachedScan {
       }
       parts.add(part);
     }
+    long found = 0;
+    long weight = 0;
     try (VersionCursor cursor = versions.cursor(new KeySpans(parts), at)) {
-      while (cursor.advance()) {
-        if (rows.accept(cursor.key(), cursor.value())) {
+      for (; cursor.advance(); found++) {
+        byte[] value = cursor.value();
+        weight += weightOf(value);
+        if (rows.accept(cursor.key(), value)) {
           return cursor.key().next();
         }
       }
     }
+    if (found >= (long) LONG_SPAN_ROWS * parts.size()) {
+      rowsAhead += 2 * weight;
+      cacheLongSpans(parts, gap.end());
+    }
     return null;
+  }
+
+  /// Caches a block at the start of each span that has none yet, while the budget lasts.
+  private void cacheLongSpans(List<KeySpan> parts, Key last) {
+    Key covered = Key.MIN;
+    for (KeySpan part : parts) {
+      if (part.start().compareTo(covered) >= 0) {
+        covered = readAhead(part.start(), last);
+        if (covered == null) {
+          return;
+        }
+      }
+    }
+  }
+
+  private static int weightOf(byte[] value) {
+    return 1 + value.length / ROW_BYTES;
   }
 
   private static Key min(Key left, Key right) {

@@ -9,6 +9,7 @@ import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Names;
 import io.massifdb.expression.datatype.CanonicalText;
+import io.massifdb.expression.nearest.VectorClasses;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.DomainType;
@@ -81,7 +82,8 @@ public record DdlValues(
     // The table may be one that this statement creates.
     CatalogSnapshot catalog = catalogView.catalog().with(table);
     String query = "SELECT (" + sql + ") FROM " + Names.qualified(table, catalog);
-    return storable(ownStatements.types(query, catalog)).getFirst().withoutModifiers();
+    SqlType type = storable(ownStatements.types(query, catalog)).getFirst();
+    return VectorClasses.hasDimensions(type) ? type : type.withoutModifiers();
   }
 
   @Override
