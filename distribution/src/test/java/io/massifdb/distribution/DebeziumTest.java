@@ -2,7 +2,6 @@ package io.massifdb.distribution;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -88,24 +87,9 @@ class DebeziumTest {
   /// From `-Dmassif.debezium=FILE`, or else resolved by Maven.
   private String classPath() throws Exception {
     String given = System.getProperty("massif.debezium");
-    Path file = given == null ? directory.resolve("class-path") : Path.of(given);
-    if (given == null) {
-      Path log = directory.resolve("maven.log");
-      Process maven =
-          new ProcessBuilder(
-                  "mvn",
-                  "-B",
-                  "-q",
-                  "-f",
-                  SOURCES.resolve("class-path.xml").toString(),
-                  "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath",
-                  "-Dmdep.outputFile=" + file)
-              .redirectErrorStream(true)
-              .redirectOutput(log.toFile())
-              .start();
-      assumeTrue(maven.waitFor() == 0, "SKIPPED: Maven cannot resolve Debezium");
-    }
-    return Files.readString(file).strip();
+    return given == null
+        ? MavenClassPath.resolve(SOURCES.resolve("class-path.xml"), directory)
+        : Files.readString(Path.of(given)).strip();
   }
 
   private Process start(String classPath) throws IOException {

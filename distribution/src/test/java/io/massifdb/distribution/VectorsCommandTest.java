@@ -13,6 +13,7 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -26,6 +27,23 @@ class VectorsCommandTest {
   private static final String URL = "jdbc:massif:embedded:mem:vectors";
 
   @TempDir Path folder;
+
+  @Test
+  void theIndexReachesTheRecallAlsoAfterHalfOfTheRowsWereReplaced() throws Exception {
+    try (Connection _ = DriverManager.getConnection(URL)) {
+      assertThat(run("--rows=3000")).isZero();
+      assertThat(report()).filteredOn(line -> line.startsWith("At the recall 0.95: ")).hasSize(2);
+      assertThat(report()).anyMatch(line -> line.startsWith("replace: 1500 rows "));
+    }
+  }
+
+  @Test
+  void theIndexReachesTheRecallIfItWasMadeBeforeTheRows() throws Exception {
+    try (Connection _ = DriverManager.getConnection(URL)) {
+      assertThat(run("--rows=3000", "--phases=create,index,insert,search")).isZero();
+      assertThat(report()).anyMatch(line -> line.startsWith("search: 3000 rows"));
+    }
+  }
 
   @Test
   void phasesContinueOnTheTableAndRefuseWhatWouldFalsifyTheFigures() throws Exception {
@@ -53,6 +71,10 @@ class VectorsCommandTest {
             "--seconds=0",
             "--out=" + folder.resolve("report.md"));
     return Workload.run(Stream.concat(common, Stream.of(options)).toArray(String[]::new));
+  }
+
+  private List<String> report() throws IOException {
+    return Files.readAllLines(folder.resolve("report.md"));
   }
 
   private Path fvecs(int count) throws IOException {
