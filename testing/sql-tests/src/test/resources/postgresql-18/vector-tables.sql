@@ -45,6 +45,8 @@ SELECT count(*) FROM (SELECT FROM items ORDER BY e <+> (SELECT e FROM items WHER
 SELECT id FROM items ORDER BY e <-> (SELECT e FROM items WHERE id = 5), id LIMIT 2 FOR UPDATE;
 UPDATE items SET kind = kind WHERE id IN (SELECT id FROM items ORDER BY e <-> (SELECT e FROM items WHERE id = 5), id LIMIT 1) RETURNING id;
 SELECT a.id FROM items AS a, items AS q WHERE q.id = 7 AND a.id <> q.id ORDER BY a.e <-> q.e, a.id LIMIT 2;
+SELECT id, 1 - (e <=> '[1,2]'), e <=> '[2,1]', h, coalesce(e <=> '[1,2]', -1) FROM items WHERE kind > 0 ORDER BY e <=> '[1,2]', id LIMIT 3;
+SELECT id, e FROM (SELECT id, e, h, e <-> '[1,2]' AS distance FROM items ORDER BY distance, id LIMIT 5) AS best WHERE h > '[1]' ORDER BY h <#> '[1,1]', id LIMIT 2;
 SELECT id FROM items ORDER BY h <+> '[2,2]' DESC, id LIMIT 4;
 SELECT id FROM items WHERE e <-> '[5,5]' < 2 ORDER BY id;
 SELECT id FROM items ORDER BY e <-> NULL, id LIMIT 2;

@@ -19,12 +19,18 @@ class GeneratedNewerSqlTest {
   @ValueSource(
       strings = {
         "--queries=90 --forms=NEWER_VALUES,SQL_JSON,NEWER_CONSTRAINTS",
-        "--queries=200 --dml",
-        "--schemas=10 --sample=5 --shrink-attempts=40"
+        "--queries=200 --dml"
       })
   void answersAreThoseOfPostgresql(String options) {
     Report report = SERVERS.fuzz(options.split(" "));
     assertThat(report.exit()).as(report.text()).isZero();
+  }
+
+  @Test
+  void schemasBehaveAsInPostgresqlWithPgvector() {
+    Report report = SERVERS.fuzz("--schemas=10", "--sample=5", "--shrink-attempts=40");
+    assertThat(report.exit()).as(report.text()).isZero();
+    assertThat(report.text()).contains("cases with embeddings");
   }
 
   @Test

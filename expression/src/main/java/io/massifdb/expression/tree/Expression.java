@@ -5,6 +5,7 @@ import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.Datums;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -42,13 +43,14 @@ public sealed interface Expression extends DomainType.Condition {
     public boolean equals(@Nullable Object other) {
       return other instanceof Constant it
           && type.equals(it.type)
-          && Objects.equals(value, it.value)
+          && Objects.deepEquals(value, it.value)
           && Datums.areIdentical(value, it.value);
     }
 
     @Override
     public int hashCode() {
-      return 31 * Objects.hashCode(value) + type.hashCode();
+      int hash = value instanceof byte[] bytes ? Arrays.hashCode(bytes) : Objects.hashCode(value);
+      return 31 * hash + type.hashCode();
     }
   }
 

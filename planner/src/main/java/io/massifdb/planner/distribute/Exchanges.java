@@ -152,14 +152,10 @@ public final class Exchanges {
   }
 
   private static boolean readsEmbeddings(IndexScan scan) {
-    return hasEmbeddings(scan)
+    return scan.hasEmbeddings()
         || Each.any(
             scan.projections(),
             it -> ExpressionTree.any(it, part -> part.type().kind().isEmbedding()));
-  }
-
-  private static boolean hasEmbeddings(PhysicalPlan plan) {
-    return Each.any(plan.types(), type -> type.kind().isEmbedding());
   }
 
   private PhysicalPlan withBroadcasts(PhysicalPlan plan, double rowsMax) {
@@ -176,7 +172,7 @@ public final class Exchanges {
               && estimator.rows(join.right()) <= rowsMax ->
           with(
               join, withBroadcasts(join.left(), rowsMax), new PhysicalPlan.Broadcast(join.right()));
-      case NestedLoopJoin join when hasEmbeddings(join.right()) -> {
+      case NestedLoopJoin join when join.right().hasEmbeddings() -> {
         PhysicalPlan hashed = withBroadcasts(withConstantKey(join), rowsMax);
         yield hashed.children().getLast() instanceof PhysicalPlan.Broadcast ? hashed : plan;
       }

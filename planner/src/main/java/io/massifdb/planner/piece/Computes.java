@@ -1,5 +1,6 @@
 package io.massifdb.planner.piece;
 
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.Evaluator;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.planner.plan.ExpressionTree;
@@ -17,21 +18,7 @@ public final class Computes {
   public static PhysicalPlan create(
       List<OutputColumn> columns, PhysicalPlan input, List<Expression> projections) {
     return switch (input) {
-      case IndexScan scan
-          when scan.projections().isEmpty()
-              && projections.stream().allMatch(ExpressionTree::isPushable)
-              && projections.stream().noneMatch(Evaluator::callsMutableRoutine) ->
-          new IndexScan(
-              columns,
-              scan.tableName(),
-              scan.index(),
-              scan.sources(),
-              scan.spans(),
-              scan.filter(),
-              projections,
-              scan.limit(),
-              scan.reverse(),
-              scan.locking());
+      case IndexScan scan when scan.projections().isEmpty() -> merged(columns, scan, projections);
       case PointGet get when get.projections().isEmpty() && !projections.isEmpty() ->
           new PointGet(
               columns,
@@ -46,5 +33,22 @@ public final class Computes {
           new Compute(columns, compute.input(), compute.filter(), projections);
       default -> new Compute(columns, input, null, projections);
     };
+  }
+
+  /// Has the ranges compute the projections, if they can and if that repeats none of the scan's.
+  static PhysicalPlan merged(
+      List<OutputColumn> columns, IndexScan scan, List<Expression> projections) {
+    List<Expression> own = scan.projections();
+    if (!Each.all(projections, ExpressionTree::isPushable)
+        || Each.any(projections, Evaluator::callsMutableRoutine)
+        || !Each.all(
+            own, it -> it instanceof Expression.Column || it instanceof Expression.Constant)) {
+      return new Compute(columns, scan, null, projections);
+    }
+    return scan.projecting(
+        columns,
+        own.isEmpty()
+            ? projections
+            : Each.map(projections, it -> ExpressionTree.substitute(it, own)));
   }
 }

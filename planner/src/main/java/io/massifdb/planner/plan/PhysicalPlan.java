@@ -38,6 +38,11 @@ public sealed interface PhysicalPlan {
     return types;
   }
 
+  /// Whether an output column is a `vector` or a `halfvec`.
+  default boolean hasEmbeddings() {
+    return Each.any(columns(), column -> column.type().kind().isEmbedding());
+  }
+
   // ---- reading tables
 
   /// Reads spans of an index. Filter, projections and limit run at the ranges.
@@ -62,6 +67,11 @@ public sealed interface PhysicalPlan {
       columns = List.copyOf(columns);
       sources = List.copyOf(sources);
       projections = List.copyOf(projections);
+    }
+
+    public IndexScan projecting(List<OutputColumn> output, List<Expression> values) {
+      return new IndexScan(
+          output, tableName, index, sources, spans, filter, values, limit, reverse, locking);
     }
 
     public IndexScan with(@Nullable Expression newLimit, boolean backward) {

@@ -29,6 +29,7 @@ import io.massifdb.planner.piece.Piece;
 import io.massifdb.planner.piece.RowGoals;
 import io.massifdb.planner.piece.RowOrders;
 import io.massifdb.planner.piece.SortPlans;
+import io.massifdb.planner.piece.UnusedEmbeddings;
 import io.massifdb.planner.plan.AggregateCall;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.JoinKind;
@@ -551,7 +552,8 @@ final class RelTranslator implements JoinInput.Translator {
     FirstRows first =
         new FirstRows(keys(sort), sort.fetch == null ? null : count(sort.fetch), offset);
     if (sort.fetch != null) {
-      return exchanged(nearest(sort.getInput(), carried, pushed, first)).filtered(above);
+      Piece rows = nearest(sort.getInput(), carried, pushed, first);
+      return exchanged(UnusedEmbeddings.dropped(rows, carried)).filtered(above);
     }
     Piece input =
         translate(sort.getInput(), ExpressionTree.withColumns(carried, first.values()), pushed);

@@ -12,8 +12,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps the first `offset + limit` rows of an order: whenever it holds twice as many, it sorts
-/// them and drops the rest. If even those do not fit in memory, it falls back to an external sort.
+/// them and drops the rest. From then on it copies only rows that precede the last one it kept. If
+/// even those do not fit in memory, it falls back to an external sort.
 public final class TopNOperator implements Operator {
+  private static final int SORTED_ROWS_MIN = 256;
+
   private final TopN plan;
   private final List<SortKey> keys;
   private final Operator input;
@@ -69,7 +72,9 @@ public final class TopNOperator implements Operator {
     if (wanted == 0) {
       return rows;
     }
-    long threshold = wanted > Integer.MAX_VALUE / 2 ? Long.MAX_VALUE : Math.max(wanted * 2, 4096);
+    long threshold =
+        wanted > Integer.MAX_VALUE / 2 ? Long.MAX_VALUE : Math.max(wanted * 2, SORTED_ROWS_MIN);
+    boolean isBounded = false;
     try (input) {
       input.open();
       for (Batch batch = input.next(); batch != null; batch = input.next()) {
@@ -78,9 +83,10 @@ public final class TopNOperator implements Operator {
           overflow.add(batch);
           continue;
         }
-        rows.append(batch);
+        rows.append(isBounded ? preceding(batch, rows, (int) wanted - 1) : batch);
         if (rows.size() >= threshold || (isFull(rows) && rows.size() / 2 >= wanted)) {
           rows = shrink(rows, (int) wanted);
+          isBounded = true;
         } else if (isFull(rows)) {
           overflow = new ExternalSort(plan.types(), new RowOrder(keys), context);
           rows.close();
@@ -93,6 +99,19 @@ public final class TopNOperator implements Operator {
       rows.close();
       throw failure;
     }
+  }
+
+  /// The rows of the batch that sort before a stored row.
+  private Batch preceding(Batch batch, RowStore rows, int bound) {
+    RowOrder rowOrder = new RowOrder(keys);
+    int[] selection = new int[batch.size()];
+    int count = 0;
+    for (int i = 0; i < batch.size(); i++) {
+      if (rowOrder.compare(batch.columns(), batch.row(i), rows.columns(), bound) < 0) {
+        selection[count++] = batch.row(i);
+      }
+    }
+    return batch.select(selection, count);
   }
 
   private boolean isFull(RowStore rows) {

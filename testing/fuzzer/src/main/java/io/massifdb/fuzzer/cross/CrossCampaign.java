@@ -103,6 +103,9 @@ public final class CrossCampaign {
     boolean vectors =
         servers.postgres().admin().offersVectors() && servers.massif().admin().offersVectors();
     List<Tree> steps = new CrossGenerator(Choices.of(seed, batch), newerSql, vectors).steps(copy);
+    if (steps.stream().anyMatch(it -> it.text().equals(CrossEmbeddings.CREATE))) {
+      count("cases with embeddings");
+    }
     boolean grouped = seed % 2 == 0;
     CrossRun run = new CrossRun(servers, grouped, this::count);
     Optional<Finding> found = run.play(steps);

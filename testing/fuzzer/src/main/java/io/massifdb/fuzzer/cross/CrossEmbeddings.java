@@ -11,6 +11,8 @@ import java.util.List;
 /// Elements are small multiples of a half, so that both servers compute without rounding, in
 /// whatever order they add. A search returns only what it sorts by, so ties do not matter.
 final class CrossEmbeddings {
+  static final String CREATE = "CREATE EXTENSION vector";
+
   private static final int LITERALS = 12;
 
   private final CrossDraft draft;
@@ -31,7 +33,7 @@ final class CrossEmbeddings {
     if (!used) {
       return List.of();
     }
-    draft.once("vector", "CREATE EXTENSION vector");
+    draft.once("vector", CREATE);
     List<String> all = new ArrayList<>(List.of(type + "(3)", "ARRAY[1, 0, 2]", "'[-0,1,1]'"));
     while (all.size() <= LITERALS) {
       all.add(literal());
@@ -46,7 +48,7 @@ final class CrossEmbeddings {
     for (int i = used ? choices.below(3) : 0; i > 0; i--) {
       CrossTable table = choices.of(draft.tables);
       switch (choices.below(10)) {
-        case 0, 1 -> draft.add(definition(table, mayReshape));
+        case 0, 1, 4 -> draft.add(definition(table, mayReshape));
         case 2, 3 -> draft.addAs(role(), change(table));
         default -> draft.addAs(role(), query(table));
       }
@@ -111,11 +113,34 @@ final class CrossEmbeddings {
     };
   }
 
+  private String index(String name, CrossTable table) {
+    boolean graph = choices.percent(60);
+    String metric =
+        graph ? choices.any("l2", "cosine", "ip", "l1") : choices.any("l2", "cosine", "ip");
+    return "CREATE INDEX %s ON %s USING %s (x %s_%s_ops)%s%s"
+        .formatted(
+            name,
+            table.name,
+            graph ? "hnsw" : "ivfflat",
+            type,
+            metric,
+            choices.any("", graph ? " WITH (m = 8)" : " WITH (lists = 2)"),
+            choices.any("", "", "", " WHERE flag"));
+  }
+
+  /// Whether the statement makes an index from which PostgreSQL would answer approximately.
+  /// MassifDB's answers are exact for tables as small as these.
+  static boolean makesApproximateIndex(String sql) {
+    return sql.contains(" USING hnsw ") || sql.contains(" USING ivfflat ");
+  }
+
   private String definition(CrossTable table, boolean mayReshape) {
     String name = draft.newName("e");
     String alter = "ALTER TABLE " + table.name;
     List<String> options = new ArrayList<>();
     options.add("CREATE INDEX %s ON %s ((%s))".formatted(name, table.name, distance()));
+    options.add(index(name, table));
+    options.add(index(name, table));
     if (draft.has(Feature.POLICIES)) {
       options.add(
           "CREATE POLICY %s ON %s AS RESTRICTIVE USING (x IS NULL OR x <+> %s < 9)"

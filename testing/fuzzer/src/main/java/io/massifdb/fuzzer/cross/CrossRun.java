@@ -28,6 +28,8 @@ final class CrossRun {
   record Finding(
       CrossDifference difference, List<Tree> steps, List<Tree> effective, String script) {}
 
+  private static final String NO_INDEX_SCANS = "SET enable_indexscan = off";
+
   private final CrossServers servers;
   private final Consumer<String> count;
   private final Server expected;
@@ -164,6 +166,11 @@ final class CrossRun {
   private boolean statements(String text) throws CrossDifference {
     hasSequences |= text.contains("CREATE SEQUENCE") || text.contains("AS IDENTITY");
     boolean outdatesPlans = text.matches("(?s).*( ALTER \\w+ TYPE |ALTER ROLE |GRANT \\w+ TO ).*");
+    if (CrossEmbeddings.makesApproximateIndex(text)) {
+      script.append("-- Only in PostgreSQL: " + NO_INDEX_SCANS + "\n");
+      require(expected, NO_INDEX_SCANS);
+      count.accept("vector indexes");
+    }
     boolean changed = false;
     boolean failed = false;
     for (String sql : text.split(CrossDraft.NEXT, -1)) {

@@ -77,6 +77,22 @@ class ExactSearchTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT id FROM items ORDER BY e <=> QUERY LIMIT 3",
+        "SELECT id, 1 - (e <=> QUERY) FROM items WHERE kind > 0 ORDER BY e <=> QUERY LIMIT 3",
+        "SELECT id FROM items ORDER BY e <-> (SELECT e FROM items WHERE id = 7) LIMIT 3"
+      })
+  void aScanDoesNotCopyEmbeddingsThatNobodySelects(String search) throws SQLException {
+    try (Connection connection = CLUSTER.connect(0)) {
+      run(connection, "SET enable_flows = off");
+      String plan =
+          String.join("\n", rows(connection, "EXPLAIN ANALYZE " + search.replace("QUERY", QUERY)));
+      assertThat(bytes(plan)).as(plan).isBetween(1L, ROWS * 30L);
+    }
+  }
+
   private static long bytes(String plan) {
     return BYTES.matcher(plan).results().mapToLong(it -> Long.parseLong(it.group(1))).sum();
   }
