@@ -1,5 +1,6 @@
 package io.massifdb.jdbc;
 
+import io.massifdb.jdbc.internal.SqlStates;
 import io.massifdb.jdbc.internal.session.SessionEffects;
 import io.massifdb.jdbc.internal.session.StatementTraits;
 import io.massifdb.jdbc.internal.url.DriverOption;
@@ -72,6 +73,9 @@ final class MassifConnection extends ForwardingConnection {
   private final Set<MassifStatement> pinning = ConcurrentHashMap.newKeySet();
 
   final Replay replay;
+
+  /// Whether a transaction manager ends the transaction, and the application must not.
+  private boolean isInBranch;
 
   MassifConnection(Cluster cluster, MassifUrl url, Runnable onClose) throws SQLException {
     this.url = url;
@@ -185,6 +189,9 @@ final class MassifConnection extends ForwardingConnection {
 
   @Override
   public void setAutoCommit(boolean autoCommit) throws SQLException {
+    if (autoCommit) {
+      requireNoBranch("turn autocommit on");
+    }
     Connection connection = physical();
     if (autoCommit && !state.autoCommit && link.inTransaction()) {
       commit();
@@ -201,11 +208,13 @@ final class MassifConnection extends ForwardingConnection {
 
   @Override
   public void commit() throws SQLException {
+    requireNoBranch("commit");
     replay.commit();
   }
 
   @Override
   public void rollback() throws SQLException {
+    requireNoBranch("roll back");
     try {
       link.rollback();
     } finally {
@@ -262,6 +271,47 @@ final class MassifConnection extends ForwardingConnection {
   @Override
   public Savepoint setSavepoint(String name) throws SQLException {
     return atSavepoint("SAVEPOINT ", connection -> connection.setSavepoint(name));
+  }
+
+  // Branches of global transactions
+
+  void setInBranch(boolean is) {
+    isInBranch = is;
+  }
+
+  private void requireNoBranch(String action) throws SQLException {
+    if (isInBranch) {
+      throw new SQLException(
+          "cannot " + action + " while the connection takes part in an XA transaction",
+          SqlStates.INVALID_TERMINATION);
+    }
+  }
+
+  /// Throws if a transaction was lost with its host.
+  boolean inTransaction() throws SQLException {
+    physical();
+    return link.inTransaction();
+  }
+
+  /// Sends PREPARE TRANSACTION, which is never replayed.
+  void prepareTransaction(String sql) throws SQLException {
+    try {
+      link.run(
+          StatementTraits.of(sql),
+          () -> {
+            try (Statement statement = physical().createStatement()) {
+              return statement.execute(sql);
+            }
+          });
+    } finally {
+      replay.endTransaction();
+    }
+  }
+
+  /// Runs a statement of the driver's own in autocommit mode. No transaction may be open.
+  <T> T aside(Question<Connection, T> question) throws SQLException {
+    checked();
+    return link.aside(question);
   }
 
   // Session state that outlives the physical connection

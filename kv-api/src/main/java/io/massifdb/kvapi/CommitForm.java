@@ -21,7 +21,14 @@ public sealed interface CommitForm {
       implements CommitForm {}
 
   /// Writes a PENDING record with this batch's intents. A large transaction starts with it.
-  record Prepare() implements CommitForm {}
+  record Pending() implements CommitForm {}
+
+  /// Changes a PENDING record to PREPARED, which only [Request.DecidePrepared] can end (R15). The
+  /// answer is [RecordState.Prepared].
+  ///
+  /// @param spans cover the transaction's intents and prepared locks
+  /// @param listing the entry of the system range through which users find the transaction
+  record Prepared(List<KeySpan> spans, KeyValue listing) implements CommitForm {}
 
   /// Changes a PENDING or STAGING record to COMMITTED at `at`. `writes` are the spans to resolve.
   record Commit(Timestamp at, List<KeySpan> writes, Timestamp expiry) implements CommitForm {}

@@ -18,6 +18,12 @@ public sealed interface RecordState {
   record Staging(Timestamp at, List<StagedWrite> writes, List<KeySpan> flushed, boolean silent)
       implements RecordState {}
 
+  /// The transaction waits for its decision. A push is told [Pending] instead, since readers pass
+  /// both alike.
+  ///
+  /// @param spans must be resolved after the decision
+  record Prepared(List<KeySpan> spans) implements RecordState {}
+
   record Committed(Timestamp at) implements RecordState {}
 
   record Aborted() implements RecordState {}

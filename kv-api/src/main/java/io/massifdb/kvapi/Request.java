@@ -29,6 +29,8 @@ public sealed interface Request {
           true;
       // A failed query leaves a barrier in the timestamp cache only.
       case QueryIntent _ -> true;
+      case DecidePrepared decide -> decide.decision() == DecidePrepared.Decision.NONE;
+      case PrepareLock _ -> false;
       case Write _,
           WriteRun _,
           PointWrite _,
@@ -160,6 +162,17 @@ public sealed interface Request {
     @Override
     public @Nullable ConfirmedLock confirms() {
       return ofLock ? new ConfirmedLock(from, false) : null;
+    }
+  }
+
+  /// Stores a lock on the span, which stays until a [ResolveIntent] of the transaction reaches the
+  /// range (R16). It first waits for the intents of others that would change what the lock
+  /// protects.
+  ///
+  /// @param patient keeps waiting for such an intent, instead of treating it as a change
+  record PrepareLock(KeySpan span, LockStrength strength, boolean patient) implements Request {
+    public PrepareLock over(KeySpan part) {
+      return new PrepareLock(part, strength, patient);
     }
   }
 
@@ -321,6 +334,24 @@ public sealed interface Request {
   record RecoverTransaction(
       Key anchor, TransactionId transaction, Timestamp stagedAt, boolean allInPlace)
       implements Request {
+    @Override
+    public KeySpan span() {
+      return KeySpan.of(anchor);
+    }
+  }
+
+  /// Ends a prepared transaction (R15). The answer is [Answer.Committed] or [Answer.Aborted] if
+  /// this request has ended it, and otherwise its [Answer.State].
+  record DecidePrepared(Key anchor, TransactionId transaction, Decision decision)
+      implements Request {
+    public enum Decision {
+      /// Only asks for the state.
+      NONE,
+      COMMIT,
+      /// Also aborts a transaction that is still being prepared.
+      ROLLBACK
+    }
+
     @Override
     public KeySpan span() {
       return KeySpan.of(anchor);

@@ -9,6 +9,7 @@ import io.massifdb.systemcatalog.activity.MassifLockWaits;
 import io.massifdb.systemcatalog.activity.PgCursors;
 import io.massifdb.systemcatalog.activity.PgLocks;
 import io.massifdb.systemcatalog.activity.PgPreparedStatements;
+import io.massifdb.systemcatalog.activity.PgPreparedXacts;
 import io.massifdb.systemcatalog.activity.PgStatActivity;
 import io.massifdb.systemcatalog.activity.PgStatProgressCopy;
 import io.massifdb.systemcatalog.activity.PgStatProgressCreateIndex;
@@ -124,7 +125,6 @@ public final class SystemTables implements SystemRelations {
           "pg_init_privs",
           "pg_largeobject",
           "pg_parameter_acl",
-          "pg_prepared_xacts",
           "pg_rules",
           "pg_seclabel",
           "pg_seclabels",
@@ -262,6 +262,7 @@ public final class SystemTables implements SystemRelations {
         new PgStatReplicationSlots(),
         new PgStatReplication(),
         new PgLocks(),
+        new PgPreparedXacts(),
         new MassifLockWaits(),
         new MassifContention(),
         new PgStatProgressCopy(),

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -322,6 +323,13 @@ public interface Transaction {
   /// Commits. [CommitAmbiguousException] means that the outcome is unknown, and any other exception
   /// that the transaction had no effect.
   CommitResult commit();
+
+  /// Ends this gateway's part in the transaction, and leaves it able to commit at any later time
+  /// (R15). After any exception but [CommitAmbiguousException] it can never commit.
+  ///
+  /// @param listing stores the entry of the system range through which users find the transaction,
+  ///   and returns it. It must also make durable whatever [#limitTo] stands for
+  void prepare(Function<TransactionToken, KeyValue> listing);
 
   /// Rewrites one row with a write program and commits, in a single request. The transaction must
   /// not have done anything yet. It throws as [#commit] does. After [PointWriteResult.Done] only

@@ -128,6 +128,7 @@ final class SessionSubscriptions implements SubscriptionStatements.OfSession {
     boolean alone = !status.inBlock() && schema.isUntouched();
     kv.open().beginStatement();
     hasChanges = true;
+    status.markDefinitionChange();
     Subscription found = store().lock(session.databaseId(), change.name());
     List<Long> left = new ArrayList<>(tableIds(found));
     if (change instanceof SubscriptionChange.Create create) {
@@ -408,6 +409,7 @@ final class SessionSubscriptions implements SubscriptionStatements.OfSession {
               SqlState.INSUFFICIENT_PRIVILEGE, "must be superuser to alter subscriptions");
         }
         hasChanges = true;
+        status.markDefinitionChange();
         Subscription old = store().lock(seen.databaseId(), seen.name());
         if (old != null) {
           store().put(ownedBy(newOwner, old, context));

@@ -214,7 +214,9 @@ final class Acquisition {
     for (Claim claim : localClaim.blockers()) {
       // A waiter in the same mode has the same blockers, and edges to all of a long queue would be
       // too many. A keeper is about to leave by itself.
-      if (!claim.isKeeper() && (claim.isGranted() || claim.mode() != localClaim.claim.mode())) {
+      if (!claim.isKeeper()
+          && !claim.isPrepared()
+          && (claim.isGranted() || claim.mode() != localClaim.claim.mode())) {
         blockers.computeIfAbsent(claim.node(), _ -> new ArrayList<>()).add(claim);
       }
     }
@@ -241,7 +243,9 @@ final class Acquisition {
 
   private boolean removeDead(LockName name, List<Claim> claims) {
     if (!name.isAdvisory()) {
-      claims.forEach(it -> services.evictor().suspect(it.node()));
+      claims.stream()
+          .filter(it -> !it.isPrepared())
+          .forEach(it -> services.evictor().suspect(it.node()));
     }
     List<Claim> dead = manager.gateways.dead(name, claims);
     await(localClaims.remove(name, dead));

@@ -1,12 +1,26 @@
 package io.massifdb.ddl.lock;
 
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.TransactionId;
+import org.jspecify.annotations.Nullable;
 
 /// A request in a [LockQueue], granted or not.
 ///
 /// @param owner the number of the [LockOwner] at its node
 
-record Claim(Claim.Id id, NodeId node, int owner, LockMode mode, Claim.State state) {
+/// @param prepared the prepared transaction that has taken the lock over, if one has. The claim
+///   then belongs to no node
+record Claim(
+    Claim.Id id,
+    NodeId node,
+    int owner,
+    LockMode mode,
+    Claim.State state,
+    @Nullable TransactionId prepared) {
+  Claim(Claim.Id id, NodeId node, int owner, LockMode mode, Claim.State state) {
+    this(id, node, owner, mode, state, null);
+  }
+
   /// The owner of a claim that stands for all claims in its node's memory ([KeptQueues]).
   static final int KEEPER = Integer.MIN_VALUE + 1;
 
@@ -21,7 +35,16 @@ record Claim(Claim.Id id, NodeId node, int owner, LockMode mode, Claim.State sta
   }
 
   Claim in(State next) {
-    return new Claim(id, node, owner, mode, next);
+    return new Claim(id, node, owner, mode, next, prepared);
+  }
+
+  /// It keeps its id, under which the gateways know its barriers.
+  Claim heldBy(TransactionId transaction) {
+    return new Claim(id, new NodeId(0), 0, mode, State.GRANTED, transaction);
+  }
+
+  boolean isPrepared() {
+    return prepared != null;
   }
 
   boolean isGranted() {
@@ -33,12 +56,12 @@ record Claim(Claim.Id id, NodeId node, int owner, LockMode mode, Claim.State sta
   }
 
   boolean isOfSameProcess(Claim other) {
-    return id.incarnation == other.id.incarnation;
+    return id.incarnation == other.id.incarnation && !isPrepared() && !other.isPrepared();
   }
 
   /// Whether this keeper excludes all that the claim of an advisory lock conflicts with.
   boolean covers(Claim other) {
-    return mode == LockMode.EXCLUSIVE || other.mode == mode;
+    return !other.isPrepared() && (mode == LockMode.EXCLUSIVE || other.mode == mode);
   }
 
   /// An owner never waits for itself.

@@ -8,10 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
-/// Polls the live gateways until each is clear: no lock owner there blocks the caller any more.
+/// Polls the live gateways until each is clear: no lock owner there blocks the caller any more. The
+/// prepared transactions must then be clear too.
 final class Drain {
   private final Gateways gateways;
   private final Waits waits;
@@ -78,15 +80,29 @@ final class Drain {
     clearEntries = silence ? 0 : Integer.MAX_VALUE;
     owners = new ArrayList<>();
     answers.forEach((node, answer) -> {
-      int clear = (int) answer.entries().stream().takeWhile(List::isEmpty).count();
-      if (clear == answer.entries().size()) {
+      if (isClear(answer)) {
         open.remove(node);
-      } else {
-        clearEntries = Math.min(clearEntries, clear);
-        owners.addAll(answer.entries().get(clear));
       }
     });
-    return open.isEmpty();
+    if (clearEntries == 0 || isClear(gateways.prepared.answer(patient))) {
+      return open.isEmpty();
+    }
+    if (open.isEmpty() && !patience.isZero()) {
+      // No gateway was there to wait for the release.
+      var _ = waits.await(new CompletableFuture<>(), patience);
+    }
+    return false;
+  }
+
+  /// Also notes who blocks the first entry that is not clear.
+  private boolean isClear(LockAnswer answer) {
+    int clear = (int) answer.entries().stream().takeWhile(List::isEmpty).count();
+    if (clear == answer.entries().size()) {
+      return true;
+    }
+    clearEntries = Math.min(clearEntries, clear);
+    owners.addAll(answer.entries().get(clear));
+    return false;
   }
 
   /// Whether the last call went unanswered by a gateway that still holds its lease.

@@ -17,6 +17,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Calls the nodes that hold a catalog lease, this one included. Thread-safe.
@@ -26,6 +27,7 @@ final class Gateways {
 
   private final LockServices services;
   private final NodeLeases leases;
+  final PreparedHolders prepared;
   private final Function<LockCall, LockAnswer> local;
   private volatile Sighting lastSeen;
   private volatile long allAnsweredNanos;
@@ -48,7 +50,8 @@ final class Gateways {
     }
   }
 
-  Gateways(LockServices services, Function<LockCall, LockAnswer> local) {
+  Gateways(LockServices services, Function<LockCall, LockAnswer> local, PreparedHolders prepared) {
+    this.prepared = prepared;
     this.services = services;
     this.leases = new NodeLeases(new MetaEntries(services.sender()));
     this.local = local;
@@ -95,8 +98,16 @@ final class Gateways {
     return lastSeen.isEvicted(node, services.evictor().known());
   }
 
-  /// Returns the claims whose node has lost its lease. It may miss a recent loss.
+  /// Returns the claims whose node has lost its lease, or whose prepared transaction has ended. It
+  /// may miss a recent loss.
   List<Claim> dead(LockName name, List<Claim> claims) {
+    return Stream.concat(
+            prepared.dead(claims).stream(),
+            withoutLease(name, Each.filter(claims, it -> !it.isPrepared())).stream())
+        .toList();
+  }
+
+  private List<Claim> withoutLease(LockName name, List<Claim> claims) {
     Sighting seen = lastSeen;
     if (claims.isEmpty()
         || (services.nanos() - seen.nanos() < LIVENESS_NANOS
@@ -177,10 +188,16 @@ final class Gateways {
               .computeIfAbsent(node, _ -> new ArrayList<>())
               .add(new LockCall.Named(localClaim.name(), localClaim.claim)));
     }
-    lifts.forEach((node, lift) -> {
-      LockCall call = new LockCall.Lift(lift, services.catalog().version());
-      var _ = node.equals(services.self()) ? local.apply(call) : send(node, call);
-    });
+    lifts.forEach(this::liftAt);
+  }
+
+  void liftEverywhere(List<LockCall.Named> claims) {
+    live().forEach(node -> liftAt(node, claims));
+  }
+
+  private void liftAt(NodeId node, List<LockCall.Named> claims) {
+    LockCall call = new LockCall.Lift(claims, services.catalog().version());
+    var _ = node.equals(services.self()) ? local.apply(call) : send(node, call);
   }
 
   /// Notifies a node of a grant. If the call is lost, the node finds the grant when it next reads

@@ -96,13 +96,18 @@ final class LocalClaims {
   /// Removes claims that nobody relies on from the stored queue.
   CompletableFuture<Void> remove(LockName name, List<Claim> claims) {
     return writer.submit(
-        Each.map(claims, it -> new QueueWriter.Change(name, queue -> queue.without(it.id()))));
+        Each.map(claims, it -> new QueueWriter.Change(name, queue -> queue.withoutDead(it))));
   }
 
   CompletableFuture<Void> withdraw(List<LocalClaim> localClaims) {
     localClaims.forEach(it -> live.remove(it.claim.id()));
     gateways.lift(localClaims);
     return kept.withdraw(localClaims);
+  }
+
+  /// Stops tracking claims that stay in their queues for a prepared transaction.
+  void forget(List<LocalClaim> localClaims) {
+    localClaims.forEach(it -> live.remove(it.claim.id()));
   }
 
   private void applied(QueueWriter.Step step) {
@@ -114,7 +119,8 @@ final class LocalClaims {
     if (stored != null && step.writes()) {
       Set<Claim> before = Set.copyOf(step.before().claims());
       step.after().claims().stream()
-          .filter(it -> it.isGranted() && !it.node().equals(self) && !before.contains(it))
+          .filter(it ->
+              it.isGranted() && !it.isPrepared() && !it.node().equals(self) && !before.contains(it))
           .map(Claim::node)
           .distinct()
           .forEach(node -> gateways.tellGranted(node, step.name(), stored));

@@ -10,6 +10,8 @@ import io.massifdb.ddl.proto.LockProto.StoredQueue;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.TransactionId;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -151,6 +153,7 @@ final class LockCodec {
         .setOwner(claim.owner())
         .setMode(claim.mode().name())
         .setState(claim.state().name())
+        .setPrepared(claim.prepared() == null ? 0 : claim.prepared().begin().value())
         .build();
   }
 
@@ -160,7 +163,8 @@ final class LockCodec {
         new NodeId(stored.getNode()),
         stored.getOwner(),
         LockMode.valueOf(stored.getMode()),
-        Claim.State.valueOf(stored.getState()));
+        Claim.State.valueOf(stored.getState()),
+        stored.getPrepared() == 0 ? null : new TransactionId(new Timestamp(stored.getPrepared())));
   }
 
   private static <T> T parse(Parser<T> parser, byte[] bytes, int offset) {

@@ -35,6 +35,7 @@ public final class LockManager implements AutoCloseable {
   final LocalClaims localClaims;
   final LockSweeper sweeper;
   final Recalls recalls;
+  final PreparedHolders prepared;
 
   /// Sessions use their process ids as owner numbers. Other owners get negative numbers from this
   /// counter.
@@ -46,7 +47,8 @@ public final class LockManager implements AutoCloseable {
   public LockManager(LockServices services) {
     this.services = services;
     this.local = new LocalLocks(services.self());
-    this.gateways = new Gateways(services, this::answer);
+    this.prepared = new PreparedHolders(this);
+    this.gateways = new Gateways(services, this::answer, prepared);
     this.localClaims = new LocalClaims(services, gateways);
     this.recalls = new Recalls(services);
     this.sweeper = new LockSweeper(this);
@@ -58,6 +60,10 @@ public final class LockManager implements AutoCloseable {
 
   public LockOwner ownerFor(LockClient job) {
     return new LockOwner(this, newOwnerNumber(), job);
+  }
+
+  public PreparedHolders prepared() {
+    return prepared;
   }
 
   int newOwnerNumber() {

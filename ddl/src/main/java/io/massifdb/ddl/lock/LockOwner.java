@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.ddl.lease.CatalogLease;
 import io.massifdb.ddl.lease.NodeLease;
+import io.massifdb.ddl.prepared.PreparedEntry;
 import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -246,6 +247,38 @@ public final class LockOwner implements AutoCloseable {
     // The sweeper takes them over before they are removed here, so that no drain misses them.
     manager.sweeper.keepUntil(List.copyOf(holder.ofTransaction.values()), limit);
     var _ = remove(holder.ofTransaction, since(0));
+  }
+
+  /// Returns the transaction's locks, for its entry in the list of prepared transactions.
+  public List<PreparedEntry.Held> toPrepare() {
+    return holder.ofTransaction.values().stream()
+        .map(it ->
+            new PreparedEntry.Held(
+                it.request().name().key(),
+                it.request().mode().name(),
+                it.catalogVersion(),
+                it.localClaim() != null))
+        .toList();
+  }
+
+  /// Whether the session and its transaction both hold some lock. They could not be told apart
+  /// afterwards.
+  public boolean sharesLockWithSession() {
+    Set<LockName> ofTransaction = namesBefore(mark());
+    return holder.ofSession.keySet().stream().anyMatch(it -> ofTransaction.contains(it.name()));
+  }
+
+  /// Lets the transaction's queued locks outlast this node. The transaction must be listed already.
+  public void handOver(TransactionId transaction) {
+    manager.prepared.takeOver(
+        GrantedLock.localClaims(List.copyOf(holder.ofTransaction.values())),
+        transaction,
+        holder.client::checkCancelled);
+  }
+
+  /// Forgets the locks of a transaction that is prepared, or may be, without releasing them.
+  public void leaveToPrepared() {
+    manager.localClaims.forget(GrantedLock.localClaims(remove(holder.ofTransaction, since(0))));
   }
 
   private List<GrantedLock> remove(

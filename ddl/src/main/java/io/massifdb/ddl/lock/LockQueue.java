@@ -1,6 +1,7 @@
 package io.massifdb.ddl.lock;
 
 import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.TransactionId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -46,6 +47,20 @@ record LockQueue(List<Claim> claims) {
 
   LockQueue without(Claim.Id id) {
     return granting(Each.filter(claims, it -> !it.id().equals(id)));
+  }
+
+  /// Removes a claim that was judged dead, unless a prepared transaction has taken it over since.
+  LockQueue withoutDead(Claim dead) {
+    Claim present = find(dead.id());
+    return present != null && present.isPrepared() != dead.isPrepared() ? this : without(dead.id());
+  }
+
+  LockQueue handedTo(TransactionId prepared, Claim.Id id) {
+    return new LockQueue(Each.map(claims, it -> it.id().equals(id) ? it.heldBy(prepared) : it));
+  }
+
+  LockQueue withoutClaimsOf(TransactionId prepared) {
+    return granting(Each.filter(claims, it -> !prepared.equals(it.prepared())));
   }
 
   LockQueue drained(Claim.Id id) {

@@ -15,6 +15,9 @@ public final class SqlStates {
   public static final String IN_FAILED_TRANSACTION = "25P02";
   public static final String SERIALIZATION_FAILURE = "40001";
   public static final String DEADLOCK = "40P01";
+  public static final String COMPLETION_UNKNOWN = "40003";
+  public static final String INVALID_TERMINATION = "2D000";
+  public static final String UNDEFINED_OBJECT = "42704";
   public static final String INVALID_URL = "08001";
   public static final String NOT_SUPPORTED = "0A000";
   private static final String TOO_MANY_CONNECTIONS = "53300";

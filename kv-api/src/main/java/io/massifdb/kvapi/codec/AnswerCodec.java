@@ -176,6 +176,11 @@ final class AnswerCodec {
         staging.flushed().forEach(span -> record.addFlushed(PartsCodec.span(span)));
         builder.setStaging(record);
       }
+      case RecordState.Prepared prepared -> {
+        KvProto.Prepared.Builder record = KvProto.Prepared.newBuilder();
+        prepared.spans().forEach(span -> record.addSpans(PartsCodec.span(span)));
+        builder.setPrepared(record);
+      }
       case RecordState.Committed committed -> builder.setCommitted(committed.at().value());
       case RecordState.Aborted() -> builder.setAborted(EMPTY);
       case RecordState.Unknown() -> builder.setUnknown(EMPTY);
@@ -195,6 +200,8 @@ final class AnswerCodec {
               PartsCodec.staged(state.getStaging().getWritesList()),
               PartsCodec.spans(state.getStaging().getFlushedList()),
               state.getStaging().getSilent());
+      case PREPARED ->
+          new RecordState.Prepared(PartsCodec.spans(state.getPrepared().getSpansList()));
       case COMMITTED -> new RecordState.Committed(new Timestamp(state.getCommitted()));
       case ABORTED -> new RecordState.Aborted();
       case UNKNOWN -> new RecordState.Unknown();

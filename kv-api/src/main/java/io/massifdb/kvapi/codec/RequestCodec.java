@@ -1,5 +1,6 @@
 package io.massifdb.kvapi.codec;
 
+import com.google.protobuf.ByteString;
 import io.massifdb.kvapi.CommitForm;
 import io.massifdb.kvapi.CoordinatorStatus;
 import io.massifdb.kvapi.KeySpan;
@@ -15,6 +16,7 @@ import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.kvapi.proto.KvProto;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Encodes and decodes [Request] and [CommitForm].
@@ -86,6 +88,13 @@ final class RequestCodec {
                   .setSpan(PartsCodec.span(trim.span()))
                   .setAbove(trim.above())
                   .setUpTo(trim.upTo()));
+      case Request.PrepareLock lock ->
+          builder.setPrepareLock(
+              KvProto.PrepareLock.newBuilder()
+                  .setSpan(PartsCodec.span(lock.span()))
+                  .setStrength(lock(lock.strength()))
+                  .setPatient(lock.patient()));
+      case Request.DecidePrepared decide -> builder.setDecidePrepared(decide(decide));
       case Request.RemoveRecord remove ->
           builder.setRemoveRecord(
               KvProto.RemoveRecord.newBuilder()
@@ -204,6 +213,12 @@ final class RequestCodec {
         yield new Request.RemoveRecord(
             PartsCodec.key(remove.getAnchor()), PartsCodec.transaction(remove.getTransaction()));
       }
+      case PREPARE_LOCK -> {
+        KvProto.PrepareLock lock = request.getPrepareLock();
+        yield new Request.PrepareLock(
+            PartsCodec.span(lock.getSpan()), lock(lock.getStrength(), false), lock.getPatient());
+      }
+      case DECIDE_PREPARED -> decide(request.getDecidePrepared());
       case RELEASE_LOCKS ->
           new Request.ReleaseLocks(
               PartsCodec.span(request.getReleaseLocks()),
@@ -373,12 +388,21 @@ final class RequestCodec {
         form.flushed().forEach(span -> stage.addFlushed(PartsCodec.span(span)));
         builder.setStage(stage);
       }
-      case CommitForm.Prepare() -> builder.setPrepare(KvProto.Prepare.getDefaultInstance());
+      case CommitForm.Pending() -> builder.setPrepare(KvProto.Prepare.getDefaultInstance());
       case CommitForm.Commit form -> {
         KvProto.Commit.Builder commit =
             KvProto.Commit.newBuilder().setAt(form.at().value()).setExpiry(form.expiry().value());
         form.writes().forEach(span -> commit.addWrites(PartsCodec.span(span)));
         builder.setCommit(commit);
+      }
+      case CommitForm.Prepared form -> {
+        KvProto.Prepared.Builder prepared =
+            KvProto.Prepared.newBuilder()
+                .setListingKey(PartsCodec.bytes(form.listing().key()))
+                .setListingValue(
+                    ByteString.copyFrom(Objects.requireNonNull(form.listing().value())));
+        form.spans().forEach(span -> prepared.addSpans(PartsCodec.span(span)));
+        builder.setPrepared(prepared);
       }
       case CommitForm.Abort form -> {
         KvProto.Abort.Builder abort = KvProto.Abort.newBuilder();
@@ -402,7 +426,13 @@ final class RequestCodec {
                   PartsCodec.staged(end.getStage().getWritesList()),
                   PartsCodec.spans(end.getStage().getFlushedList()),
                   new Timestamp(end.getStage().getExpiry()));
-          case PREPARE -> new CommitForm.Prepare();
+          case PREPARED ->
+              new CommitForm.Prepared(
+                  PartsCodec.spans(end.getPrepared().getSpansList()),
+                  new KeyValue(
+                      PartsCodec.key(end.getPrepared().getListingKey()),
+                      end.getPrepared().getListingValue().toByteArray()));
+          case PREPARE -> new CommitForm.Pending();
           case COMMIT ->
               new CommitForm.Commit(
                   new Timestamp(end.getCommit().getAt()),
@@ -412,6 +442,29 @@ final class RequestCodec {
           case FORM_NOT_SET -> throw new MalformedMessageException("commit of unknown form");
         };
     return new Request.EndTransaction(PartsCodec.key(end.getAnchor()), form);
+  }
+
+  private static KvProto.DecidePrepared.Builder decide(Request.DecidePrepared decide) {
+    KvProto.DecidePrepared.Builder out =
+        KvProto.DecidePrepared.newBuilder()
+            .setAnchor(PartsCodec.bytes(decide.anchor()))
+            .setTransaction(decide.transaction().begin().value());
+    return switch (decide.decision()) {
+      case NONE -> out;
+      case COMMIT -> out.setCommit(true);
+      case ROLLBACK -> out.setCommit(false);
+    };
+  }
+
+  private static Request.DecidePrepared decide(KvProto.DecidePrepared decide) {
+    Request.DecidePrepared.Decision given =
+        decide.getCommit()
+            ? Request.DecidePrepared.Decision.COMMIT
+            : Request.DecidePrepared.Decision.ROLLBACK;
+    return new Request.DecidePrepared(
+        PartsCodec.key(decide.getAnchor()),
+        PartsCodec.transaction(decide.getTransaction()),
+        decide.hasCommit() ? given : Request.DecidePrepared.Decision.NONE);
   }
 
   private static KvProto.LockStrength lock(LockStrength lock) {

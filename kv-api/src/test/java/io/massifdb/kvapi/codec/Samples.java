@@ -123,7 +123,7 @@ final class Samples {
         new RangeEpoch(random.nextLong(99), random.nextLong(99)));
   }
 
-  static final int REQUEST_CASES = 32;
+  static final int REQUEST_CASES = 34;
 
   Request request(int which) {
     LockStrength lock = oneOf(List.of(LockStrength.values()));
@@ -250,15 +250,31 @@ final class Samples {
               key(),
               list(() -> new NodeId(random.nextInt(9))),
               list(() -> new NodeId(random.nextInt(9))));
+      case 32 ->
+          new Request.PrepareLock(
+              span(),
+              oneOf(
+                  List.of(
+                      LockStrength.KEY_SHARED,
+                      LockStrength.SHARED,
+                      LockStrength.NO_KEY_EXCLUSIVE,
+                      LockStrength.EXCLUSIVE)),
+              random.nextBoolean());
+      case 33 ->
+          new Request.DecidePrepared(
+              key(),
+              new TransactionId(new Timestamp(random.nextInt(1_000))),
+              oneOf(List.of(Request.DecidePrepared.Decision.values())));
       default -> throw new AssertionError(which);
     };
   }
 
   private CommitForm form() {
-    return switch (random.nextInt(5)) {
+    return switch (random.nextInt(6)) {
+      case 4 -> new CommitForm.Prepared(list(this::span), new KeyValue(key(), key().bytes()));
       case 0 -> new CommitForm.OnePhase(list(this::span), random.nextBoolean(), timestamp());
       case 1 -> new CommitForm.Stage(list(this::staged), list(this::span), timestamp());
-      case 2 -> new CommitForm.Prepare();
+      case 2 -> new CommitForm.Pending();
       case 3 -> new CommitForm.Commit(timestamp(), list(this::span), timestamp());
       default -> new CommitForm.Abort(list(this::span));
     };
@@ -312,7 +328,8 @@ final class Samples {
   }
 
   private RecordState state() {
-    return switch (random.nextInt(6)) {
+    return switch (random.nextInt(7)) {
+      case 5 -> new RecordState.Prepared(list(this::span));
       case 0 -> new RecordState.Absent();
       case 1 -> new RecordState.Pending(timestamp(), random.nextBoolean());
       case 2 ->

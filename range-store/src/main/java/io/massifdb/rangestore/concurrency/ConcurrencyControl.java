@@ -36,6 +36,9 @@ public final class ConcurrencyControl {
   private final Map<LockTable.Waiter, CompletableFuture<Void>> lockWaits = new LinkedHashMap<>();
   private final Clock clock;
 
+  /// Spares the writes of other ranges a look at the prepared locks.
+  private volatile boolean hasPrepared;
+
   public ConcurrencyControl(Clock clock, LockBudget budget) {
     this.clock = clock;
     locks = new LockTable(budget);
@@ -340,9 +343,11 @@ public final class ConcurrencyControl {
 
   /// Starts a lease: discards the locks of earlier leases, and takes on those that the previous
   /// leaseholder handed over.
-  public void beginLease(List<HeldLock> inherited) {
+  public void beginLease(List<HeldLock> inherited, List<PreparedLock> stored) {
     complete(() -> {
       Set<CompletableFuture<Void>> woken = wakeWaiters(locks.clear());
+      locks.prepared.replaceAll(stored);
+      hasPrepared = !stored.isEmpty();
       locks.inherit(inherited);
       return woken;
     });
@@ -363,6 +368,55 @@ public final class ConcurrencyControl {
     mutex.lock();
     try {
       locks.inherit(inherited);
+    } finally {
+      mutex.unlock();
+    }
+  }
+
+  /// Adds locks that a command is about to store, or that a merge has brought.
+  public void addPrepared(List<PreparedLock> added) {
+    mutex.lock();
+    try {
+      added.forEach(locks.prepared::add);
+      hasPrepared = !locks.prepared.isEmpty();
+    } finally {
+      mutex.unlock();
+    }
+  }
+
+  /// Drops locks that a command has removed.
+  public void removePrepared(List<PreparedLock> removed) {
+    complete(() -> {
+      List<LockTable.Waiter> granted = locks.removePrepared(removed);
+      hasPrepared = !locks.prepared.isEmpty();
+      return wakeWaiters(granted);
+    });
+  }
+
+  public boolean hasPrepared() {
+    return hasPrepared;
+  }
+
+  public List<PreparedLock> preparedOf(TransactionId transaction, int limit) {
+    return readPrepared(() -> locks.prepared.of(transaction, limit));
+  }
+
+  /// Returns one prepared lock of each transaction that has any.
+  public List<PreparedLock> preparedSamples() {
+    return readPrepared(locks.prepared::samples);
+  }
+
+  public boolean isBlockedByPrepared(TransactionId transaction, Key key, LockStrength strength) {
+    return !readPrepared(() -> locks.preparedBlockers(transaction, key, strength)).isEmpty();
+  }
+
+  private <T> List<T> readPrepared(Supplier<List<T>> read) {
+    if (!hasPrepared) {
+      return List.of();
+    }
+    mutex.lock();
+    try {
+      return read.get();
     } finally {
       mutex.unlock();
     }

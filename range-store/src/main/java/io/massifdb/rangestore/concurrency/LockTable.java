@@ -43,6 +43,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Shared locks that exceed the [LockBudget] become [SpanLocks].
 ///
+/// [PreparedLocks] are never lost, and correctness does depend on them. They also block a
+/// transaction that holds the key already.
+///
 /// The table never blocks: its methods return the waiters that were granted. Not thread-safe.
 final class LockTable {
   private static final int ENDED_MAX = 1_024;
@@ -61,6 +64,7 @@ final class LockTable {
   private final Map<TransactionId, Integer> sharedGrants = new HashMap<>();
 
   private final SpanLocks spans = new SpanLocks();
+  final PreparedLocks prepared = new PreparedLocks();
 
   /// Transactions that have released their locks. Their requests still in flight take no new ones.
   private final LinkedHashSet<TransactionId> ended = new LinkedHashSet<>();
@@ -143,7 +147,9 @@ final class LockTable {
 
   /// Takes the lock if that needs no wait.
   boolean tryAcquire(Claim claim) {
-    return tryAcquire(claim, spans.holdersOf(claim.key()));
+    return (prepared.isEmpty()
+            || preparedBlockers(claim.transaction(), claim.key(), claim.strength()).isEmpty())
+        && tryAcquire(claim, spans.holdersOf(claim.key()));
   }
 
   private boolean tryAcquire(Claim claim, List<Holder> overKey) {
@@ -170,7 +176,7 @@ final class LockTable {
   /// Returns the holders and then the waiters that would block the claim.
   List<Holder> blockersOf(TransactionId transaction, Key key, LockStrength strength) {
     Queue queue = queues.get(key);
-    if (queue == null && spans.isEmpty()) {
+    if (queue == null && spans.isEmpty() && prepared.isEmpty()) {
       return List.of();
     }
     Claim claim = new Claim(transaction, key, strength, NOBODY);
@@ -369,13 +375,7 @@ final class LockTable {
   }
 
   private List<Waiter> dropSpans(TransactionId transaction, KeySpan span) {
-    List<Waiter> granted = new ArrayList<>();
-    if (spans.drop(transaction, span)) {
-      for (Key key : sortedKeys(this::hasWaiters)) {
-        granted.addAll(grant(Objects.requireNonNull(queues.get(key)), key));
-      }
-    }
-    return granted;
+    return spans.drop(transaction, span) ? grantAll() : new ArrayList<>();
   }
 
   private List<Waiter> dropKeys(TransactionId transaction, KeySpan span, boolean scoped) {
@@ -437,6 +437,7 @@ final class LockTable {
     keysOf.values().removeIf(TreeSet::isEmpty);
     sharedGrants.keySet().retainAll(keysOf.keySet());
     spans.retain(span);
+    prepared.retain(span);
     budget.add(count() - before);
     return woken;
   }
@@ -481,6 +482,12 @@ final class LockTable {
         into.add(new KeyLock(lock.transaction(), lock.key(), lock.strength(), List.of(), 0));
       }
     }
+    prepared
+        .all()
+        .limit(Math.max(0, limit - into.size()))
+        .forEach(it ->
+            into.add(
+                new KeyLock(it.transaction(), it.span().start(), it.strength(), List.of(), 0)));
     int first = into.size();
     for (Map.Entry<Key, Queue> queue : queues.entrySet()) {
       if (into.size() >= limit) {
@@ -526,11 +533,41 @@ final class LockTable {
   }
 
   boolean isEmpty() {
-    return queues.isEmpty() && keysOf.isEmpty() && spans.isEmpty();
+    return queues.isEmpty() && keysOf.isEmpty() && spans.isEmpty() && prepared.isEmpty();
   }
 
   private List<Holder> blockers(Queue queue, Claim claim, int position) {
-    return blockers(queue, claim, position, spans.holdersOf(claim.key()));
+    List<Holder> blockers = blockers(queue, claim, position, spans.holdersOf(claim.key()));
+    return prepared.isEmpty()
+        ? blockers
+        : Stream.concat(
+                preparedBlockers(claim.transaction(), claim.key(), claim.strength()).stream(),
+                blockers.stream())
+            .toList();
+  }
+
+  /// A speculative lock only serves a plain read, which must not wait for a decision.
+  List<Holder> preparedBlockers(TransactionId transaction, Key key, LockStrength strength) {
+    return prepared.over(key).stream()
+        .filter(it ->
+            !it.transaction().equals(transaction)
+                && strength != LockStrength.SPECULATIVE
+                && conflict(it.strength(), strength))
+        .map(it -> new Holder(it.transaction(), it.strength(), null, it.asIntent()))
+        .toList();
+  }
+
+  List<Waiter> removePrepared(List<PreparedLock> removed) {
+    removed.forEach(prepared::remove);
+    return grantAll();
+  }
+
+  private List<Waiter> grantAll() {
+    List<Waiter> granted = new ArrayList<>();
+    for (Key key : sortedKeys(this::hasWaiters)) {
+      granted.addAll(grant(Objects.requireNonNull(queues.get(key)), key));
+    }
+    return granted;
   }
 
   /// @param overKey the holders of span locks that cover the key

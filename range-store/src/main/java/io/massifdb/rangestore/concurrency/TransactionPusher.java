@@ -30,7 +30,11 @@ public final class TransactionPusher {
       case RecordState.Committed committed -> new Outcome(committed.at());
       // Unknown means that no record exists or can be created, so the intents can never commit.
       case RecordState.Aborted _, RecordState.Unknown _ -> new Outcome(null);
-      case RecordState.Pending _, RecordState.Staging _, RecordState.Absent _ -> null;
+      case RecordState.Pending _,
+          RecordState.Prepared _,
+          RecordState.Staging _,
+          RecordState.Absent _ ->
+          null;
       case null -> null;
     };
   }

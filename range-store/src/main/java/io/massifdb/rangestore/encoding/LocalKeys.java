@@ -22,6 +22,7 @@ import java.util.List;
 /// - `0xFA, range id`: the term and sequence of the last applied command
 /// - `0xFB, range id`: the locks that a lease handed over to the next one
 /// - `0xFC, range id`: the history threshold, absent until versions are moved
+/// - `0xFD, first key, B, strength, end key`: a prepared lock, which a split cuts
 public final class LocalKeys {
   private static final Key RECORDS = Key.of(0xF8);
 
@@ -29,6 +30,7 @@ public final class LocalKeys {
   private static final int LAST_COMMAND = 0xFA;
   private static final int LEFT_LOCKS = 0xFB;
   private static final int HISTORY_THRESHOLD = 0xFC;
+  private static final int PREPARED_LOCKS = 0xFD;
 
   private LocalKeys() {}
 
@@ -66,6 +68,7 @@ public final class LocalKeys {
     spans.add(span(Family.META, KeySpan.of(lastCommand(range.id()))));
     spans.add(span(Family.META, KeySpan.of(leftLocks(range.id()))));
     spans.add(span(Family.META, KeySpan.of(historyThreshold(range.id()))));
+    spans.add(span(Family.META, preparedLocks(keys)));
     return spans;
   }
 
@@ -102,5 +105,29 @@ public final class LocalKeys {
   public static KeySpan records(KeySpan anchors) {
     Key start = Keys.append(RECORDS, anchors.start().bytes());
     return new KeySpan(start, Keys.append(RECORDS, anchors.end().bytes()));
+  }
+
+  /// Returns the start of the keys of the prepared locks that begin at a key.
+  public static ByteSink preparedLocksAt(Key start) {
+    return escaped(start).u8(0).u8(1);
+  }
+
+  /// All prepared locks that begin in the span.
+  public static KeySpan preparedLocks(KeySpan starts) {
+    return new KeySpan(
+        new Key(escaped(starts.start()).toBytes()), new Key(escaped(starts.end()).toBytes()));
+  }
+
+  /// The first key of a span may be a prefix of a range's boundary. Escaping its zeros keeps the
+  /// order whatever follows it.
+  private static ByteSink escaped(Key key) {
+    ByteSink sink = new ByteSink(2 * key.length() + 16).u8(PREPARED_LOCKS);
+    for (byte each : key.bytes()) {
+      sink.u8(each & 0xFF);
+      if (each == 0) {
+        sink.u8(0xFF);
+      }
+    }
+    return sink;
   }
 }

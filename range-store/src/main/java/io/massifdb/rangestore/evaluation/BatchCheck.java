@@ -39,7 +39,12 @@ public final class BatchCheck {
       if (needsTransaction(request) && header == null) {
         return "transactional request without a transaction";
       }
-      if (WriteEvaluation.isWrite(request) && (header == null || header.anchor() == null)) {
+      if (request instanceof Request.PrepareLock lock
+          && lock.strength().compareTo(LockStrength.KEY_SHARED) < 0) {
+        return "prepared lock without a strength";
+      }
+      if ((WriteEvaluation.isWrite(request) || request instanceof Request.PrepareLock)
+          && (header == null || header.anchor() == null)) {
         return "write without an anchor";
       }
     }
@@ -78,6 +83,7 @@ public final class BatchCheck {
       case Request.Get _,
           Request.Scan _,
           Request.Refresh _,
+          Request.PrepareLock _,
           Request.Put _,
           Request.ConditionalPut _,
           Request.Delete _,
@@ -94,6 +100,7 @@ public final class BatchCheck {
           Request.HeartbeatTransaction _,
           Request.ResolveIntent _,
           Request.RemoveRecord _,
+          Request.DecidePrepared _,
           Request.MetaGet _,
           Request.MetaScan _ ->
           false;

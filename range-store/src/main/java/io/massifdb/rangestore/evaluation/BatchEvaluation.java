@@ -14,6 +14,7 @@ import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.rangestore.concurrency.LatchSpan;
+import io.massifdb.rangestore.concurrency.PreparedLock;
 import io.massifdb.rangestore.intents.Intent;
 import io.massifdb.rangestore.lease.LeaseState;
 import io.massifdb.rangestore.mvcc.BulkResolver;
@@ -23,8 +24,10 @@ import io.massifdb.rangestore.mvcc.PageBudget;
 import io.massifdb.rangestore.state.RangeState;
 import io.massifdb.rangestore.versions.Version;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -47,6 +50,17 @@ public final class BatchEvaluation {
 
   final BiPredicate<Key, LockStrength> lockedByOthers;
   public final List<WantedLock> wantedLocks = new ArrayList<>();
+
+  /// The prepared locks that the batch stores, and those that it removes.
+  public final List<PreparedLock> preparedLocks = new ArrayList<>();
+
+  public final List<PreparedLock> releasedLocks = new ArrayList<>();
+
+  /// For each transaction of `releasedLocks`, whether those are all that it has here.
+  final Map<TransactionId, Boolean> releasedTransactions = new HashMap<>();
+
+  /// Returns up to so many prepared locks of a transaction.
+  public BiFunction<TransactionId, Integer, List<PreparedLock>> preparedOf = (_, _) -> List.of();
 
   /// The changed row that caused the batch's refusal.
   public @Nullable Contention changed;

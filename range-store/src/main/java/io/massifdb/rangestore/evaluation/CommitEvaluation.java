@@ -4,6 +4,7 @@ import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.CommitForm;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.RecordState;
 import io.massifdb.kvapi.StagedWrite;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
@@ -13,10 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Evaluates the coordinator's requests to its own record, the five [CommitForm]s (R5, R10). A
-/// commit that is impossible at S leaves the record PENDING and finishing, with a fresh F allocated
-/// under the latches. From then on readers wait, and cannot push it again. All forms are
-/// idempotent: a retry finds the first request's result and gets the same answer.
+/// Evaluates the coordinator's requests to its own record, the [CommitForm]s (R5, R10). A commit
+/// that is impossible at S leaves the record PENDING and finishing, with a fresh F allocated under
+/// the latches. From then on readers wait, and cannot push it again. All forms are idempotent: a
+/// retry finds the first request's result and gets the same answer.
 ///
 /// An instance serves one evaluation. The batch's writes are planned but not yet written when it is
 /// called.
@@ -47,19 +48,23 @@ final class CommitEvaluation {
     return switch (form) {
       case CommitForm.OnePhase onePhase -> onePhase(record, onePhase);
       case CommitForm.Stage stage -> stage(record, stage);
-      case CommitForm.Prepare _ -> prepare(record);
+      case CommitForm.Pending _ -> pending(record);
+      case CommitForm.Prepared prepared -> prepare(record, prepared);
       case CommitForm.Commit commit -> commit(record, commit);
       case CommitForm.Abort _ -> abort();
     };
   }
 
-  /// Returns the answer for a transaction that has ended or can no longer get a record, and
-  /// otherwise null.
+  /// Returns the answer for a transaction that has ended, is prepared or can no longer get a
+  /// record, and otherwise null.
   private @Nullable Answer settled(@Nullable TransactionRecord record, CommitForm form) {
     return switch (record) {
       case TransactionRecord.Committed committed ->
           evaluation.discard(new Answer.AlreadyCommitted(committed.at()));
       case TransactionRecord.Aborted _ -> evaluation.discard(new Answer.Aborted());
+      // Users may have seen it listed, so not even its coordinator may abort it.
+      case TransactionRecord.Prepared prepared ->
+          evaluation.discard(new Answer.State(new RecordState.Prepared(prepared.spans())));
       case null -> withoutRecord(form);
       case TransactionRecord.Pending _, TransactionRecord.Staging _ -> null;
     };
@@ -96,7 +101,9 @@ final class CommitEvaluation {
       case TransactionRecord.Pending _, TransactionRecord.Staging _ -> {
         return invalid("one-phase commit of a transaction with a record");
       }
-      case TransactionRecord.Committed _, TransactionRecord.Aborted _ ->
+      case TransactionRecord.Committed _,
+          TransactionRecord.Aborted _,
+          TransactionRecord.Prepared _ ->
           throw new AssertionError("settled before");
     }
     if (writes.stream().anyMatch(write -> !write.needsWrite())) {
@@ -167,7 +174,9 @@ final class CommitEvaluation {
       }
       case null -> {}
       case TransactionRecord.Pending _ -> {}
-      case TransactionRecord.Committed _, TransactionRecord.Aborted _ ->
+      case TransactionRecord.Committed _,
+          TransactionRecord.Aborted _,
+          TransactionRecord.Prepared _ ->
           throw new AssertionError("settled before");
     }
     if (fits(at)) {
@@ -182,7 +191,18 @@ final class CommitEvaluation {
     return expired(fresh, form.expiry()) ? refuseExpired() : push(fresh);
   }
 
-  private Answer prepare(@Nullable TransactionRecord record) {
+  private Answer prepare(@Nullable TransactionRecord record, CommitForm.Prepared form) {
+    if (!writes.isEmpty()
+        || !(record instanceof TransactionRecord.Pending pending)
+        || pending.finishing()) {
+      return invalid("only a pending transaction whose writes are in place can be prepared");
+    }
+    put(new TransactionRecord.Prepared(form.spans(), form.listing()));
+    evaluation.lease.liveness().forget(recordKey);
+    return new Answer.State(new RecordState.Prepared(form.spans()));
+  }
+
+  private Answer pending(@Nullable TransactionRecord record) {
     if (record instanceof TransactionRecord.Staging) {
       return invalid("the transaction is staged");
     }
@@ -210,7 +230,9 @@ final class CommitEvaluation {
           at.isBefore(pending.at()) ? new Answer.Pushed(pending.at()) : committed(form);
       case TransactionRecord.Pending _ when at.isAfter(floor()) -> committed(form);
       case TransactionRecord.Pending _ -> push(evaluation.fresh.get());
-      case TransactionRecord.Committed _, TransactionRecord.Aborted _ ->
+      case TransactionRecord.Committed _,
+          TransactionRecord.Aborted _,
+          TransactionRecord.Prepared _ ->
           throw new AssertionError("settled before");
     };
   }

@@ -187,8 +187,13 @@ public final class Evaluator {
       case Request.PushTransaction push -> records.push(evaluation, push);
       case Request.RecoverTransaction recover -> records.recover(evaluation, recover);
       case Request.HeartbeatTransaction heartbeat -> records.heartbeat(evaluation, heartbeat);
+      case Request.DecidePrepared decide -> records.decide(evaluation, decide);
+      case Request.PrepareLock lock -> PreparedLockEvaluation.take(evaluation, lock);
       case Request.RemoveRecord remove -> records.remove(evaluation, remove);
-      case Request.ResolveIntent resolve -> IntentEvaluation.resolve(evaluation, resolve);
+      case Request.ResolveIntent resolve ->
+          PreparedLockEvaluation.release(evaluation, resolve)
+              ? IntentEvaluation.resolve(evaluation, resolve)
+              : new Answer.Partial(resolve.span().start());
       case Request.TrimIntents trim -> IntentEvaluation.trim(evaluation, trim);
       // The locks are dropped by the replica when the batch is done.
       case Request.ReleaseLocks _ -> new Answer.Done();

@@ -50,6 +50,7 @@ public final class LatchSpans {
     switch (request) {
       case Request.Get _,
           Request.Refresh _,
+          Request.PrepareLock _,
           Request.QueryIntent _,
           Request.MetaGet _,
           Request.MetaScan _ ->
@@ -74,6 +75,8 @@ public final class LatchSpans {
           spans.add(LatchSpan.write(LocalKeys.record(push.anchor(), push.pushee())));
       case Request.RecoverTransaction recover ->
           spans.add(LatchSpan.write(LocalKeys.record(recover.anchor(), recover.transaction())));
+      case Request.DecidePrepared decide ->
+          spans.add(LatchSpan.write(LocalKeys.record(decide.anchor(), decide.transaction())));
       case Request.RemoveRecord remove ->
           spans.add(LatchSpan.write(LocalKeys.record(remove.anchor(), remove.transaction())));
       case Request.HeartbeatTransaction heartbeat -> {

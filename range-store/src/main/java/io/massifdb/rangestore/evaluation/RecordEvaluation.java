@@ -11,10 +11,11 @@ import io.massifdb.kvapi.TransactionId;
 import io.massifdb.rangestore.encoding.LocalKeys;
 import io.massifdb.rangestore.lease.TimestampCache;
 import io.massifdb.rangestore.mvcc.TransactionRecord;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Evaluates pushes, recoveries, heartbeats and removals of a transaction's record (R10).
-/// [CommitEvaluation] handles the coordinator's commit and abort. Everything runs under the
+/// Evaluates pushes, recoveries, decisions, heartbeats and removals of a transaction's record
+/// (R10). [CommitEvaluation] handles the coordinator's commit and abort. Everything runs under the
 /// record's latch, and every change is a compare-and-set on the status and C.
 public final class RecordEvaluation {
   Answer push(BatchEvaluation evaluation, Request.PushTransaction push) {
@@ -26,6 +27,7 @@ public final class RecordEvaluation {
         switch (record) {
           case null -> absent(evaluation, push, recordKey);
           case TransactionRecord.Pending pending -> pending(evaluation, push, recordKey, pending);
+          case TransactionRecord.Prepared _ -> raiseFloor(evaluation, recordKey, push.pushTo());
           case TransactionRecord.Staging staging ->
               new RecordState.Staging(
                   staging.at(),
@@ -63,13 +65,59 @@ public final class RecordEvaluation {
     if (push.mayAbort() && (gone || evaluation.lease.liveness().isSilent(recordKey))) {
       return abort(evaluation, push.anchor(), push.pushee());
     }
-    TimestampCache cache = evaluation.lease.cache();
-    if (!pending.finishing() && push.pushTo().isAfter(cache.floor(recordKey))) {
-      cache.add(KeySpan.of(recordKey), push.pushTo(), null);
-    }
     // A finishing record keeps its F, so floors no longer apply to it.
-    Timestamp floor = pending.finishing() ? Timestamp.ZERO : cache.floor(recordKey);
-    return new RecordState.Pending(floor, pending.finishing());
+    return pending.finishing()
+        ? new RecordState.Pending(Timestamp.ZERO, true)
+        : raiseFloor(evaluation, recordKey, push.pushTo());
+  }
+
+  private static RecordState raiseFloor(BatchEvaluation evaluation, Key recordKey, Timestamp to) {
+    TimestampCache cache = evaluation.lease.cache();
+    if (to.isAfter(cache.floor(recordKey))) {
+      cache.add(KeySpan.of(recordKey), to, null);
+    }
+    return new RecordState.Pending(cache.floor(recordKey), false);
+  }
+
+  /// A commit takes its timestamp under the record's latch. That puts it above every floor, so no
+  /// reader can delay it (R15).
+  Answer decide(BatchEvaluation evaluation, Request.DecidePrepared decide) {
+    Key anchor = decide.anchor();
+    TransactionId transaction = decide.transaction();
+    TransactionRecord record = evaluation.reader.record(anchor, transaction);
+    if (decide.decision() == Request.DecidePrepared.Decision.COMMIT
+        && record instanceof TransactionRecord.Prepared prepared) {
+      Timestamp at = evaluation.fresh.get();
+      evaluation.writer.record(
+          anchor, transaction, new TransactionRecord.Committed(at, prepared.spans()));
+      return new Answer.Committed(at);
+    }
+    if (decide.decision() == Request.DecidePrepared.Decision.ROLLBACK
+        && (record instanceof TransactionRecord.Prepared
+            || record instanceof TransactionRecord.Pending)) {
+      var _ = abort(evaluation, anchor, transaction);
+      return new Answer.Aborted();
+    }
+    return new Answer.State(stateOf(evaluation, anchor, transaction, record));
+  }
+
+  private static RecordState stateOf(
+      BatchEvaluation evaluation,
+      Key anchor,
+      TransactionId transaction,
+      @Nullable TransactionRecord record) {
+    return switch (record) {
+      case null ->
+          Objects.requireNonNullElse(
+              trace(evaluation, anchor, transaction), new RecordState.Absent());
+      case TransactionRecord.Staging staging ->
+          new RecordState.Staging(staging.at(), staging.writes(), staging.flushed(), false);
+      case TransactionRecord.Pending pending ->
+          new RecordState.Pending(Timestamp.ZERO, pending.finishing());
+      case TransactionRecord.Prepared prepared -> new RecordState.Prepared(prepared.spans());
+      case TransactionRecord.Committed committed -> new RecordState.Committed(committed.at());
+      case TransactionRecord.Aborted _ -> new RecordState.Aborted();
+    };
   }
 
   /// A transaction without a record is alive until it has been silent for the timeout since the
@@ -111,27 +159,15 @@ public final class RecordEvaluation {
     Key anchor = recover.anchor();
     TransactionId transaction = recover.transaction();
     TransactionRecord record = evaluation.reader.record(anchor, transaction);
-    RecordState state =
-        switch (record) {
-          case null -> {
-            RecordState trace = trace(evaluation, anchor, transaction);
-            yield trace != null ? trace : new RecordState.Absent();
-          }
-          case TransactionRecord.Staging staging when staging.at().equals(recover.stagedAt()) -> {
-            if (!recover.allInPlace()) {
-              yield abort(evaluation, anchor, transaction);
-            }
-            evaluation.writer.record(anchor, transaction, CommitEvaluation.committed(staging));
-            yield new RecordState.Committed(staging.at());
-          }
-          case TransactionRecord.Staging staging ->
-              new RecordState.Staging(staging.at(), staging.writes(), staging.flushed(), false);
-          case TransactionRecord.Pending pending ->
-              new RecordState.Pending(Timestamp.ZERO, pending.finishing());
-          case TransactionRecord.Committed committed -> new RecordState.Committed(committed.at());
-          case TransactionRecord.Aborted _ -> new RecordState.Aborted();
-        };
-    return new Answer.State(state);
+    if (!(record instanceof TransactionRecord.Staging staging)
+        || !staging.at().equals(recover.stagedAt())) {
+      return new Answer.State(stateOf(evaluation, anchor, transaction, record));
+    }
+    if (!recover.allInPlace()) {
+      return new Answer.State(abort(evaluation, anchor, transaction));
+    }
+    evaluation.writer.record(anchor, transaction, CommitEvaluation.committed(staging));
+    return new Answer.State(new RecordState.Committed(staging.at()));
   }
 
   Answer heartbeat(BatchEvaluation evaluation, Request.HeartbeatTransaction heartbeat) {
@@ -142,6 +178,7 @@ public final class RecordEvaluation {
       case TransactionRecord.Committed committed -> new Answer.AlreadyCommitted(committed.at());
       case TransactionRecord.Pending _ -> heard(evaluation, heartbeat);
       case TransactionRecord.Staging _ -> heard(evaluation, heartbeat);
+      case TransactionRecord.Prepared _ -> new Answer.Done();
       case null -> absentHeartbeat(evaluation, heartbeat);
     };
   }
@@ -157,6 +194,7 @@ public final class RecordEvaluation {
       case RecordState.Absent _,
           RecordState.Pending _,
           RecordState.Staging _,
+          RecordState.Prepared _,
           RecordState.Aborted _ ->
           throw new AssertionError("no trace of a record says that");
     };
@@ -180,7 +218,7 @@ public final class RecordEvaluation {
         boolean may = remove.transaction().begin().compareTo(threshold) <= 0;
         yield may ? removed(evaluation, remove) : new Answer.Done();
       }
-      case TransactionRecord.Pending _, TransactionRecord.Staging _ ->
+      case TransactionRecord.Pending _, TransactionRecord.Staging _, TransactionRecord.Prepared _ ->
           evaluation.refuse(Answer.Reason.INVALID, "the transaction has not ended");
     };
   }

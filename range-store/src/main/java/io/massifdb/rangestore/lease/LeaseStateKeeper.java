@@ -10,6 +10,7 @@ import io.massifdb.kvapi.seam.Family;
 import io.massifdb.rangestore.changes.HoldFence;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl;
 import io.massifdb.rangestore.concurrency.HeldLock;
+import io.massifdb.rangestore.concurrency.PreparedLock;
 import io.massifdb.rangestore.replication.ReplicaGroup;
 import io.massifdb.rangestore.services.ReplicaSettings;
 import io.massifdb.rangestore.services.StoreServices;
@@ -121,7 +122,8 @@ public final class LeaseStateKeeper {
         return null;
       }
       applier.caches().addOfLease(begun.term(), begun.written());
-      concurrency.beginLease(locks);
+      concurrency.beginLease(
+          locks, PreparedLock.storedIn(services.engine(), applier.state().descriptor().span()));
       lease = begun;
       return begun;
     } finally {

@@ -2,24 +2,28 @@ package io.massifdb.rangestore.mvcc;
 
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.StagedWrite;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.rangestore.encoding.ByteSink;
 import io.massifdb.rangestore.encoding.ByteSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /// The replicated state of a transaction, stored with its anchor key (R10).
 ///
-/// - Prepare or a pushed commit creates a PENDING record.
+/// - Pending or a pushed commit creates a PENDING record.
 /// - Stage turns an absent or PENDING record into STAGING.
 /// - Commit or recovery turns STAGING into COMMITTED, and Commit does so for PENDING too.
 /// - Abort or silence turns an absent or PENDING record into ABORTED. Only the coordinator or
 ///   recovery aborts a STAGING one.
+/// - The coordinator turns PENDING into PREPARED, which only a decision ends (R15).
 ///
 /// It is stored in family META at `LocalKeys.record`: a status byte, and an 8-byte timestamp unless
 /// ABORTED. STAGING adds its writes (key, 4-byte sequence) and flushed spans, and COMMITTED the
-/// spans to resolve. Each list starts with a varint count.
+/// spans to resolve. PREPARED has no timestamp, but such spans and its listing (key, value). Each
+/// list starts with a varint count.
 public sealed interface TransactionRecord {
   /// A `finishing` transaction can no longer be pushed; its coordinator was told to commit at `at`.
   record Pending(boolean finishing, Timestamp at) implements TransactionRecord {}
@@ -29,6 +33,13 @@ public sealed interface TransactionRecord {
     public Staging {
       writes = List.copyOf(writes);
       flushed = List.copyOf(flushed);
+    }
+  }
+
+  /// See [io.massifdb.kvapi.CommitForm.Prepared].
+  record Prepared(List<KeySpan> spans, KeyValue listing) implements TransactionRecord {
+    public Prepared {
+      spans = List.copyOf(spans);
     }
   }
 
@@ -57,6 +68,10 @@ public sealed interface TransactionRecord {
         encodeSpans(sink, committed.writes);
       }
       case Aborted _ -> sink.u8(5);
+      case Prepared prepared -> {
+        encodeSpans(sink.u8(7), prepared.spans);
+        sink.key(prepared.listing.key()).bytes(Objects.requireNonNull(prepared.listing.value()));
+      }
     }
     return sink.toBytes();
   }
@@ -78,6 +93,7 @@ public sealed interface TransactionRecord {
       }
       case 4 -> new Committed(source.timestamp(), decodeSpans(source));
       case 5 -> new Aborted();
+      case 7 -> new Prepared(decodeSpans(source), new KeyValue(source.key(), source.bytes()));
       default -> throw new AssertionError("transaction record of unknown status " + status);
     };
   }

@@ -13,6 +13,7 @@ import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
+import io.massifdb.rangestore.concurrency.PreparedLock;
 import io.massifdb.rangestore.encoding.LocalKeys;
 import io.massifdb.rangestore.intents.IntentIndex;
 import io.massifdb.rangestore.log.GroupLog;
@@ -175,7 +176,8 @@ public final class StoppedStore {
     RaftLoop.writeFirstState(next, next.replicas().getFirst().replicaId(), into);
   }
 
-  /// A stale replica may keep only a part of its keys, and no run may cross the ends of that part.
+  /// A stale replica may keep only a part of its keys, and no run or lock may cross the ends of
+  /// that part.
   private void cutRuns(RangePlan.Part part) {
     SurveyedReplica source = part.source();
     if (source == null || source.span().equals(part.span())) {
@@ -186,6 +188,7 @@ public final class StoppedStore {
       index.rebuild(engine, source.span());
       MvccWriter writer = new MvccWriter();
       RunCut.at(boundary, new MvccReader(engine, index), writer);
+      PreparedLock.cutAt(boundary, source.span(), engine, writer.batch());
       engine.write(writer.batch());
     }
   }

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// A transaction for which a replica holds intents, or a STAGING or COMMITTED record.
+/// A transaction for which a replica holds intents, or a STAGING, PREPARED or COMMITTED record.
 ///
 /// @param at the timestamp of its oldest intent, or of its commit
 /// @param writes the spans of those intents, or the writes that the record lists
@@ -44,6 +44,13 @@ public record UnfinishedTransaction(
       if (found.record()
           instanceof TransactionRecord.Committed(Timestamp at, List<KeySpan> writes)) {
         all.add(new UnfinishedTransaction(found.transaction(), found.anchor(), at, writes));
+      } else if (found.record() instanceof TransactionRecord.Prepared prepared) {
+        all.add(
+            new UnfinishedTransaction(
+                found.transaction(),
+                found.anchor(),
+                found.transaction().begin(),
+                prepared.spans()));
       } else if (found.record() instanceof TransactionRecord.Staging staging) {
         List<KeySpan> writes = new ArrayList<>(staging.flushed());
         staging.writes().forEach(write -> writes.add(KeySpan.of(write.key())));

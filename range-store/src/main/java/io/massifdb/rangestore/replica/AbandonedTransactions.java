@@ -4,20 +4,26 @@ import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.CoordinatorStatus;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.admission.Work;
+import io.massifdb.kvapi.port.KvSender;
 import io.massifdb.rangestore.concurrency.FinishedTransactions.Outcome;
 import io.massifdb.rangestore.concurrency.HeldLock;
+import io.massifdb.rangestore.concurrency.PreparedLock;
 import io.massifdb.rangestore.concurrency.TransactionPusher;
+import io.massifdb.rangestore.encoding.ByteSink;
 import io.massifdb.rangestore.intents.Intent;
 import io.massifdb.rangestore.intents.IntentCursor;
 import io.massifdb.rangestore.mvcc.MvccReader.FoundRecord;
 import io.massifdb.rangestore.mvcc.TransactionRecord;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,6 +56,7 @@ final class AbandonedTransactions {
   /// Cleans up after all attempts that began at or before `begun`.
   void finish(Timestamp begun) {
     locks(begun);
+    preparedLocks(begun);
     intents(begun);
     for (FoundRecord found : replica.reader().records(replica.state().span(), begun, RECORDS_MAX)) {
       if (!replica.isLeaseholder()) {
@@ -71,6 +78,36 @@ final class AbandonedTransactions {
         replica.concurrency().release(holder, KeySpan.ALL);
       }
     });
+  }
+
+  private void preparedLocks(Timestamp begun) {
+    for (PreparedLock lock : replica.concurrency().preparedSamples()) {
+      Outcome outcome =
+          lock.transaction().begin().isAfter(begun)
+              ? null
+              : TransactionPusher.outcomeOf(
+                  pusher.push(lock.anchor(), lock.transaction(), Timestamp.ZERO, BUDGET));
+      if (outcome != null) {
+        var _ =
+            resolveToTheEnd(
+                List.of(
+                    new Request.ResolveIntent(
+                        lock.span(), lock.transaction(), outcome.committedAt())));
+      }
+    }
+  }
+
+  /// A recovery from a lost majority can lose the listing, and nobody could then end the
+  /// transaction. Another may have taken its key, so the copy gets one of its own.
+  private void keepListed(TransactionId transaction, KeyValue listing) {
+    KvSender sender = replica.services().sender();
+    if (sender.send(new Request.MetaGet(listing.key()), BUDGET) instanceof Answer.Value found
+        && !Arrays.equals(found.value(), listing.value())) {
+      Key own =
+          Keys.append(
+              listing.key(), new ByteSink(Long.BYTES).i64(transaction.begin().value()).toBytes());
+      var _ = sender.send(new Request.MetaPut(own, listing.value(), null), BUDGET);
+    }
   }
 
   private void intents(Timestamp begun) {
@@ -117,6 +154,8 @@ final class AbandonedTransactions {
     switch (found.record()) {
       case TransactionRecord.Pending _ -> push(found);
       case TransactionRecord.Staging _ -> push(found);
+      case TransactionRecord.Prepared prepared ->
+          keepListed(found.transaction(), prepared.listing());
       case TransactionRecord.Committed committed -> {
         if (resolve(found.transaction(), committed)) {
           remove(found);

@@ -353,8 +353,12 @@ final class BatchExecution {
       LatchHold hold,
       ClosingTracker.@Nullable Hold closing)
       throws InterruptedException {
+    // This precedes the look at the timestamp cache, which a lock enters before it goes (R16).
+    Obstacle prepared = locks.preparedLock(LockStrength.NO_KEY_EXCLUSIVE);
+    Obstacle preparedBeforeDeletion = locks.preparedLock(LockStrength.EXCLUSIVE);
     List<Answer> evaluated;
     try {
+      evaluation.preparedOf = replica.concurrency()::preparedOf;
       if (packed != null) {
         evaluation.beginRuns();
       }
@@ -389,6 +393,13 @@ final class BatchExecution {
           deadline.hasPassed() ? replica.settings().proposalWait() : deadline.remaining();
       boolean answered = leads.isDone() || awaitQuorum(leads, nanos(), limit);
       return answered && leads.join() ? finished(answers) : new Round.Again(true);
+    }
+    Obstacle inTheWay = evaluation.deletedByProgram == null ? prepared : preparedBeforeDeletion;
+    if (inTheWay != null) {
+      return new Round.Blocked(inTheWay);
+    }
+    if (!evaluation.preparedLocks.isEmpty()) {
+      replica.concurrency().addPrepared(evaluation.preparedLocks);
     }
     return propose(lease, evaluation, answers, hold, closing);
   }
@@ -470,7 +481,9 @@ final class BatchExecution {
               long since = nanos();
               present = replica.services().timestamps().allocate(oracleDeadline.remaining());
               oracleNanos += nanos() - since;
-              if (replica.services().timestamps().evictions().forbid(header(), present)) {
+              // The decision of a prepared transaction relies on no gateway, and has no header.
+              if (batch.transaction() != null
+                  && replica.services().timestamps().evictions().forbid(header(), present)) {
                 throw new GatewayEvicted();
               }
               allocated = present;
@@ -615,6 +628,9 @@ final class BatchExecution {
         if (!writtenKeys.isEmpty() && evaluation.writer.touchesIntents()) {
           replica.concurrency().intentsWritten(header().id(), writtenKeys);
         }
+        if (!evaluation.releasedLocks.isEmpty()) {
+          replica.concurrency().removePrepared(evaluation.releasedLocks);
+        }
         yield finished(answers);
       }
       case ProposalOutcome.Dropped _ -> new Round.Again(true);
@@ -654,6 +670,7 @@ final class BatchExecution {
       case Request.Get _,
           Request.Scan _,
           Request.Refresh _,
+          Request.PrepareLock _,
           Request.Put _,
           Request.ConditionalPut _,
           Request.Delete _,
@@ -666,6 +683,7 @@ final class BatchExecution {
       case Request.HeartbeatTransaction _,
           Request.TrimIntents _,
           Request.RemoveRecord _,
+          Request.DecidePrepared _,
           Request.MetaGet _,
           Request.MetaScan _,
           Request.MetaPut _,

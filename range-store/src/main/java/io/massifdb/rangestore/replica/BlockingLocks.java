@@ -11,6 +11,7 @@ import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.rangestore.evaluation.KnownTransactions;
 import io.massifdb.rangestore.evaluation.ReadEvaluation;
+import io.massifdb.rangestore.evaluation.WriteEvaluation;
 import io.massifdb.rangestore.mvcc.MvccReader;
 import io.massifdb.rangestore.versions.Version;
 import java.util.ArrayList;
@@ -77,6 +78,30 @@ final class BlockingLocks {
       }
     }
     return lockedAmong(deleted, LockStrength.EXCLUSIVE);
+  }
+
+  /// Returns the first write that a prepared lock forbids. [#lockedKey] lets some writes pass that
+  /// it expects to have no effect, but this makes no exception.
+  ///
+  /// @param ofProgram the strength that a write program needs
+  @Nullable Obstacle preparedLock(LockStrength ofProgram) {
+    if (writtenKeys.isEmpty() || !replica.concurrency().hasPrepared()) {
+      return null;
+    }
+    for (Request request : batch.requests()) {
+      LockStrength strength =
+          request instanceof Request.PointWrite
+              ? ofProgram
+              : request instanceof Request.Delete
+                  ? LockStrength.EXCLUSIVE
+                  : LockStrength.NO_KEY_EXCLUSIVE;
+      Key key = request.span().start();
+      if (WriteEvaluation.isWrite(request)
+          && replica.concurrency().isBlockedByPrepared(header().id(), key, strength)) {
+        return Obstacle.lock(key, strength, true, WaitPolicy.WAIT);
+      }
+    }
+    return null;
   }
 
   private boolean mustQueue(Request.Get get) {

@@ -73,6 +73,10 @@ final class DuplicateWaits {
   private @Nullable Blocker holder(Key key) {
     TransactionId own = Objects.requireNonNull(batch.transaction()).id();
     List<Blocker> blockers = replica.concurrency().blockers(own, key, LockStrength.SHARED);
-    return blockers.isEmpty() ? null : blockers.getFirst();
+    // A prepared lock shows as an intent without values. The evaluation meets the real ones.
+    return blockers.stream()
+        .filter(it -> it.intent() == null || !it.intent().values().isEmpty())
+        .findFirst()
+        .orElse(null);
   }
 }

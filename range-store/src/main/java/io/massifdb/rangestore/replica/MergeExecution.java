@@ -16,6 +16,7 @@ import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
 import io.massifdb.rangestore.concurrency.HeldLock;
 import io.massifdb.rangestore.concurrency.LatchSpan;
+import io.massifdb.rangestore.concurrency.PreparedLock;
 import io.massifdb.rangestore.encoding.LocalKeys;
 import io.massifdb.rangestore.lease.LeaseState;
 import io.massifdb.rangestore.mvcc.MvccWriter;
@@ -175,6 +176,8 @@ final class MergeExecution {
       cover(lease, other.span(), mark);
       replica.services().statuses().inheritLosses();
       List<HeldLock> locks = HandedOverLocks.read(replica.services().engine(), right.id()).locks();
+      List<PreparedLock> prepared =
+          PreparedLock.storedIn(replica.services().engine(), other.span());
       proposal =
           propose(
                   lease,
@@ -185,7 +188,7 @@ final class MergeExecution {
                       other.recordThreshold(),
                       mark),
                   other.statistics())
-              .thenApply(outcome -> inheriting(outcome, locks));
+              .thenApply(outcome -> inheriting(outcome, locks, prepared));
     } finally {
       if (proposal == null) {
         guard.release();
@@ -198,9 +201,11 @@ final class MergeExecution {
 
   /// Takes on the right side's locks before the latch is released, and so before any request for
   /// its keys.
-  private ProposalOutcome inheriting(ProposalOutcome outcome, List<HeldLock> locks) {
+  private ProposalOutcome inheriting(
+      ProposalOutcome outcome, List<HeldLock> locks, List<PreparedLock> prepared) {
     if (outcome instanceof ProposalOutcome.Applied applied && applied.result() == null) {
       replica.concurrency().inheritLocks(locks);
+      replica.concurrency().addPrepared(prepared);
     }
     return outcome;
   }

@@ -82,7 +82,7 @@ class ChangeReadTest {
         IntStream.range(0, rows)
             .mapToObj(i -> client.put(prefix + (1000 + 2 * i), "x"))
             .toArray(Request[]::new);
-    assertThat(client.end(new CommitForm.Prepare(), puts)).isEqualTo(new Answer.Done());
+    assertThat(client.end(new CommitForm.Pending(), puts)).isEqualTo(new Answer.Done());
     return client;
   }
 
@@ -161,7 +161,7 @@ class ChangeReadTest {
       from = to;
     }
     Client small = h.begin();
-    assertThat(small.end(new CommitForm.Prepare(), small.put("b1001", "1")))
+    assertThat(small.end(new CommitForm.Pending(), small.put("b1001", "1")))
         .isEqualTo(new Answer.Done());
     Timestamp to = commit(small);
     assertThat(read(following(from, to))).isEqualTo("b1001:->1");

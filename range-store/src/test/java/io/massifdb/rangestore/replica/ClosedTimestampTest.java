@@ -96,7 +96,7 @@ class ClosedTimestampTest {
   @Test
   void followerSendsReadersOfIntentsToTheLeaseholder() {
     Client writer = h.begin();
-    assertThat(writer.end(new CommitForm.Prepare(), writer.put("a", "1")))
+    assertThat(writer.end(new CommitForm.Pending(), writer.put("a", "1")))
         .isEqualTo(new Answer.Done());
     h.oracle.set(CHOSEN.value() + 10);
     close("a");

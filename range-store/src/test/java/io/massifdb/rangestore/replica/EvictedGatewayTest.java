@@ -47,7 +47,7 @@ class EvictedGatewayTest {
     Client staged = h.begin();
     Client flushing = h.begin();
     Client pushed = h.begin();
-    pushed.end(new CommitForm.Prepare(), pushed.put("d", "1"));
+    pushed.end(new CommitForm.Pending(), pushed.put("d", "1"));
     evict();
     // The next holder of the table's lock reads it.
     assertThat(h.begin().scan("a", "e")).isEmpty();
@@ -114,14 +114,14 @@ class EvictedGatewayTest {
   @Test
   void anUnreachableGatewayKeepsItsIntentsWhileItMayRelyOnAHeartbeat() {
     Client heard = h.begin();
-    heard.end(new CommitForm.Prepare(), heard.put("a", "1"));
+    heard.end(new CommitForm.Pending(), heard.put("a", "1"));
     h.clock.advance(Duration.ofMillis(2_400));
     assertThat(pushAsUnreachable(heard, "a")).isInstanceOf(RecordState.Pending.class);
     h.clock.advance(Duration.ofMillis(200));
     assertThat(pushAsUnreachable(heard, "a")).isEqualTo(new RecordState.Aborted());
 
     Client inherited = h.begin();
-    inherited.end(new CommitForm.Prepare(), inherited.put("b", "1"));
+    inherited.end(new CommitForm.Pending(), inherited.put("b", "1"));
     h.group("b").changeLease();
     assertThat(pushAsUnreachable(inherited, "b")).isInstanceOf(RecordState.Pending.class);
     h.clock.advance(Duration.ofMillis(900));

@@ -150,7 +150,7 @@ class GarbageCollectionTest {
   @Test
   void abandonedIntentsAndRecordsAreFinished() {
     Client gone = h.begin();
-    gone.end(new CommitForm.Prepare(), gone.put("a", "1"), gone.put("b", "2"));
+    gone.end(new CommitForm.Pending(), gone.put("a", "1"), gone.put("b", "2"));
     h.silent.add(gone.id);
     collect(Timestamp.ZERO);
     assertThat(h.at(key("a")).intents()).isEqualTo(2);

@@ -48,7 +48,7 @@ class IntentRunTest {
   private Client begin() {
     Client client = h.begin();
     client.budget = Duration.ofSeconds(20);
-    client.end(new CommitForm.Prepare(), client.put("c" + client.id.begin().value(), "anchor"));
+    client.end(new CommitForm.Pending(), client.put("c" + client.id.begin().value(), "anchor"));
     return client;
   }
 
@@ -206,7 +206,7 @@ class IntentRunTest {
     loaded();
     long before = raftBytes();
     Client small = h.begin();
-    assertThat(small.end(new CommitForm.Prepare(), small.put(name(7, 1), "x")))
+    assertThat(small.end(new CommitForm.Pending(), small.put(name(7, 1), "x")))
         .isEqualTo(new Answer.Done());
     h.write(name(8, 1), "y");
     assertThat(raftBytes() - before).isLessThan(1_000);

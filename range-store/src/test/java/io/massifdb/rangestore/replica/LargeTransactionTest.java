@@ -51,7 +51,7 @@ class LargeTransactionTest {
   /// Its record is in the other range, so that this range's commands can be counted.
   private Client loaded() {
     Client client = harness.begin();
-    client.batch(new CommitForm.Prepare(), client.put("x", "anchor"));
+    client.batch(new CommitForm.Pending(), client.put("x", "anchor"));
     client.send(forAllRows(i -> client.put(row(i), "new")));
     return client;
   }

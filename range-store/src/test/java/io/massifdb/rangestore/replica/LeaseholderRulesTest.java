@@ -82,7 +82,7 @@ class LeaseholderRulesTest {
   void r3ReaderPushesAPendingTransactionAndReadsBeneath() {
     h.write("a", "old");
     Client writer = h.begin();
-    assertThat(writer.end(new CommitForm.Prepare(), writer.put("a", "new")))
+    assertThat(writer.end(new CommitForm.Pending(), writer.put("a", "new")))
         .isEqualTo(new Answer.Done());
     Client reader = h.begin();
     assertThat(reader.read("a")).isEqualTo("old");
@@ -136,7 +136,7 @@ class LeaseholderRulesTest {
   void r4PutIsIdempotentAndTimestampsNeverDecrease() {
     Client client = h.begin();
     Request.Put put = client.put("a", "1");
-    assertThat(client.end(new CommitForm.Prepare(), put)).isEqualTo(new Answer.Done());
+    assertThat(client.end(new CommitForm.Pending(), put)).isEqualTo(new Answer.Done());
     int proposals = h.group("a").proposals.get();
     assertThat(client.send(put).getFirst()).isEqualTo(new Answer.Placed(client.s));
     assertThat(h.group("a").proposals.get()).isEqualTo(proposals);
@@ -318,7 +318,7 @@ class LeaseholderRulesTest {
   @Test
   void r10HeartbeatsKeepARecordAlive() {
     Client client = h.begin();
-    client.end(new CommitForm.Prepare(), client.put("a", "1"));
+    client.end(new CommitForm.Pending(), client.put("a", "1"));
     h.silent.add(client.id);
     for (int i = 0; i < 3; i++) {
       h.clock.advance(Duration.ofSeconds(4));
@@ -337,7 +337,7 @@ class LeaseholderRulesTest {
   @Test
   void r10SilenceCountsAnewAfterAChangeOfTheLease() {
     Client client = h.begin();
-    client.end(new CommitForm.Prepare(), client.put("a", "1"));
+    client.end(new CommitForm.Pending(), client.put("a", "1"));
     h.clock.advance(Duration.ofSeconds(60));
     h.group("a").changeLease();
     assertThat(((Answer.State) client.push(Timestamp.ZERO)).state())

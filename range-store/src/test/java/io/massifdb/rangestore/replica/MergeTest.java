@@ -154,7 +154,7 @@ class MergeTest {
   @Test
   void aPushedTransactionStaysPushed() {
     Client client = h.begin();
-    client.end(new CommitForm.Prepare(), client.put("x", "1"));
+    client.end(new CommitForm.Pending(), client.put("x", "1"));
     Client reader = h.begin();
     Answer pushed = client.push(reader.s);
     assertThat(pushed)
@@ -170,7 +170,7 @@ class MergeTest {
   void silenceCountsAnewAlsoWhereTheLeftSideOnceHadTheRecord() {
     assertThat(merge()).isEqualTo(new Answer.Done());
     Client client = h.begin();
-    client.end(new CommitForm.Prepare(), client.put("x", "1"));
+    client.end(new CommitForm.Pending(), client.put("x", "1"));
     assertThat(h.ask(new Request.HeartbeatTransaction(key("x"), client.id)))
         .isEqualTo(new Answer.Done());
     assertThat(h.ask(new Request.Split(key("m")))).isEqualTo(new Answer.Done());

@@ -132,7 +132,7 @@ class OfflineRecoveryTest {
   @Test
   void aStaleReplicaKeepsTheIntentsOfARunThatLieInItsPart() throws IOException {
     Client client = h.begin();
-    client.batch(new CommitForm.Prepare(), client.put("a", "anchor"));
+    client.batch(new CommitForm.Pending(), client.put("a", "anchor"));
     List<Key> keys = IntStream.range(100, 200).mapToObj(row -> key("x" + row)).toList();
     client.send(
         new Request.WriteRun(
@@ -178,7 +178,7 @@ class OfflineRecoveryTest {
     Request.Put here = staged.put("a", "1");
     staged.stage(List.of(here, staged.put("y", "1")), here);
     Client committed = h.begin();
-    committed.batch(new CommitForm.Prepare(), committed.put("b", "2"), committed.put("d", "2"));
+    committed.batch(new CommitForm.Pending(), committed.put("b", "2"), committed.put("d", "2"));
     Timestamp at = h.allocate();
     committed.end(new CommitForm.Commit(at, List.of(KeySpan.of(key("z"))), NEVER));
 

@@ -330,7 +330,7 @@ class ProtocolScenariosTest {
   @Test
   void f26OwnIntentsAreLookedThrough() {
     Client client = h.begin();
-    client.end(new CommitForm.Prepare(), client.put("a", "1"));
+    client.end(new CommitForm.Pending(), client.put("a", "1"));
     assertThat(
             client
                 .send(new Request.Refresh(KeySpan.of(key("a")), client.s, h.allocate()))

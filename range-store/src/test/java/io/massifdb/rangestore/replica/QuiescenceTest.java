@@ -89,7 +89,7 @@ class QuiescenceTest {
   @Test
   void anUnreachableGatewayDoesNotLoseWhatItWroteAheadOfItsCommit() {
     ReplicaHarness.Client client = harness.begin();
-    client.batch(new CommitForm.Prepare(), client.put("a", "mine"));
+    client.batch(new CommitForm.Pending(), client.put("a", "mine"));
     harness.unreachable.add(client.id);
     ReplicaHarness.Client other = harness.begin();
     other.budget = Duration.ofMillis(200);

@@ -37,7 +37,7 @@ class ResolutionPageTest {
 
   @BeforeEach
   void commitManyIntents() {
-    writer.batch(new CommitForm.Prepare(), writer.put("x", "anchor"));
+    writer.batch(new CommitForm.Pending(), writer.put("x", "anchor"));
     writer.send(
         IntStream.range(0, ROWS).mapToObj(i -> writer.put(row(i), "new")).toArray(Request[]::new));
     committedAt = h.allocate();

@@ -40,7 +40,7 @@ class RunHazardTest {
 
   private Client begin() {
     Client client = h.begin();
-    client.end(new CommitForm.Prepare(), client.put("c" + client.id.begin().value(), "anchor"));
+    client.end(new CommitForm.Pending(), client.put("c" + client.id.begin().value(), "anchor"));
     return client;
   }
 

@@ -192,7 +192,7 @@ class RunModelTest {
       }
       if (one.client.anchor == null) {
         one.client.anchor = writes.getFirst().key();
-        one.client.end(new CommitForm.Prepare());
+        one.client.end(new CommitForm.Pending());
       }
       one.lastFlush = writes;
       send(one, writes);

@@ -35,7 +35,7 @@ class WideRowsTest {
   void aBatchThatExtendsTooManyBytesOfIntentsIsRefusedWhole() {
     Client client = harness.begin();
     client.budget = Duration.ofSeconds(30);
-    client.batch(new CommitForm.Prepare(), client.put("a", ""));
+    client.batch(new CommitForm.Pending(), client.put("a", ""));
     String wide = "x".repeat(3_000_000);
     for (int i = 0; i < 12; i++) {
       client.send(client.put("b" + i, wide));

@@ -29,7 +29,7 @@ class WriteThroughRulesTest {
   /// Writes three keys in two statements under a PENDING record.
   private ReplicaHarness.Client flushed() {
     ReplicaHarness.Client client = harness.begin();
-    client.batch(new CommitForm.Prepare(), client.put("b", "b1"), client.put("c", "c1"));
+    client.batch(new CommitForm.Pending(), client.put("b", "b1"), client.put("c", "c1"));
     client.send(client.put("b", "b2"), client.put("d", "d2"));
     return client;
   }
@@ -132,7 +132,7 @@ class WriteThroughRulesTest {
   @Test
   void aScanOverManyOwnIntentsEndsInParts() {
     ReplicaHarness.Client client = harness.begin();
-    client.batch(new CommitForm.Prepare(), client.put("a", "1"));
+    client.batch(new CommitForm.Pending(), client.put("a", "1"));
     List<Request> puts = new ArrayList<>();
     for (int i = 0; i < 10_500; i++) {
       puts.add(client.put(String.format("b%06d", i), "v"));

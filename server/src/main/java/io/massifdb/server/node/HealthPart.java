@@ -91,6 +91,7 @@ final class HealthPart {
       }
     });
     metrics.source(sql.subscriptionMetrics);
+    metrics.source(sql.preparedUpkeep);
     metrics.source(new JobMetrics(sql.services.jobs().counts()));
     metrics.source(new AdmissionMetrics(storage.admission));
     metrics.source(new HealthMetrics(self, monitor, store, placements));

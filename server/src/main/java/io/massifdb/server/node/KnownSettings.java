@@ -15,6 +15,7 @@ import io.massifdb.rangestore.changes.StoreHistory;
 import io.massifdb.sqlengine.state.DefaultIsolation;
 import io.massifdb.sqlengine.state.localreads.NodeCopies;
 import io.massifdb.sqlengine.ttl.TtlSettings;
+import io.massifdb.sqlengine.state.prepared.PreparedTransactions;
 import io.massifdb.txnlayer.changes.ChangeReader;
 import io.massifdb.txnlayer.oracle.OracleSettings;
 import java.util.ArrayList;
@@ -36,6 +37,7 @@ public final class KnownSettings {
     all.add(ScheduleRounds.INTERVAL);
     all.addAll(TtlSettings.ALL);
     all.add(NodeCopies.MEMORY);
+    all.add(PreparedTransactions.MAX);
     all.addAll(RestoreSettings.ALL);
     all.addAll(RepairSettings.ALL);
     all.addAll(Thresholds.SETTINGS);

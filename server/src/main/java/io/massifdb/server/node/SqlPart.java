@@ -26,6 +26,7 @@ import io.massifdb.execution.memory.MemoryPool;
 import io.massifdb.execution.spill.SpillSpace;
 import io.massifdb.expression.call.NodeContext;
 import io.massifdb.expression.program.ScanProgramEvaluator;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Clock;
@@ -41,6 +42,7 @@ import io.massifdb.sqlengine.state.localreads.NodeCopies;
 import io.massifdb.sqlengine.state.notification.NotificationHub;
 import io.massifdb.sqlengine.state.plancache.PlanCache;
 import io.massifdb.sqlengine.state.plancache.StatementPlanner;
+import io.massifdb.sqlengine.state.prepared.PreparedUpkeep;
 import io.massifdb.sqlengine.state.sequence.RowIds;
 import io.massifdb.sqlengine.state.sequence.SequenceStore;
 import io.massifdb.sqlengine.state.statistics.StatisticsStore;
@@ -67,6 +69,7 @@ final class SqlPart {
   final NodeCopies copies;
   final RowTtls ttls;
   final SubscriptionMetrics subscriptionMetrics;
+  final PreparedUpkeep preparedUpkeep;
   private final StoragePart storage;
   private final NodeSeams seams;
   private final StatisticsCollection statistics;
@@ -206,6 +209,12 @@ final class SqlPart {
             services.sampler(),
             services.usage(),
             clock);
+    this.preparedUpkeep =
+        new PreparedUpkeep(
+            services.prepared(),
+            clock,
+            storage.localRanges,
+            () -> storage.version.isActive(FormatFeature.PREPARED_TRANSACTIONS));
     this.slotUpkeep =
         new SlotUpkeep(streams.slots(), catalog::latest, catalog::loadNewest, storage.localRanges);
     this.indexJobs =
@@ -311,6 +320,7 @@ final class SqlPart {
     services.jobs().startAdopting();
     schedules.serve();
     scheduleRounds.start(seams.scheduler());
+    preparedUpkeep.start(seams.scheduler());
   }
 
   void startSlotUpkeep() {
@@ -324,6 +334,7 @@ final class SqlPart {
     indexJobs.close();
     slotUpkeep.close();
     scheduleRounds.close();
+    preparedUpkeep.close();
     services.jobs().close();
     services.notifications().close();
     services.flows().close();

@@ -31,6 +31,7 @@ import io.massifdb.sqlengine.session.resources.SessionResources;
 import io.massifdb.sqlengine.session.services.SqlServices;
 import io.massifdb.sqlengine.state.activity.ShownActivity;
 import io.massifdb.sqlengine.state.authorization.ErrorDetails;
+import io.massifdb.sqlengine.state.prepared.PreparedTransactions;
 import io.massifdb.sqlengine.state.settings.Interruption;
 import io.massifdb.sqlengine.state.settings.SessionSettings;
 import io.massifdb.sqlengine.state.settings.Timeouts;
@@ -43,6 +44,7 @@ import io.massifdb.sqlengine.statement.command.SettingCommands;
 import io.massifdb.sqlengine.statement.commit.SessionCommit;
 import io.massifdb.sqlengine.statement.commit.TableLocks;
 import io.massifdb.sqlengine.statement.commit.TransactionCommands;
+import io.massifdb.sqlengine.statement.commit.TwoPhaseCommands;
 import io.massifdb.sqlengine.statement.copy.CopyRunner;
 import io.massifdb.sqlengine.statement.cursor.CursorCommands;
 import io.massifdb.sqlengine.statement.cursor.RoutineCursors;
@@ -133,6 +135,7 @@ final class SessionWiring {
             round,
             session.user());
     timeouts = new Timeouts(settings);
+    settings.askForMaxPrepared(() -> services.settings().get(PreparedTransactions.MAX));
     resources =
         new SessionResources(
             session, services, writer, transaction, processId, round, statements, portals);
@@ -246,6 +249,17 @@ final class SessionWiring {
                 deferred,
                 new TableLocks(session, kv, schema, locks, executor),
                 resources.snapshots()),
+            new TwoPhaseCommands(
+                session,
+                services.prepared(),
+                services.catalog(),
+                services.version(),
+                services.clock(),
+                writer,
+                transaction,
+                deferred,
+                portals,
+                round),
             new SettingCommands(
                 writer,
                 rows,
@@ -454,7 +468,11 @@ final class SessionWiring {
         journal,
         new DdlRows(
             services.catalog(), services.planner(), kv, schema, executor, contexts, journal),
-        new DatabaseUse(services.backends(), services.clock(), session.interruption()::check),
+        new DatabaseUse(
+            services.backends(),
+            services.prepared(),
+            services.clock(),
+            session.interruption()::check),
         new LargeObjectOwners(services.history(), kv));
   }
 

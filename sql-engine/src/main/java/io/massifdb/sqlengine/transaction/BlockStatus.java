@@ -20,6 +20,7 @@ public final class BlockStatus {
   private State state = State.IDLE;
   private long beganMicros;
   private boolean seenByClient;
+  private boolean changesDefinitions;
 
   private enum State {
     IDLE,
@@ -146,8 +147,18 @@ public final class BlockStatus {
     }
   }
 
+  /// Notes a change of a definition outside the catalog, which needs the session when it commits.
+  public void markDefinitionChange() {
+    changesDefinitions = true;
+  }
+
+  public boolean changesDefinitions() {
+    return changesDefinitions;
+  }
+
   void forgetAttempt() {
     seenByClient = false;
+    changesDefinitions = false;
   }
 
   void end() {

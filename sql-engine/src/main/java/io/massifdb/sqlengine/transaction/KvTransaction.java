@@ -167,7 +167,7 @@ public final class KvTransaction {
     return open().exportSnapshot();
   }
 
-  boolean isExported() {
+  public boolean isExported() {
     return exported;
   }
 

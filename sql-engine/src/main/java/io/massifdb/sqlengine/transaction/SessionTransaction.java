@@ -1,12 +1,15 @@
 package io.massifdb.sqlengine.transaction;
 
 import io.massifdb.ddl.lease.CatalogLease;
+import io.massifdb.ddl.lock.LockOwner;
+import io.massifdb.ddl.prepared.PreparedEntry;
 import io.massifdb.ddl.store.CatalogCommit;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.execution.access.RowMoves;
 import io.massifdb.execution.reference.KeyEvents;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.admission.StopSignal;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlengine.state.activity.ShownTransaction;
@@ -16,8 +19,10 @@ import io.massifdb.sqlengine.state.settings.SessionSettings;
 import io.massifdb.sqlfrontend.tree.AsOf;
 import io.massifdb.txnlayer.CommitAmbiguousException;
 import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.TransactionToken;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -196,6 +201,36 @@ public final class SessionTransaction {
     } catch (CommitAmbiguousException e) {
       audit.commitIsAmbiguous();
       locks.abandon();
+      throw e;
+    } finally {
+      if (!status.isIdle()) {
+        rollback();
+      }
+    }
+  }
+
+  /// Prepares, and leaves the status idle even on failure. For the session's own state that counts
+  /// as a commit, as in PostgreSQL.
+  ///
+  /// @param listing lists the transaction with its locks
+  public void prepare(BiFunction<TransactionToken, List<PreparedEntry.Held>, KeyValue> listing) {
+    LockOwner owner = locks.owner();
+    try {
+      Transaction open = kv.open();
+      locks.beforeCommit();
+      try (var _ = Work.stoppedOnlyBy(StopSignal.NEVER)) {
+        open.prepare(token -> {
+          KeyValue listed = listing.apply(token, owner.toPrepare());
+          owner.handOver(token.id());
+          return listed;
+        });
+        owner.leaveToPrepared();
+        audit.commitIsAmbiguous();
+        end(true);
+      }
+    } catch (CommitAmbiguousException e) {
+      owner.leaveToPrepared();
+      audit.commitIsAmbiguous();
       throw e;
     } finally {
       if (!status.isIdle()) {

@@ -75,7 +75,8 @@ final class CursorParser {
 
   private Statement prepare() throws ParseException {
     if (in.word(1, "transaction") && in.peek(2).kind == QueryParser.SCONST) {
-      throw in.unsupported("two-phase commit by SQL", in.peek(1));
+      in.expect("transaction");
+      return new Utility.PrepareTransaction(statements.string());
     }
     String name = statements.word();
     List<SqlType> types = new ArrayList<>();

@@ -42,8 +42,8 @@ final class SessionParser {
         yield new Utility.Begin(modes(), true);
       }
       case "commit", "end" -> {
-        if (in.word(1, "prepared")) {
-          throw in.unsupported("two-phase commit by SQL", in.peek(1));
+        if (verb.equals("commit") && in.accept("prepared")) {
+          yield new Utility.FinishPrepared(statements.string(), true);
         }
         work();
         yield new Utility.Commit(chain());
@@ -53,14 +53,15 @@ final class SessionParser {
         savepointWord();
         yield new Utility.Release(statements.word());
       }
-      default -> rollback();
+      default ->
+          verb.equals("rollback") && in.accept("prepared")
+              ? new Utility.FinishPrepared(statements.string(), false)
+              : rollback();
     };
   }
 
   private Statement rollback() throws ParseException {
-    if (in.word(1, "prepared")) {
-      throw in.unsupported("two-phase commit by SQL", in.peek(1));
-    }
+
     work();
     if (in.accept(TO)) {
       savepointWord();

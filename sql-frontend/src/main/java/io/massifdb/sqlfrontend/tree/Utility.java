@@ -15,6 +15,8 @@ public sealed interface Utility extends Statement {
     return switch (this) {
       case Begin it -> it.started() ? "START TRANSACTION" : "BEGIN";
       case Commit _ -> "COMMIT";
+      case PrepareTransaction _ -> "PREPARE TRANSACTION";
+      case FinishPrepared it -> it.commit() ? "COMMIT PREPARED" : "ROLLBACK PREPARED";
       case Rollback _, RollbackTo _ -> "ROLLBACK";
       case Savepoint _ -> "SAVEPOINT";
       case Release _ -> "RELEASE";
@@ -70,6 +72,12 @@ public sealed interface Utility extends Statement {
   record Commit(boolean chain) implements TransactionControl {}
 
   record Rollback(boolean chain) implements TransactionControl {}
+
+  /// @param gid the name by which any session can finish the transaction
+  record PrepareTransaction(String gid) implements TransactionControl {}
+
+  /// COMMIT PREPARED or ROLLBACK PREPARED.
+  record FinishPrepared(String gid, boolean commit) implements TransactionControl {}
 
   record Savepoint(String name) implements TransactionControl {}
 

@@ -19,6 +19,15 @@ public interface Activity {
     return List.of();
   }
 
+  /// Oldest first.
+  default List<PreparedStatus> prepared() {
+    return List.of();
+  }
+
+  /// @param ownerId 0 for a trusted user without a role
+  record PreparedStatus(
+      long xid, String gid, long preparedMicros, long ownerId, String ownerName, long databaseId) {}
+
   /// Returns one entry for each pair of waiting and blocking session.
   default List<LockWait> lockWaits(String view) {
     return List.of();

@@ -23,6 +23,8 @@ public enum Probe {
   ONE_PHASE_COMMIT("a transaction committed in one phase from another node"),
   RANGE_SNAPSHOT("a gateway far from the oracle let a range draw its snapshot"),
   HEARTBEAT("a coordinator sent a heartbeat"),
+  PREPARED_LOCK("a transaction stored a lock in order to be prepared"),
+  DECISION("a prepared transaction was committed or rolled back"),
   WAIT("a wait was reported to the deadlock detector"),
   STATUS_INQUIRY("the gateway of a lock's holder was asked"),
   RELAYED_CALL("the lane of requests took a detour through a third node"),

@@ -109,6 +109,10 @@ final class Probes {
     } else if (request instanceof Request.QueryIntent query) {
       queried.add(query.transaction());
       count(Probe.QUERY_INTENT, 1);
+    } else if (request instanceof Request.PrepareLock) {
+      count(Probe.PREPARED_LOCK, 1);
+    } else if (request instanceof Request.DecidePrepared decide) {
+      count(Probe.DECISION, decide.isReadOnly() ? 0 : 1);
     } else if (request instanceof Request.Refresh) {
       count(Probe.REFRESH, 1);
     } else if (request instanceof Request.HeartbeatTransaction) {

@@ -64,6 +64,7 @@ public final class Simulation {
   private static final Set<WorkloadKind> WAIT_FOR_GATEWAYS =
       Set.of(
           WorkloadKind.MUTEX,
+          WorkloadKind.PREPARED_MIX,
           WorkloadKind.MIGRATIONS,
           WorkloadKind.LOCAL_READS,
           WorkloadKind.CATALOG,

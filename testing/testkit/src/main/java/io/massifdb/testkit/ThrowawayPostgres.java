@@ -130,6 +130,7 @@ public final class ThrowawayPostgres implements AutoCloseable {
         fsync = off
         jit = off
         shared_buffers = 16MB
+        max_prepared_transactions = 64
         """
             .formatted(port, folder);
     Files.writeString(folder.resolve("data/postgresql.conf"), options, StandardOpenOption.APPEND);

@@ -34,6 +34,8 @@ public final class Cleanup {
   /// lock that was taken again.
   private static final Duration GIVE_BACK_WAIT = Duration.ofSeconds(2);
 
+  private static final int FOREGROUND_SPANS_MAX = 64;
+
   private final RangeSender sender;
   private final Clock clock;
   private final Scheduler scheduler;
@@ -82,6 +84,25 @@ public final class Cleanup {
       release(header, onlyLocked);
       resolve(header, at, written);
     });
+  }
+
+  /// Resolves the intents and locks of a prepared transaction that has ended. It waits briefly, for
+  /// the same reason as [#releaseLocksAndWait].
+  public void decided(
+      TransactionHeader header, @Nullable Timestamp committedAt, List<KeySpan> spans) {
+    if (spans.size() > FOREGROUND_SPANS_MAX) {
+      resolve(header, committedAt, spans);
+      return;
+    }
+    CompletableFuture<Void> released = new CompletableFuture<>();
+    spawn(() -> {
+      try {
+        sweep(header, committedAt, spans, () -> released.complete(null));
+      } finally {
+        released.complete(null);
+      }
+    });
+    await(released, RELEASE_WAIT);
   }
 
   /// Removes the intents of an aborted transaction. Its record stays (R10).
@@ -159,19 +180,27 @@ public final class Cleanup {
   private void resolve(
       TransactionHeader header, @Nullable Timestamp committedAt, List<KeySpan> written) {
     if (written.stream().allMatch(KeySpan::isPoint)) {
-      sweep(header, committedAt, written);
+      sweep(header, committedAt, written, () -> {});
     } else {
-      scheduler.spawnBackground("resolve", counted(() -> sweep(header, committedAt, written)));
+      scheduler.spawnBackground(
+          "resolve", counted(() -> sweep(header, committedAt, written, () -> {})));
     }
   }
 
   private void sweep(
-      TransactionHeader header, @Nullable Timestamp committedAt, List<KeySpan> written) {
+      TransactionHeader header,
+      @Nullable Timestamp committedAt,
+      List<KeySpan> written,
+      Runnable resolved) {
     List<Request> requests = new ArrayList<>();
     for (KeySpan span : written) {
       requests.add(new Request.ResolveIntent(span, header.id(), committedAt));
     }
-    Answer answer = new SpanSweep(sender, null, BUDGET, null).run(requests);
+    Answer answer =
+        requests.isEmpty()
+            ? new Answer.Done()
+            : new SpanSweep(sender, null, BUDGET, null).run(requests);
+    resolved.run();
     if (committedAt != null && answer instanceof Answer.Done) {
       sender.send(null, List.of(new Request.RemoveRecord(anchor(header), header.id())), BUDGET);
     }

@@ -48,6 +48,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -76,6 +77,7 @@ final class BufferedTransaction implements Transaction {
   private final RowFollower.Source followers;
   private final PointReads points;
   private final Committer committer;
+  private final Supplier<Preparer> preparer;
 
   private @Nullable HeldWrites heldWrites;
   private boolean hasSetSavepoint;
@@ -155,6 +157,7 @@ final class BufferedTransaction implements Transaction {
             gets,
             refresher,
             isActive.test(FormatFeature.DELEGATED_COMMITS));
+    preparer = () -> new Preparer(context, timestamps, writes, reads, locks, gets, refresher);
   }
 
   /// Returns a read-only transaction at a fixed snapshot, which knows no copies.
@@ -776,6 +779,27 @@ final class BufferedTransaction implements Transaction {
       throw e;
     } finally {
       speculative.end(false);
+      deregister();
+    }
+  }
+
+  @Override
+  public void prepare(Function<TransactionToken, KeyValue> listing) {
+    if (ended) {
+      throw new AssertionError("a second end of a transaction");
+    }
+    releaseHeldWrites();
+    timestamps.releaseKept();
+    copies.beforePrepare();
+    context.failIfCancelled();
+    ended = true;
+    try {
+      ahead.end();
+      writes.leaveTraces();
+      preparer.get().prepare(listing);
+    } finally {
+      speculative.end(true);
+      locks.releaseAll();
       deregister();
     }
   }

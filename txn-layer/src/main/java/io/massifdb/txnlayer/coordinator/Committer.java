@@ -179,7 +179,7 @@ final class Committer {
     }
   }
 
-  private static TransactionRetryException conflict() {
+  static TransactionRetryException conflict() {
     return new TransactionRetryException(
         "could not serialize access due to read/write dependencies among transactions",
         Origin.CHANGE);
@@ -407,7 +407,7 @@ final class Committer {
       try (Heartbeat _ = heartbeat()) {
         List<RoutedAnswer> answers =
             context.sendWaitingForLocks(
-                header, plan.with(new CommitForm.Prepare()), context.cancellation);
+                header, plan.with(new CommitForm.Pending()), context.cancellation);
         return switch (WriteRoundResult.of(answers)) {
           case WriteRoundResult.Committed(Timestamp at) -> done(at, false);
           case WriteRoundResult.InPlace(Timestamp highest, boolean _) ->

@@ -261,6 +261,14 @@ final class CopyReads {
     used.forEach(this::pinAndForgetReads);
   }
 
+  /// Like [#beforeCommit], but pins no copy: the ranges lock what a prepared transaction has read.
+  /// The barrier must stay until its decision, whose timestamp is then above all reads from copies.
+  void beforePrepare() {
+    if (mustBeRevoked() && !writes.isEmpty()) {
+      Objects.requireNonNull(locks).revoke(writtenTables);
+    }
+  }
+
   /// Later writers revoke nothing, and one of them may have a snapshot below a read from a copy.
   /// The refresh of these spans puts the commit timestamp into the timestamp cache, which pushes
   /// such a writer (R4).

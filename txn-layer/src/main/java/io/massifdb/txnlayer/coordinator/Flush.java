@@ -44,7 +44,7 @@ record Flush(
     return highest;
   }
 
-  private static Timestamp placedAt(WriteRoundResult verdict, Cancellation cancellation) {
+  static Timestamp placedAt(WriteRoundResult verdict, Cancellation cancellation) {
     return switch (verdict) {
       case WriteRoundResult.InPlace(Timestamp at, boolean _) -> at;
       case WriteRoundResult.Refused(TransactionException why) -> throw why;
@@ -80,7 +80,7 @@ record Flush(
         throw new AssertionError("the anchor is not written");
       }
       requests.add(last);
-      requests.add(new Request.EndTransaction(anchor, new CommitForm.Prepare()));
+      requests.add(new Request.EndTransaction(anchor, new CommitForm.Pending()));
     }
     return requests;
   }

@@ -12,6 +12,7 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.txnlayer.ExportedSnapshot;
 import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.PreparedRecords;
 import io.massifdb.txnlayer.RecentTime;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionLimits;
@@ -173,6 +174,11 @@ public final class GatewayTransactions implements TransactionCoordinator {
     TransactionHeader header =
         new TransactionHeader(token.id(), token.anchor(), gateway.self(), token.id().begin());
     return new OwnRecord(gateway, header, token.anchor(), List.of()).recover();
+  }
+
+  @Override
+  public PreparedRecords prepared() {
+    return new Decisions(gateway);
   }
 
   @Override

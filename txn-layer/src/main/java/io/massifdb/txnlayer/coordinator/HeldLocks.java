@@ -15,6 +15,7 @@ import io.massifdb.txnlayer.footprint.LockedSpans;
 import io.massifdb.txnlayer.footprint.WriteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -26,6 +27,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Owns the row locks of a transaction. Each has a step number, so that all locks taken after a
@@ -325,6 +327,14 @@ final class HeldLocks implements WriteThrough.Locks {
           }
         });
     return requests;
+  }
+
+  /// Lists the locks. Those that were too many to list count as shared locks on their spans.
+  void forEach(BiConsumer<KeySpan, LockStrength> action) {
+    granted.forEach((key, grant) -> action.accept(KeySpan.of(key), grant.strength));
+    unlisted.spans().stream()
+        .sorted(Comparator.comparing(KeySpan::start))
+        .forEach(span -> action.accept(span, LockStrength.SHARED));
   }
 
   /// Whether the commit must confirm locks that no write confirms.

@@ -52,7 +52,7 @@ final class OwnRecord {
     TransactionOutcome outcome =
         new TransactionOutcome.Unknown("no reply from the transaction's record");
     while (!deadline.hasPassed()) {
-      outcome = abortOnce(deadline.remaining());
+      outcome = outcome(sendAbort(deadline.remaining()));
       if (!(outcome instanceof TransactionOutcome.Unknown) || !RETRY.tryPause(deadline, 1)) {
         return outcome;
       }
@@ -60,17 +60,15 @@ final class OwnRecord {
     return outcome;
   }
 
-  private TransactionOutcome abortOnce(Duration budget) {
+  private Answer sendAbort(Duration budget) {
     CommitForm form = new CommitForm.Abort(written);
-    Answer answer =
-        gateway
-            .sender()
-            .send(header, List.of(new Request.EndTransaction(anchor, form)), budget)
-            .getFirst();
-    return outcome(answer);
+    return gateway
+        .sender()
+        .send(header, List.of(new Request.EndTransaction(anchor, form)), budget)
+        .getFirst();
   }
 
-  private static TransactionOutcome outcome(Answer answer) {
+  static TransactionOutcome outcome(Answer answer) {
     if (answer instanceof Answer.Aborted) {
       return new TransactionOutcome.Aborted();
     }
@@ -116,7 +114,7 @@ final class OwnRecord {
       case RecordState.Aborted() -> new TransactionOutcome.Aborted();
       case RecordState.Unknown() ->
           new TransactionOutcome.Unknown("the record is too old to be known");
-      case RecordState.Absent _, RecordState.Pending _ ->
+      case RecordState.Absent _, RecordState.Pending _, RecordState.Prepared _ ->
           new TransactionOutcome.Unknown("the record was not aborted");
       case RecordState.Staging staging -> recoverStaging(staging, budget);
     };
@@ -155,6 +153,32 @@ final class OwnRecord {
             List.of(new Request.EndTransaction(anchor, form)),
             gateway.limits().requestBudget())
         .getFirst();
+  }
+
+  /// Asks to change the record from PENDING to PREPARED.
+  Answer prepare(CommitForm.Prepared form) {
+    return gateway
+        .sender()
+        .send(
+            header,
+            List.of(new Request.EndTransaction(anchor, form)),
+            gateway.limits().requestBudget())
+        .getFirst();
+  }
+
+  /// Like [#abort], after [#prepare] has got no definite answer. Returns the range's last answer,
+  /// which tells if the record is PREPARED.
+  Answer abortUnlessPrepared() {
+    Deadline deadline = deadline();
+    while (true) {
+      Answer answer = sendAbort(deadline.remaining());
+      if (answer instanceof Answer.State
+          || !(outcome(answer) instanceof TransactionOutcome.Unknown)
+          || deadline.hasPassed()
+          || !RETRY.tryPause(deadline, 1)) {
+        return answer;
+      }
+    }
   }
 
   private Deadline deadline() {

@@ -126,7 +126,7 @@ final class Refresher {
 
   /// Clients at READ COMMITTED do not retry, so a refresh waits for intents and does not report a
   /// timeout as a conflict.
-  private boolean isPatient() {
+  boolean isPatient() {
     return context.isolation == IsolationLevel.READ_COMMITTED;
   }
 
@@ -271,7 +271,7 @@ final class Refresher {
         || isValid(new SpanSweep(gateway.sender(), header, budget, cancellation).run(rest));
   }
 
-  private boolean isValid(Answer answer) {
+  boolean isValid(Answer answer) {
     if (answer instanceof Answer.Done) {
       return true;
     }

@@ -4,6 +4,7 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.txnlayer.ExportedSnapshot;
 import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.PreparedRecords;
 import io.massifdb.txnlayer.RecentTime;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionOutcome;
@@ -36,6 +37,8 @@ public interface TransactionCoordinator {
   /// Returns the outcome of a transaction whose coordinator or connection was lost. The call aborts
   /// a transaction that has not committed, so the answer is final. Blocks.
   TransactionOutcome outcome(TransactionToken token);
+
+  PreparedRecords prepared();
 
   /// Writes sorted entries outside of any transaction.
   Ingester ingester(Ingester.Target target);

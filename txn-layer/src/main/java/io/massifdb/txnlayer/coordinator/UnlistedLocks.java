@@ -8,6 +8,7 @@ import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.txnlayer.TransactionUnavailableException;
 import io.massifdb.txnlayer.footprint.LossMark;
+import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -27,6 +28,10 @@ final class UnlistedLocks {
 
   void add(Key key) {
     spans.merge(Keys.indexPrefix(key), KeySpan.of(key), KeySpan::hull);
+  }
+
+  Collection<KeySpan> spans() {
+    return spans.values();
   }
 
   boolean isEmpty() {

@@ -49,7 +49,7 @@ sealed interface WriteRoundResult {
         case Answer.Placed(Timestamp at) -> highest = Timestamp.max(highest, at);
         case Answer.Pushed(Timestamp at) -> highest = Timestamp.max(highest, at);
         case Answer.Staged() -> staged = true;
-        case Answer.Done() -> {} // the answer to Prepare
+        case Answer.Done() -> {} // the answer to CommitForm.Pending
         case Answer.Aborted() -> aborted = true;
         case Answer.ConditionFailed(byte[] existing, Key key) -> {
           refused =

@@ -1,6 +1,7 @@
 package io.massifdb.txnlayer.coordinator;
 
 import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.CommitForm;
 import io.massifdb.kvapi.ConfirmedLock;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
@@ -157,6 +158,19 @@ final class WriteThrough {
                 started.done.completeExceptionally(e);
               }
             }));
+  }
+
+  /// Creates the record of a transaction that has nothing to flush, at a key that it does not
+  /// write.
+  void beginWithoutIntents(Key at) {
+    TransactionHeader header = timestamps.lastHeader(at);
+    anchor = at;
+    heartbeat = new Heartbeat(context.gateway, at, header.id());
+    List<Request> create = List.of(new Request.EndTransaction(at, new CommitForm.Pending()));
+    var _ =
+        Flush.placedAt(
+            WriteRoundResult.of(context.sendWaitingForLocks(header, create, context.cancellation)),
+            context.cancellation);
   }
 
   private Flush takeBuffer(Locks held, List<Request.Lock> locks) {

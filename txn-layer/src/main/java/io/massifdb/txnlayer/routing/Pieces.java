@@ -24,6 +24,7 @@ final class Pieces {
     }
     return switch (request) {
       case Request.Refresh refresh -> refresh.over(part);
+      case Request.PrepareLock lock -> lock.over(part);
       case Request.ResolveIntent resolve ->
           new Request.ResolveIntent(part, resolve.transaction(), resolve.committedAt());
       case Request.TrimIntents trim -> new Request.TrimIntents(part, trim.above(), trim.upTo());
@@ -49,6 +50,7 @@ final class Pieces {
           Request.RecoverTransaction _,
           Request.HeartbeatTransaction _,
           Request.RemoveRecord _,
+          Request.DecidePrepared _,
           Request.MetaGet _,
           Request.MetaPut _,
           Request.Split _,
@@ -94,6 +96,7 @@ final class Pieces {
       case Request.Get _,
           Request.Scan _,
           Request.Refresh _,
+          Request.PrepareLock _,
           Request.Put _,
           Request.ConditionalPut _,
           Request.Delete _,
@@ -108,6 +111,7 @@ final class Pieces {
           Request.ResolveIntent _,
           Request.TrimIntents _,
           Request.RemoveRecord _,
+          Request.DecidePrepared _,
           Request.ReleaseLocks _,
           Request.MetaGet _,
           Request.MetaScan _ ->
@@ -127,6 +131,7 @@ final class Pieces {
       case Request.EndTransaction _ -> 64L;
       case Request.Get _,
           Request.Refresh _,
+          Request.PrepareLock _,
           Request.Delete _,
           Request.Lock _,
           Request.PushTransaction _,
@@ -136,6 +141,7 @@ final class Pieces {
           Request.ResolveIntent _,
           Request.TrimIntents _,
           Request.RemoveRecord _,
+          Request.DecidePrepared _,
           Request.ReleaseLocks _,
           Request.MetaGet _,
           Request.MetaScan _,

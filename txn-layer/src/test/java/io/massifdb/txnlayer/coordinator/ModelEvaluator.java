@@ -110,6 +110,8 @@ final class ModelEvaluator {
   private Answer single(@Nullable TransactionHeader header, Request request) {
     return switch (request) {
       case Request.Get get -> get(header(header), get);
+      case Request.PrepareLock _, Request.DecidePrepared _ ->
+          throw new AssertionError("the model has no prepared transactions");
       case Request.Scan scan -> scan(header(header), scan);
       case Request.Refresh refresh -> refresh(header(header).id(), refresh);
       case Request.PushTransaction push -> push(push);
@@ -608,6 +610,8 @@ final class ModelEvaluator {
               .allMatch(plan -> plan.there() == null ? plan.fits() : !plan.there().isAfter(at));
       return switch (end.form()) {
         case CommitForm.OnePhase form -> onePhase(form, fits, at);
+        case CommitForm.Prepared _ ->
+            throw new AssertionError("the model has no prepared transactions");
         case CommitForm.Stage form -> {
           if (record != null && record.finishing()) {
             yield withIntents(new Answer.Pushed(record.at()));
@@ -618,7 +622,7 @@ final class ModelEvaluator {
           put(Status.STAGING, at, false, form.writes());
           yield withIntents(new Answer.Staged());
         }
-        case CommitForm.Prepare() -> {
+        case CommitForm.Pending() -> {
           if (record == null) {
             put(Status.PENDING, at, false, List.of());
           }

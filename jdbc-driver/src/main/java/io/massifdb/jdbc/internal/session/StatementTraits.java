@@ -87,7 +87,8 @@ public record StatementTraits(
   private static boolean isWholeRollback(String word, String text) {
     return word.equals("abort")
         || (word.equals("rollback")
-            && !text.toLowerCase(Locale.ROOT).matches("(?s)rollback\\s+(\\w+\\s+)?to\\b.*"));
+            && !text.toLowerCase(Locale.ROOT)
+                .matches("(?s)rollback\\s+(prepared|(\\w+\\s+)?to)\\b.*"));
   }
 
   private static int skipNoise(String sql) {

@@ -47,7 +47,7 @@ public final class RetryUndo {
   public void aboutToRun(Statement statement) {
     possible &=
         switch (statement) {
-          case Utility.Rollback _ -> false;
+          case Utility.Rollback _, Utility.FinishPrepared _ -> false;
           case Statement.Planned _, Utility.TransactionControl _ -> true;
           case Utility.SetTransaction _, Utility.SetVariable _, Utility.SetConstraints _ -> true;
           case Ddl _, Utility _, JobStatement _ -> false;

@@ -22,6 +22,7 @@ import io.massifdb.sqlengine.statement.command.ClusterSettingCommands;
 import io.massifdb.sqlengine.statement.command.MaintenanceCommands;
 import io.massifdb.sqlengine.statement.command.SettingCommands;
 import io.massifdb.sqlengine.statement.commit.TransactionCommands;
+import io.massifdb.sqlengine.statement.commit.TwoPhaseCommands;
 import io.massifdb.sqlengine.statement.copy.CopyRunner;
 import io.massifdb.sqlengine.statement.cursor.CursorCommands;
 import io.massifdb.sqlengine.statement.ddl.DdlContexts;
@@ -61,6 +62,7 @@ public final class CommandRunner {
   private final DdlRunner ddl;
   private final StatementPreparer preparer;
   private final TransactionCommands transactions;
+  private final TwoPhaseCommands twoPhase;
   private final SettingCommands settings;
   private final PreparedCommands prepared;
   private final CursorCommands cursors;
@@ -83,6 +85,7 @@ public final class CommandRunner {
       DdlRunner ddl,
       StatementPreparer preparer,
       TransactionCommands transactions,
+      TwoPhaseCommands twoPhase,
       SettingCommands settings,
       PreparedCommands prepared,
       CursorCommands cursors,
@@ -103,6 +106,7 @@ public final class CommandRunner {
     this.ddl = ddl;
     this.preparer = preparer;
     this.transactions = transactions;
+    this.twoPhase = twoPhase;
     this.settings = settings;
     this.prepared = prepared;
     this.cursors = cursors;
@@ -177,6 +181,8 @@ public final class CommandRunner {
           forAnyRole(() -> transactions.end(/* commit= */ true, it.chain())).sendingOwnTag();
       case Utility.Rollback it ->
           forAnyRole(() -> transactions.end(/* commit= */ false, it.chain())).sendingOwnTag();
+      case Utility.PrepareTransaction it -> forAnyRole(() -> twoPhase.prepare(it)).sendingOwnTag();
+      case Utility.FinishPrepared it -> new CommandHandler(ITEM_BY_ITEM, () -> twoPhase.finish(it));
       case Utility.Savepoint it -> forAnyRole(() -> transactions.savepoint(it.name()));
       case Utility.Release it -> forAnyRole(() -> transactions.release(it.name()));
       case Utility.RollbackTo it -> forAnyRole(() -> transactions.rollbackTo(it.name()));

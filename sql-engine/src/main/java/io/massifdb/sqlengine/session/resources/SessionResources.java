@@ -120,7 +120,7 @@ public final class SessionResources implements SessionView {
             databaseId,
             services.catalog(),
             services.history());
-    SessionMonitor monitor = new SessionMonitor(services.backends(), writer);
+    SessionMonitor monitor = new SessionMonitor(services.backends(), services.prepared(), writer);
     transaction.shown().activity().afterEachStatement(monitor::statementEnded);
     this.signals = new SessionSignals(user, services.backends(), writer, monitor);
     this.notifications =

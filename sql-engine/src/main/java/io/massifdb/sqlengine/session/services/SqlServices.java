@@ -19,6 +19,7 @@ import io.massifdb.sqlengine.state.monitor.ClusterBackends;
 import io.massifdb.sqlengine.state.notification.NotificationHub;
 import io.massifdb.sqlengine.state.plancache.PlanCache;
 import io.massifdb.sqlengine.state.plancache.StatementPlanner;
+import io.massifdb.sqlengine.state.prepared.PreparedTransactions;
 import io.massifdb.sqlengine.state.sequence.SequenceStore;
 import io.massifdb.sqlengine.state.statistics.StatisticsStore;
 import io.massifdb.sqlengine.state.statistics.TableSampler;
@@ -95,6 +96,10 @@ public record SqlServices(
         storedSettings,
         clock,
         random);
+  }
+
+  public PreparedTransactions prepared() {
+    return new PreparedTransactions(transactions, catalog);
   }
 
   public long nowMicros() {

@@ -111,6 +111,18 @@ public final class Authorizer {
     }
   }
 
+  /// As in PostgreSQL, membership in the role that prepared a transaction does not suffice.
+  public static void checkFinishPrepared(Rights user, long ownerId) {
+    if (!user.isUnrestricted()
+        && user.catalog().role(user.user()).filter(it -> it.id() == ownerId).isEmpty()) {
+      throw new SqlException(
+          SqlState.INSUFFICIENT_PRIVILEGE,
+          "permission denied to finish prepared transaction",
+          null,
+          "Must be superuser or the user that prepared the transaction.");
+    }
+  }
+
   /// Only its owner may read, write, remove or give away a large object.
   public static void checkLargeObject(Rights user, long oid, String owner) {
     if (!user.owns(Owner.named(owner))) {

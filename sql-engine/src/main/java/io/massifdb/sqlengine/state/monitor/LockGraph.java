@@ -1,6 +1,9 @@
 package io.massifdb.sqlengine.state.monitor;
 
 import io.massifdb.ddl.lock.LockRequest;
+import io.massifdb.ddl.lock.PreparedHolders;
+import io.massifdb.ddl.prepared.PreparedEntry;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Contention;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.TransactionId;
@@ -38,18 +41,26 @@ final class LockGraph {
   private final List<SessionReport> sessions;
   private final List<KeyLock> locks;
   private final Map<TransactionId, SessionReport> owners = new TreeMap<>();
+  private final Map<TransactionId, List<LockRequest>> prepared = new TreeMap<>();
   private final Map<TransactionId, Long> xids = new TreeMap<>();
   private final Set<Long> takenXids = new HashSet<>();
   private final Map<Integer, Blocked> blocked = new HashMap<>();
   private final List<Activity.SessionStatus> statuses;
 
-  LockGraph(List<SessionReport> sessions, List<KeyLock> locks) {
+  LockGraph(List<SessionReport> sessions, List<KeyLock> locks, List<PreparedEntry> listed) {
     this.sessions = sessions;
     this.locks = locks;
     for (SessionReport session : sessions) {
       TransactionId id = session.holding().transaction();
       if (id != null) {
         owners.put(id, session);
+      }
+    }
+    for (PreparedEntry entry : listed) {
+      TransactionId id = entry.token().id();
+      if (!owners.containsKey(id)) {
+        prepared.put(id, Each.map(entry.locks(), PreparedHolders::request));
+        var _ = xid(id);
       }
     }
     owners.forEach((id, session) -> {
@@ -66,12 +77,16 @@ final class LockGraph {
     return xids.computeIfAbsent(
         id,
         _ -> {
-          long xid = id.begin().value() & XID_MASK;
+          long xid = xidOf(id);
           while (!takenXids.add(xid)) {
             xid = (xid + 1) & XID_MASK;
           }
           return xid;
         });
+  }
+
+  static long xidOf(TransactionId id) {
+    return id.begin().value() & XID_MASK;
   }
 
   static String virtualId(SessionReport session) {
@@ -166,7 +181,28 @@ final class LockGraph {
 
   List<Integer> blockersOf(int pid) {
     Blocked wait = blocked.get(pid);
-    return wait == null ? List.of() : wait.blockers().stream().map(SessionReport::pid).toList();
+    if (wait == null) {
+      return List.of();
+    }
+    List<Integer> pids = new ArrayList<>(Each.map(wait.blockers(), SessionReport::pid));
+    if (waitsForPrepared(pid, wait)) {
+      pids.add(0); // as in PostgreSQL
+    }
+    return pids;
+  }
+
+  private boolean waitsForPrepared(int pid, Blocked wait) {
+    KeyLock queue = wait.queue();
+    if (queue != null) {
+      return Each.any(queue.blockers(), prepared::containsKey);
+    }
+    return sessions.stream()
+        .filter(it -> it.pid() == pid)
+        .flatMap(it -> Stream.ofNullable(it.queued().locks().waiting()))
+        .anyMatch(it ->
+            it.forOlderUsers()
+                ? it.others().contains(0)
+                : Each.any(prepared.values(), held -> Each.any(held, it.request()::conflictsWith)));
   }
 
   private Activity.SessionStatus status(SessionReport session) {
@@ -214,18 +250,28 @@ final class LockGraph {
         all.add(lock(wait.shownAs(), wait.shownMode(), session, wait.sinceMillis() * 1000));
       }
     }
-    xids.forEach((id, xid) ->
-        all.add(lock(new LockTarget.OnTransaction(xid), EXCLUSIVE, owners.get(id), null)));
+    xids.forEach((id, xid) -> all.add(heldBy(id, new LockTarget.OnTransaction(xid), EXCLUSIVE)));
+    prepared.forEach((id, held) ->
+        held.stream()
+            .filter(QueueBlocking::isShown)
+            .forEach(it -> all.add(heldBy(id, QueueBlocking.target(it.name()), it.mode().text()))));
     for (KeyLock lock : locks) {
       // A lock without an owner belongs to a job, or to a transaction that has just ended.
-      SessionReport owner = owners.get(lock.transaction());
+      boolean hasOwner =
+          owners.containsKey(lock.transaction()) || prepared.containsKey(lock.transaction());
       LockTarget target = AdvisoryKeys.target(lock.key());
       boolean isShown = target instanceof LockTarget.OnRow row && row.tableId() != 0;
-      if (lock.isHeld() && owner != null && isShown) {
-        all.add(lock(target, mode(lock), owner, null));
+      if (lock.isHeld() && hasOwner && isShown) {
+        all.add(heldBy(lock.transaction(), target, mode(lock)));
       }
     }
     return all.stream().distinct().toList();
+  }
+
+  private Activity.LockStatus heldBy(TransactionId id, LockTarget target, String mode) {
+    return prepared.containsKey(id)
+        ? new Activity.LockStatus(target, mode, null, "-1/" + xidOf(id), null)
+        : lock(target, mode, owners.get(id), null);
   }
 
   private static Activity.LockStatus lock(

@@ -1,6 +1,11 @@
 package io.massifdb.sqlengine.state.monitor;
 
+import io.massifdb.ddl.prepared.PreparedEntry;
+import io.massifdb.ddl.prepared.PreparedList;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.pgwire.ResultSink;
+import io.massifdb.sqlengine.state.prepared.PreparedTransactions;
 import io.massifdb.systemcatalog.state.Activity;
 import java.util.List;
 import java.util.Objects;
@@ -10,12 +15,15 @@ import org.jspecify.annotations.Nullable;
 /// joins and its calls of `pg_blocking_pids` agree. Confined to the session's thread.
 public final class SessionMonitor implements Activity {
   private final ClusterBackends backends;
+  private final PreparedTransactions prepared;
   private final ResultSink results;
   private @Nullable LockGraph graph;
   private boolean hasHeldLocks;
   private @Nullable String gaps;
 
-  public SessionMonitor(ClusterBackends backends, ResultSink results) {
+  public SessionMonitor(
+      ClusterBackends backends, PreparedTransactions prepared, ResultSink results) {
+    this.prepared = prepared;
     this.backends = backends;
     this.results = results;
   }
@@ -39,11 +47,46 @@ public final class SessionMonitor implements Activity {
         gaps = census.gaps();
         warnIncomplete(view, gaps);
       }
-      known = new LockGraph(census.sessions(), census.locks());
+      known =
+          new LockGraph(
+              census.sessions(), census.locks(), preparedHolders(view, census, heldLocks));
       graph = known;
       hasHeldLocks = heldLocks;
     }
     return known;
+  }
+
+  /// The views of sessions must work without the system range, so it is asked only if it matters.
+  private List<PreparedEntry> preparedHolders(
+      String view, LockCensus.Result census, boolean heldLocks) {
+    boolean anyWaits =
+        !census.locks().isEmpty()
+            || Each.any(
+                census.sessions(),
+                it -> it.waiting().row() != null || it.queued().locks().waiting() != null);
+    if (!heldLocks && !anyWaits) {
+      return List.of();
+    }
+    try {
+      return Each.map(prepared.listed(), PreparedList.Listed::entry);
+    } catch (SqlException e) {
+      warnIncomplete(view, "the prepared transactions cannot be read");
+      return List.of();
+    }
+  }
+
+  @Override
+  public List<PreparedStatus> prepared() {
+    return Each.map(
+        prepared.all(),
+        it ->
+            new PreparedStatus(
+                LockGraph.xidOf(it.token().id()),
+                it.gid(),
+                it.preparedMicros(),
+                it.ownerId(),
+                it.ownerName(),
+                it.databaseId()));
   }
 
   @Override

@@ -33,6 +33,7 @@ public final class SessionSettings {
   private UnaryOperator<String> searchConfigurations = UnaryOperator.identity();
   private Supplier<PostgresVersion> clusterVersion = () -> PostgresVersion.DEFAULT;
   private PostgresVersion postgresVersion = PostgresVersion.DEFAULT;
+  private Supplier<Long> maxPrepared = () -> 0L;
   private long version;
   private TextStyle textStyle = TextStyle.DEFAULT;
   private long textStyleVersion;
@@ -87,6 +88,7 @@ public final class SessionSettings {
       return definition.defaultValue();
     }
     return switch (definition.key()) {
+      case SettingDefinition.MAX_PREPARED -> maxPrepared.get().toString();
       case "server_version" -> postgresVersion().release();
       case "server_version_num" -> Integer.toString(postgresVersion().number());
       default -> definition.defaultValue();
@@ -97,6 +99,10 @@ public final class SessionSettings {
   public void askForPostgresVersion(Supplier<PostgresVersion> current) {
     clusterVersion = current;
     postgresVersion = current.get();
+  }
+
+  public void askForMaxPrepared(Supplier<Long> current) {
+    maxPrepared = current;
   }
 
   /// Called between transactions. A client that is told of a new version, as libpq and PgJDBC are,

@@ -40,6 +40,7 @@ public record SettingDefinition(
   public static final String SLOW_STATEMENTS = "log_min_duration_statement";
   public static final String DEFAULT_TENANT_GROUP = "default_tenant_group";
   public static final String SELF_GRANT = "createrole_self_grant";
+  public static final String MAX_PREPARED = "max_prepared_transactions";
   public static final String ROLE = "role";
   public static final String SESSION = "session_authorization";
   public static final String REPORT_TRANSACTION_TOKEN = "massif.report_transaction_token";
@@ -104,7 +105,7 @@ public record SettingDefinition(
     fixed("wal_level", "logical", false, "Changes can always be streamed");
     fixed("data_directory_mode", "0700", false, "Kept for clients that ask");
     fixed("max_connections", "1000", false, "Most connections of a node");
-    fixed("max_prepared_transactions", "0", false, "No prepared transactions");
+    fixed(MAX_PREPARED, "1000", false, "Shows the cluster setting sql.max_prepared_transactions");
     fixed("ssl", "off", false, "Whether TLS is on");
     define("client_encoding", Kind.ENCODING, "UTF8", true, null, "Encoding of the client");
     define("DateStyle", Kind.DATE_STYLE, "ISO, MDY", true, null, "Form of dates");

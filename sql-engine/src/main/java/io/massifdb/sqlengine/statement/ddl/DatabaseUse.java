@@ -9,11 +9,13 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.sqlengine.state.monitor.ClusterBackends;
 import io.massifdb.sqlengine.statement.ttl.ExpiredRows;
+import io.massifdb.sqlengine.state.prepared.PreparedTransactions;
 import io.massifdb.systemcatalog.state.SystemState.SessionActivity;
 import java.time.Duration;
 import java.util.List;
 
-/// Ensures that no session on any node is connected to a database that is being dropped or renamed.
+/// Ensures that no session on any node is connected to a database that is being dropped or renamed,
+/// and that it has no prepared transaction.
 public final class DatabaseUse {
   /// How many times to check again, since sessions that just ended may still be listed.
   private static final int LOOKS = 50;
@@ -21,10 +23,16 @@ public final class DatabaseUse {
   private static final Backoff POLL = Backoff.constant("database-use", Duration.ofMillis(100));
 
   private final ClusterBackends backends;
+  private final PreparedTransactions prepared;
   private final Clock clock;
   private final Runnable checkCancelled;
 
-  public DatabaseUse(ClusterBackends backends, Clock clock, Runnable checkCancelled) {
+  public DatabaseUse(
+      ClusterBackends backends,
+      PreparedTransactions prepared,
+      Clock clock,
+      Runnable checkCancelled) {
+    this.prepared = prepared;
     this.backends = backends;
     this.clock = clock;
     this.checkCancelled = checkCancelled;
@@ -45,6 +53,10 @@ public final class DatabaseUse {
   }
 
   private void end(DatabaseDescriptor database, boolean force) {
+    // FORCE must not end any session in vain.
+    if (force) {
+      requireNonePrepared(database);
+    }
     List<SessionActivity> users = users(database);
     for (int look = 0; !users.isEmpty() && look < LOOKS; look++) {
       for (SessionActivity user : users) {
@@ -64,6 +76,20 @@ public final class DatabaseUse {
           users.size() == 1
               ? "There is 1 other session using the database."
               : "There are " + users.size() + " other sessions using the database.",
+          null);
+    }
+    requireNonePrepared(database);
+  }
+
+  private void requireNonePrepared(DatabaseDescriptor database) {
+    long count = prepared.countIn(database.id());
+    if (count > 0) {
+      throw new SqlException(
+          SqlState.OBJECT_IN_USE,
+          "database \"" + database.name() + "\" is being accessed by other users",
+          count == 1
+              ? "There is 1 prepared transaction using the database."
+              : "There are " + count + " prepared transactions using the database.",
           null);
     }
   }

@@ -75,7 +75,10 @@ public final class StatementLifecycle {
       return;
     }
     switch (statement) {
-      case Utility.Rollback _, Utility.Commit _, Utility.RollbackTo _ -> {}
+      case Utility.Rollback _,
+          Utility.Commit _,
+          Utility.PrepareTransaction _,
+          Utility.RollbackTo _ -> {}
       default ->
           throw new SqlException(
               SqlState.IN_FAILED_SQL_TRANSACTION,

@@ -387,6 +387,20 @@ public enum PlantedBug {
       "a writer does not wait for the commits that rely on a copy",
       yes("sqlengine.transaction.SessionCopyLocks", "pin")),
 
+  // ---- prepared transactions
+  PREPARED_READS_UNLOCKED(
+      "a prepared transaction does not lock what it has read",
+      no("txnlayer.coordinator.Preparer", "lock")),
+  PREPARED_READS_FORGOTTEN(
+      "a write that has waited for a prepared read may go below its commit",
+      without("rangestore.evaluation.PreparedLockEvaluation", "release", "committedAt", false)),
+  PREPARED_LOCKS_NOT_LOADED(
+      "a new leaseholder knows no prepared locks",
+      no("rangestore.concurrency.PreparedLocks", "replaceAll")),
+  PREPARED_CLAIMS_DROPPED(
+      "the table and advisory locks of a prepared transaction end with its gateway",
+      no("ddl.lock.LockOwner", "handOver")),
+
   // ---- evictions
   EVICTION_NOT_STORED(
       "the oracle's next leader does not know of an eviction",
@@ -559,6 +573,9 @@ public enum PlantedBug {
               COPY_NOT_PINNED ->
               List.of(WorkloadKind.LOCAL_READS);
           case SCANNED_ROWS_NOT_GUARDED -> List.of(WorkloadKind.QUEUE);
+          case PREPARED_READS_UNLOCKED, PREPARED_READS_FORGOTTEN, PREPARED_LOCKS_NOT_LOADED ->
+              List.of(WorkloadKind.PREPARED);
+          case PREPARED_CLAIMS_DROPPED -> List.of(WorkloadKind.PREPARED_MIX);
           case BACKUP_WITHOUT_REVISIONS -> List.of(WorkloadKind.BACKUP);
           case COPY_KEEPS_GROUP -> List.of(WorkloadKind.CLONES);
           case REGROUPED_WITH_OLD_INDEXES -> List.of(WorkloadKind.PARTITIONS);

@@ -34,6 +34,7 @@ public final class Actor {
   private @Nullable Connection connection;
   private boolean inTransaction;
   private Set<String> tolerated = Set.of();
+  private @Nullable TwoPhaseCommits manager;
   private int connections;
   private int committed;
   private int aborted;
@@ -111,6 +112,22 @@ public final class Actor {
     return this;
   }
 
+  /// From now on the manager may commit the transactions of [#transact] in two phases.
+  void commitThrough(TwoPhaseCommits through) {
+    manager = through;
+  }
+
+  /// Runs transactions that rely on their session, which a prepared one outlasts.
+  void withinSession(Runnable transactions) {
+    TwoPhaseCommits before = manager;
+    manager = null;
+    try {
+      transactions.run();
+    } finally {
+      manager = before;
+    }
+  }
+
   // ---- transactions
 
   /// Runs a transaction.
@@ -131,6 +148,10 @@ public final class Actor {
       undo();
       return count(ClientOutcome.ABORTED);
     }
+    TwoPhaseCommits twoPhase = manager;
+    if (twoPhase != null && random.chance(0.6)) {
+      return count(twoPhase.commit(this, begin));
+    }
     try {
       String tag = query("COMMIT").tag();
       inTransaction = false;
@@ -144,6 +165,23 @@ public final class Actor {
       undo();
       return count(
           REFUSED.contains(e.state().code()) ? ClientOutcome.ABORTED : ClientOutcome.UNKNOWN);
+    }
+  }
+
+  /// Prepares the open transaction. COMMITTED means that it is prepared.
+  ClientOutcome prepare(String begin, String gid) {
+    try {
+      expectTag("PREPARE TRANSACTION", "PREPARE TRANSACTION '" + gid + "'");
+      inTransaction = false;
+      return ClientOutcome.COMMITTED;
+    } catch (SqlException e) {
+      expectNoConflict(begin, e);
+      expectNoBug(e);
+      undo();
+      String code = e.state().code();
+      return REFUSED.contains(code) || code.equals("0A000")
+          ? ClientOutcome.ABORTED
+          : ClientOutcome.UNKNOWN;
     }
   }
 

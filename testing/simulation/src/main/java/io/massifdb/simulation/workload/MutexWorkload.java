@@ -62,7 +62,7 @@ final class MutexWorkload implements Workload {
       var _ = actor.alone(_ -> {}, MANY_LOCKS);
     }
     switch (actor.random().nextInt(4)) {
-      case 0 -> underSessionLock(actor);
+      case 0 -> actor.withinSession(() -> underSessionLock(actor));
       case 1 -> underLock(actor, advised, "SELECT pg_advisory_xact_lock(1)");
       case 2 -> underRowLocks(actor);
       default -> {

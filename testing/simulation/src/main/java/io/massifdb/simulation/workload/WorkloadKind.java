@@ -2,6 +2,7 @@ package io.massifdb.simulation.workload;
 
 import io.massifdb.simulation.workload.InsertWorkload.Reading;
 import io.massifdb.testkit.SeededRandom;
+import java.util.List;
 
 /// The workloads by name.
 public enum WorkloadKind {
@@ -67,7 +68,11 @@ public enum WorkloadKind {
   /// Lists and parent rows that gateways read from their own copies, and that are rarely written.
   LOCAL_READS,
   /// The bank under a single fault, beside clients whose waits are bounded.
-  STALLS;
+  STALLS,
+  /// APPEND or RANGES, with most commits in two phases.
+  PREPARED,
+  /// One of the workloads of locks, constraints, DDL, copies and large writes, likewise.
+  PREPARED_MIX;
 
   /// A workload with the details drawn.
   public Workload draw(SeededRandom random, boolean readCommitted) {
@@ -107,6 +112,24 @@ public enum WorkloadKind {
       case PLACEMENT -> new PlacementWorkload(isolation, random);
       case CATALOG -> new CatalogWorkload(isolation);
       case LOCAL_READS -> new LocalReadsWorkload(isolation, random);
+      case PREPARED -> inTwoPhases(List.of(APPEND, RANGES), random, readCommitted);
+      case PREPARED_MIX ->
+          inTwoPhases(
+              List.of(
+                  REFERENCES,
+                  MUTEX,
+                  DDL,
+                  PARCELS,
+                  PARTITIONS,
+                  LOCAL_READS,
+                  MIGRATIONS,
+                  BANK_INDEX,
+                  QUEUE,
+                  LARGE,
+                  TRUNCATE,
+                  DDL_COLUMNS),
+              random,
+              readCommitted);
       case MUTEX -> new MutexWorkload();
       case MIGRATIONS ->
           new MigrationWorkload(random.chance(0.5) ? Isolation.READ_COMMITTED : isolation);
@@ -115,6 +138,12 @@ public enum WorkloadKind {
       case DDL_COLUMNS -> new SetWorkload(SetWorkload.Changes.COLUMNS);
       case TRUNCATE -> new SetWorkload(SetWorkload.Changes.TRUNCATE);
     };
+  }
+
+  private static Workload inTwoPhases(
+      List<WorkloadKind> kinds, SeededRandom random, boolean readCommitted) {
+    return new PreparedWorkload(
+        kinds.get(random.nextInt(kinds.size())).draw(random, readCommitted));
   }
 
   /// Whether the workload needs a write buffer that a few rows fill.

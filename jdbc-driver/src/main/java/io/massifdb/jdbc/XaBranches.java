@@ -1,0 +1,342 @@
+package io.massifdb.jdbc;
+
+import io.massifdb.jdbc.internal.SqlStates;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+/// The XA resource of one connection, which runs one branch at a time. A transaction manager may
+// call it from any thread.
+///
+/// An error of the `XA_RB` family says that the branch is certainly rolled back. `XAER_RMFAIL` says
+// that it may be prepared, so that the manager's recovery must look after it.
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
+import javax.transaction.xa.XAException;
+import javax.transaction.xa.XAResource;
+import javax.transaction.xa.Xid;
+import org.jspecify.annotations.Nullable;
+
+final class XaBranches implements XAResource {
+  /// How often a decision or a recovery scan is sent, if hosts are lost meanwhile.
+  private static final int ATTEMPTS = 3;
+
+  private final MassifConnection connection;
+  private final Call<MassifConnection> opener;
+  private final ReentrantLock lock = new ReentrantLock();
+  private volatile @Nullable Branch branch;
+
+  /// The connection's transaction, from `start` until it is prepared or has ended.
+  private static final class Branch {
+    final String name;
+    final boolean autoCommitBefore;
+    boolean isEnded;
+    boolean hasFailed;
+
+    Branch(String name, boolean autoCommitBefore) {
+      this.name = name;
+      this.autoCommitBefore = autoCommitBefore;
+    }
+  }
+
+  /// @param opener opens another connection, for when this one is busy or lost
+  XaBranches(MassifConnection connection, Call<MassifConnection> opener) {
+    this.connection = connection;
+    this.opener = opener;
+  }
+
+  boolean hasBranch() {
+    return branch != null;
+  }
+
+  @Override
+  public void start(Xid xid, int flags) throws XAException {
+    String name = name(xid);
+    if (flags != TMNOFLAGS && flags != TMJOIN && flags != TMRESUME) {
+      throw error(XAException.XAER_INVAL, "invalid flags " + flags);
+    }
+    lock.lock();
+    try {
+      if (flags != TMNOFLAGS) {
+        ended(name).isEnded = false;
+        return;
+      }
+      Branch other = branch;
+      if (other != null) {
+        throw error(
+            other.name.equals(name) ? XAException.XAER_DUPID : XAException.XAER_PROTO,
+            "the connection still has the branch " + other.name);
+      }
+      if (connection.inTransaction()) {
+        throw error(XAException.XAER_OUTSIDE, "the connection has a local transaction");
+      }
+      Branch begun = new Branch(name, connection.getAutoCommit());
+      connection.setAutoCommit(false);
+      connection.setInBranch(true);
+      branch = begun;
+    } catch (SQLException e) {
+      throw error(XAException.XAER_RMFAIL, e);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  @Override
+  public void end(Xid xid, int flags) throws XAException {
+    String name = name(xid);
+    if (flags == TMSUSPEND) {
+      throw error(XAException.XAER_RMERR, "a branch cannot be suspended");
+    }
+    if (flags != TMSUCCESS && flags != TMFAIL) {
+      throw error(XAException.XAER_INVAL, "invalid flags " + flags);
+    }
+    lock.lock();
+    try {
+      Branch own = own(name);
+      if (own.isEnded) {
+        throw error(XAException.XAER_PROTO, "the branch " + name + " has ended already");
+      }
+      own.isEnded = true;
+      own.hasFailed |= flags == TMFAIL;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  @Override
+  public int prepare(Xid xid) throws XAException {
+    return complete(name(xid), true);
+  }
+
+  @Override
+  public void commit(Xid xid, boolean onePhase) throws XAException {
+    if (onePhase) {
+      complete(name(xid), false);
+    } else {
+      decide("COMMIT", name(xid));
+    }
+  }
+
+  /// Prepares or commits the connection's branch. One that has sent nothing needs no second phase.
+  private int complete(String name, boolean prepares) throws XAException {
+    lock.lock();
+    try {
+      Branch own = ended(name);
+      connection.setInBranch(false);
+      try {
+        boolean isOpen = connection.inTransaction();
+        if (own.hasFailed || connection.inAbortedTransaction()) {
+          throw error(
+              XAException.XA_RBROLLBACK, "the branch " + name + " has failed, and is rolled back");
+        }
+        if (prepares && isOpen) {
+          connection.prepareTransaction("PREPARE TRANSACTION '" + name + "'");
+          return XA_OK;
+        }
+        connection.commit();
+        return XA_RDONLY;
+      } catch (SQLException e) {
+        throw error(codeOfFailure(e), e);
+      } finally {
+        leave(own);
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private static int codeOfFailure(SQLException e) {
+    String state = Objects.requireNonNullElse(e.getSQLState(), "");
+    if (isInDoubt(e) || state.isEmpty() || state.startsWith("XX")) {
+      return XAException.XAER_RMFAIL;
+    }
+    if (SqlStates.meansConnectionLost(e)) {
+      return XAException.XA_RBCOMMFAIL;
+    }
+    if (state.equals(SqlStates.DEADLOCK)) {
+      return XAException.XA_RBDEADLOCK;
+    }
+    return state.startsWith("23") ? XAException.XA_RBINTEGRITY : XAException.XA_RBROLLBACK;
+  }
+
+  private static boolean isInDoubt(SQLException e) {
+    return SqlStates.COMMIT_OUTCOME_UNKNOWN.equals(e.getSQLState())
+        || SqlStates.COMPLETION_UNKNOWN.equals(e.getSQLState());
+  }
+
+  /// Rolls back what is left of the branch, and gives the connection back to the application.
+  private void leave(Branch own) {
+    branch = null;
+    connection.setInBranch(false);
+    try {
+      connection.rollback();
+      connection.setAutoCommit(own.autoCommitBefore);
+    } catch (SQLException e) {
+      // The transaction has ended with its session, and nobody must go on in another mode.
+      abandon();
+    }
+  }
+
+  private void abandon() {
+    try {
+      connection.abort(Runnable::run);
+    } catch (SQLException e) {
+      // It is closed in any case.
+    }
+  }
+
+  @Override
+  public void rollback(Xid xid) throws XAException {
+    String name = name(xid);
+    lock.lock();
+    try {
+      Branch own = branch;
+      if (own != null && own.name.equals(name)) {
+        leave(own);
+      } else {
+        decide("ROLLBACK", name);
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void decide(String verb, String name) throws XAException {
+    Branch own = branch;
+    if (own != null && own.name.equals(name)) {
+      throw error(XAException.XAER_PROTO, "the branch " + name + " is not prepared");
+    }
+    AtomicInteger sent = new AtomicInteger();
+    try {
+      atAnyHost(session -> {
+        try (Statement statement = session.createStatement()) {
+          sent.incrementAndGet();
+          return statement.execute(verb + " PREPARED '" + name + "'");
+        }
+      });
+    } catch (SQLException e) {
+      if (!SqlStates.UNDEFINED_OBJECT.equals(e.getSQLState())) {
+        throw error(XAException.XAER_RMFAIL, e);
+      }
+      // Otherwise it is gone because an attempt whose answer was lost has ended it.
+      if (sent.get() == 1) {
+        throw error(XAException.XAER_NOTA, e);
+      }
+    }
+  }
+
+  @Override
+  public Xid[] recover(int flags) throws XAException {
+    if ((flags & ~(TMSTARTRSCAN | TMENDRSCAN)) != 0) {
+      throw error(XAException.XAER_INVAL, "invalid flags " + flags);
+    }
+    try {
+      return (flags & TMSTARTRSCAN) == 0 ? new Xid[0] : atAnyHost(XaBranches::prepared);
+    } catch (SQLException e) {
+      throw error(XAException.XAER_RMFAIL, e);
+    }
+  }
+
+  private static Xid[] prepared(Connection session) throws SQLException {
+    List<Xid> found = new ArrayList<>();
+    try (Statement statement = session.createStatement();
+        ResultSet rows =
+            statement.executeQuery(
+                "SELECT gid FROM pg_catalog.pg_prepared_xacts WHERE database ="
+                    + " pg_catalog.current_database()")) {
+      while (rows.next()) {
+        Xid xid = GlobalId.parse(rows.getString(1));
+        if (xid != null) {
+          found.add(xid);
+        }
+      }
+    }
+    return found.toArray(new Xid[0]);
+  }
+
+  /// Asks through this connection if it is free, and through new ones if it is not, or its host is
+  /// lost.
+  private <T> T atAnyHost(Question<Connection, T> question) throws SQLException {
+    lock.lock();
+    try {
+      for (int attempt = 1; ; attempt++) {
+        try {
+          if (attempt == 1 && branch == null && !connection.inTransaction()) {
+            return connection.aside(question);
+          }
+          try (MassifConnection other = opener.call()) {
+            return other.aside(question);
+          }
+        } catch (SQLException e) {
+          if (attempt == ATTEMPTS || !(SqlStates.meansConnectionLost(e) || isInDoubt(e))) {
+            throw e;
+          }
+        }
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// The cluster never ends a prepared transaction by itself, so there is no heuristic outcome to
+  /// forget.
+  @Override
+  public void forget(Xid xid) throws XAException {
+    throw error(XAException.XAER_NOTA, "the branch " + name(xid) + " has no heuristic outcome");
+  }
+
+  /// Two connections cannot share a branch.
+  @Override
+  @SuppressWarnings("ReferenceEquality")
+  public boolean isSameRM(XAResource other) {
+    return other == this;
+  }
+
+  @Override
+  public int getTransactionTimeout() {
+    return 0;
+  }
+
+  @Override
+  public boolean setTransactionTimeout(int seconds) {
+    return false;
+  }
+
+  private Branch own(String name) throws XAException {
+    Branch own = branch;
+    if (own == null || !own.name.equals(name)) {
+      throw error(XAException.XAER_NOTA, "the connection does not have the branch " + name);
+    }
+    return own;
+  }
+
+  private Branch ended(String name) throws XAException {
+    Branch own = own(name);
+    if (!own.isEnded) {
+      throw error(XAException.XAER_PROTO, "the branch " + name + " has not ended");
+    }
+    return own;
+  }
+
+  private static String name(@Nullable Xid xid) throws XAException {
+    if (xid == null) {
+      throw error(XAException.XAER_INVAL, "the id of the branch is null");
+    }
+    return GlobalId.nameOf(xid);
+  }
+
+  private static XAException error(int code, String message) {
+    XAException error = new XAException(message);
+    error.errorCode = code;
+    return error;
+  }
+
+  private static XAException error(int code, SQLException cause) {
+    XAException error = error(code, String.valueOf(cause.getMessage()));
+    error.initCause(cause);
+    return error;
+  }
+}

@@ -1,0 +1,96 @@
+package io.massifdb.sqlengine.state.prepared;
+
+import io.massifdb.cluster.metrics.MetricSource;
+import io.massifdb.cluster.metrics.Scrape;
+import io.massifdb.ddl.prepared.PreparedList;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.RangeId;
+import io.massifdb.kvapi.port.LeaseView;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.kvapi.task.PeriodicTask;
+import io.massifdb.txnlayer.TransactionException;
+import io.massifdb.txnlayer.TransactionToken;
+/// Watches the list of prepared transactions for the metrics. On the node that leads the system
+// range it also removes the entries, and with them the locks, that failed gateways have left.
+// Thread-safe.
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+public final class PreparedUpkeep implements MetricSource, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(PreparedUpkeep.class);
+  private static final Duration PAUSE = Duration.ofSeconds(2);
+
+  private final PreparedTransactions prepared;
+  private final Clock clock;
+  private final LeaseView lease;
+  private final BooleanSupplier isActive;
+  private final PeriodicTask task;
+  private volatile List<PreparedList.Listed> seen = List.of();
+
+  /// @param isActive whether the cluster's format version allows prepared transactions
+  public PreparedUpkeep(
+      PreparedTransactions prepared, Clock clock, LeaseView lease, BooleanSupplier isActive) {
+    this.prepared = prepared;
+    this.clock = clock;
+    this.lease = lease;
+    this.isActive = isActive;
+    this.task =
+        new PeriodicTask(
+            "prepared-transactions",
+            clock,
+            () -> PAUSE,
+            this::round,
+            e -> LOG.debug("prepared transactions not read", e));
+  }
+
+  public void start(Scheduler scheduler) {
+    task.startInBackground(scheduler);
+  }
+
+  private void round() {
+    if (!isActive.getAsBoolean()) {
+      return;
+    }
+    Set<TransactionToken> before = Set.copyOf(Each.map(seen, it -> it.entry().token()));
+    seen = prepared.listed();
+    for (PreparedList.Listed each : seen) {
+      // Most entries are gone long before the next round.
+      if (before.contains(each.entry().token())
+          && lease.leaseTerm(RangeId.SYSTEM).isPresent()
+          && !task.isClosed()) {
+        try {
+          var _ = prepared.removeIfEnded(each);
+        } catch (TransactionException e) {
+          LOG.debug("the record of a prepared transaction does not answer", e);
+        }
+      }
+    }
+  }
+
+  @Override
+  public void report(Scrape scrape) {
+    List<PreparedList.Listed> all = seen;
+    long now = clock.wallMillis() * 1000;
+    scrape.gauge(
+        "massif_prepared_transactions",
+        "Prepared transactions of the whole cluster, as this node saw them a few seconds ago",
+        (long) all.size());
+    scrape.gauge(
+        "massif_prepared_transaction_age_seconds",
+        "How long the oldest of massif_prepared_transactions has been prepared; 0 if there is none",
+        Math.max(
+                0,
+                now - all.stream().mapToLong(it -> it.entry().preparedMicros()).min().orElse(now))
+            / 1e6);
+  }
+
+  @Override
+  public void close() {
+    task.close();
+  }
+}

@@ -1,0 +1,49 @@
+package io.massifdb.simulation.workload;
+
+import io.massifdb.testkit.SeededRandom;
+/// Runs another workload, and commits most of its transactions by PREPARE TRANSACTION and COMMIT
+// PREPARED. All that the other checks must still hold.
+import java.util.List;
+
+final class PreparedWorkload implements Workload {
+  private final Workload inner;
+  private final TwoPhaseCommits manager = new TwoPhaseCommits();
+
+  PreparedWorkload(Workload inner) {
+    this.inner = inner;
+  }
+
+  @Override
+  public List<String> setup() {
+    return inner.setup();
+  }
+
+  @Override
+  public void prepare(Actor actor) {
+    inner.prepare(actor);
+  }
+
+  @Override
+  public void act(Actor actor) {
+    actor.commitThrough(manager);
+    if (actor.random().chance(0.15)) {
+      var _ = manager.recover(actor);
+    }
+    inner.act(actor);
+  }
+
+  @Override
+  public String split(SeededRandom random) {
+    return inner.split(random);
+  }
+
+  @Override
+  public boolean finish(Actor actor) {
+    return manager.recover(actor) && inner.finish(actor);
+  }
+
+  @Override
+  public void judge() {
+    inner.judge();
+  }
+}
