@@ -328,6 +328,25 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: massif}
             exp_annotations: {summary: "4 backup schedules cannot delete their old backups"}
+  - name: a TTL that fails or lags counts once
+    interval: 1m
+    input_series:
+      - {series: 'massif_ttl_tables_failing{job="massif", instance="n1"}', values: '0 2x20'}
+      - {series: 'massif_ttl_tables_failing{job="massif", instance="n2"}', values: '0 2x20'}
+      - {series: 'massif_ttl_lag_seconds{job="massif", instance="n1"}', values: '21000+60x20'}
+    alert_rule_test:
+      - {eval_time: 14m, alertname: MassifTtlFailing, exp_alerts: []}
+      - {eval_time: 14m, alertname: MassifTtlLagging, exp_alerts: []}
+      - eval_time: 18m
+        alertname: MassifTtlFailing
+        exp_alerts:
+          - exp_labels: {severity: warning, job: massif}
+            exp_annotations: {summary: "The last TTL job of 2 tables has failed"}
+      - eval_time: 18m
+        alertname: MassifTtlLagging
+        exp_alerts:
+          - exp_labels: {severity: warning, job: massif}
+            exp_annotations: {summary: "A table is over 6 hours behind the schedule of its TTL"}
   - name: slow syncs
     interval: 1m
     input_series:

@@ -192,6 +192,21 @@ groups:
         annotations:
           summary: "{{ $value }} backup schedules cannot delete their old backups"
 
+  - name: massif-ttl
+    rules:
+      - alert: MassifTtlFailing
+        expr: max by (job) (massif_ttl_tables_failing) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The last TTL job of {{ $value }} tables has failed"
+      - alert: MassifTtlLagging
+        expr: max by (job) (massif_ttl_lag_seconds) > 6 * 3600
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A table is over 6 hours behind the schedule of its TTL"
+
   - name: massif-storage
     rules:
       - alert: MassifSlowDisk

@@ -34,6 +34,7 @@ class GeneratedSchemasTest {
             "equal clone",
             "equal subscriber",
             "equal standby",
+            "jobs of a TTL",
             "read the past");
   }
 

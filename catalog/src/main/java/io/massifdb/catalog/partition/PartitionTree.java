@@ -41,10 +41,10 @@ public final class PartitionTree {
     return found;
   }
 
-  /// Returns the table or the ancestor by whose TTL the table's rows expire. There is at most one.
+  /// Returns the table or the highest ancestor by whose TTL the table's rows expire.
   public static Optional<TableDescriptor> ttlHolder(
       CatalogSnapshot catalog, TableDescriptor table) {
-    return lineage(catalog, table).stream().filter(it -> it.ttl() != null).findFirst();
+    return lineage(catalog, table).reversed().stream().filter(it -> it.ttl() != null).findFirst();
   }
 
   public static List<TableDescriptor> children(CatalogSnapshot catalog, TableDescriptor table) {

@@ -41,7 +41,7 @@ public final class JobErrors {
   }
 
   /// Replaces a transient SQLSTATE, which would make a client blame its connection or retry.
-  static SqlException toFinal(RuntimeException failure) {
+  public static SqlException toFinal(RuntimeException failure) {
     SqlException error = toSql(failure);
     return isTransient(error) ? new SqlException(UNAVAILABLE, error.message()) : error;
   }

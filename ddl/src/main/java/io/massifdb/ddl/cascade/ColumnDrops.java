@@ -53,7 +53,13 @@ public final class ColumnDrops {
           String.join("\n", dependants),
           "Use DROP ... CASCADE to drop the dependent objects too.");
     }
-    return withoutColumn(table, column, drop.cascade(), context);
+    SchemaChange change = withoutColumn(table, column, drop.cascade(), context);
+    // Nothing else would tell the user that the rows no longer expire.
+    return table.ttl() != null
+            && change.catalog().table(table.id()).map(TableDescriptor::ttl).isEmpty()
+        ? change.with(
+            new SchemaChange.Notice("00000", "drop cascades to the TTL of table " + table.name()))
+        : change;
   }
 
   /// Drops the column and everything that depends on it.

@@ -449,6 +449,34 @@ class ConsoleTest {
 
   @Test
   @Order(5)
+  void aTableWhoseRowsCannotExpireShowsWhyAsText() throws Exception {
+    String name = "<img src=x onerror=alert(2)>";
+    operator.run(
+        "SET CLUSTER SETTING backup.schedule_interval = '200ms'",
+        "CREATE TABLE \"%s\" (id int PRIMARY KEY, expires timestamptz)".formatted(name),
+        "INSERT INTO \"%s\" VALUES (1, '2000-01-01'), (2, '2000-01-01')".formatted(name),
+        "CREATE TABLE evidence AS SELECT 2 AS id",
+        "ALTER TABLE evidence ADD FOREIGN KEY (id) REFERENCES \"%s\"".formatted(name),
+        "ALTER TABLE \"%s\" SET (ttl_expiration_expression = 'expires', ttl_job_cron = '@every 2s')"
+            .formatted(name));
+    open("overview");
+    browser.shows("#health.warning", "The TTL job of 1 table has failed");
+    browser.press("See the jobs");
+    browser.shows("#ttls tbody tr", name, "Failing", "1 left", "row (id)=(2)", "@every 2s");
+    browser.shows("#jobs tbody", "ROW LEVEL TTL", "Failed");
+    assertThat(browser.findAll("main img")).isEmpty();
+    browser.screenshot("ttl");
+
+    operator.run("DROP TABLE evidence");
+    browser.shows("#ttls tbody tr", "Scheduled", "succeeded");
+    operator.run("DROP TABLE \"%s\"".formatted(name));
+    open("overview");
+    await("the problem is gone")
+        .until(() -> !browser.evaluate("document.body.innerText").toString().contains("TTL job"));
+  }
+
+  @Test
+  @Order(5)
   void aSlotShowsItsLagAndIsLost() throws Exception {
     operator.run("SELECT pg_create_logical_replication_slot('reports', 'pgoutput')");
     open("slots");

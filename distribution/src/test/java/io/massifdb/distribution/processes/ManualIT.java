@@ -40,6 +40,7 @@ class ManualIT {
           "docs/guide/tutorial.md",
           "docs/sql/schema-design.md",
           "docs/sql/transactions.md",
+          "docs/sql/row-ttl.md",
           "docs/guide/tenants.md",
           "docs/operations/undo.md");
 

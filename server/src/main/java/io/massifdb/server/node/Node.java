@@ -45,6 +45,7 @@ import io.massifdb.sqlengine.state.DefaultIsolation;
 import io.massifdb.sqlengine.state.localreads.NodeCopies;
 import io.massifdb.sqlengine.state.monitor.ClusterBackends;
 import io.massifdb.sqlengine.ttl.RowTtls;
+import io.massifdb.systemcatalog.state.TtlStatus;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.io.IOException;
 import java.time.Duration;
@@ -292,6 +293,10 @@ public final class Node implements ClusterService, AutoCloseable {
 
   public BackupMetrics backupMetrics() {
     return health.backups;
+  }
+
+  public Polled<List<TtlStatus>> ttlStatuses() {
+    return health.ttls;
   }
 
   public Polled<SlotCounts> slotCounts() {

@@ -33,9 +33,11 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.seam.Transport.Channel;
+import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.pgwire.auth.Authentication;
 import io.massifdb.rangestore.versions.SpanCuts;
 import io.massifdb.sqlengine.session.BackgroundSession;
+import io.massifdb.sqlengine.session.Session;
 import io.massifdb.sqlengine.session.services.SqlServices;
 import io.massifdb.sqlengine.state.history.History;
 import io.massifdb.sqlengine.state.localreads.NodeCopies;
@@ -263,7 +265,7 @@ final class SqlPart {
                 services.subscriptions(),
                 services.planner().statistics(),
                 storage.clusterSettings,
-                it -> BackgroundSession.open(services, it, new Authentication.Internal()),
+                it -> openSession(it, new Authentication.Internal()),
                 clock,
                 scheduler));
     this.scheduleRounds =
@@ -276,7 +278,17 @@ final class SqlPart {
   }
 
   private BackgroundSession openWorkerSession(Map<String, String> parameters) {
-    return BackgroundSession.open(services, parameters, new Authentication.Trust());
+    return openSession(parameters, new Authentication.Trust());
+  }
+
+  private BackgroundSession openSession(
+      Map<String, String> parameters, Authentication authentication) {
+    MessageWriter discarding = new MessageWriter((_, _) -> {});
+    // A client that guessed the key could cancel the job's statement.
+    int key = (int) services.random().nextLong();
+    return BackgroundSession.open(
+        services.backends().local(),
+        processId -> new Session(services, discarding, processId, key, parameters, authentication));
   }
 
   private RestoreRunner restores() {

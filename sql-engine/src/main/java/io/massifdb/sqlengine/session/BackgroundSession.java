@@ -1,14 +1,11 @@
 package io.massifdb.sqlengine.session;
 
-import io.massifdb.pgwire.MessageWriter;
-import io.massifdb.pgwire.auth.Authentication;
-import io.massifdb.sqlengine.session.services.SqlServices;
 import io.massifdb.sqlengine.state.activity.Backend;
 import io.massifdb.sqlengine.state.activity.LocalBackends;
 import io.massifdb.sqlengine.state.activity.SessionReport;
 import io.massifdb.systemcatalog.state.Activity;
 import io.massifdb.systemcatalog.state.SystemState;
-import java.util.Map;
+import java.util.function.IntFunction;
 
 /// A session without a client, in which a job works. It shows in `pg_stat_activity`, and can be
 /// cancelled and terminated like a client's. The methods of [Backend] are thread-safe.
@@ -21,18 +18,10 @@ public final class BackgroundSession implements Backend, AutoCloseable {
     this.session = session;
   }
 
-  /// @param parameters `user`, `database`, and settings that win over their defaults
-  public static BackgroundSession open(
-      SqlServices services, Map<String, String> parameters, Authentication authentication) {
-    LocalBackends backends = services.backends().local();
-    int processId = backends.newProcessId();
-    // A client that guessed the key could cancel the job's statement.
-    int key = (int) services.random().nextLong();
-    MessageWriter discarding = new MessageWriter((_, _) -> {});
+  /// @param create makes the session with a process id
+  public static BackgroundSession open(LocalBackends backends, IntFunction<Session> create) {
     BackgroundSession opened =
-        new BackgroundSession(
-            backends,
-            new Session(services, discarding, processId, key, parameters, authentication));
+        new BackgroundSession(backends, create.apply(backends.newProcessId()));
     backends.add(opened);
     return opened;
   }

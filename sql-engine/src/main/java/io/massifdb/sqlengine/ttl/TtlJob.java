@@ -4,6 +4,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.cluster.job.Job;
 import io.massifdb.cluster.job.JobDefinition;
+import io.massifdb.cluster.job.JobErrors;
 import io.massifdb.cluster.job.JobKind;
 import io.massifdb.cluster.job.JobRun;
 import io.massifdb.cluster.job.JobRunner;
@@ -64,12 +65,15 @@ final class TtlJob implements JobRunner {
   }
 
   private static SqlException failure(TtlPosition end) {
-    return new SqlException(
-        new SqlState(end.errorState()),
-        end.failed() == 1
-            ? "could not delete " + end.error()
-            : "could not delete %d expired rows, among them %s"
-                .formatted(end.failed(), end.error()));
+    SqlException error =
+        new SqlException(
+            new SqlState(end.errorState()),
+            end.failed() == 1
+                ? "could not delete " + end.error()
+                : "could not delete %d expired rows, among them %s"
+                    .formatted(end.failed(), end.error()));
+    // With a transient SQLSTATE the job would pass over the table again.
+    return JobErrors.toFinal(error);
   }
 
   /// The deletes stay. It only notes the end of a job that did not get through the table.

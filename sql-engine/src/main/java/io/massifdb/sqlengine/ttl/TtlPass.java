@@ -63,6 +63,7 @@ final class TtlPass implements AutoCloseable {
   private TtlPosition position;
   private JobProgress progress;
   private long checkpointNanos;
+  private boolean isSecondTry;
 
   /// Halves after a failure and doubles after a success, which isolates the rows that fail.
   private int batchSize = Integer.MAX_VALUE;
@@ -103,6 +104,7 @@ final class TtlPass implements AutoCloseable {
   private void passLeaf(long leafId, DoubleConsumer reached) {
     position = position.at(leafId, leafId == position.leafId() ? position.lastKey() : null);
     lockedKeys.clear();
+    isSecondTry = false;
     long read = 0;
     Long firstMicros = null;
     do {
@@ -125,6 +127,7 @@ final class TtlPass implements AutoCloseable {
     } while (position.lastKey() != null);
     if (!lockedKeys.isEmpty()) {
       rest(BEFORE_SECOND_TRY.toNanos());
+      isSecondTry = true;
       List<Key> again = List.copyOf(lockedKeys);
       TtlPosition counted = position;
       position = position.withLocked(-again.size());
@@ -189,7 +192,9 @@ final class TtlPass implements AutoCloseable {
           count(done, table);
         }
         case ExpiredRows.Outcome.Failed(SqlException error) -> {
-          requireOfRows(error);
+          if (NODE_TROUBLE.contains(error.state().code())) {
+            throw error;
+          }
           batchSize = Math.max(1, batch.size() / 2);
           if (batch.size() == 1) {
             from++;
@@ -216,21 +221,15 @@ final class TtlPass implements AutoCloseable {
     }
   }
 
-  /// Throws an error that says nothing about the rows, so that the job starts again or fails.
-  private static void requireOfRows(SqlException error) {
-    if (NODE_TROUBLE.contains(error.state().code())
-        || (JobErrors.isTransient(error) && !isContention(error))) {
-      throw error;
-    }
-  }
-
   private static boolean isContention(SqlException error) {
     return Set.of("40001", "40P01", SqlState.LOCK_NOT_AVAILABLE.code())
         .contains(error.state().code());
   }
 
+  /// An error that looks transient may come from a trigger, so it must not end the pass either. If
+  /// the cluster is at fault, the next transaction fails before it reaches a row.
   private void leave(Key key, SqlException error, TableDescriptor table) {
-    if (isContention(error)) {
+    if (isContention(error) || (JobErrors.isTransient(error) && !isSecondTry)) {
       leaveLocked(key);
     } else {
       String row = session.run(table, catalog, it -> it.describe(key));

@@ -7,6 +7,7 @@ import io.massifdb.catalog.descriptor.TableProperties;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collation.BuiltInCollations;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.ignored.StorageParameter;
 import io.massifdb.expression.text.Quoting;
@@ -221,6 +222,9 @@ final class DdlParser {
       throw in.syntaxError(in.peek(1));
     }
     Map<String, String> options = in.accept(WITH) ? options() : Map.of();
+    if (Each.any(options.keySet(), StorageParameter::isOfTtl)) {
+      throw new SqlException(SqlState.WRONG_OBJECT_TYPE, "a view cannot have a TTL");
+    }
     in.expect(AS);
     SqlToken first = in.peek(1);
     options.keySet().stream()

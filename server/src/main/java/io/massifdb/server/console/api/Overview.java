@@ -135,6 +135,7 @@ public record Overview(
     }
     problems.addAll(SetupProblems.of(sight.setups(), sight.map().time()));
     problems.addAll(backups.problems());
+    node.ttlStatuses().watched().ifPresent(it -> problems.addAll(TtlProblems.of(it)));
     problems.sort(Comparator.comparing(problem -> problem.severity().equals(WARNING)));
     return problems;
   }

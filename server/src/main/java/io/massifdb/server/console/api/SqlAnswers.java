@@ -71,6 +71,12 @@ public final class SqlAnswers {
       ORDER BY last_error_code IS NULL, datname, s.subname\
       """;
 
+  private static final String TTLS =
+      """
+      SELECT *, lag_seconds * 1000 AS lag_ms FROM massif_internal.massif_row_ttl AS massif_console
+      ORDER BY error IS NULL, coalesce(lag_seconds, 0) < 60, database_name, table_name LIMIT 200\
+      """;
+
   private static final String NOW = "SELECT massif_cluster_time() AS massif_console";
 
   private static final String BACKUPS =
@@ -179,7 +185,9 @@ public final class SqlAnswers {
   public Object jobs() {
     var jobs = session.query(JOBS);
     var subscriptions = session.query(SUBSCRIPTIONS);
-    return Map.of("jobs", jobs, "subscriptions", subscriptions, "notices", session.notices());
+    var ttls = session.query(TTLS);
+    return Map.of(
+        "jobs", jobs, "subscriptions", subscriptions, "ttls", ttls, "notices", session.notices());
   }
 
   /// @param schedules null for a role that may not see them

@@ -7,7 +7,6 @@ import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.DefaultSetting;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
-import io.massifdb.catalog.descriptor.RowTtl;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.privilege.Rights;
@@ -153,11 +152,7 @@ public final class ExpiredRows {
       return new Outcome.Postponed();
     }
     Transaction open = beginStatement();
-    // A change of the TTL blocks no writer. But this transaction reads the descriptor, so it cannot
-    // commit after one. The same holds for a new subscription.
-    RowTtl stored =
-        CatalogReader.table(open, target.tableId()).map(TableDescriptor::ttl).orElse(null);
-    if (!Objects.equals(stored, current.table.ttl())) {
+    if (!isStillDeclared(current.table, open)) {
       return new Outcome.Postponed();
     }
     if (subscriptions.fillsAny(open, current.lineage)) {
@@ -178,6 +173,14 @@ public final class ExpiredRows {
             ? List.of()
             : stillExpired(current.scan, expired.keySet(), target),
         stillExpired(current.scan, absent, target));
+  }
+
+  /// A change of the TTL blocks no writer. But a transaction that has read the descriptor cannot
+  /// commit after one. Reading the subscriptions has the same effect.
+  private static boolean isStillDeclared(TableDescriptor table, Transaction open) {
+    return CatalogReader.table(open, table.id())
+        .filter(it -> Objects.equals(it.ttl(), table.ttl()))
+        .isPresent();
   }
 
   private List<Key> stillExpired(ExpiryScan scan, Collection<Key> wanted, Target target) {

@@ -207,9 +207,14 @@ final class ExpiryScan {
       return null;
     }
     @Nullable Object[] row = decoded(primary, key, value);
-    return ofRow.micros(row, evaluation) <= cutoffMicros
+    return hasExpired(row, cutoffMicros, evaluation)
         ? primary.keyOrdinals().stream().map(it -> row[it]).toArray()
         : null;
+  }
+
+  private boolean hasExpired(
+      @Nullable Object[] row, long cutoffMicros, EvaluationContext evaluation) {
+    return ofRow.micros(row, evaluation) <= cutoffMicros;
   }
 
   /// Returns a key as the detail of a constraint's error shows it.

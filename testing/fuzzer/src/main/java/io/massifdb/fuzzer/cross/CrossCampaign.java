@@ -84,10 +84,12 @@ public final class CrossCampaign {
       CrossSubscriber.dropAbandoned(postgres);
       CrossSubscriber.dropAbandoned(massif);
       boolean newerSql = postgres.admin().knowsNewerSql();
+      CrossDifference.require(massif.admin(), CrossTtl.HURRY);
       for (int batch = firstBatch; budget.take(); batch++) {
         passed &= batch(servers, batch, newerSql);
         servers.clear();
       }
+      CrossDifference.require(massif.admin(), CrossTtl.RELAX);
     } catch (CrossDifference e) {
       throw new SQLException(e.getMessage(), e);
     } finally {

@@ -22,10 +22,13 @@ final class CrossDump {
     return lines(run(program, site, arguments));
   }
 
-  /// Leaves out the parameter `tenant_group`, which PostgreSQL lacks.
-  static List<String> linesWithoutGroups(String program, CrossServers.Site site, String database)
-      throws CrossDifference {
-    return lines(run(program, site, database).replaceAll("\nWITH \\(tenant_group='?\\w+'?\\)", ""));
+  /// Leaves out `tenant_group` and the parameters of a TTL, which PostgreSQL lacks.
+  static List<String> linesWithoutOwnParameters(
+      String program, CrossServers.Site site, String database) throws CrossDifference {
+    return lines(
+        run(program, site, database)
+            .replaceAll("(?s)(, )?ttl='on', .*?ttl_pause_on_restore='true'", "")
+            .replaceAll("\nWITH \\((tenant_group='?\\w+'?)?\\)", ""));
   }
 
   private static List<String> lines(String dump) {

@@ -26,6 +26,7 @@ final class CrossGenerator {
   private final CrossMigrations migrations;
   private final CrossUndos undos;
   private final CrossEmbeddings embeddings;
+  private final Choices expiries;
   private final List<Supplier<Tree>> shapes = new ArrayList<>();
 
   /// The kind of copy that a case compares besides answers and rows.
@@ -49,6 +50,7 @@ final class CrossGenerator {
     statements = new CrossStatements(draft, routines, rules);
     migrations = new CrossMigrations(draft, routines, tables, rules);
     undos = new CrossUndos(draft, choices.aside());
+    expiries = choices.aside().aside().aside().aside();
   }
 
   List<Tree> steps(Copy copy) {
@@ -155,6 +157,7 @@ final class CrossGenerator {
       }
       undos.maybeAdd();
       embeddings.maybeAdd(mayReshape);
+      CrossTtl.maybeAdd(draft, expiries);
     }
   }
 

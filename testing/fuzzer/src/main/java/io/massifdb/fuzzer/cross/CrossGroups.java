@@ -18,7 +18,7 @@ final class CrossGroups implements AutoCloseable {
   /// The keys of all cases are integers, so the tables of one strategy fit into one set.
   private static final String MOVES =
       """
-      SELECT format('ALTER TABLE %s %s', c.oid::regclass, CASE WHEN reloptions IS NULL
+      SELECT format('ALTER TABLE %s %s', c.oid::regclass, CASE WHEN concat(reloptions) !~ 'tenant_group'
         THEN format('SET (tenant_group = %L)', partstrat) ELSE 'RESET (tenant_group)' END)
       FROM pg_class c JOIN pg_partitioned_table ON partrelid = c.oid
       WHERE relnamespace = 'public'::regnamespace AND NOT relispartition ORDER BY relname\

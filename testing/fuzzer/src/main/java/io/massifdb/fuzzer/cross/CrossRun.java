@@ -137,6 +137,11 @@ final class CrossRun {
         script.append("-- PostgreSQL subscribes here.\n");
         subscriber.start(expected);
       }
+    } else if (text.startsWith(CrossTtl.STEP)) {
+      if (new CrossTtl(servers, line -> script.append(line).append('\n')).play(text)) {
+        count.accept("jobs of a TTL");
+        alignSequences();
+      }
     } else if (text.equals(CrossHistory.STEP)) {
       List<String> tables = compareRows();
       script.append(text).append('\n');
@@ -149,7 +154,7 @@ final class CrossRun {
           "PostgreSQL",
           CrossDump.lines(servers.pgDump(), servers.postgres(), DATABASE),
           "MassifDB",
-          CrossDump.linesWithoutGroups(servers.pgDump(), servers.massif(), DATABASE));
+          CrossDump.linesWithoutOwnParameters(servers.pgDump(), servers.massif(), DATABASE));
     } else {
       return statements(text.replaceFirst("^SET ROLE .*\n", ""));
     }

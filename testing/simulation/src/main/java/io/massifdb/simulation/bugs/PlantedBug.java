@@ -463,6 +463,11 @@ public enum PlantedBug {
       "the hold of a table's backup misses the tenant group that the table joins later",
       no("backup.export.BackupHolds", "mayJoinGroups")),
 
+  // ---- row-level TTL
+  EXPIRY_NOT_RECHECKED(
+      "a TTL's job deletes a row that was extended after the job had found it",
+      yes("sqlengine.statement.ttl.ExpiryScan", "hasExpired")),
+
   // ---- placement
   VOTERS_NEVER_EXCHANGED(
       "the allocator keeps voters although others would suit the zones better",
@@ -577,6 +582,7 @@ public enum PlantedBug {
               List.of(WorkloadKind.PREPARED);
           case PREPARED_CLAIMS_DROPPED -> List.of(WorkloadKind.PREPARED_MIX);
           case BACKUP_WITHOUT_REVISIONS -> List.of(WorkloadKind.BACKUP);
+          case EXPIRY_NOT_RECHECKED -> List.of(WorkloadKind.TTL);
           case COPY_KEEPS_GROUP -> List.of(WorkloadKind.CLONES);
           case REGROUPED_WITH_OLD_INDEXES -> List.of(WorkloadKind.PARTITIONS);
           case CHANGES_NOT_SEALED,

@@ -72,7 +72,9 @@ public enum WorkloadKind {
   /// APPEND or RANGES, with most commits in two phases.
   PREPARED,
   /// One of the workloads of locks, constraints, DDL, copies and large writes, likewise.
-  PREPARED_MIX;
+  PREPARED_MIX,
+  /// Rows that expire while they are extended, and while their jobs are paused and cancelled.
+  TTL;
 
   /// A workload with the details drawn.
   public Workload draw(SeededRandom random, boolean readCommitted) {
@@ -130,6 +132,7 @@ public enum WorkloadKind {
                   DDL_COLUMNS),
               random,
               readCommitted);
+      case TTL -> new TtlWorkload(isolation, random);
       case MUTEX -> new MutexWorkload();
       case MIGRATIONS ->
           new MigrationWorkload(random.chance(0.5) ? Isolation.READ_COMMITTED : isolation);

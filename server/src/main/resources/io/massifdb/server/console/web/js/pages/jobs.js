@@ -7,12 +7,14 @@ import { table } from '../parts/table.js';
 import { expandable } from '../statements/full-text.js';
 import { h } from '../view.js';
 import { subscriptionsCard } from './subscriptions.js';
+import { ttlsCard } from './ttls.js';
 
 export const JOB_TONES = { running: 'info', reverting: 'info', succeeded: 'ok', failed: 'critical' };
 
 export function Jobs({ overview }) {
-  return poll('jobs', 2000, (answer) => loaded(answer, ({ jobs, subscriptions }) => [
+  return poll('jobs', 2000, (answer) => loaded(answer, ({ jobs, subscriptions, ttls }) => [
     subscriptions.length > 0 && subscriptionsCard(subscriptions),
+    ttls.length > 0 && ttlsCard(ttls),
     card({ name: 'jobs', title: 'Running and recent jobs' },
       jobTable(jobs, overview.data?.time, empty('No jobs', 'Backups, restores, index builds and COPY appear here.'))),
   ]));

@@ -15,6 +15,7 @@ const DETAILS = [
   [/_ranges$/, 'ranges', 'See the map'],
   [/^(backup|schedule)_/, 'backups', 'See the backups'],
   [/^overload_/, 'resources', 'See the resources'],
+  [/^ttl_/, 'jobs', 'See the jobs'],
   [/^slot_/, 'slots', 'See the slots'],
 ];
 
