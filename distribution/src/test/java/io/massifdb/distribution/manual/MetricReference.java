@@ -97,6 +97,7 @@ final class MetricReference {
       Node node = requireNonNull(cluster.nodes().getFirst().node());
       node.backupMetrics().schedules().read();
       node.slotCounts().read();
+      node.ttlStatuses().read();
       Metrics metrics = node.services().metrics();
       // The causes are those that a node may report while its links have failed.
       List<Detour> detours =
