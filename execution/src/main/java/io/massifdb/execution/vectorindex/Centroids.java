@@ -36,7 +36,7 @@ final class Centroids {
   /// Runs Lloyd's algorithm, starting from points that are spread evenly over the file.
   static Centroids train(PointFile points, int count) {
     List<float[]> seeds = new ArrayList<>();
-    points.sample(points.size() / count, 0, seeds::add);
+    points.sample(Math.ceilDiv(points.size(), count), 0, seeds::add);
     Centroids trained = new Centroids(seeds);
     for (int i = 1; i <= ITERATIONS; i++) {
       trained = trained.improved(points, i);

@@ -119,6 +119,10 @@ public final class TreeSearch {
         }
       }
     }
+    return bestRows(spans, leaves, count);
+  }
+
+  private List<Candidate> bestRows(List<KeySpan> spans, List<Candidate> leaves, int count) {
     leaves.sort(Comparator.comparing(Candidate::key));
     spans.add(layout.keys().allAdded());
     return Each.map(

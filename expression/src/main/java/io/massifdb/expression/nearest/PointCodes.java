@@ -56,17 +56,38 @@ public final class PointCodes {
     int words = words(point.length);
     byte[] code = new byte[NIBBLES + words * Integer.BYTES];
     double bias = 0;
-    for (int i = 0; i < point.length; i++) {
-      double residual = point[i] - centroid[i];
-      int nibble = step == 0 ? 0 : Math.clamp(Math.round((residual - low) / step), 0, STEPS);
-      int place = i / words;
-      code[NIBBLES + i % words * Integer.BYTES + place / 2] |= (byte) (nibble << (place % 2 * 4));
-      bias += residual * residual + 2.0 * centroid[i] * (low + (double) step * nibble);
+    double scale = step == 0 ? 0 : 1.0 / step;
+    for (int place = 0, i = 0; place < NIBBLES_PER_WORD; place++) {
+      for (int word = 0; word < words && i < point.length; word++, i++) {
+        double residual = point[i] - centroid[i];
+        int nibble = Math.min(STEPS, (int) ((residual - low) * scale + 0.5));
+        code[NIBBLES + word * Integer.BYTES + place / 2] |= (byte) (nibble << (place % 2 * 4));
+        bias += residual * residual + 2.0 * centroid[i] * (low + (double) step * nibble);
+      }
     }
     FLOATS.set(code, LOW, low);
     FLOATS.set(code, STEP, step);
     FLOATS.set(code, BIAS, (float) bias);
     return code;
+  }
+
+  /// Returns about the point that [#inCell] has stored.
+  public static float[] fromCell(byte[] stored, float[] centroid) {
+    if (centroid.length <= EXACT_DIMENSIONS_MAX) {
+      return fromExact(stored);
+    }
+    float low = (float) FLOATS.get(stored, LOW);
+    float step = (float) FLOATS.get(stored, STEP);
+    int words = words(centroid.length);
+    float[] point = new float[centroid.length];
+    for (int place = 0, i = 0; place < NIBBLES_PER_WORD; place++) {
+      for (int word = 0; word < words && i < point.length; word++, i++) {
+        int nibble =
+            (stored[NIBBLES + word * Integer.BYTES + place / 2] >> (place % 2 * 4)) & STEPS;
+        point[i] = centroid[i] + low + step * nibble;
+      }
+    }
+    return point;
   }
 
   private static int words(int dimensions) {

@@ -95,6 +95,7 @@ class SimulationTest {
         "QUEUE",
         "REFERENCES",
         "PARCELS",
+        "VECTORS",
         "PARTITIONS",
         "CATALOG",
         "MUTEX",

@@ -500,6 +500,17 @@ public enum PlantedBug {
       "a collector acts on the holds that it read before a new one was granted",
       yes("rangestore.changes.HoldFence", "admits")),
 
+  // ---- vector indexes
+  VECTOR_SEARCH_NOT_VALIDATED(
+      "a new vector does not conflict with the searches that missed it",
+      without("execution.write.row.PendingEntries", "change", "touch", false)),
+  OLD_VECTOR_STAYS(
+      "a changed row keeps its entry in its old cell",
+      without("execution.vectorindex.TreeUpdate", "file", "removeRow", false)),
+  PENDING_VECTORS_UNSEEN(
+      "a search reads only the tree",
+      without("execution.vectorindex.TreeSearch", "bestRows", "add", false)),
+
   // ---- detours
   NO_DETOUR("nobody doubts a link that has failed", no("cluster.relay.LinkWatch", "doubt")),
   CALLS_STAY_ON_OLD_ROUTE(
@@ -581,6 +592,8 @@ public enum PlantedBug {
           case PREPARED_READS_UNLOCKED, PREPARED_READS_FORGOTTEN, PREPARED_LOCKS_NOT_LOADED ->
               List.of(WorkloadKind.PREPARED);
           case PREPARED_CLAIMS_DROPPED -> List.of(WorkloadKind.PREPARED_MIX);
+          case VECTOR_SEARCH_NOT_VALIDATED, OLD_VECTOR_STAYS, PENDING_VECTORS_UNSEEN ->
+              List.of(WorkloadKind.VECTORS);
           case BACKUP_WITHOUT_REVISIONS -> List.of(WorkloadKind.BACKUP);
           case EXPIRY_NOT_RECHECKED -> List.of(WorkloadKind.TTL);
           case COPY_KEEPS_GROUP -> List.of(WorkloadKind.CLONES);

@@ -67,6 +67,8 @@ public enum WorkloadKind {
   BULK_BACKUP,
   /// Lists and parent rows that gateways read from their own copies, and that are rarely written.
   LOCAL_READS,
+  /// Searches of a vector index, and rows that move to the spots which they find free.
+  VECTORS,
   /// The bank under a single fault, beside clients whose waits are bounded.
   STALLS,
   /// APPEND or RANGES, with most commits in two phases.
@@ -133,6 +135,7 @@ public enum WorkloadKind {
               random,
               readCommitted);
       case TTL -> new TtlWorkload(isolation, random);
+      case VECTORS -> new VectorWorkload(isolation, random);
       case MUTEX -> new MutexWorkload();
       case MIGRATIONS ->
           new MigrationWorkload(random.chance(0.5) ? Isolation.READ_COMMITTED : isolation);

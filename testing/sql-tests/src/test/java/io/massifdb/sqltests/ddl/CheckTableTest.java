@@ -8,7 +8,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.catalog.layout.VectorLayout;
+import io.massifdb.execution.access.TransactionAccess;
+import io.massifdb.execution.vectorindex.TreeHead;
+import io.massifdb.expression.nearest.PointCodes;
 import io.massifdb.kvapi.Key;
+import io.massifdb.planner.plan.Locking;
 import io.massifdb.sqlengine.session.services.SqlServices;
 import io.massifdb.sqltests.TestCluster;
 import io.massifdb.txnlayer.IsolationLevel;
@@ -72,6 +77,49 @@ class CheckTableTest {
     assertThat(rows(sql, oids)).isEqualTo(before);
     assertThat(rows(sql, "SELECT id FROM e WHERE u = 10")).containsExactly("1");
     fails("INSERT INTO e VALUES (4, 10)", "23505");
+  }
+
+  @Test
+  void findsDamageInAVectorIndex() throws SQLException {
+    run(
+        sql,
+        "CREATE EXTENSION vector",
+        "CREATE TABLE near (id int PRIMARY KEY, v vector(2))",
+        "CREATE INDEX near_v ON near USING hnsw (v vector_l2_ops)",
+        "INSERT INTO near SELECT n, ARRAY[n, 0] FROM generate_series(1, 4) n",
+        "ANALYZE near");
+    assertThat(problems("near")).isEmpty();
+    Key second = index("near", "near_pkey").key(row(2, null));
+    plant("near", "near_pkey", 1, PointCodes.exact(new float[] {9, 9}));
+    write(second, null);
+    plant("near", "near_pkey", 5, PointCodes.exact(new float[] {5, 0}));
+    assertThat(problems("near"))
+        .containsExactly(
+            "wrong_entry|near_v|(id)=(1)",
+            "ghost_entry|near_v|(id)=(2)",
+            "missing_entry|near_v|(id)=(5)");
+
+    run(sql, "REINDEX INDEX near_v", "ANALYZE near");
+    assertThat(problems("near")).isEmpty();
+    VectorLayout layout = index("near", "near_v").vectors();
+    Transaction reader = services().transactions().begin(IsolationLevel.SERIALIZABLE, true);
+    TreeHead head = TreeHead.read(new TransactionAccess(reader, false), layout, Locking.NONE);
+    reader.rollback();
+    Key third = index("near", "near_pkey").key(row(3, null));
+    write(layout.keys().tree(head.generation()).entry(head.nextCell() - 1, third), null);
+    assertThat(rows(sql, "CHECK TABLE near"))
+        .containsExactly(
+            "near|wrong_entry|near_v||Cell 2 has 3 members, but another size.",
+            "near|wrong_entry|near_v||The tree has 3 rows and the cells [1], but counts 4 and [1].",
+            "near|missing_entry|near_v|(id)=(3)|The row's cell does not list it.");
+
+    // What a build that did not finish has left is removed.
+    Key left = layout.keys().tree(head.generation() - 1).location(third);
+    write(left, TreeHead.stored(7));
+    run(sql, "ANALYZE near");
+    reader = services().transactions().begin(IsolationLevel.SERIALIZABLE, true);
+    assertThat(reader.get(left)).isNull();
+    reader.rollback();
   }
 
   @Test
