@@ -129,8 +129,7 @@ final class WindowProjects {
 
   /// The first input rows from which all wanted results can be computed; null if that takes all.
   private @Nullable Piece enoughInput(@Nullable FirstRows first) {
-    RunningWindows running =
-        RunningWindows.of(project, pushed, it -> translator.rex().translate(it, types));
+    RunningWindows running = RunningWindows.of(project, pushed, this::folded);
     if (running == null) {
       return null;
     }
@@ -170,15 +169,23 @@ final class WindowProjects {
     return new Piece(plan, ordered.positions(), Math.min(ordered.rows(), first.count()));
   }
 
-  /// Maps a key that shows a value of the input to that value, and any other key to a placeholder
-  /// that matches no sort key.
+  /// Maps a key that no window affects to the same value over the input, and any other key to a
+  /// placeholder that matches no sort key.
   private Expression overInput(Expression key) {
-    RexNode shown = key instanceof Column column ? project.getProjects().get(column.index()) : null;
-    return shown == null
-            || RexOver.containsOver(shown)
-            || RexUtil.SubQueryFinder.find(shown) != null
-        ? new Column(types.size(), key.type())
-        : translator.rex().translate(shown, types);
+    List<RexNode> shown = project.getProjects();
+    if (Each.any(
+        ExpressionTree.columns(key),
+        it ->
+            RexOver.containsOver(shown.get(it))
+                || RexUtil.SubQueryFinder.find(shown.get(it)) != null)) {
+      return new Column(types.size(), key.type());
+    }
+    return ExpressionTree.transform(
+        key, part -> part instanceof Column it ? folded(shown.get(it.index())) : part);
+  }
+
+  private Expression folded(RexNode overInput) {
+    return ConstantFolder.fold(translator.rex().translate(overInput, types));
   }
 
   /// The highest result of a ranking function that the conditions let through, as a limit; null if
