@@ -147,6 +147,7 @@ SELECT avg(e) FROM items;
 SELECT '[1]'::ext.vector(1) OPERATOR(ext.<->) '[3]', ext.l2_norm('[3,4]'::ext.halfvec), ARRAY[1]::ext.vector(1), (SELECT ext.avg(e) FROM items WHERE id < 3), * FROM near;
 SELECT format_type(atttypid, atttypmod) FROM pg_attribute WHERE attrelid = 'items'::regclass AND attname IN ('e', 'many') ORDER BY attnum;
 SELECT pg_get_indexdef('items_half'::regclass), pg_get_expr(adbin, adrelid) FROM pg_attrdef WHERE adrelid = 'items'::regclass;
+SELECT aggtransfn, aggtranstype::regtype, aggfnoid::regprocedure, pg_typeof('[1]'::ext.halfvec), 'ext.l2_distance(ext.vector,ext.vector)'::regprocedure::regproc FROM pg_aggregate WHERE aggfnoid = 'joined'::regproc;
 -- section: a user's objects of the same names
 CREATE TYPE vector AS (x int, y int);
 CREATE FUNCTION l2_distance(a vector, b vector) RETURNS int LANGUAGE sql AS 'SELECT 42';

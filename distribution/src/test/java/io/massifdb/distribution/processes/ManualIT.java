@@ -41,6 +41,7 @@ class ManualIT {
           "docs/sql/schema-design.md",
           "docs/sql/transactions.md",
           "docs/sql/row-ttl.md",
+          "docs/sql/vectors.md",
           "docs/guide/tenants.md",
           "docs/operations/undo.md");
 

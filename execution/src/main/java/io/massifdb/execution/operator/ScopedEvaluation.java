@@ -259,6 +259,11 @@ public class ScopedEvaluation implements EvaluationContext {
   }
 
   @Override
+  public boolean hasCatalog() {
+    return session.hasCatalog();
+  }
+
+  @Override
   public boolean hidesType(String name) {
     return session.hidesType(name);
   }

@@ -208,6 +208,11 @@ public interface EvaluationContext {
     throw gatewayOnly("catalog functions");
   }
 
+  /// Whether [#catalog] may be called.
+  default boolean hasCatalog() {
+    return false;
+  }
+
   /// Whether a `reg*` value is written as its oid instead of its name.
   default boolean showsOids() {
     return false;

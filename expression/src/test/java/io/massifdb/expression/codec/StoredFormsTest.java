@@ -54,6 +54,18 @@ class StoredFormsTest {
   }
 
   @Test
+  void embeddingsKeepTheirBytes() {
+    assertThat(
+            List.of(
+                value(TypeKind.VECTOR, "[1,-2.5]"),
+                value(TypeKind.HALFVEC, "[1,-2.5]"),
+                key(TypeKind.VECTOR, "[1.1,-2.5]"),
+                key(TypeKind.HALFVEC, "[-0,-2.5]")))
+        .containsExactly(
+            "080000803f000020c0", "04003c00c1", "01bf8ccccd3fdfffff0001", "018000ff3eff0001");
+  }
+
+  @Test
   void sortKeysAreThoseOfIcu76() {
     assertThat(Collation.icu("c", "de", true).version()).isEqualTo("76.1");
     assertThat(

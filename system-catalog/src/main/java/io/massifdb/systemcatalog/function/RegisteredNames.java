@@ -393,17 +393,21 @@ final class RegisteredNames {
       return null;
     }
     String name = Quoting.identifier(entry.name());
-    return functions().isOverloaded(entry.name())
-            || routines(List.of(entry.name())).findAny().isPresent()
-        ? SystemSchemas.PG_CATALOG + "." + name
-        : name;
+    Extension owner = ExtensionCatalog.owner(entry);
+    if (!functions().isOverloaded(entry.name())
+        && routines(List.of(entry.name())).findAny().isEmpty()) {
+      return ExtensionCatalog.qualified(owner, name, database);
+    }
+    String schema = owner == null ? null : ExtensionCatalog.names(database).schema(owner);
+    return (schema == null ? SystemSchemas.PG_CATALOG : Quoting.identifier(schema)) + "." + name;
   }
 
   private @Nullable String procedureName(long oid) {
     FunctionCatalog.Entry entry = functions().find(oid);
     return entry == null
         ? null
-        : Quoting.identifier(entry.name())
+        : ExtensionCatalog.qualified(
+                ExtensionCatalog.owner(entry), Quoting.identifier(entry.name()), database)
             + "("
             + FunctionTexts.types(entry).replace(", ", ",")
             + ")";

@@ -97,10 +97,12 @@ public final class OidType implements DataType {
     }
     if (kind == TypeKind.REGTYPE) {
       SqlType type = SqlType.fromOid((int) oid, -1);
-      if (type != null) {
-        return Extension.of(type) != null
-            ? type.displayName()
-            : TypeSpelling.reachable(type.displayName(), context::hidesType);
+      if (type != null && Extension.of(type) == null) {
+        return TypeSpelling.reachable(type.displayName(), context::hidesType);
+      }
+      // Only the catalog knows whether an extension's type needs its schema.
+      if (type != null && !context.hasCatalog()) {
+        return type.displayName();
       }
     }
     String name = context.catalog().display(kind, oid);

@@ -308,6 +308,11 @@ public final class SessionEvaluation implements EvaluationContext {
   }
 
   @Override
+  public boolean hasCatalog() {
+    return true;
+  }
+
+  @Override
   public boolean hidesType(String name) {
     return catalog().hidesType(name);
   }
