@@ -42,6 +42,7 @@ class ManualIT {
           "docs/sql/transactions.md",
           "docs/sql/row-ttl.md",
           "docs/sql/vectors.md",
+          "docs/sql/vector-indexes.md",
           "docs/guide/tenants.md",
           "docs/operations/undo.md");
 

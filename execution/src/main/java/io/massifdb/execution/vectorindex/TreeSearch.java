@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// scan also reads the pending entries, among them the transaction's own.
 public final class TreeSearch {
   /// The rows that one unit of `hnsw.ef_search` reads in a tree of [#USUAL_ROWS].
-  private static final double ROWS_PER_WIDTH = 256;
+  private static final double ROWS_PER_WIDTH = 320;
 
   private static final double USUAL_ROWS = 100_000;
 

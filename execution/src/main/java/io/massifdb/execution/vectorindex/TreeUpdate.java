@@ -32,9 +32,6 @@ final class TreeUpdate {
   /// On each level, a point is compared with at least this many times the root's greatest size.
   private static final double COMPARED = 1.5;
 
-  /// A split looks at the rows of this many leaves around it.
-  private static final int NEIGHBOURS = 24;
-
   private final VectorLayout layout;
   private final VectorKeys.Tree keys;
   private final TreeStore store;
@@ -146,11 +143,6 @@ final class TreeUpdate {
 
   /// Returns the cell of a level below the root that is nearest to the point, or nearly so.
   private Home nearest(float[] point, int level) {
-    return Collections.min(around(point, level), Comparator.comparingDouble(Home::distance));
-  }
-
-  /// Returns many cells of a level, among which the nearest ones probably are.
-  private List<Home> around(float[] point, int level) {
     Work.checkpoint();
     List<Home> homes = new ArrayList<>(List.of(new Home(root, point, 0)));
     for (int above = cells.size(); above > level; above--) {
@@ -163,52 +155,7 @@ final class TreeUpdate {
       }
       homes = below;
     }
-    return homes;
-  }
-
-  /// Moves into new leaves the rows of their neighbours that are nearer to them. A search would
-  /// otherwise look for those rows in the wrong cell.
-  private void attract(List<Home> leaves) {
-    float[] middle = new float[layout.dimensions()];
-    leaves.forEach(leaf -> Bisection.add(leaf.centroid(), middle));
-    List<Home> neighbours = around(Bisection.divided(middle, leaves.size()), 0);
-    neighbours.removeIf(it -> it.cell() >= leaves.getFirst().cell());
-    neighbours.sort(Comparator.comparingDouble(Home::distance));
-    Map<Key, Home> owners = new HashMap<>();
-    for (Home owner : neighbours.subList(0, Math.min(NEIGHBOURS, neighbours.size()))) {
-      store
-          .scan(keys.entries(owner.cell()))
-          .forEach((entry, code) -> {
-            if (nearer(PointCodes.fromCell(code, owner.centroid()), owner, leaves) != null) {
-              owners.put(layout.keys().rowOf(entry), owner);
-            }
-          });
-    }
-    points
-        .apply(owners.keySet())
-        .forEach((row, point) -> {
-          Home owner = requireNonNull(owners.get(row));
-          Home better = nearer(point, owner, leaves);
-          if (better != null) {
-            removeRow(owner.cell(), row);
-            addRow(better, row, point);
-          }
-        });
-  }
-
-  /// Returns the nearest of the leaves if it is nearer to the point than the owner, and else null.
-  private static @Nullable Home nearer(float[] point, Home owner, List<Home> leaves) {
-    Work.checkpoint();
-    Home best = null;
-    float least = Bisection.distance(point, owner.centroid());
-    for (Home leaf : leaves) {
-      float distance = Bisection.distance(point, leaf.centroid());
-      if (distance < least) {
-        least = distance;
-        best = leaf;
-      }
-    }
-    return best;
+    return Collections.min(homes, Comparator.comparingDouble(Home::distance));
   }
 
   // ---- cells
@@ -272,7 +219,7 @@ final class TreeUpdate {
 
   /// Replaces a cell by new ones if it is `split`, and otherwise by none.
   ///
-  /// @param reassigns whether members may move between the new cells and all others
+  /// @param reassigns whether members move to any other cell that is nearer than their new one
   private void regroup(Cell cell, boolean split, boolean reassigns) {
     if (cell.level() == 0) {
       List<Key> listed =
@@ -280,10 +227,7 @@ final class TreeUpdate {
       listed.forEach(row -> removeRow(cell.id(), row));
       // Codes are too coarse to be encoded again. A row that has changed since it was filed is
       // placed as it is now, or left out, and its pending entry will change nothing.
-      List<Home> made = regroup(cell, points.apply(listed), split, reassigns, this::addRow);
-      if (reassigns && !made.isEmpty()) {
-        attract(made);
-      }
+      regroup(cell, points.apply(listed), split, reassigns, this::addRow);
       return;
     }
     SortedMap<Long, float[]> members = new TreeMap<>(children(cell.id()));
@@ -292,22 +236,19 @@ final class TreeUpdate {
       root = nextCell++;
       cells.add(0L);
     }
-    var _ =
-        regroup(
-            cell,
-            members,
-            split,
-            reassigns,
-            (home, child, centroid) ->
-                setChild(new Cell(cell.level(), home.cell()), child, centroid));
+    regroup(
+        cell,
+        members,
+        split,
+        reassigns,
+        (home, child, centroid) -> setChild(new Cell(cell.level(), home.cell()), child, centroid));
   }
 
   private interface Placing<M> {
     void place(Home home, M member, float[] point);
   }
 
-  /// Returns the new cells.
-  private <M> List<Home> regroup(
+  private <M> void regroup(
       Cell cell,
       SortedMap<M, float[]> members,
       boolean split,
@@ -315,12 +256,11 @@ final class TreeUpdate {
       Placing<M> placing) {
     List<M> ids = List.copyOf(members.keySet());
     List<float[]> all = List.copyOf(members.values());
-    List<Home> made = new ArrayList<>();
     Map<Integer, Home> homes = new HashMap<>();
-    for (Bisection.Group group :
-        split ? Bisection.of(all, layout.cellSizeMax()) : List.<Bisection.Group>of()) {
+    // Half-full cells keep the average as low as a build makes it, on which the recall depends.
+    List<Bisection.Group> groups = split ? Bisection.of(all, layout.cellSizeMax() / 2) : List.of();
+    for (Bisection.Group group : groups) {
       long id = newCell(cell.level(), group.centroid());
-      made.add(new Home(id, group.centroid(), 0));
       for (int i : group.members()) {
         homes.put(
             i, new Home(id, group.centroid(), Bisection.distance(all.get(i), group.centroid())));
@@ -328,7 +268,7 @@ final class TreeUpdate {
     }
     // The last leaf stays even if all its rows have gone, since no level may be empty.
     if (homes.isEmpty() && cell.level() == 0 && cells.getFirst() == 1) {
-      return made;
+      return;
     }
     removeCell(cell);
     for (int i = 0; i < ids.size(); i++) {
@@ -337,6 +277,5 @@ final class TreeUpdate {
       placing.place(
           own != null && own.distance() <= best.distance() ? own : best, ids.get(i), all.get(i));
     }
-    return made;
   }
 }

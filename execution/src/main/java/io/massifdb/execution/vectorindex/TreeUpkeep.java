@@ -90,6 +90,11 @@ public final class TreeUpkeep {
     return new Step(pending.size(), update.splits(), false);
   }
 
+  /// Frees the memory that makes the next step quicker.
+  public void pause() {
+    inner.clear();
+  }
+
   /// Deletes some entries of other generations. Returns false if there are none.
   private static boolean sweep(DataAccess data, VectorLayout layout) {
     TreeHead head = TreeHead.read(data, layout, Locking.NONE);

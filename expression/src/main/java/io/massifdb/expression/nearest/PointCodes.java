@@ -71,25 +71,6 @@ public final class PointCodes {
     return code;
   }
 
-  /// Returns about the point that [#inCell] has stored.
-  public static float[] fromCell(byte[] stored, float[] centroid) {
-    if (centroid.length <= EXACT_DIMENSIONS_MAX) {
-      return fromExact(stored);
-    }
-    float low = (float) FLOATS.get(stored, LOW);
-    float step = (float) FLOATS.get(stored, STEP);
-    int words = words(centroid.length);
-    float[] point = new float[centroid.length];
-    for (int place = 0, i = 0; place < NIBBLES_PER_WORD; place++) {
-      for (int word = 0; word < words && i < point.length; word++, i++) {
-        int nibble =
-            (stored[NIBBLES + word * Integer.BYTES + place / 2] >> (place % 2 * 4)) & STEPS;
-        point[i] = centroid[i] + low + step * nibble;
-      }
-    }
-    return point;
-  }
-
   private static int words(int dimensions) {
     return Math.ceilDiv(dimensions, NIBBLES_PER_WORD);
   }

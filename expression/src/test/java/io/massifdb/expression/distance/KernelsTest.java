@@ -64,6 +64,23 @@ class KernelsTest {
     return digest;
   }
 
+  private static void assertNibbles(Kernels kernels) {
+    Random random = new Random(3);
+    for (int words = 1; words <= 50; words++) {
+      int[] weights = random.ints(8L * words, -100_000, 100_000).toArray();
+      byte[] nibbles = new byte[1 + 4 * words];
+      random.nextBytes(nibbles);
+      ByteBuffer packed = ByteBuffer.wrap(nibbles).order(ByteOrder.LITTLE_ENDIAN);
+      int expected = 0;
+      for (int i = 0; i < weights.length; i++) {
+        expected += weights[i] * ((packed.getInt(1 + 4 * (i % words)) >> (4 * (i / words))) & 15);
+      }
+      if (kernels.dotNibbles(weights, nibbles, 1) != expected) {
+        throw new AssertionError("wrong sum of " + words + " words");
+      }
+    }
+  }
+
   @Test
   void sumsAreThoseOfTheirDefinitions() {
     double[] expected = new double[3];
@@ -79,6 +96,7 @@ class KernelsTest {
       expected[1] += (a - b) * (a - b);
       expected[2] += Math.abs(a - b);
     }
+    assertNibbles(Kernels.plain());
     assertThat(digest(Kernels.plain())).isEqualTo(DIGEST);
   }
 
@@ -111,6 +129,7 @@ class KernelsTest {
 
   static final class Child {
     static void main() {
+      assertNibbles(Kernels.best());
       System.out.println(Kernels.best().usesVectorInstructions() + " " + digest(Kernels.best()));
     }
   }

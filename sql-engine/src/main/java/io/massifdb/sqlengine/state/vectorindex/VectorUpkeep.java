@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,10 +66,13 @@ public final class VectorUpkeep implements AutoCloseable {
   private static final class Visits {
     final int indexId;
 
-    /// [StatisticsStore#writers] when the last complete pass began.
+    /// Null between passes.
+    @Nullable TreeUpkeep pass;
+
+    /// [StatisticsStore#writers] when the last pass began.
     long writers = -1;
 
-    long passedNanos;
+    long begunNanos;
 
     Visits(int indexId) {
       this.indexId = indexId;
@@ -162,30 +166,40 @@ public final class VectorUpkeep implements AutoCloseable {
   }
 
   private void visit(long tableId, Visits index) {
-    long writers = statistics.writers(tableId);
-    long now = clock.monotonicNanos();
-    if (writers == index.writers && now - index.passedNanos < REVISIT.toNanos()) {
-      return;
+    TreeUpkeep pass = index.pass;
+    if (pass == null) {
+      long writers = statistics.writers(tableId);
+      long now = clock.monotonicNanos();
+      if (writers == index.writers && now - index.begunNanos < REVISIT.toNanos()) {
+        return;
+      }
+      index.writers = writers;
+      index.begunNanos = now;
+      pass = new TreeUpkeep();
     }
+    index.pass = continues(pass, tableId, index.indexId) ? pass : null;
+    pass.pause();
+  }
+
+  /// Returns whether the next round must go on with the pass.
+  private boolean continues(TreeUpkeep pass, long tableId, int indexId) {
     try {
-      TreeUpkeep pass = new TreeUpkeep();
-      for (int steps = 0;
-          !rounds.isClosed() && !step(pass, tableId, index.indexId, WaitPolicy.NO_WAIT); ) {
-        if (++steps == STEPS_MAX) {
-          rounds.wake();
-          return;
+      for (int steps = 0; steps < STEPS_MAX; steps++) {
+        if (rounds.isClosed() || step(pass, tableId, indexId, WaitPolicy.NO_WAIT)) {
+          return false;
         }
       }
+      rounds.wake();
+      return true;
     } catch (TransactionException e) {
-      // Another node is at work, or the ranges are unavailable. The next round tries again.
+      // Another node is at work, or the ranges are unavailable.
       LOG.debug("the upkeep of a vector index of table {} was put off", tableId, e);
-      return;
+      return true;
     } catch (RuntimeException | AssertionError e) {
       // A damaged index must not keep the others from their upkeep.
       LOG.warn("the upkeep of a vector index of table {} failed", tableId, e);
+      return false;
     }
-    index.writers = writers;
-    index.passedNanos = now;
   }
 
   /// Returns whether the pass is complete.
