@@ -27,7 +27,10 @@ final class NearestEvaluation implements ScanEvaluator.Evaluation {
 
   @Override
   public boolean accept(byte[] key, byte[] value) {
-    best.add(new Candidate(score(key, 0, key.length, value, 0, value.length), new Key(key)));
+    if (!scorer.isExact(value.length)) {
+      moveToCellOf(key, 0, key.length);
+    }
+    best.add(new Candidate(score(value, 0, value.length), new Key(key)));
     return true;
   }
 
@@ -35,33 +38,47 @@ final class NearestEvaluation implements ScanEvaluator.Evaluation {
   public void accept(RowBlock rows, int from, int to) {
     PackedBytes keys = rows.keys();
     PackedBytes values = rows.values();
+    // The rows are usually all of one cell, and then their keys need not be read from memory.
+    boolean cellHoldsAll = false;
     for (int row = from; row < to; row++) {
-      float score =
-          score(
-              keys.data(),
-              keys.start(row),
-              keys.end(row),
-              values.data(),
-              values.start(row),
-              values.length(row));
+      if (!cellHoldsAll && !scorer.isExact(values.length(row))) {
+        moveToCellOf(keys.data(), keys.start(row), keys.end(row));
+        cellHoldsAll = isInCell(keys.data(), keys.start(to - 1), keys.end(to - 1));
+      }
+      float score = score(values.data(), values.start(row), values.length(row));
       if (best.wants(score)) {
         best.add(new Candidate(score, new Key(keys.copy(row))));
       }
     }
   }
 
-  private float score(byte[] keys, int keyStart, int keyEnd, byte[] values, int at, int length) {
+  private void moveToCellOf(byte[] keys, int start, int end) {
+    while (cell < cells.size() && !isInCell(keys, start, end)) {
+      cell++;
+    }
+    if (cell == cells.size()) {
+      throw corrupted();
+    }
+  }
+
+  private boolean isInCell(byte[] keys, int start, int end) {
+    byte[] prefix = cells.get(cell).key().bytes();
+    return Arrays.equals(
+        keys, start, Math.min(end, start + prefix.length), prefix, 0, prefix.length);
+  }
+
+  private float score(byte[] values, int at, int length) {
     if (scorer.isExact(length)) {
       return scorer.ofExact(values, at);
     }
-    for (; cell < cells.size() && scorer.isCode(length); cell++) {
-      byte[] prefix = cells.get(cell).key().bytes();
-      int end = Math.min(keyEnd, keyStart + prefix.length);
-      if (Arrays.equals(keys, keyStart, end, prefix, 0, prefix.length)) {
-        return scorer.ofCode(values, at, cells.get(cell).score());
-      }
+    if (!scorer.isCode(length)) {
+      throw corrupted();
     }
-    throw SqlFailures.toProgramFailure(ByteReader.corrupted());
+    return scorer.ofCode(values, at, cells.get(cell).score());
+  }
+
+  private static ScanEvaluator.ProgramFailure corrupted() {
+    return SqlFailures.toProgramFailure(ByteReader.corrupted());
   }
 
   @Override
