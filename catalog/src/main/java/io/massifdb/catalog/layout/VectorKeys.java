@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 /// As in an inverted index, a key is a term, followed by a primary key if the entry is that of a
 /// row. So a restore rewrites both kinds of index alike. Numbers in a term have a fixed count of
 /// digits from 1 to 255, which a key column never escapes.
-
 public final class VectorKeys {
   private static final byte ADDED = 'a';
   private static final byte CHANGED = 'c';

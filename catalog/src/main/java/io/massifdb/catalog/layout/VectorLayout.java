@@ -8,17 +8,17 @@ import io.massifdb.expression.ignored.StorageParameter;
 import io.massifdb.expression.nearest.Nearness;
 import io.massifdb.expression.nearest.PointCodes;
 import io.massifdb.expression.nearest.VectorClasses;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeyValue;
+import org.jspecify.annotations.Nullable;
+
 /// A vector index: a tree of k-means *cells* whose leaves list the rows, and the *pending entries*
 /// of rows that have changed since the tree last saw them (ADR 0162).
 ///
 /// @param ordinal of the indexed column
 /// @param cellSizeMax a cell with more members is split
 /// @param lists the `lists` of an `ivfflat` index, which scale `ivfflat.probes`; 0 for `hnsw`
-import io.massifdb.expression.type.SqlType;
-import io.massifdb.kvapi.Key;
-import io.massifdb.kvapi.KeyValue;
-import org.jspecify.annotations.Nullable;
-
 public record VectorLayout(
     VectorKeys keys, int ordinal, SqlType type, Nearness nearness, int cellSizeMax, int lists) {
   /// The root holds one point for each child, so it is read quickly only while points are small.

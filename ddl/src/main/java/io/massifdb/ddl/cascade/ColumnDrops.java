@@ -28,7 +28,6 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// DROP COLUMN, and the objects that go with the column.
-
 public final class ColumnDrops {
   private ColumnDrops() {}
 

@@ -1,9 +1,6 @@
 package io.massifdb.execution.check;
 
 import static java.util.Objects.requireNonNull;
-/// Checks a vector index. Its entries depend on the history of its tree, so they cannot be computed
-/// from the rows alone. The check walks the tree and looks up each member, and then looks up each
-/// row in the tree. A row with a pending entry may differ from the tree in any way.
 
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
@@ -35,6 +32,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
+/// Checks a vector index. Its entries depend on the history of its tree, so they cannot be computed
+/// from the rows alone. The check walks the tree and looks up each member, and then looks up each
+/// row in the tree. A row with a pending entry may differ from the tree in any way.
 final class VectorIndexCheck {
   private static final int LOOKUPS = 256;
 

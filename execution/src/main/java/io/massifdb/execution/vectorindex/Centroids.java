@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.List;
 
 /// The result of k-means over points on disk. It keeps only the centroids in memory.
-
 final class Centroids {
   private static final int ITERATIONS = 4;
 

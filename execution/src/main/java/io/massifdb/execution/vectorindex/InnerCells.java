@@ -1,8 +1,6 @@
 package io.massifdb.execution.vectorindex;
 
 import io.massifdb.catalog.layout.VectorKeys;
-/// The centroids in the inner cells that the upkeep of a tree has used last, within a fixed amount
-/// of memory. They stay valid from one batch to the next unless another node has changed the tree.
 import io.massifdb.expression.nearest.PointCodes;
 import io.massifdb.kvapi.Key;
 import java.util.LinkedHashMap;
@@ -12,6 +10,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
+/// The centroids in the inner cells that the upkeep of a tree has used last, within a fixed amount
+/// of memory. They stay valid from one batch to the next unless another node has changed the tree.
 final class InnerCells {
   private static final long BYTES_MAX = 32 << 20;
 

@@ -1,7 +1,6 @@
 package io.massifdb.execution.vectorindex;
 
 import static java.util.Objects.requireNonNull;
-/// Points with their keys in a temporary file, which is written once and then read several times.
 
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.spill.SpillFile;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 
+/// Points with their keys in a temporary file, which is written once and then read several times.
 final class PointFile implements AutoCloseable {
   private static final List<SqlType> TYPES = List.of(SqlType.BYTEA, SqlType.BYTEA);
 

@@ -1,7 +1,6 @@
 package io.massifdb.execution.vectorindex;
 
 import static java.util.Objects.requireNonNull;
-/// Computes the points of a vector index from the rows of its table.
 
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
@@ -20,6 +19,7 @@ import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
+/// Computes the points of a vector index from the rows of its table.
 public final class RowPoints {
   private final TableLayout table;
   private final IndexLayout index;

@@ -2,11 +2,6 @@ package io.massifdb.execution.vectorindex;
 
 import io.massifdb.catalog.layout.VectorKeys;
 import io.massifdb.catalog.layout.VectorLayout;
-/// Builds the tree of a vector index from the bottom up. The points of one level are clustered into
-/// cells, whose centroids are the points of the next, until the root can hold them.
-///
-/// Points stay on disk. If the memory does not suffice for a centroid of each cell, fewer clusters
-/// are trained, and each is cut into cells by itself.
 import io.massifdb.execution.memory.MemoryBudget;
 import io.massifdb.execution.spill.EntrySorter;
 import io.massifdb.execution.spill.SpillSpace;
@@ -22,6 +17,11 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
+/// Builds the tree of a vector index from the bottom up. The points of one level are clustered into
+/// cells, whose centroids are the points of the next, until the root can hold them.
+///
+/// Points stay on disk. If the memory does not suffice for a centroid of each cell, fewer clusters
+/// are trained, and each is cut into cells by itself.
 public final class TreeBuild implements AutoCloseable {
   /// The most points of one cluster that are cut into cells together, in bytes.
   private static final long CLUSTER_BYTES_MAX = 8 << 20;

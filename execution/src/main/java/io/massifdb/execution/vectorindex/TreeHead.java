@@ -1,13 +1,6 @@
 package io.massifdb.execution.vectorindex;
 
 import io.massifdb.catalog.layout.VectorLayout;
-/// The entry that names the tree of a vector index. Every change of the tree also writes the head,
-/// so its lock orders them.
-///
-/// @param nextCell the lowest id that no cell has had
-/// @param revision counts the changes
-/// @param rows the entries in all leaves
-/// @param cells the number of cells on each level below the root, the leaves first
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.expression.bytes.ByteReader;
 import io.massifdb.expression.bytes.ByteWriter;
@@ -15,6 +8,13 @@ import io.massifdb.planner.plan.Locking;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
+/// The entry that names the tree of a vector index. Every change of the tree also writes the head,
+/// so its lock orders them.
+///
+/// @param nextCell the lowest id that no cell has had
+/// @param revision counts the changes
+/// @param rows the entries in all leaves
+/// @param cells the number of cells on each level below the root, the leaves first
 public record TreeHead(
     long generation, long root, long nextCell, long revision, long rows, List<Long> cells) {
   public TreeHead {

@@ -1,9 +1,6 @@
 package io.massifdb.execution.vectorindex;
 
 import static java.util.Objects.requireNonNull;
-/// The entries of a tree as one transaction of its upkeep sees them, with the changes that it has
-/// yet to write. A split rewrites many entries that the same batch has made, and only the last form
-/// of each is sent.
 
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.expression.collect.Each;
@@ -18,6 +15,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
+/// The entries of a tree as one transaction of its upkeep sees them, with the changes that it has
+/// yet to write. A split rewrites many entries that the same batch has made, and only the last form
+/// of each is sent.
 final class TreeStore {
   private final DataAccess data;
 

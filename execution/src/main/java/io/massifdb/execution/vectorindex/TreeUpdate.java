@@ -1,9 +1,6 @@
 package io.massifdb.execution.vectorindex;
 
 import static java.util.Objects.requireNonNull;
-/// Brings a tree up to date with some rows, in one transaction that has locked its head. Each row
-/// leaves its old leaf and enters the one that is nearest now. Then cells that have grown too large
-/// are split, and those that have shrunk too far are dissolved.
 
 import io.massifdb.catalog.layout.VectorKeys;
 import io.massifdb.catalog.layout.VectorLayout;
@@ -25,6 +22,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
+/// Brings a tree up to date with some rows, in one transaction that has locked its head. Each row
+/// leaves its old leaf and enters the one that is nearest now. Then cells that have grown too large
+/// are split, and those that have shrunk too far are dissolved.
 final class TreeUpdate {
   /// A cell is dissolved when it shrinks below this part of the greatest size.
   private static final int SHRUNK = 16;

@@ -1,12 +1,6 @@
 package io.massifdb.execution.vectorindex;
 
 import static java.util.Objects.requireNonNull;
-/// One pass over the pending entries of a vector index, which files their rows in the tree, a batch
-/// in each transaction. It then deletes what unfinished builds have left. Confined to one thread.
-///
-/// A pending entry only says that its row must be looked at. The row's value at the transaction's
-/// snapshot decides, and any later change has an entry of its own. So entries may be filed in any
-/// order, and by any node.
 
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
@@ -25,6 +19,12 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
+/// One pass over the pending entries of a vector index, which files their rows in the tree, a batch
+/// in each transaction. It then deletes what unfinished builds have left. Confined to one thread.
+///
+/// A pending entry only says that its row must be looked at. The row's value at the transaction's
+/// snapshot decides, and any later change has an entry of its own. So entries may be filed in any
+/// order, and by any node.
 public final class TreeUpkeep {
   private static final int BATCH_MAX = 1000;
   private static final int BATCH_BYTES_MAX = 2 << 20;

@@ -9,7 +9,6 @@ import java.util.PriorityQueue;
 
 /// Keeps the index entries with the lowest scores, up to a fixed number. Of entries with equal
 /// scores it keeps the earlier ones. Confined to one thread.
-
 public final class Candidates {
   private final int countMax;
   private final PriorityQueue<Candidate> worstFirst = new PriorityQueue<>((a, b) -> compare(b, a));

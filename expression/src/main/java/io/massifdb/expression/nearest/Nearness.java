@@ -4,13 +4,13 @@ import io.massifdb.expression.datatype.embedding.Embeddings;
 import io.massifdb.expression.distance.Kernels;
 import io.massifdb.expression.inverted.IndexScheme;
 import io.massifdb.expression.type.TypeKind;
+import org.jspecify.annotations.Nullable;
+
 /// The distance that a vector index serves.
 ///
 /// The index turns each value into a *point* and ranks points by a *score*: the squared Euclidean
 /// distance, or the negative inner product. For L1 and Jaccard that order only resembles the
 /// operator's, so a search ranks more rows by the operator itself.
-import org.jspecify.annotations.Nullable;
-
 public enum Nearness implements IndexScheme {
   L2("<->", 1),
   INNER_PRODUCT("<#>", 1),

@@ -5,6 +5,8 @@ import io.massifdb.expression.distance.Kernels;
 import io.massifdb.expression.type.TypeKind;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+
 /// The two stored forms of a point (docs/internals/formats/vectors.md).
 ///
 /// The *exact* form has the coordinates as little-endian floats. A *code* has 4 bits for each
@@ -13,8 +15,6 @@ import java.lang.invoke.VarHandle;
 ///     residual[i] ≈ low + step × nibble[i]
 ///
 /// Residuals are short, and no coordinate dominates them, so 16 even steps lose little.
-import java.nio.ByteOrder;
-
 public final class PointCodes {
   /// Up to this many dimensions a code would save little, and cells hold exact points.
   private static final int EXACT_DIMENSIONS_MAX = 32;

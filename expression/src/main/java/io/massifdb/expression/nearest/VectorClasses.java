@@ -3,11 +3,11 @@ package io.massifdb.expression.nearest;
 import io.massifdb.expression.inverted.OperatorClass;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
-/// The access methods and operator classes of the extension `vector`. Both methods create the same
-/// kind of index.
 import java.util.ArrayList;
 import java.util.List;
 
+/// The access methods and operator classes of the extension `vector`. Both methods create the same
+/// kind of index.
 public final class VectorClasses {
   public static final String HNSW = "hnsw";
   public static final String IVFFLAT = "ivfflat";

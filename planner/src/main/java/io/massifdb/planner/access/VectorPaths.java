@@ -1,7 +1,6 @@
 package io.massifdb.planner.access;
 
 import static java.util.Objects.requireNonNull;
-/// Plans the first rows of `ORDER BY column <=> operand` through a vector index.
 
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
@@ -26,6 +25,7 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
+/// Plans the first rows of `ORDER BY column <=> operand` through a vector index.
 public final class VectorPaths {
   private VectorPaths() {}
 

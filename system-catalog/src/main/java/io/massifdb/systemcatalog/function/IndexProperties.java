@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Implements `pg_index_has_property` and related functions, which return null for an unknown
 /// property.
-
 final class IndexProperties {
   private IndexProperties() {}
 

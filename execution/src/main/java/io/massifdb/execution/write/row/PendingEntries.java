@@ -1,9 +1,6 @@
 package io.massifdb.execution.write.row;
 
 import static java.util.Objects.requireNonNull;
-/// Maintains a table's vector indexes. A writer never reads or writes their trees. It only leaves a
-/// pending entry for each row that it changes, under a key of its own, so it conflicts neither with
-/// other writers nor with the upkeep that files those entries later.
 
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
@@ -19,6 +16,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
+/// Maintains a table's vector indexes. A writer never reads or writes their trees. It only leaves a
+/// pending entry for each row that it changes, under a key of its own, so it conflicts neither with
+/// other writers nor with the upkeep that files those entries later.
 final class PendingEntries {
   private static final byte[] EMPTY = {};
 

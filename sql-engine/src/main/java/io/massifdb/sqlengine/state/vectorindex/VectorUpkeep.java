@@ -12,11 +12,6 @@ import io.massifdb.execution.vectorindex.TreeUpkeep;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.WaitPolicy;
-/// Files the pending entries of vector indexes in their trees.
-///
-/// Each node looks after the tables that its own sessions have written. It also visits an index
-/// when it first sees it and then every few minutes, for the entries that a stopped node, a restore
-/// or a prepared transaction has left. Thread-safe.
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.task.PeriodicTask;
@@ -37,6 +32,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+/// Files the pending entries of vector indexes in their trees.
+///
+/// Each node looks after the tables that its own sessions have written. It also visits an index
+/// when it first sees it and then every few minutes, for the entries that a stopped node, a restore
+/// or a prepared transaction has left. Thread-safe.
 public final class VectorUpkeep implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(VectorUpkeep.class);
   private static final Duration INTERVAL = Duration.ofSeconds(1);

@@ -4,14 +4,14 @@ import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.history.ClientOutcome;
 import java.util.List;
 import java.util.StringJoiner;
-/// Clients search a vector index and move rows to the spots that they find free, while its tree is
-/// split, dissolved and rebuilt. The searches are wide enough to read every cell. So each must find
-/// the transaction's own row, fill its LIMIT and agree with a scan, and at SERIALIZABLE no two rows
-/// may share a spot.
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
+/// Clients search a vector index and move rows to the spots that they find free, while its tree is
+/// split, dissolved and rebuilt. The searches are wide enough to read every cell. So each must find
+/// the transaction's own row, fill its LIMIT and agree with a scan, and at SERIALIZABLE no two rows
+/// may share a spot.
 final class VectorWorkload implements Workload {
   private static final int ROWS = 150;
   private static final int IDS = 2 * ROWS;
