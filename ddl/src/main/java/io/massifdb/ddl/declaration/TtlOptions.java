@@ -66,8 +66,11 @@ public final class TtlOptions {
     requireFit(table, context);
     RowTtl ttl = reset ? afterReset(table.ttl(), own.keySet()) : afterSet(table, own, context);
     SchemaChange stored = change.then(TableDeclarations.stored(table, table.withTtl(ttl), context));
+    // A dump turns notices off.
     return !reset && table.ttl() == null && own.containsKey(RowTtl.PAUSE_ON_RESTORE)
-        ? stored.with(new SchemaChange.Notice("00000", pausedRemark(table, context.catalog())))
+        ? stored.with(
+            new SchemaChange.Notice(
+                SqlState.WARNING.code(), pausedRemark(table, context.catalog())))
         : stored;
   }
 

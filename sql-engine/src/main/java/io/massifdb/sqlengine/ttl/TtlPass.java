@@ -18,6 +18,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.admission.Pace;
+import io.massifdb.planner.statistics.TableStatistics;
 import io.massifdb.sqlengine.statement.ttl.ExpiredPage;
 import io.massifdb.sqlengine.statement.ttl.ExpiredRows;
 import java.time.Duration;
@@ -105,6 +106,11 @@ final class TtlPass implements AutoCloseable {
     position = position.at(leafId, leafId == position.leafId() ? position.lastKey() : null);
     lockedKeys.clear();
     isSecondTry = false;
+    TableStatistics known = services.statistics().table(leafId);
+    double estimatedRows =
+        known.equals(TableStatistics.UNKNOWN)
+            ? Double.POSITIVE_INFINITY
+            : Math.max(1, known.rows());
     long read = 0;
     Long firstMicros = null;
     do {
@@ -116,10 +122,13 @@ final class TtlPass implements AutoCloseable {
       read += page.read();
       Long micros = page.lastMicros();
       firstMicros = firstMicros == null ? micros : firstMicros;
-      double part =
-          micros != null && firstMicros != null
-              ? ((double) micros - firstMicros) / Math.max(1.0, (double) cutoffMicros - firstMicros)
-              : read / Math.max(1, services.statistics().rowCount(leafId));
+      // Old rows need not be spread evenly up to now, and not all rows need to have expired.
+      double byTime =
+          micros == null || firstMicros == null
+              ? 0
+              : ((double) micros - firstMicros)
+                  / Math.max(1.0, (double) cutoffMicros - firstMicros);
+      double part = Math.max(byTime, read / estimatedRows);
       reached.accept(Math.clamp(part, 0, 0.99));
       if (page.lastKey() != null) {
         checkpointIfDue();

@@ -27,6 +27,7 @@ import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.settings.PlannerSettings;
 import io.massifdb.planner.statistics.Statistics;
+import io.massifdb.planner.statistics.TableStatistics;
 import io.massifdb.sqlfrontend.algebra.StoredRows;
 import io.massifdb.sqlfrontend.bind.Binder;
 import io.massifdb.sqlfrontend.bind.context.BindContext;
@@ -50,6 +51,10 @@ import org.jspecify.annotations.Nullable;
 public final class StatementPlanner {
   private static final UserCasts NO_CASTS = new UserCasts(List.of());
 
+  /// Far more rows than the planner assumes of the rows that a statement is given. With equal sizes
+  /// it would scan a partitioned table for each batch of keys.
+  private static final TableStatistics LARGE = TableStatistics.ofRows(100_000_000);
+
   private final SystemTables systemTables;
   private final Statistics statistics;
 
@@ -60,7 +65,7 @@ public final class StatementPlanner {
 
   /// Returns a planner that takes every table for a large one.
   public StatementPlanner withoutStatistics() {
-    return new StatementPlanner(systemTables, Statistics.UNKNOWN);
+    return new StatementPlanner(systemTables, _ -> LARGE);
   }
 
   public Statistics statistics() {

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Which rows the job of a TTL deletes, with whose rights, and what others see of it.
 @Tag("slow")
@@ -104,6 +105,24 @@ class TtlDeletesTest {
     awaitRows(sql, "SELECT count(*) FROM indexed", "2970");
     run(sql, "DROP TABLE indexed");
     assertThat(counters.read() - before).isBetween(30L, 200L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", ", PRIMARY KEY (id)", ", PRIMARY KEY (k, id)"})
+  void aDeleteDoesNotScanItsPartition(String key) throws SQLException {
+    run(
+        sql,
+        "CREATE TABLE large (id int, k int, e timestamptz" + key + ") PARTITION BY RANGE (id)",
+        "CREATE TABLE large_all PARTITION OF large DEFAULT",
+        "INSERT INTO large SELECT g, g % 7, " + PAST + " FROM generate_series(1, 1000) g",
+        "ALTER TABLE large SET (" + BY_E + ")");
+    awaitStatus(sql, "large", "last_status", "succeeded");
+    awaitRows(
+        sql,
+        "SELECT n_tup_del, seq_tup_read + coalesce(idx_tup_fetch, 0) <= 1000 FROM"
+            + " pg_stat_user_tables WHERE relname = 'large_all'",
+        "1000|t");
+    run(sql, "DROP TABLE large");
   }
 
   @Test
