@@ -207,9 +207,14 @@ final class ExpiryScan {
       return null;
     }
     @Nullable Object[] row = decoded(primary, key, value);
-    return hasExpired(row, cutoffMicros, evaluation)
-        ? primary.keyOrdinals().stream().map(it -> row[it]).toArray()
-        : null;
+    if (!hasExpired(row, cutoffMicros, evaluation)) {
+      return null;
+    }
+    @Nullable Object[] values = new @Nullable Object[primary.keyOrdinals().size()];
+    for (int i = 0; i < values.length; i++) {
+      values[i] = row[primary.keyOrdinals().get(i)];
+    }
+    return values;
   }
 
   private boolean hasExpired(

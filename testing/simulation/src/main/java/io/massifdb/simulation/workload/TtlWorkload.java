@@ -42,7 +42,7 @@ final class TtlWorkload implements Workload {
 
   TtlWorkload(Isolation isolation, SeededRandom random) {
     this.isolation = isolation;
-    this.shape = Shape.values()[random.nextInt(Shape.values().length)];
+    this.shape = List.of(Shape.values()).get(random.nextInt(Shape.values().length));
     this.parameters =
         "ttl_select_batch_size = %d, ttl_delete_batch_size = %d, ttl_delete_rate_limit = %d"
             .formatted(1 + random.nextInt(30), 1 + random.nextInt(8), random.chance(0.6) ? 50 : 0);
@@ -122,7 +122,7 @@ final class TtlWorkload implements Workload {
           actor
               .tolerating("23503", "23505")
               .alone(_ -> staying.add(id), "INSERT INTO claims VALUES ($1)", id);
-      actor.tolerating();
+      var _ = actor.tolerating();
     }
     actor.sleep(Duration.ofMillis(random.nextInt(20)));
   }

@@ -139,6 +139,34 @@ class TtlJobControlTest {
   }
 
   @Test
+  void aResumedJobContinuesAtItsCheckpoint() throws SQLException {
+    run(
+        sql,
+        "CREATE TABLE resumed WITH (%s, ttl_select_rate_limit = 100) AS".formatted(BY_E)
+            + " SELECT CASE WHEN g = 700 THEN "
+            + PAST
+            + " END AS e FROM generate_series(1, 5000) g");
+    awaitRows(sql, "SELECT count(e) FROM resumed", "0");
+    String job = status(sql, "resumed", "job_id");
+    run(sql, "PAUSE JOB " + job);
+    awaitRows(sql, "SELECT FROM pg_stat_activity WHERE application_name = 'row-level TTL'");
+    long before = rowsRead();
+
+    run(sql, "ALTER TABLE resumed SET (ttl_job_cron = '@every 30000d', ttl_select_rate_limit = 0)");
+    awaitStatus(sql, "resumed", "next_run > now() + interval '1 year'", "t");
+    run(sql, "RESUME JOB " + job);
+    awaitJob(job, "succeeded");
+    assertThat(rowsRead() - before).isBetween(1L, 4900L);
+    run(sql, "DROP TABLE resumed");
+  }
+
+  private static long rowsRead() {
+    return CLUSTER.running().nodes().stream()
+        .mapToLong(it -> it.node().ttls().counters().read())
+        .sum();
+  }
+
+  @Test
   void aJobDoesNotKeepItsDatabaseFromBeingRenamedOrDropped() throws SQLException {
     run(sql, "CREATE DATABASE busy");
     String job;
