@@ -12,6 +12,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import java.util.Collection;
+import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -67,7 +68,7 @@ public final class RowPoints {
 
   /// Returns the points of those of the rows that exist and that the index lists.
   public SortedMap<Key, float[]> of(DataAccess data, Collection<Key> keys) {
-    SortedMap<Key, float[]> points = new TreeMap<>();
+    NavigableMap<Key, float[]> points = new TreeMap<>();
     if (!keys.isEmpty()) {
       read(data, KeySpans.union(keys.stream().map(KeySpan::of).toList()), points::put, _ -> {});
     }

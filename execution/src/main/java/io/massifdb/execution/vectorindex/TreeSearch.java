@@ -131,9 +131,11 @@ public final class TreeSearch {
 
   private int cellsWanted(int level, double effort) {
     double rows =
-        width * ROWS_PER_WIDTH * StrictMath.pow(Math.max(1, head.rows() / USUAL_ROWS), GROWTH);
-    double share = effort * Math.max(shareMin, rows / head.rows());
-    long cells = head.cells().get(level);
+        width
+            * ROWS_PER_WIDTH
+            * StrictMath.pow(Math.max(1, (double) head.rows() / USUAL_ROWS), GROWTH);
+    double share = effort * Math.max(shareMin, rows / (double) head.rows());
+    double cells = head.cells().get(level).doubleValue();
     return (int)
         Math.min(cells, Math.ceil(cells * share * StrictMath.pow(CENTROIDS_PER_CELL, level)));
   }

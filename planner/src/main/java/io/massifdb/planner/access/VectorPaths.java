@@ -87,7 +87,8 @@ public final class VectorPaths {
                 ExpressionTree.isPushable(it)
                     || Collections.disjoint(
                         ExpressionTree.columns(it),
-                        ExpressionTree.columns(read.generated().get(index.condition()))));
+                        ExpressionTree.columns(
+                            requireNonNull(read.generated().get(index.condition())))));
   }
 
   private static PhysicalPlan scan(
