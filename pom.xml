@@ -109,6 +109,7 @@
     <jackson.version>2.23.0</jackson.version>
     <jacoco.version>0.8.16</jacoco.version>
     <japicmp.version>0.27.0</japicmp.version>
+    <narayana.version>7.3.4.Final</narayana.version>
     <!-- Indexes hold its sort keys: see docs/internals/formats before you change it. -->
     <icu4j.version>76.1</icu4j.version>
     <jline.version>4.5.0</jline.version>
@@ -246,6 +247,10 @@
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${archunit.version}</version></dependency>
       <dependency><groupId>com.google.googlejavaformat</groupId><artifactId>google-java-format</artifactId><version>${google-java-format.version}</version></dependency>
       <dependency><groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp</artifactId><version>${japicmp.version}</version></dependency>
+      <dependency><groupId>org.jboss.narayana.jta</groupId><artifactId>narayana-jta</artifactId><version>${narayana.version}</version></dependency>
+      <dependency><groupId>jakarta.transaction</groupId><artifactId>jakarta.transaction-api</artifactId><version>2.0.1</version></dependency>
+      <dependency><groupId>org.jboss.logging</groupId><artifactId>jboss-logging</artifactId><version>3.6.1.Final</version></dependency>
+      <dependency><groupId>org.jboss</groupId><artifactId>jboss-transaction-spi</artifactId><version>8.0.0.Final</version></dependency>
       <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version></dependency>
     </dependencies>
   </dependencyManagement>

@@ -38,6 +38,17 @@
     <dependency><groupId>com.google.googlejavaformat</groupId><artifactId>google-java-format</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp</artifactId><scope>test</scope></dependency>
     <dependency>
+      <groupId>org.jboss.narayana.jta</groupId><artifactId>narayana-jta</artifactId><scope>test</scope>
+      <!-- The tests keep Narayana's log in files, and use no container. -->
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency><groupId>jakarta.transaction</groupId><artifactId>jakarta.transaction-api</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.jboss.logging</groupId><artifactId>jboss-logging</artifactId><scope>test</scope></dependency>
+    <dependency>
+      <groupId>org.jboss</groupId><artifactId>jboss-transaction-spi</artifactId><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
       <groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope>
       <!-- The tests use the machine's browser: nothing downloads one, traces it or makes proxies. -->
       <exclusions>

@@ -415,6 +415,18 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: massif}
             exp_annotations: {summary: "25% of the transactions end in a conflict"}
+  - name: a prepared transaction gets no decision
+    interval: 1m
+    input_series:
+      - {series: 'massif_prepared_transaction_age_seconds{job="massif", instance="n1"}', values: '0+60x12 0x3'}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: MassifOldPreparedTransaction, exp_alerts: []}
+      - eval_time: 10m
+        alertname: MassifOldPreparedTransaction
+        exp_alerts:
+          - exp_labels: {severity: warning, job: massif}
+            exp_annotations: {summary: "A transaction has been prepared for 10m 0s, and keeps its locks"}
+      - {eval_time: 14m, alertname: MassifOldPreparedTransaction, exp_alerts: []}
   - name: a replication slot falls behind and is lost
     interval: 1m
     input_series:

@@ -271,6 +271,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $value | humanizePercentage }} of the transactions end in a conflict"
+      - alert: MassifOldPreparedTransaction
+        expr: max by (job) (massif_prepared_transaction_age_seconds) > 300
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "A transaction has been prepared for {{ $value | humanizeDuration }}, and keeps its locks"
 
   - name: massif-change-streams
     rules:

@@ -30,7 +30,7 @@ public sealed interface Request {
       // A failed query leaves a barrier in the timestamp cache only.
       case QueryIntent _ -> true;
       case DecidePrepared decide -> decide.decision() == DecidePrepared.Decision.NONE;
-      case PrepareLock _ -> false;
+      case PrepareLock _, ReopenTransaction _ -> false;
       case Write _,
           WriteRun _,
           PointWrite _,
@@ -333,6 +333,19 @@ public sealed interface Request {
   /// Compare-and-set from STAGING(`stagedAt`) to COMMITTED(`stagedAt`) or ABORTED.
   record RecoverTransaction(
       Key anchor, TransactionId transaction, Timestamp stagedAt, boolean allInPlace)
+      implements Request {
+    @Override
+    public KeySpan span() {
+      return KeySpan.of(anchor);
+    }
+  }
+
+  /// Makes the record of a commit that is stuck behind another transaction plainly PENDING, so that
+  /// readers can push it (R18). The answer is the record's [Answer.State].
+  ///
+  /// @param at the commit's S, above which it must then commit
+  /// @param lacksWrite a [QueryIntent] at `at` has failed. Without that, a STAGING record stays
+  record ReopenTransaction(Key anchor, TransactionId transaction, Timestamp at, boolean lacksWrite)
       implements Request {
     @Override
     public KeySpan span() {

@@ -346,8 +346,10 @@ public final class PgConnection {
     try {
       converse(message, upcoming, open);
     } catch (SqlException e) {
+      // A conflict may have rolled the transaction back already, which leaves nothing to check in.
       if (open.hasDeferredChecks()
           && !e.state().equals(SqlState.QUERY_CANCELED)
+          && !e.state().code().startsWith("40")
           && !open.mustEnd()) {
         open.runDeferredChecks(); // the error of an earlier statement comes first
       }

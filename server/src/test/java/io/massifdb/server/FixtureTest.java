@@ -104,6 +104,9 @@ class FixtureTest {
         restore(cluster, directory.resolve("backups"));
       }
       try (Connection session = cluster.connect(1, "massif")) {
+        if (!rows(session, "SELECT 1 FROM pg_class WHERE relname = 'prepared_rows'").isEmpty()) {
+          finishPreparedTransactions(session);
+        }
         write(session);
         checkConstraints(session);
         if (version(archive) >= 15) {
@@ -163,7 +166,36 @@ class FixtureTest {
     }
   }
 
-  /// Among the rows are those on which the killed transaction left intents.
+  /// Among the rows are those on which the killed transaction left intents. The transactions of
+  /// `prepared.sql` must still hold each kind of lock.
+  private static void finishPreparedTransactions(Connection session) throws SQLException {
+    assertThat(rows(session, "SELECT gid FROM pg_prepared_xacts"))
+        .containsExactly("to commit", "to roll back");
+    assertThat(rows(session, "SELECT pg_try_advisory_xact_lock(161)")).containsExactly("f");
+    List<String> blocked =
+        List.of(
+            "UPDATE prepared_rows SET id = 4 WHERE id = 2",
+            "INSERT INTO prepared_rows VALUES (15, 'read')",
+            "INSERT INTO prepared_gate VALUES (1)",
+            "ALTER TABLE prepared_rows ADD extra int");
+    try (Statement statement = session.createStatement()) {
+      statement.execute("SET lock_timeout = '200ms'");
+      for (String sql : blocked) {
+        assertThatThrownBy(() -> statement.execute(sql))
+            .as(sql)
+            .hasMessageContaining("lock timeout");
+      }
+      statement.execute("RESET lock_timeout");
+      statement.execute("COMMIT PREPARED 'to commit'");
+      statement.execute("ROLLBACK PREPARED 'to roll back'");
+      for (String sql : blocked) {
+        statement.execute(sql);
+      }
+    }
+    assertThat(rows(session, "SELECT id, note FROM prepared_rows ORDER BY id"))
+        .containsExactly("1|committed", "3|three", "4|two", "15|read", "30|thirty");
+  }
+
   private static void write(Connection session) throws SQLException {
     try (Statement statement = session.createStatement()) {
       for (String sql :

@@ -62,6 +62,9 @@ class FixtureMaker {
     String past = writeIntoTheEnginesFiles();
     writeIntoTheRaftLogsOnly();
     recordAnswers(past);
+    if (cluster.format(1) >= 15) {
+      run(2, "prepared.sql");
+    }
     killATransaction();
     pack();
   }

@@ -43,6 +43,7 @@ class ManualIT {
           "docs/sql/row-ttl.md",
           "docs/sql/vectors.md",
           "docs/sql/vector-indexes.md",
+          "docs/sql/prepared-transactions.md",
           "docs/guide/tenants.md",
           "docs/operations/undo.md");
 

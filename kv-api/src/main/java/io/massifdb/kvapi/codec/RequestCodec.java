@@ -94,6 +94,13 @@ final class RequestCodec {
                   .setSpan(PartsCodec.span(lock.span()))
                   .setStrength(lock(lock.strength()))
                   .setPatient(lock.patient()));
+      case Request.ReopenTransaction reopen ->
+          builder.setReopenTransaction(
+              KvProto.ReopenTransaction.newBuilder()
+                  .setAnchor(PartsCodec.bytes(reopen.anchor()))
+                  .setTransaction(reopen.transaction().begin().value())
+                  .setAt(reopen.at().value())
+                  .setLacksWrite(reopen.lacksWrite()));
       case Request.DecidePrepared decide -> builder.setDecidePrepared(decide(decide));
       case Request.RemoveRecord remove ->
           builder.setRemoveRecord(
@@ -217,6 +224,14 @@ final class RequestCodec {
         KvProto.PrepareLock lock = request.getPrepareLock();
         yield new Request.PrepareLock(
             PartsCodec.span(lock.getSpan()), lock(lock.getStrength(), false), lock.getPatient());
+      }
+      case REOPEN_TRANSACTION -> {
+        KvProto.ReopenTransaction reopen = request.getReopenTransaction();
+        yield new Request.ReopenTransaction(
+            PartsCodec.key(reopen.getAnchor()),
+            PartsCodec.transaction(reopen.getTransaction()),
+            new Timestamp(reopen.getAt()),
+            reopen.getLacksWrite());
       }
       case DECIDE_PREPARED -> decide(request.getDecidePrepared());
       case RELEASE_LOCKS ->

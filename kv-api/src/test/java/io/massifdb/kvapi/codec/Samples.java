@@ -123,7 +123,7 @@ final class Samples {
         new RangeEpoch(random.nextLong(99), random.nextLong(99)));
   }
 
-  static final int REQUEST_CASES = 34;
+  static final int REQUEST_CASES = 35;
 
   Request request(int which) {
     LockStrength lock = oneOf(List.of(LockStrength.values()));
@@ -259,6 +259,12 @@ final class Samples {
                       LockStrength.SHARED,
                       LockStrength.NO_KEY_EXCLUSIVE,
                       LockStrength.EXCLUSIVE)),
+              random.nextBoolean());
+      case 34 ->
+          new Request.ReopenTransaction(
+              key(),
+              new TransactionId(new Timestamp(random.nextInt(1_000))),
+              new Timestamp(random.nextInt(1_000)),
               random.nextBoolean());
       case 33 ->
           new Request.DecidePrepared(

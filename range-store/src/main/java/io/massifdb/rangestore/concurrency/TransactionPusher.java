@@ -70,7 +70,19 @@ public final class TransactionPusher {
 
   private @Nullable RecordState recover(
       Key anchor, TransactionId transaction, RecordState.Staging staging, Duration budget) {
-    boolean allInPlace = true;
+    Boolean allInPlace = areAllInPlace(transaction, staging, budget);
+    if (allInPlace == null) {
+      return null;
+    }
+    Answer answer =
+        sender.send(
+            new Request.RecoverTransaction(anchor, transaction, staging.at(), allInPlace), budget);
+    return answer instanceof Answer.State state ? state.state() : null;
+  }
+
+  /// Returns null if a range did not answer. A missing write leaves a barrier.
+  private @Nullable Boolean areAllInPlace(
+      TransactionId transaction, RecordState.Staging staging, Duration budget) {
     for (StagedWrite write : staging.writes()) {
       Answer answer =
           sender.send(
@@ -80,13 +92,21 @@ public final class TransactionPusher {
         return null;
       }
       if (!found.inPlace()) {
-        allInPlace = false;
-        break;
+        return false;
       }
     }
+    return true;
+  }
+
+  /// Lets readers pass the intents of a commit that has a write waiting (R18). Best effort.
+  public void reopen(Key anchor, TransactionId transaction, Timestamp at, Duration budget) {
     Answer answer =
-        sender.send(
-            new Request.RecoverTransaction(anchor, transaction, staging.at(), allInPlace), budget);
-    return answer instanceof Answer.State state ? state.state() : null;
+        sender.send(new Request.ReopenTransaction(anchor, transaction, at, false), budget);
+    if (answer instanceof Answer.State(RecordState.Staging staging)
+        && Boolean.FALSE.equals(areAllInPlace(transaction, staging, budget))) {
+      var _ =
+          sender.send(
+              new Request.ReopenTransaction(anchor, transaction, staging.at(), true), budget);
+    }
   }
 }

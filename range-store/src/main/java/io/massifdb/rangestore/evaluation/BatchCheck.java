@@ -101,6 +101,7 @@ public final class BatchCheck {
           Request.ResolveIntent _,
           Request.RemoveRecord _,
           Request.DecidePrepared _,
+          Request.ReopenTransaction _,
           Request.MetaGet _,
           Request.MetaScan _ ->
           false;

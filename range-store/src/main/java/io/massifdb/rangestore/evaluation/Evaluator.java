@@ -187,6 +187,7 @@ public final class Evaluator {
       case Request.PushTransaction push -> records.push(evaluation, push);
       case Request.RecoverTransaction recover -> records.recover(evaluation, recover);
       case Request.HeartbeatTransaction heartbeat -> records.heartbeat(evaluation, heartbeat);
+      case Request.ReopenTransaction reopen -> records.reopen(evaluation, reopen);
       case Request.DecidePrepared decide -> records.decide(evaluation, decide);
       case Request.PrepareLock lock -> PreparedLockEvaluation.take(evaluation, lock);
       case Request.RemoveRecord remove -> records.remove(evaluation, remove);

@@ -75,6 +75,8 @@ public final class LatchSpans {
           spans.add(LatchSpan.write(LocalKeys.record(push.anchor(), push.pushee())));
       case Request.RecoverTransaction recover ->
           spans.add(LatchSpan.write(LocalKeys.record(recover.anchor(), recover.transaction())));
+      case Request.ReopenTransaction reopen ->
+          spans.add(LatchSpan.write(LocalKeys.record(reopen.anchor(), reopen.transaction())));
       case Request.DecidePrepared decide ->
           spans.add(LatchSpan.write(LocalKeys.record(decide.anchor(), decide.transaction())));
       case Request.RemoveRecord remove ->

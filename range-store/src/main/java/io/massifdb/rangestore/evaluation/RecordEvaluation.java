@@ -79,6 +79,33 @@ public final class RecordEvaluation {
     return new RecordState.Pending(cache.floor(recordKey), false);
   }
 
+  /// The floor keeps a late or repeated request from staging the transaction again (R18).
+  Answer reopen(BatchEvaluation evaluation, Request.ReopenTransaction reopen) {
+    Key anchor = reopen.anchor();
+    TransactionId transaction = reopen.transaction();
+    RecordState state =
+        stateOf(evaluation, anchor, transaction, evaluation.reader.record(anchor, transaction));
+    boolean reopens =
+        switch (state) {
+          case RecordState.Absent _ -> true;
+          case RecordState.Pending pending -> pending.finishing();
+          case RecordState.Staging staging ->
+              reopen.lacksWrite() && staging.at().equals(reopen.at());
+          case RecordState.Prepared _,
+              RecordState.Committed _,
+              RecordState.Aborted _,
+              RecordState.Unknown _ ->
+              false;
+        };
+    if (!reopens) {
+      return new Answer.State(state);
+    }
+    evaluation.writer.record(
+        anchor, transaction, new TransactionRecord.Pending(false, reopen.at()));
+    return new Answer.State(
+        raiseFloor(evaluation, LocalKeys.record(anchor, transaction), reopen.at()));
+  }
+
   /// A commit takes its timestamp under the record's latch. That puts it above every floor, so no
   /// reader can delay it (R15).
   Answer decide(BatchEvaluation evaluation, Request.DecidePrepared decide) {

@@ -48,6 +48,7 @@ public final class WriteEvaluation {
           Request.TrimIntents _,
           Request.RemoveRecord _,
           Request.DecidePrepared _,
+          Request.ReopenTransaction _,
           Request.ReleaseLocks _,
           Request.MetaGet _,
           Request.MetaScan _,

@@ -18,6 +18,7 @@ import java.util.Objects;
 /// - Commit or recovery turns STAGING into COMMITTED, and Commit does so for PENDING too.
 /// - Abort or silence turns an absent or PENDING record into ABORTED. Only the coordinator or
 ///   recovery aborts a STAGING one.
+/// - A write that waits for long turns an absent, finishing or STAGING record into PENDING (R18).
 /// - The coordinator turns PENDING into PREPARED, which only a decision ends (R15).
 ///
 /// It is stored in family META at `LocalKeys.record`: a status byte, and an 8-byte timestamp unless

@@ -3,6 +3,7 @@ package io.massifdb.rangestore.replica;
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.BatchResult;
+import io.massifdb.kvapi.CommitForm;
 import io.massifdb.kvapi.Contention;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;
@@ -222,17 +223,17 @@ final class BatchExecution {
     long since = nanos();
     Answer.Refused refused = null;
     try (Span _ = Span.child("lock wait")) {
-      refused =
+      ObstacleWait wait =
           new ObstacleWait(
-                  replica.services(),
-                  replica.settings(),
-                  replica.concurrency(),
-                  replica.settler(),
-                  obstacle,
-                  header(),
-                  attempt,
-                  until)
-              .await();
+              replica.services(),
+              replica.settings(),
+              replica.concurrency(),
+              replica.settler(),
+              obstacle,
+              header(),
+              attempt,
+              until);
+      refused = (isPartialWrite() ? wait.ofPartialWrite() : wait).await();
       return refused;
     } finally {
       long waited = nanos() - since;
@@ -252,6 +253,12 @@ final class BatchExecution {
               shared,
               waited));
     }
+  }
+
+  private boolean isPartialWrite() {
+    return !writtenKeys.isEmpty()
+        && !(batch.requests().getLast()
+            instanceof Request.EndTransaction(Key _, CommitForm.OnePhase _));
   }
 
   private @Nullable Blocker holder(Obstacle obstacle) {
@@ -684,6 +691,7 @@ final class BatchExecution {
           Request.TrimIntents _,
           Request.RemoveRecord _,
           Request.DecidePrepared _,
+          Request.ReopenTransaction _,
           Request.MetaGet _,
           Request.MetaScan _,
           Request.MetaPut _,

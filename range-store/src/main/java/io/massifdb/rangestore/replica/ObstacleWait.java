@@ -49,6 +49,9 @@ final class ObstacleWait {
   /// A holder's gateway counts as gone after this many unanswered inquiries.
   private static final int SILENT_INQUIRIES = 3;
 
+  /// A write that has waited this long for another transaction's intent may wait for hours.
+  private static final Duration REOPEN_AFTER = Duration.ofMillis(500);
+
   private final StoreServices services;
   private final ReplicaSettings settings;
   private final ConcurrencyControl concurrency;
@@ -64,6 +67,11 @@ final class ObstacleWait {
   private final long beganNanos;
   private long reportedNanos;
   private long askedNanos;
+  private long reopenedNanos;
+
+  /// The anchor of the waiting write's transaction, if that may have intents elsewhere.
+  private @Nullable Key ownAnchor;
+
   private List<TransactionId> lastHolders = List.of();
 
   /// The blocker's record says STAGING, and perhaps no node is left that would change it.
@@ -94,6 +102,27 @@ final class ObstacleWait {
     beganNanos = services.clock().monotonicNanos();
     reportedNanos = beganNanos;
     askedNanos = beganNanos;
+    reopenedNanos = beganNanos;
+  }
+
+  /// Says that the waiting batch writes, and is only a part of its transaction's writes.
+  ObstacleWait ofPartialWrite() {
+    ownAnchor = header.anchor();
+    return this;
+  }
+
+  /// The transaction's readers must not wait as long as this write does (R18).
+  private void reopenOwnRecord(List<Blocker> blockers) {
+    long now = services.clock().monotonicNanos();
+    Key anchor = ownAnchor;
+    if (anchor != null
+        && now - reopenedNanos >= REOPEN_AFTER.toNanos()
+        && blockers.stream().anyMatch(it -> it.intent() != null)
+        && services.settings().isActive(FormatFeature.PREPARED_TRANSACTIONS)) {
+      reopenedNanos = now;
+      pusher.reopen(
+          anchor, header.id(), header.readTimestamp(), deadline.remainingUpTo(REOPEN_AFTER));
+    }
   }
 
   /// Returns a refusal, or null if the batch should be evaluated again.
@@ -202,6 +231,7 @@ final class ObstacleWait {
           return refused;
         }
         askHolders(blockers);
+        reopenOwnRecord(blockers);
         toPush = Map.of();
         Duration doubled = delay.multipliedBy(2);
         delay = doubled.compareTo(settings.waitRound()) < 0 ? doubled : settings.waitRound();

@@ -300,6 +300,7 @@ public final class Replica {
             Request.TrimIntents _,
             Request.RemoveRecord _,
             Request.DecidePrepared _,
+            Request.ReopenTransaction _,
             Request.ReleaseLocks _,
             Request.MetaGet _,
             Request.MetaScan _,

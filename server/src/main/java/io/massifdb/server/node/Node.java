@@ -439,4 +439,9 @@ public final class Node implements ClusterService, AutoCloseable {
   public StatusReport status() {
     return storage.status.gather();
   }
+
+  /// How long the oldest prepared transaction has waited for its decision; zero if there is none.
+  public Duration oldestPreparedAge() {
+    return sql.preparedUpkeep.oldestAge();
+  }
 }

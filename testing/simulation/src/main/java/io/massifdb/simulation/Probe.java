@@ -24,6 +24,7 @@ public enum Probe {
   RANGE_SNAPSHOT("a gateway far from the oracle let a range draw its snapshot"),
   HEARTBEAT("a coordinator sent a heartbeat"),
   PREPARED_LOCK("a transaction stored a lock in order to be prepared"),
+  REOPENING("a staged commit that was waiting became pending again"),
   DECISION("a prepared transaction was committed or rolled back"),
   WAIT("a wait was reported to the deadlock detector"),
   STATUS_INQUIRY("the gateway of a lock's holder was asked"),

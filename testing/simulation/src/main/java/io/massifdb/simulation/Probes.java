@@ -109,6 +109,8 @@ final class Probes {
     } else if (request instanceof Request.QueryIntent query) {
       queried.add(query.transaction());
       count(Probe.QUERY_INTENT, 1);
+    } else if (request instanceof Request.ReopenTransaction reopen) {
+      count(Probe.REOPENING, reopen.lacksWrite() ? 1 : 0);
     } else if (request instanceof Request.PrepareLock) {
       count(Probe.PREPARED_LOCK, 1);
     } else if (request instanceof Request.DecidePrepared decide) {

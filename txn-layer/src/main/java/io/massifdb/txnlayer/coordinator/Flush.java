@@ -4,6 +4,7 @@ import io.massifdb.kvapi.CommitForm;
 import io.massifdb.kvapi.ConfirmedLock;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.RowOutcome;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.txnlayer.TransactionAbortedException;
@@ -25,12 +26,14 @@ import org.jspecify.annotations.Nullable;
 /// @param layers see [WriteBuffer#layers]
 /// @param locks lock-only intents, for keys that are not in the layers
 /// @param confirmed see [HeldLocks#toConfirm]
+/// @param outcomes see [VacatedKeys#outcomes]; empty unless the transaction writes no more
 /// @param creates the anchor, if this flush creates the transaction's record
 record Flush(
     TransactionHeader header,
     List<List<Write>> layers,
     List<Request.Lock> locks,
     Map<Key, ConfirmedLock> confirmed,
+    Map<Key, RowOutcome> outcomes,
     @Nullable Key creates) {
   /// Returns the largest timestamp of the intents.
   Timestamp run(TransactionContext context, boolean asRuns, Cancellation cancellation) {
@@ -90,8 +93,9 @@ record Flush(
   private Request.Write request(Write write, boolean oldest) {
     byte[] value = write.value();
     if (oldest || value == null) {
-      return CommitPlan.request(write, null, confirmed.get(write.key()));
+      return CommitPlan.request(write, outcomes.get(write.key()), confirmed.get(write.key()));
     }
-    return new Request.Put(write.key(), value, write.sequence(), write.readAt());
+    return new Request.Put(
+        write.key(), value, write.sequence(), write.readAt(), outcomes.get(write.key()), null);
   }
 }

@@ -114,7 +114,7 @@ final class Preparer {
     } else {
       // The spans of a flush would reach across all ranges between a few keys.
       writes.plan(Map.of()).written(context.gateway.limits().stagedKeysMax()).forEach(this::touch);
-      writes.flush(locks);
+      writes.flushOnce(locks);
     }
     lock(missing);
   }

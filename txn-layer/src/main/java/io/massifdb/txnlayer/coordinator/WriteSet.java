@@ -183,9 +183,15 @@ final class WriteSet {
     awaitFlush();
   }
 
+  /// Like [#flush], for the only flush of a transaction. It knows where each row has ended up.
+  void flushOnce(WriteThrough.Locks locks) {
+    intents.startFlush(locks, List.of(), vacated.outcomes());
+    awaitFlush();
+  }
+
   /// See [WriteThrough#startFlush].
   void startFlush(WriteThrough.Locks locks, List<Request.Lock> lockIntents) {
-    intents.startFlush(locks, lockIntents);
+    intents.startFlush(locks, lockIntents, Map.of());
   }
 
   void awaitFlush() {

@@ -6,6 +6,7 @@ import io.massifdb.kvapi.ConfirmedLock;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.RowOutcome;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.admission.Work;
@@ -134,7 +135,7 @@ final class WriteThrough {
   /// Waits for the previous flush, then starts one with the buffer's contents.
   ///
   /// @param locks further keys that get lock-only intents, in key order
-  void startFlush(Locks held, List<Request.Lock> locks) {
+  void startFlush(Locks held, List<Request.Lock> locks, Map<Key, RowOutcome> outcomes) {
     failIfDoomed();
     awaitFlush();
     if (buffer.isEmpty() && locks.isEmpty()) {
@@ -142,7 +143,7 @@ final class WriteThrough {
     }
     // A read cannot be trusted before the record exists, and lock intents have no sequence.
     int unseenUpTo = hasBegun() && locks.isEmpty() ? buffer.firstSequence() - 1 : -1;
-    Flush flush = takeBuffer(held, locks);
+    Flush flush = takeBuffer(held, locks, outcomes);
     Running started =
         new Running(flush, held, unseenUpTo, new CompletableFuture<>(), new Cancellation());
     running = started;
@@ -173,7 +174,7 @@ final class WriteThrough {
             context.cancellation);
   }
 
-  private Flush takeBuffer(Locks held, List<Request.Lock> locks) {
+  private Flush takeBuffer(Locks held, List<Request.Lock> locks, Map<Key, RowOutcome> outcomes) {
     int position = statements.view().position();
     // The header comes first, since abandon() needs an id.
     TransactionHeader header = timestamps.header(anchor(), position);
@@ -197,7 +198,7 @@ final class WriteThrough {
     Map<Key, ConfirmedLock> confirmed = held.handToIntents(layers.getFirst(), locks);
     buffer.forgetSent();
     List<Integer> live = positions.size() > LIVE_SEQUENCES_MAX ? List.of() : List.copyOf(positions);
-    return new Flush(header.withLiveSequences(live), layers, locks, confirmed, creates);
+    return new Flush(header.withLiveSequences(live), layers, locks, confirmed, outcomes, creates);
   }
 
   /// Like [#awaitFlush], unless a scan can run beside the flush.

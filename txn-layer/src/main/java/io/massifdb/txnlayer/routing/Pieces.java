@@ -51,6 +51,7 @@ final class Pieces {
           Request.HeartbeatTransaction _,
           Request.RemoveRecord _,
           Request.DecidePrepared _,
+          Request.ReopenTransaction _,
           Request.MetaGet _,
           Request.MetaPut _,
           Request.Split _,
@@ -112,6 +113,7 @@ final class Pieces {
           Request.TrimIntents _,
           Request.RemoveRecord _,
           Request.DecidePrepared _,
+          Request.ReopenTransaction _,
           Request.ReleaseLocks _,
           Request.MetaGet _,
           Request.MetaScan _ ->
@@ -142,6 +144,7 @@ final class Pieces {
           Request.TrimIntents _,
           Request.RemoveRecord _,
           Request.DecidePrepared _,
+          Request.ReopenTransaction _,
           Request.ReleaseLocks _,
           Request.MetaGet _,
           Request.MetaScan _,

@@ -110,7 +110,7 @@ final class ModelEvaluator {
   private Answer single(@Nullable TransactionHeader header, Request request) {
     return switch (request) {
       case Request.Get get -> get(header(header), get);
-      case Request.PrepareLock _, Request.DecidePrepared _ ->
+      case Request.PrepareLock _, Request.DecidePrepared _, Request.ReopenTransaction _ ->
           throw new AssertionError("the model has no prepared transactions");
       case Request.Scan scan -> scan(header(header), scan);
       case Request.Refresh refresh -> refresh(header(header).id(), refresh);

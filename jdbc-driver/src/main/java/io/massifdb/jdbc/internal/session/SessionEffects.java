@@ -57,7 +57,10 @@ public record SessionEffects(boolean changesSettings, Set<String> names, boolean
     return switch (tokens.get(0)) {
       case "set", "reset" -> ofSet(tokens);
       case "discard", "call", "do" -> SOME_SETTINGS;
-      case "listen", "prepare", "load" -> UNTRACKED;
+      // A statement may be called `transaction`, but no string follows its name.
+      case "prepare" ->
+          at(tokens, 1).equals("transaction") && tokens.size() == 3 ? NONE : UNTRACKED;
+      case "listen", "load" -> UNTRACKED;
       default -> NONE;
     };
   }

@@ -2,6 +2,7 @@ package io.massifdb.jdbc.internal.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -69,5 +70,12 @@ class StatementTraitsTest {
   @ValueSource(strings = {"rollback to a", "rollback to savepoint a", "rollback work to a"})
   void savepointsDoNotEndTheTransaction(String sql) {
     assertThat(StatementTraits.of(sql).rollsBack()).isFalse();
+  }
+
+  @Test
+  void twoPhaseCommitLeavesNothingInTheSession() {
+    assertThat(StatementTraits.of("PREPARE TRANSACTION 'a'").leavesSessionState()).isFalse();
+    assertThat(StatementTraits.of("PREPARE transaction AS SELECT 1").leavesSessionState()).isTrue();
+    assertThat(StatementTraits.of("ROLLBACK PREPARED 'a'").rollsBack()).isFalse();
   }
 }

@@ -15,6 +15,7 @@ import io.massifdb.server.console.history.NodeFigures;
 import io.massifdb.server.console.history.NodeSetup;
 import io.massifdb.server.console.history.RangeMap;
 import io.massifdb.server.node.Node;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -40,6 +41,7 @@ public record Overview(
   static final String WARNING = "warning";
   static final String CRITICAL = "critical";
   private static final double DISK_WARNING_PERCENT = 85;
+  private static final Duration PREPARED_WARNING = Duration.ofMinutes(5);
   private static final double DISK_CRITICAL_PERCENT = 95;
 
   public record Problem(String severity, String kind, @Nullable Integer node, String text) {}
@@ -134,6 +136,14 @@ public record Overview(
       problems.add(new Problem(WARNING, "upgrade_pending", null, text));
     }
     problems.addAll(SetupProblems.of(sight.setups(), sight.map().time()));
+    Duration prepared = node.oldestPreparedAge();
+    if (prepared.compareTo(PREPARED_WARNING) > 0) {
+      String text =
+          "A transaction has been prepared for "
+              + prepared.toMinutes()
+              + " minutes, and keeps its locks: see pg_prepared_xacts";
+      problems.add(new Problem(WARNING, "old_prepared_transaction", null, text));
+    }
     problems.addAll(backups.problems());
     node.ttlStatuses().watched().ifPresent(it -> problems.addAll(TtlProblems.of(it)));
     problems.sort(Comparator.comparing(problem -> problem.severity().equals(WARNING)));

@@ -72,21 +72,25 @@ public final class PreparedUpkeep implements MetricSource, AutoCloseable {
     }
   }
 
+  /// Zero if no transaction is prepared.
+  public Duration oldestAge() {
+    long now = clock.wallMillis();
+    long oldest =
+        seen.stream().mapToLong(it -> it.entry().preparedMicros() / 1000).min().orElse(now);
+    return Duration.ofMillis(Math.max(0, now - oldest));
+  }
+
   @Override
   public void report(Scrape scrape) {
-    List<PreparedList.Listed> all = seen;
-    long now = clock.wallMillis() * 1000;
+
     scrape.gauge(
         "massif_prepared_transactions",
         "Prepared transactions of the whole cluster, as this node saw them a few seconds ago",
-        (long) all.size());
+        (long) seen.size());
     scrape.gauge(
         "massif_prepared_transaction_age_seconds",
         "How long the oldest of massif_prepared_transactions has been prepared; 0 if there is none",
-        Math.max(
-                0,
-                now - all.stream().mapToLong(it -> it.entry().preparedMicros()).min().orElse(now))
-            / 1e6);
+        oldestAge().toMillis() / 1e3);
   }
 
   @Override

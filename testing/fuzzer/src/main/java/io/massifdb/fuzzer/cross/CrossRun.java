@@ -185,7 +185,10 @@ final class CrossRun {
         return true;
       }
       if (!failed || !inTransaction || sql.startsWith("ROLLBACK TO")) {
-        boolean succeeded = compare(failed && ends ? "ROLLBACK" : sql);
+        boolean succeeded =
+            !failed && sql.equals("COMMIT") && CrossPrepared.suits(text, expected)
+                ? commitInTwoPhases()
+                : compare(failed && ends ? "ROLLBACK" : sql);
         changed |= succeeded && !sql.matches("SELECT .* FROM .*");
         if (outdatesPlans
             && (succeeded || ends)
@@ -207,6 +210,18 @@ final class CrossRun {
       alignSequences();
     }
     return changed && !(failed && text.endsWith("COMMIT"));
+  }
+
+  private boolean commitInTwoPhases() throws CrossDifference {
+    try {
+      count.accept("transactions that commit in two phases");
+      return compare(CrossPrepared.PREPARE)
+          && compare(CrossPrepared.LIST)
+          && compare(CrossPrepared.COMMIT);
+    } finally {
+      CrossPrepared.discard(expected);
+      CrossPrepared.discard(actual);
+    }
   }
 
   /// Neither server promises how many numbers a failed statement has drawn.

@@ -1,6 +1,5 @@
 package io.massifdb.fuzzer.interleaving;
 
-import java.util.ArrayList;
 import java.util.List;
 
 /// The statements of several connections, in the order in which they are to be sent. Immutable.
@@ -21,14 +20,14 @@ record Interleaving(String isolation, List<Step> steps) {
 
   /// Adds the steps after which no connection holds a lock, so that any part of a case is a case.
   Interleaving {
-    List<Step> all = new ArrayList<>(steps);
+    List<Step> all = InterleavingPrepared.withDecision(steps);
     for (int connection = 0; connection < CONNECTIONS_MAX; connection++) {
       boolean inBlock = false;
       boolean locked = false;
       for (Step step : steps) {
         if (step.connection() == connection) {
           String sql = step.sql();
-          inBlock = sql.equals("BEGIN") || (inBlock && !sql.matches("COMMIT|ROLLBACK"));
+          inBlock = sql.equals("BEGIN") || (inBlock && !InterleavingPrepared.endsBlock(sql));
           locked =
               sql.contains("advisory_lock") || (locked && (inBlock || !sql.equals(UNLOCK_ALL)));
         }

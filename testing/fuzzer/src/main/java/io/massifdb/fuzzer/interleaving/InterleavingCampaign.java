@@ -51,8 +51,15 @@ public final class InterleavingCampaign {
       String name = "seed " + seed + " batch " + batch;
       massif.observer().useTenantGroups(seed % 2 == 0);
       try {
-        List<Finding> found =
-            play(new InterleavingGenerator(Choices.of(seed, batch), newerSql).draw(), this::count);
+        Choices choices = Choices.of(seed, batch);
+        Interleaving drawn = new InterleavingGenerator(choices, newerSql).draw();
+        if (postgres.preparesTransactions()) {
+          drawn = InterleavingPrepared.maybeAdd(drawn, choices.aside());
+        }
+        if (drawn.mentions(InterleavingPrepared.PREPARE)) {
+          count("cases with a prepared transaction");
+        }
+        List<Finding> found = play(drawn, this::count);
         found.forEach(it -> count("DIFFERENT: " + it.difference().kind()));
         found.stream()
             .filter(it -> kinds.matcher(it.difference().kind()).find())

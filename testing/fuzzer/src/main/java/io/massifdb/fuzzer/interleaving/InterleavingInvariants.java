@@ -96,7 +96,7 @@ final class InterleavingInvariants {
         case "ROLLBACK TO s" -> pending = savepoints.element();
         default -> {}
       }
-      inBlock = sql.equals("BEGIN") || (inBlock && !sql.matches("COMMIT|ROLLBACK"));
+      inBlock = sql.equals("BEGIN") || (inBlock && !InterleavingPrepared.endsBlock(sql));
       if (!inBlock) {
         committed += pending;
         pending = 0;

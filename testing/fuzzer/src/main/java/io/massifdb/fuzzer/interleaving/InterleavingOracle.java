@@ -47,7 +47,7 @@ final class InterleavingOracle {
           count.accept(reason);
           List<Step> steps = new ArrayList<>(tested.steps());
           Step cut = steps.remove(place);
-          if (cut.sql().equals("COMMIT")) {
+          if (cut.sql().equals("COMMIT") || cut.sql().equals(InterleavingPrepared.PREPARE)) {
             // It waited in a deferred check, and its transaction still needs an end.
             steps.add(place, new Step(cut.connection(), "ROLLBACK"));
           }

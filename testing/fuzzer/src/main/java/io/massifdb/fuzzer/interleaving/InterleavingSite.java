@@ -7,8 +7,10 @@ import io.massifdb.fuzzer.interleaving.Interleaving.Step;
 import io.massifdb.fuzzer.interleaving.InterleavingTrace.Wait;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -30,6 +32,7 @@ public final class InterleavingSite implements AutoCloseable {
   private final List<String> processIds = new ArrayList<>();
   private final Server observer;
   private String isolation = "";
+  private OptionalInt preparing = OptionalInt.empty();
 
   /// Deals the hosts of the URL to the connections in turn. They use PgJDBC, because MassifDB's
   /// driver chooses nodes by itself.
@@ -54,7 +57,12 @@ public final class InterleavingSite implements AutoCloseable {
     return observer;
   }
 
+  boolean preparesTransactions() throws CrossDifference {
+    return !CrossDifference.require(observer, "SHOW max_prepared_transactions").contains("0");
+  }
+
   void prepare(Interleaving tested) throws CrossDifference {
+    preparing = InterleavingPrepared.connectionOf(tested);
     if (!isolation.equals(tested.isolation())) {
       processIds.clear();
       for (Server connection : connections) {
@@ -102,7 +110,10 @@ public final class InterleavingSite implements AutoCloseable {
           words.stream()
               .filter(processIds::contains)
               .map(processIds::indexOf)
-              .collect(Collectors.toSet());
+              .collect(Collectors.toCollection(HashSet::new));
+      if (words.contains("0")) {
+        preparing.ifPresent(blockers::add);
+      }
       waits.put(connection, new Wait(blockers, words.contains("tuple")));
     }
     return waits;
@@ -162,6 +173,7 @@ public final class InterleavingSite implements AutoCloseable {
       connection.run("ROLLBACK");
       connection.runUntyped(Interleaving.UNLOCK_ALL);
     }
+    observer.run(InterleavingPrepared.ROLLBACK);
     // A connection that broke comes back with another process id and the default level.
     isolation = "";
   }

@@ -390,13 +390,13 @@ public enum PlantedBug {
   // ---- prepared transactions
   PREPARED_READS_UNLOCKED(
       "a prepared transaction does not lock what it has read",
-      no("txnlayer.coordinator.Preparer", "lock")),
+      without("txnlayer.coordinator.Preparer", "lock", "isEmpty", true)),
   PREPARED_READS_FORGOTTEN(
       "a write that has waited for a prepared read may go below its commit",
       without("rangestore.evaluation.PreparedLockEvaluation", "release", "committedAt", false)),
-  PREPARED_LOCKS_NOT_LOADED(
-      "a new leaseholder knows no prepared locks",
-      no("rangestore.concurrency.PreparedLocks", "replaceAll")),
+  PREPARED_LOCKS_NOT_STORED(
+      "prepared locks are only in the leaseholder's memory",
+      no("rangestore.concurrency.PreparedLock", "storeIn")),
   PREPARED_CLAIMS_DROPPED(
       "the table and advisory locks of a prepared transaction end with its gateway",
       no("ddl.lock.LockOwner", "handOver")),
@@ -589,7 +589,7 @@ public enum PlantedBug {
               COPY_NOT_PINNED ->
               List.of(WorkloadKind.LOCAL_READS);
           case SCANNED_ROWS_NOT_GUARDED -> List.of(WorkloadKind.QUEUE);
-          case PREPARED_READS_UNLOCKED, PREPARED_READS_FORGOTTEN, PREPARED_LOCKS_NOT_LOADED ->
+          case PREPARED_READS_UNLOCKED, PREPARED_READS_FORGOTTEN, PREPARED_LOCKS_NOT_STORED ->
               List.of(WorkloadKind.PREPARED);
           case PREPARED_CLAIMS_DROPPED -> List.of(WorkloadKind.PREPARED_MIX);
           case VECTOR_SEARCH_NOT_VALIDATED, OLD_VECTOR_STAYS, PENDING_VECTORS_UNSEEN ->
@@ -831,6 +831,10 @@ public enum PlantedBug {
       case COPY_HIDES_OWN_WRITES -> local + "aWriterSeesItsOwnWrites";
       case WRITE_BELOW_COPY_READ -> local + "aWriterCommitsAboveTheReadsOfCopies";
       case WRITE_BELOW_RETIRED_COPY -> local + "aWriterAfterTheResetCommitsAboveTheReadsOfCopies";
+      case PREPARED_READS_UNLOCKED, PREPARED_READS_FORGOTTEN ->
+          "simulation.PreparedTransactionsTest#aWriterThatWaitedForItsReadCommitsAfterIt";
+      case PREPARED_LOCKS_NOT_STORED, PREPARED_CLAIMS_DROPPED ->
+          "simulation.PreparedTransactionsTest#writesAndLocksOutlastMovesAndTheRestartOfAllNodes";
       case ANY_COPY_VOUCHES -> local + "aReadOfARevokedCopyIsValidatedAtTheRange";
       case EVICTION_NOT_STORED ->
           evictions + "theNextLeaderTellsTheGatewayAndForgetsOnceTheLeaseHasExpired";

@@ -4,10 +4,13 @@ import io.massifdb.testkit.SeededRandom;
 /// Runs another workload, and commits most of its transactions by PREPARE TRANSACTION and COMMIT
 // PREPARED. All that the other checks must still hold.
 import java.util.List;
+import java.util.stream.Stream;
 
 final class PreparedWorkload implements Workload {
   private final Workload inner;
   private final TwoPhaseCommits manager = new TwoPhaseCommits();
+
+  private final PairInserts pairs = new PairInserts();
 
   PreparedWorkload(Workload inner) {
     this.inner = inner;
@@ -15,7 +18,7 @@ final class PreparedWorkload implements Workload {
 
   @Override
   public List<String> setup() {
-    return inner.setup();
+    return Stream.concat(inner.setup().stream(), PairInserts.SETUP.stream()).toList();
   }
 
   @Override
@@ -29,7 +32,11 @@ final class PreparedWorkload implements Workload {
     if (actor.random().chance(0.15)) {
       var _ = manager.recover(actor);
     }
-    inner.act(actor);
+    if (actor.random().chance(0.25)) {
+      pairs.act(actor);
+    } else {
+      inner.act(actor);
+    }
   }
 
   @Override
@@ -39,7 +46,7 @@ final class PreparedWorkload implements Workload {
 
   @Override
   public boolean finish(Actor actor) {
-    return manager.recover(actor) && inner.finish(actor);
+    return manager.recover(actor) && pairs.check(actor) && inner.finish(actor);
   }
 
   @Override

@@ -68,7 +68,10 @@ final class TwoPhaseCommits {
       actor.reconnect();
     }
     if (random.chance(0.6)) {
-      actor.sleep(Duration.ofMillis(random.nextInt(random.chance(0.02) ? LONG_WAIT_MILLIS : 300)));
+      actor.sleep(
+          Duration.ofMillis(
+              random.nextInt(
+                  random.chance(0.02) ? LONG_WAIT_MILLIS : random.chance(0.15) ? 2_000 : 300)));
     }
     boolean commits = random.chance(0.9);
     undecided.remove(gid);
