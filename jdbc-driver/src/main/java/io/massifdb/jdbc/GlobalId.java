@@ -2,10 +2,10 @@ package io.massifdb.jdbc;
 
 import java.util.Base64;
 import javax.transaction.xa.Xid;
-/// An XA id as the name of a prepared transaction. The form is PgJDBC's, so that either driver can
-// recover the other's branches.
 import org.jspecify.annotations.Nullable;
 
+/// An XA id as the name of a prepared transaction. The form is PgJDBC's, so that either driver can
+/// recover the other's branches.
 final class GlobalId implements Xid {
   private final int format;
   private final byte[] global;

@@ -5,8 +5,6 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
-/// A pooled connection with its [XaBranches]. The application gets handles, whose `close` only
-// tells the pool.
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -18,6 +16,8 @@ import javax.sql.XAConnection;
 import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
 
+/// A pooled connection with its [XaBranches]. The application gets handles, whose `close` only
+/// tells the pool.
 final class MassifXAConnection implements XAConnection {
   private final MassifConnection connection;
   private final XaBranches branches;

@@ -4,13 +4,13 @@ import java.io.PrintWriter;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.util.logging.Logger;
-/// A data source for a JTA transaction manager. Its branches are prepared transactions, which any
-// node of the cluster can recover, commit and roll back. It takes the same URLs and properties as
-// [MassifDataSource].
 import javax.sql.XAConnection;
 import javax.sql.XADataSource;
 import org.jspecify.annotations.Nullable;
 
+/// A data source for a JTA transaction manager. Its branches are prepared transactions, which any
+/// node of the cluster can recover, commit and roll back. It takes the same URLs and properties as
+/// [MassifDataSource].
 public final class MassifXADataSource implements XADataSource {
   private final MassifDataSource source = new MassifDataSource();
 

@@ -5,11 +5,6 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-/// The XA resource of one connection, which runs one branch at a time. A transaction manager may
-// call it from any thread.
-///
-/// An error of the `XA_RB` family says that the branch is certainly rolled back. `XAER_RMFAIL` says
-// that it may be prepared, so that the manager's recovery must look after it.
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -20,6 +15,11 @@ import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 import org.jspecify.annotations.Nullable;
 
+/// The XA resource of one connection, which runs one branch at a time. A transaction manager may
+/// call it from any thread.
+///
+/// An error of the `XA_RB` family says that the branch is certainly rolled back. `XAER_RMFAIL` says
+/// that it may be prepared, so that the manager's recovery must look after it.
 final class XaBranches implements XAResource {
   /// How often a decision or a recovery scan is sent, if hosts are lost meanwhile.
   private static final int ATTEMPTS = 3;

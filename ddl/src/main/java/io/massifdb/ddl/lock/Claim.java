@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 /// A request in a [LockQueue], granted or not.
 ///
 /// @param owner the number of the [LockOwner] at its node
-
 /// @param prepared the prepared transaction that has taken the lock over, if one has. The claim
 ///   then belongs to no node
 record Claim(

@@ -2,12 +2,6 @@ package io.massifdb.ddl.lock;
 
 import io.massifdb.ddl.lease.StaleCatalogException;
 import io.massifdb.ddl.lease.Waits;
-/// The table and advisory locks of prepared transactions, which outlast every node (R17).
-// Thread-safe.
-///
-/// A lock that was taken through its queue stays there as a claim of the transaction. A weak lock
-// from the fast path is only named in the transaction's entry of the [PreparedList], which a
-// [Drain] reads like one more gateway.
 import io.massifdb.ddl.prepared.PreparedEntry;
 import io.massifdb.ddl.prepared.PreparedList;
 import io.massifdb.expression.collect.Each;
@@ -19,6 +13,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiPredicate;
 
+/// The table and advisory locks of prepared transactions, which outlast every node (R17).
+/// Thread-safe.
+///
+/// A lock that was taken through its queue stays there as a claim of the transaction. A weak lock
+/// from the fast path is only named in the transaction's entry of the [PreparedList], which a
+/// [Drain] reads like one more gateway.
 public final class PreparedHolders {
   private final LockManager manager;
   private final PreparedList list;

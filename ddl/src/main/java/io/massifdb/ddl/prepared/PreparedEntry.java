@@ -1,13 +1,13 @@
 package io.massifdb.ddl.prepared;
 
-/// What the list says of a transaction. Only its record tells whether it is prepared yet, or still.
-///
-/// @param gid the name that the client gave it
-/// @param ownerId 0 for a trusted user without a role
 import io.massifdb.kvapi.Key;
 import io.massifdb.txnlayer.TransactionToken;
 import java.util.List;
 
+/// What the list says of a transaction. Only its record tells whether it is prepared yet, or still.
+///
+/// @param gid the name that the client gave it
+/// @param ownerId 0 for a trusted user without a role
 public record PreparedEntry(
     String gid,
     TransactionToken token,

@@ -13,9 +13,6 @@ import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.port.KvSender;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-/// Stores each [PreparedEntry] in a numbered slot, and a pointer to that slot under its gid. One
-// command changes both, so the pointers keep gids unique and the slots limit the number of entries.
-// Calls block. Thread-safe.
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,6 +23,9 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
+/// Stores each [PreparedEntry] in a numbered slot, and a pointer to that slot under its gid. One
+/// command changes both, so the pointers keep gids unique and the slots limit the number of entries.
+/// Calls block. Thread-safe.
 public final class PreparedList {
   private static final Key SLOTS = Key.of(0x01, 0x7C, 0x01);
   private static final Key GIDS = Key.of(0x01, 0x7C, 0x02);

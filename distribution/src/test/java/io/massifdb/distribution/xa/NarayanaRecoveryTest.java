@@ -5,9 +5,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.massifdb.distribution.harness.Cluster;
 import io.massifdb.distribution.harness.Program;
-/// Narayana moves money from three nodes to a PostgreSQL. The application and the nodes are killed
-// between the phases of its commits, and its recovery must then leave both sides with the same
-// transfers.
 import io.massifdb.testkit.ThrowawayPostgres;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,6 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
+/// Narayana moves money from three nodes to a PostgreSQL. The application and the nodes are killed
+/// between the phases of its commits, and its recovery must then leave both sides with the same
+/// transfers.
 @Tag("slow")
 class NarayanaRecoveryTest {
   static final int ACCOUNTS = 1000;

@@ -5,14 +5,6 @@ import com.arjuna.ats.arjuna.common.RecoveryEnvironmentBean;
 import com.arjuna.ats.arjuna.common.arjPropertyManager;
 import com.arjuna.ats.arjuna.common.recoveryPropertyManager;
 import com.arjuna.ats.arjuna.recovery.RecoveryManager;
-/// The application of [NarayanaRecoveryTest], in a JVM of its own. Narayana makes its transfers
-// atomic across two databases.
-///
-/// Its arguments are the folder of Narayana's log, the two URLs, and one of these:
-///
-/// - `recover` runs Narayana's recovery until neither database has a prepared transaction.
-/// - `stop ID STEP N` makes one transfer, and waits to be killed before the Nth call of that step.
-/// - `load FIRST` makes transfers until it is killed.
 import com.arjuna.ats.internal.arjuna.recovery.AtomicActionRecoveryModule;
 import com.arjuna.ats.internal.jta.recovery.arjunacore.JTANodeNameXAResourceOrphanFilter;
 import com.arjuna.ats.internal.jta.recovery.arjunacore.JTATransactionLogXAResourceOrphanFilter;
@@ -34,6 +26,14 @@ import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import org.postgresql.xa.PGXADataSource;
 
+/// The application of [NarayanaRecoveryTest], in a JVM of its own. Narayana makes its transfers
+/// atomic across two databases.
+///
+/// Its arguments are the folder of Narayana's log, the two URLs, and one of these:
+///
+/// - `recover` runs Narayana's recovery until neither database has a prepared transaction.
+/// - `stop ID STEP N` makes one transfer, and waits to be killed before the Nth call of that step.
+/// - `load FIRST` makes transfers until it is killed.
 final class TransferApplication {
   private final List<XADataSource> sources;
 

@@ -29,7 +29,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.postgresql.xa.PGXADataSource;
 
 /// The XA resources of MassifDB's driver and of PgJDBC, on nodes in this process.
-
 @Tag("slow")
 class XaResourceTest {
   @AutoClose private static EmbeddedCluster cluster;

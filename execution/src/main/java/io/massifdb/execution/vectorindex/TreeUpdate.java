@@ -90,6 +90,10 @@ final class TreeUpdate {
 
   /// Returns the new head.
   TreeHead file(List<Key> changed) {
+    if (cells.getFirst() == 0) {
+      // A new root needs its size even if all the rows have gone again.
+      growth.put(new Cell(1, root), 0L);
+    }
     List<byte @Nullable []> locations = store.getAll(Each.map(changed, keys::location));
     for (int i = 0; i < changed.size(); i++) {
       byte[] leaf = locations.get(i);

@@ -9,11 +9,6 @@ import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.kvapi.seam.EngineReader;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
-/// A replicated lock of a transaction that is prepared, or is being prepared (R16). Its span lies
-// within one range.
-///
-/// @param anchor where the record is stored that says when the lock may go
-/// @param gateway the node that runs the transaction until it is prepared
 import io.massifdb.rangestore.encoding.ByteSink;
 import io.massifdb.rangestore.encoding.ByteSource;
 import io.massifdb.rangestore.encoding.LocalKeys;
@@ -21,6 +16,11 @@ import io.massifdb.rangestore.intents.Intent;
 import java.util.ArrayList;
 import java.util.List;
 
+/// A replicated lock of a transaction that is prepared, or is being prepared (R16). Its span lies
+/// within one range.
+///
+/// @param anchor where the record is stored that says when the lock may go
+/// @param gateway the node that runs the transaction until it is prepared
 public record PreparedLock(
     TransactionId transaction, KeySpan span, LockStrength strength, Key anchor, NodeId gateway) {
   /// The strengths by their stored codes.

@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-/// A leaseholder's index of its range's [PreparedLock]s. A lock enters before its command is
-// proposed, and leaves after its removal is applied, so the index never lacks a stored one. Not
-// thread-safe.
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
+/// A leaseholder's index of its range's [PreparedLock]s. A lock enters before its command is
+/// proposed, and leaves after its removal is applied, so the index never lacks a stored one. Not
+/// thread-safe.
 final class PreparedLocks {
   private final Map<TransactionId, Set<PreparedLock>> byTransaction = new LinkedHashMap<>();
 

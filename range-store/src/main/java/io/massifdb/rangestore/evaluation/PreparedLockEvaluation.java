@@ -8,7 +8,6 @@ import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.WaitPolicy;
-/// Stores and removes the locks that outlast their transaction's gateway (R16).
 import io.massifdb.rangestore.concurrency.PreparedLock;
 import io.massifdb.rangestore.intents.Intent;
 import io.massifdb.rangestore.intents.IntentCursor;
@@ -18,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
+/// Stores and removes the locks that outlast their transaction's gateway (R16).
 final class PreparedLockEvaluation {
   private static final int REMOVED_PER_COMMAND = 4_096;
 

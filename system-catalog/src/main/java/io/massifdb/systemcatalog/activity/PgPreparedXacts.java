@@ -10,7 +10,6 @@ import io.massifdb.systemcatalog.table.RowSet;
 
 /// `pg_catalog.pg_prepared_xacts`: the prepared transactions of the cluster. Every role sees all of
 /// them, as in PostgreSQL.
-
 public final class PgPreparedXacts extends ListedTable {
   public PgPreparedXacts() {
     super("pg_prepared_xacts");

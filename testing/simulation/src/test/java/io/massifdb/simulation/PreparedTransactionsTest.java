@@ -1,7 +1,6 @@
 package io.massifdb.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-/// What a prepared transaction keeps, and who waits for it, on three nodes in virtual time.
 
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.RangeDescriptor;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/// What a prepared transaction keeps, and who waits for it, on three nodes in virtual time.
 @Tag("slow")
 class PreparedTransactionsTest {
   private static final String READ_COMMITTED = "BEGIN ISOLATION LEVEL READ COMMITTED";

@@ -12,14 +12,14 @@ import io.massifdb.txnlayer.CommitAmbiguousException;
 import io.massifdb.txnlayer.PreparedRecords;
 import io.massifdb.txnlayer.TransactionToken;
 import io.massifdb.txnlayer.TransactionUnavailableException;
-/// Implements [PreparedRecords]. A decision cannot be cancelled, since once it may have taken
-// effect its outcome must be determined.
 import io.massifdb.txnlayer.routing.RangeSender;
 import io.massifdb.txnlayer.routing.SendOutcome;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
+/// Implements [PreparedRecords]. A decision cannot be cancelled, since once it may have taken
+/// effect its outcome must be determined.
 final class Decisions implements PreparedRecords {
   private static final Backoff RETRY =
       Backoff.constant("transaction-record", Duration.ofMillis(50));

@@ -15,15 +15,6 @@ import io.massifdb.txnlayer.TransactionOutcome;
 import io.massifdb.txnlayer.TransactionToken;
 import io.massifdb.txnlayer.footprint.ReadSpans;
 import io.massifdb.txnlayer.footprint.WriteBuffer;
-/// Prepares a transaction, so that it can commit at any later timestamp (R15, R16):
-///
-/// 1. It flushes the writes as intents under a PENDING record.
-/// 2. It stores locks on all that the commit would validate, and on the locked rows.
-/// 3. It has the transaction listed.
-/// 4. It validates the reads at a new timestamp. The locks keep them valid from then on.
-/// 5. It makes the record PREPARED.
-///
-/// An instance serves one call. Confined to the transaction's thread.
 import io.massifdb.txnlayer.routing.RoutedAnswer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -36,6 +27,15 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
+/// Prepares a transaction, so that it can commit at any later timestamp (R15, R16):
+///
+/// 1. It flushes the writes as intents under a PENDING record.
+/// 2. It stores locks on all that the commit would validate, and on the locked rows.
+/// 3. It has the transaction listed.
+/// 4. It validates the reads at a new timestamp. The locks keep them valid from then on.
+/// 5. It makes the record PREPARED.
+///
+/// An instance serves one call. Confined to the transaction's thread.
 final class Preparer {
   /// The anchor of every transaction that writes nothing. The catalog stores nothing under it.
   private static final Key ANCHOR_WITHOUT_WRITES =

@@ -16,13 +16,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-/// Lists prepared transactions under their gids, and ends them. The list may hold one that is not
-// prepared yet or has ended, so each answer also asks the transaction's record (R17). Calls block.
-// Thread-safe.
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+/// Lists prepared transactions under their gids, and ends them. The list may hold one that is not
+/// prepared yet or has ended, so each answer also asks the transaction's record (R17). Calls block.
+/// Thread-safe.
 public final class PreparedTransactions {
   public static final ClusterSetting<Long> MAX =
       ClusterSetting.integer(

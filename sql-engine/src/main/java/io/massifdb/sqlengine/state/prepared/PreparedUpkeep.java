@@ -11,9 +11,6 @@ import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.task.PeriodicTask;
 import io.massifdb.txnlayer.TransactionException;
 import io.massifdb.txnlayer.TransactionToken;
-/// Watches the list of prepared transactions for the metrics. On the node that leads the system
-// range it also removes the entries, and with them the locks, that failed gateways have left.
-// Thread-safe.
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -21,6 +18,9 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+/// Watches the list of prepared transactions for the metrics. On the node that leads the system
+/// range it also removes the entries, and with them the locks, that failed gateways have left.
+/// Thread-safe.
 public final class PreparedUpkeep implements MetricSource, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PreparedUpkeep.class);
   private static final Duration PAUSE = Duration.ofSeconds(2);

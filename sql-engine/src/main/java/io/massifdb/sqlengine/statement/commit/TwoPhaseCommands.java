@@ -17,7 +17,6 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.admission.StopSignal;
 import io.massifdb.kvapi.admission.Work;
-/// PREPARE TRANSACTION, COMMIT PREPARED and ROLLBACK PREPARED.
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.execution.DeferredChecks;
@@ -38,6 +37,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
+/// PREPARE TRANSACTION, COMMIT PREPARED and ROLLBACK PREPARED.
 public final class TwoPhaseCommands {
   private static final int GID_BYTES_MAX = 199;
 

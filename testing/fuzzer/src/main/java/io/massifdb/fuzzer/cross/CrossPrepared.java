@@ -7,7 +7,6 @@ import java.util.stream.Stream;
 
 /// Commits some of a case's transactions in two phases. The text of a step decides that, so a seed
 /// gives the same steps as ever, and a shrunk case prepares the same ones.
-
 final class CrossPrepared {
   static final String PREPARE = "PREPARE TRANSACTION 'fuzz'";
   static final String LIST =

@@ -9,7 +9,6 @@ import java.util.TreeSet;
 /// Inserts pairs of rows into two ranges without any lock, while prepared transactions hold one of
 /// those ranges as read. Such a commit waits half done, and readers pass it. Each pair must still
 /// appear whole, and exactly if it has committed.
-
 final class PairInserts {
   static final List<String> SETUP =
       List.of(

@@ -1,11 +1,11 @@
 package io.massifdb.simulation.workload;
 
 import io.massifdb.testkit.SeededRandom;
-/// Runs another workload, and commits most of its transactions by PREPARE TRANSACTION and COMMIT
-// PREPARED. All that the other checks must still hold.
 import java.util.List;
 import java.util.stream.Stream;
 
+/// Runs another workload, and commits most of its transactions by PREPARE TRANSACTION and COMMIT
+/// PREPARED. All that the other checks must still hold.
 final class PreparedWorkload implements Workload {
   private final Workload inner;
   private final TwoPhaseCommits manager = new TwoPhaseCommits();

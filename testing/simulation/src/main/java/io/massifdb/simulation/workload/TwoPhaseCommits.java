@@ -17,7 +17,6 @@ import java.util.TreeSet;
 /// A transaction manager for all clients of a run. It decides each transaction that a client has
 /// prepared, and repeats the decision until a node confirms it. Such a commit counts as
 /// acknowledged, so the workload's own checks fail if it has no effect.
-
 final class TwoPhaseCommits {
   private static final Duration PAUSE = Duration.ofMillis(100);
 

@@ -300,6 +300,17 @@ class VectorIndexTest {
   }
 
   @Test
+  void aTreeMayBeginWithRowsThatHaveGone() throws SQLException {
+    run(
+        sql,
+        "TRUNCATE item",
+        "CREATE INDEX near ON item USING hnsw (v vector_l2_ops)",
+        "INSERT INTO item VALUES (1, 1, at(1)); DELETE FROM item",
+        "ANALYZE item");
+    assertSound("item");
+  }
+
+  @Test
   void aPolicyHidesRowsAndTheLimitIsStillFilled() throws SQLException {
     index();
     run(

@@ -9,7 +9,6 @@ import io.massifdb.sqltests.TestCluster;
 import java.io.StringReader;
 import java.nio.file.Path;
 import java.sql.Connection;
-/// Prepared transactions beside roles, databases, limits, large writes, streams and backups.
 import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.PGConnection;
 
+/// Prepared transactions beside roles, databases, limits, large writes, streams and backups.
 final class TwoPhaseCommitTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
 
