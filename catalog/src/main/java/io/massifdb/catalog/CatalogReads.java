@@ -68,7 +68,7 @@ public final class CatalogReads {
         case DATABASE_NAME, ROLE_NAME, SCHEMA_NAME, ROUTINE_NAME -> addName(key);
         case RELATION_NAME, INDEX_NAME -> addNameInSchema(key.scope(), key.name());
         case TYPE, REFERENCING, PART, PARTITION, OWNED_SEQUENCE, UNRESOLVED -> {}
-        case ANY_NAME, UNDERSCORED, ROW_TYPE_IN_TYPE, TENANT_ROOT -> {}
+        case ANY_NAME, UNDERSCORED, ROW_TYPE_IN_TYPE, TENANT_ROOT, TTL -> {}
         case DEPENDENT, ROW_TYPE_USER -> objects.add(key.scope());
       }
     }

@@ -6,6 +6,7 @@ import io.massifdb.backup.manifest.BackupNames;
 import io.massifdb.backup.manifest.BackupScope;
 import io.massifdb.cluster.holds.HoldBound;
 import io.massifdb.cluster.holds.Holds;
+import io.massifdb.cluster.schedule.Recurrence;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.SpanUnion;

@@ -88,7 +88,7 @@ public final class TtlOptions {
   public static List<TableDescriptor> runningOver(long tableId, CatalogSnapshot catalog) {
     return catalog.table(tableId).stream()
         .flatMap(it -> PartitionTree.relatives(catalog, it).stream())
-        .filter(it -> it.ttl() instanceof RowTtl ttl && !ttl.isPaused())
+        .filter(it -> it.ttl() != null && !it.ttl().isPaused())
         .toList();
   }
 

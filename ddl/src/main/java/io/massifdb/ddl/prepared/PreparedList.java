@@ -24,8 +24,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Stores each [PreparedEntry] in a numbered slot, and a pointer to that slot under its gid. One
-/// command changes both, so the pointers keep gids unique and the slots limit the number of entries.
-/// Calls block. Thread-safe.
+/// command changes both, so the pointers keep gids unique and the slots limit the number of
+/// entries. Calls block. Thread-safe.
 public final class PreparedList {
   private static final Key SLOTS = Key.of(0x01, 0x7C, 0x01);
   private static final Key GIDS = Key.of(0x01, 0x7C, 0x02);

@@ -104,9 +104,8 @@ final class TtlJob implements JobRunner {
   }
 
   private static boolean isNoted(TtlSchedule schedule, TtlSchedule.Result result) {
-    return schedule.last() instanceof TtlSchedule.Result last
-        && last.jobId() == result.jobId()
-        && last.status() == result.status();
+    TtlSchedule.Result last = schedule.last();
+    return last != null && last.jobId() == result.jobId() && last.status() == result.status();
   }
 
   @Override

@@ -266,8 +266,9 @@ final class TtlPass implements AutoCloseable {
     }
     catalog = services.catalog().latest();
     TableDescriptor table = catalog.table(run.job().target().tableId()).orElse(null);
+    RowTtl ttl = table == null ? null : table.ttl();
     if (table == null
-        || !(table.ttl() instanceof RowTtl ttl)
+        || ttl == null
         || ttl.isPaused()
         || !services.settings().get(TtlSettings.ENABLED)) {
       throw cancel();

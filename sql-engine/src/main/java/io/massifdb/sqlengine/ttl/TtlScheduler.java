@@ -116,7 +116,8 @@ final class TtlScheduler {
   private void start(TtlSchedule seen) {
     CatalogSnapshot catalog = services.catalog().latest();
     TableDescriptor table = catalog.table(seen.tableId()).orElse(null);
-    if (table == null || !(table.ttl() instanceof RowTtl ttl) || ttl.isPaused()) {
+    RowTtl ttl = table == null ? null : table.ttl();
+    if (table == null || ttl == null || ttl.isPaused()) {
       return;
     }
     long now = services.nowMillis();

@@ -25,7 +25,8 @@ public final class MassifRowTtl extends ListedTable {
     CatalogSnapshot catalog = database.catalog();
     for (TtlStatus status : database.state().ttls()) {
       TableDescriptor table = catalog.table(status.tableId()).orElse(null);
-      if (table == null || !(table.ttl() instanceof RowTtl ttl)) {
+      RowTtl ttl = table == null ? null : table.ttl();
+      if (table == null || ttl == null) {
         continue;
       }
       boolean owns = rights.isUnrestricted() || rights.ownsRelation(table);

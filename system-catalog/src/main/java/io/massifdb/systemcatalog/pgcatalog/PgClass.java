@@ -1,5 +1,7 @@
 package io.massifdb.systemcatalog.pgcatalog;
 
+import static java.util.Objects.requireNonNull;
+
 import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.OptionList;
@@ -104,7 +106,9 @@ public final class PgClass extends CatalogTable {
               session ->
                   array(
                       options(relation)
-                          .with(ttl.parameters(session.text(Definition.ttlOf(table))))));
+                          .with(
+                              ttl.parameters(
+                                  requireNonNull(session.text(Definition.ttlOf(table)))))));
         }
         RowSecurity security = table.properties().security();
         row.set("relrowsecurity", security.has(RowSecurity.Option.ENABLED))

@@ -18,7 +18,8 @@ public final class RestoredTtls {
     CatalogSnapshot catalog = restoration.catalog();
     List<String> remarks = new ArrayList<>(restoration.remarks());
     for (TableDescriptor table : restoration.catalog().tablesChangedSince(target)) {
-      if (table.ttl() instanceof RowTtl ttl && target.table(table.id()).isEmpty()) {
+      RowTtl ttl = table.ttl();
+      if (ttl != null && target.table(table.id()).isEmpty()) {
         catalog = catalog.with(table.withTtl(ttl.paused()));
         remarks.add(TtlOptions.pausedRemark(table, catalog));
       }
