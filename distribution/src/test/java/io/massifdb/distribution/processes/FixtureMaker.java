@@ -61,10 +61,10 @@ class FixtureMaker {
     cluster.found();
     String past = writeIntoTheEnginesFiles();
     writeIntoTheRaftLogsOnly();
-    recordAnswers(past);
     if (cluster.format(1) >= 15) {
       run(2, "prepared.sql");
     }
+    recordAnswers(past);
     killATransaction();
     pack();
   }
