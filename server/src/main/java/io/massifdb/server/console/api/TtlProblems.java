@@ -24,8 +24,7 @@ final class TtlProblems {
           "The TTL job of " + failing + (failing == 1 ? " table" : " tables") + " has failed";
       found.add(new Problem(WARNING, "ttl_failing", null, text));
     }
-    if (Each.any(
-        tables, it -> it.lagMillis() instanceof Long lag && lag > LAG_WARNING.toMillis())) {
+    if (Each.any(tables, it -> it.lagMillis() != null && it.lagMillis() > LAG_WARNING.toMillis())) {
       String text =
           "A table is over " + LAG_WARNING.toHours() + " hours behind the schedule of its TTL";
       found.add(new Problem(WARNING, "ttl_lagging", null, text));

@@ -186,7 +186,7 @@ final class CrossRun {
       }
       if (!failed || !inTransaction || sql.startsWith("ROLLBACK TO")) {
         boolean succeeded =
-            !failed && sql.equals("COMMIT") && CrossPrepared.suits(text, expected)
+            (!failed && sql.equals("COMMIT") && CrossPrepared.suits(text, expected))
                 ? commitInTwoPhases()
                 : compare(failed && ends ? "ROLLBACK" : sql);
         changed |= succeeded && !sql.matches("SELECT .* FROM .*");
