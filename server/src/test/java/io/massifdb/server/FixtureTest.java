@@ -104,7 +104,7 @@ class FixtureTest {
         restore(cluster, directory.resolve("backups"));
       }
       try (Connection session = cluster.connect(1, "massif")) {
-        if (!rows(session, "SELECT 1 FROM pg_class WHERE relname = 'prepared_rows'").isEmpty()) {
+        if (version(archive) >= 15) {
           finishPreparedTransactions(session);
         }
         write(session);

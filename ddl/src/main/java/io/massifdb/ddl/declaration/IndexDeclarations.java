@@ -11,6 +11,9 @@ import io.massifdb.catalog.descriptor.OptionList;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.ignored.StorageParameter;
 import io.massifdb.expression.inverted.OperatorClass;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.tree.Declaration;
@@ -37,6 +40,7 @@ public final class IndexDeclarations {
       Map<String, String> parameters,
       Warnings warnings) {
     TenancyOptions.requireNoneFor(index, parameters);
+    requireValidForVectors(index, parameters);
     String method = AccessMethods.of(table, index);
     IndexMethod inverted = index.method();
     List<IndexColumn> keys = HashSharding.columns(table, index);
@@ -135,6 +139,8 @@ public final class IndexDeclarations {
             }
             TenancyOptions.requireNoneFor(index, options);
             OptionList old = table.declarations().parameters(index);
+            requireValidForVectors(
+                index, (reset ? old.without(options.keySet()) : old.with(options)).values());
             yield withParameters(
                 table,
                 index,
@@ -148,6 +154,23 @@ public final class IndexDeclarations {
           }
         };
     return warnings.on(TableDeclarations.stored(table, changed, context));
+  }
+
+  /// Other indexes only warn of a wrong parameter, because earlier releases accepted it.
+  private static void requireValidForVectors(
+      IndexDescriptor index, Map<String, String> parameters) {
+    IndexMethod method = index.method();
+    if (method == null || !method.isForVectors()) {
+      return;
+    }
+    parameters.forEach((name, value) -> StorageParameter.check(method.name(), name, value));
+    // Neither has an effect, but pgvector would refuse a dump that breaks its rule.
+    if (Double.parseDouble(parameters.getOrDefault("ef_construction", "64"))
+        < 2 * Double.parseDouble(parameters.getOrDefault("m", "16"))) {
+      throw new SqlException(
+          SqlState.INVALID_PARAMETER_VALUE,
+          "ef_construction must be greater than or equal to 2 * m");
+    }
   }
 
   private static TableDescriptor withParameters(

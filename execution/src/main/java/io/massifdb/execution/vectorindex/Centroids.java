@@ -1,5 +1,7 @@
 package io.massifdb.execution.vectorindex;
 
+import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.admission.Work;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -18,13 +20,11 @@ final class Centroids {
 
   private final List<float[]> centroids;
 
-  /// Empty if there are so few centroids that a point is compared with all.
   private final List<Bisection.Group> groups;
 
   private Centroids(List<float[]> centroids) {
     this.centroids = centroids;
-    this.groups =
-        centroids.size() <= COMPARED ? List.of() : Bisection.of(centroids, GROUP_SIZE_MAX);
+    this.groups = Bisection.of(centroids, centroids.size() <= COMPARED ? COMPARED : GROUP_SIZE_MAX);
   }
 
   /// The memory that [#train] needs for each centroid.
@@ -35,7 +35,7 @@ final class Centroids {
   /// Runs Lloyd's algorithm, starting from points that are spread evenly over the file.
   static Centroids train(PointFile points, int count) {
     List<float[]> seeds = new ArrayList<>();
-    points.sample(Math.ceilDiv(points.size(), count), 0, seeds::add);
+    points.sample(Math.ceilDiv(points.size(), count), 0, (_, some) -> seeds.addAll(some));
     Centroids trained = new Centroids(seeds);
     for (int i = 1; i <= ITERATIONS; i++) {
       trained = trained.improved(points, i);
@@ -49,10 +49,11 @@ final class Centroids {
     points.sample(
         Math.max(1, points.size() / SAMPLES / centroids.size()),
         iteration,
-        point -> {
-          int nearest = nearest(point);
-          Bisection.add(point, sums[nearest]);
-          sizes[nearest]++;
+        (_, some) -> {
+          for (Closest each : nearest(some)) {
+            Bisection.add(each.point, sums[(int) each.id]);
+            sizes[(int) each.id]++;
+          }
         });
     List<float[]> means = new ArrayList<>();
     for (int i = 0; i < sums.length; i++) {
@@ -61,46 +62,28 @@ final class Centroids {
     return new Centroids(means);
   }
 
-  /// Returns the number of the nearest centroid, or among many of one that is nearly so.
-  int nearest(float[] point) {
-    Closest closest = new Closest(point);
-    if (groups.isEmpty()) {
-      for (int i = 0; i < centroids.size(); i++) {
-        closest.offer(i);
-      }
-      return closest.number;
-    }
-    // A distance is not negative, so its bits sort as it does.
+  /// Finds for each point the number of the nearest centroid, or of one that is nearly so.
+  List<Closest> nearest(List<float[]> points) {
+    List<Closest> found = Each.map(points, Closest::new);
+    List<List<Closest>> visitors = Each.map(groups, _ -> new ArrayList<>());
     long[] order = new long[groups.size()];
-    for (int i = 0; i < order.length; i++) {
-      order[i] =
-          ((long) Float.floatToIntBits(Bisection.distance(point, groups.get(i).centroid())) << 32)
-              | i;
-    }
-    Arrays.sort(order);
-    for (int i = 0, compared = 0; compared < COMPARED; i++) {
-      List<Integer> members = groups.get((int) order[i]).members();
-      members.forEach(closest::offer);
-      compared += members.size();
-    }
-    return closest.number;
-  }
-
-  private final class Closest {
-    private final float[] point;
-    private float distance = Float.POSITIVE_INFINITY;
-    private int number;
-
-    Closest(float[] point) {
-      this.point = point;
-    }
-
-    void offer(int centroid) {
-      float offered = Bisection.distance(point, centroids.get(centroid));
-      if (offered < distance) {
-        distance = offered;
-        number = centroid;
+    for (Closest each : found) {
+      Work.checkpoint();
+      for (int i = 0; i < order.length; i++) {
+        // A distance is not negative, so its bits sort as it does.
+        float distance = Bisection.distance(each.point, groups.get(i).centroid());
+        order[i] = ((long) Float.floatToIntBits(distance) << 32) | i;
+      }
+      Arrays.sort(order);
+      for (int i = 0, compared = 0; i < order.length && compared < COMPARED; i++) {
+        visitors.get((int) order[i]).add(each);
+        compared += groups.get((int) order[i]).members().size();
       }
     }
+    for (int i = 0; i < groups.size(); i++) {
+      List<Integer> members = groups.get(i).members();
+      Closest.compare(visitors.get(i), members, Each.map(members, centroids::get));
+    }
+    return found;
   }
 }

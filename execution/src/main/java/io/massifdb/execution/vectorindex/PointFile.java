@@ -10,15 +10,15 @@ import io.massifdb.expression.nearest.PointCodes;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.Key;
-import io.massifdb.kvapi.SortedEntries;
 import io.massifdb.kvapi.admission.Work;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
-import java.util.function.ObjIntConsumer;
+import java.util.function.BiConsumer;
 
 /// Points with their keys in a temporary file, which is written once and then read several times.
 final class PointFile implements AutoCloseable {
   private static final List<SqlType> TYPES = List.of(SqlType.BYTEA, SqlType.BYTEA);
+  private static final int VISITED_AT_ONCE = 256;
 
   private final SpillFile file;
   private final Runnable cancelled;
@@ -42,35 +42,36 @@ final class PointFile implements AutoCloseable {
     return size;
   }
 
-  /// Gives the visitor each key with its point in the exact form.
-  void forEach(SortedEntries.Visitor visitor) {
-    read((batch, row) -> visitor.visit(new Key(bytes(batch, row, 0)), bytes(batch, row, 1)));
+  /// Visits all keys with their points, some hundreds at a time.
+  void forEach(BiConsumer<List<Key>, List<float[]>> visitor) {
+    sample(1, 0, visitor);
   }
 
   /// Visits one point of every `stride`. The choice varies, since rows may repeat with a period.
   ///
   /// @param draw a different number chooses different points
-  void sample(long stride, int draw, Consumer<float[]> points) {
-    long[] position = {0};
-    read((batch, row) -> {
-      long block = position[0] / stride;
-      long mixed = (block * 31 + draw) * 0x9e3779b97f4a7c15L;
-      if (position[0]++ % stride == (mixed >>> 20) % stride) {
-        points.accept(PointCodes.fromExact(bytes(batch, row, 1)));
-      }
-    });
-  }
-
-  private void read(ObjIntConsumer<Batch> rows) {
+  void sample(long stride, int draw, BiConsumer<List<Key>, List<float[]>> visitor) {
     if (unwritten.size() > 0) {
       file.append(unwritten.take());
     }
+    List<Key> keys = new ArrayList<>();
+    List<float[]> points = new ArrayList<>();
+    long position = 0;
     SpillReader reader = file.reader();
     for (Batch batch = reader.next(); batch != null; batch = reader.next()) {
       cancelled.run();
-      for (int row = 0; row < batch.size(); row++) {
-        Work.checkpoint();
-        rows.accept(batch, row);
+      Work.checkpoint();
+      for (int row = 0; row < batch.size(); row++, position++) {
+        long mixed = (position / stride * 31 + draw) * 0x9e3779b97f4a7c15L;
+        if (position % stride == (mixed >>> 20) % stride) {
+          keys.add(new Key(bytes(batch, row, 0)));
+          points.add(PointCodes.fromExact(bytes(batch, row, 1)));
+        }
+      }
+      if (keys.size() >= VISITED_AT_ONCE || position == size) {
+        visitor.accept(keys, points);
+        keys.clear();
+        points.clear();
       }
     }
   }

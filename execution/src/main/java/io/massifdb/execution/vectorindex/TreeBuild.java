@@ -89,9 +89,10 @@ public final class TreeBuild implements AutoCloseable {
         cells.add(members.size());
       } while (members.size() > layout.rootSizeMax());
       long root = nextCell++;
-      members.forEach((id, exact) -> {
-        float[] point = PointCodes.fromExact(exact);
-        placesCell.place(root, point, id, point);
+      members.forEach((ids, centroids) -> {
+        for (int i = 0; i < ids.size(); i++) {
+          placesCell.place(root, centroids.get(i), ids.get(i), centroids.get(i));
+        }
       });
       later.add(keys.size(root), TreeHead.stored(members.size()));
       later.drain(sink);
@@ -138,11 +139,14 @@ public final class TreeBuild implements AutoCloseable {
       memory.reserve(count * bytesOfEach);
       try {
         Centroids centroids = Centroids.train(members, count);
-        members.forEach((member, exact) -> {
-          ByteWriter key = new ByteWriter(Integer.BYTES + member.length());
-          key.writeInt(centroids.nearest(PointCodes.fromExact(exact)));
-          key.writeBytes(member.bytes());
-          byCluster.add(new Key(key.toBytes()), exact);
+        members.forEach((ids, points) -> {
+          List<Closest> nearest = centroids.nearest(points);
+          for (int i = 0; i < ids.size(); i++) {
+            ByteWriter key = new ByteWriter(Integer.BYTES + ids.get(i).length());
+            key.writeInt((int) nearest.get(i).id);
+            key.writeBytes(ids.get(i).bytes());
+            byCluster.add(new Key(key.toBytes()), PointCodes.exact(points.get(i)));
+          }
         });
       } finally {
         memory.release(count * bytesOfEach);

@@ -10,10 +10,9 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.admission.Work;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,8 +28,8 @@ final class TreeUpdate {
   /// A cell is dissolved when it shrinks below this part of the greatest size.
   private static final int SHRUNK = 16;
 
-  /// On each level, a point is compared with at least this many times the root's greatest size.
-  private static final double COMPARED = 1.5;
+  /// On each level, a point is compared with the children of this many cells.
+  private static final int PARENTS_COMPARED = 12;
 
   private final VectorLayout layout;
   private final VectorKeys.Tree keys;
@@ -101,14 +100,13 @@ final class TreeUpdate {
         removeRow(TreeHead.number(leaf), changed.get(i));
       }
     }
-    points
-        .apply(changed)
-        .forEach((row, point) -> {
-          if (cells.getFirst() == 0) {
-            var _ = newCell(0, point);
-          }
-          addRow(nearest(point, 0), row, point);
-        });
+    SortedMap<Key, float[]> present = points.apply(changed);
+    List<float[]> all = List.copyOf(present.values());
+    if (cells.getFirst() == 0 && !all.isEmpty()) {
+      var _ = newCell(0, all.getFirst());
+    }
+    Iterator<Home> homes = nearest(all, 0).iterator();
+    present.forEach((row, point) -> addRow(homes.next(), row, point));
     // Only the first splits move members to other cells, so that the work surely ends.
     for (boolean first = true; !growth.isEmpty(); first = false) {
       balance(first);
@@ -145,27 +143,43 @@ final class TreeUpdate {
     return inner.children(cell, keys, store);
   }
 
-  /// Returns the cell of a level below the root that is nearest to the point, or nearly so.
-  private Home nearest(float[] point, int level) {
-    Work.checkpoint();
-    List<Home> homes = new ArrayList<>(List.of(new Home(root, point, 0)));
-    for (int above = cells.size(); above > level; above--) {
-      homes.sort(Comparator.comparingDouble(Home::distance));
-      List<Home> below = new ArrayList<>();
-      for (int i = 0; i < homes.size() && below.size() < COMPARED * layout.rootSizeMax(); i++) {
-        children(homes.get(i).cell())
-            .forEach((id, centroid) ->
-                below.add(new Home(id, centroid, Bisection.distance(point, centroid))));
+  /// Returns for each point the cell of a level below the root that is nearest, or nearly so.
+  private List<Home> nearest(List<float[]> points, int level) {
+    List<Closest> found = Each.map(points, Closest::new);
+    SortedMap<Long, List<Closest>> visitors = new TreeMap<>();
+    for (Closest each : found) {
+      for (long parent : parentsAround(each.point, level + 1)) {
+        visitors.computeIfAbsent(parent, _ -> new ArrayList<>()).add(each);
       }
-      homes = below;
     }
-    return Collections.min(homes, Comparator.comparingDouble(Home::distance));
+    visitors.forEach((parent, some) -> {
+      SortedMap<Long, float[]> children = children(parent);
+      Closest.compare(some, List.copyOf(children.keySet()), List.copyOf(children.values()));
+    });
+    return Each.map(found, it -> new Home(it.id, it.centroid, it.distance));
+  }
+
+  /// Returns the cells of a level among whose children the point's nearest one is looked for.
+  private List<Long> parentsAround(float[] point, int level) {
+    if (level == cells.size()) {
+      return List.of(root);
+    }
+    Work.checkpoint();
+    List<Home> homes = new ArrayList<>();
+    for (long above : parentsAround(point, level + 1)) {
+      children(above)
+          .forEach((id, centroid) ->
+              homes.add(new Home(id, centroid, Bisection.distance(point, centroid))));
+    }
+    homes.sort((one, other) -> Float.compare(one.distance(), other.distance()));
+    return Each.map(homes.subList(0, Math.min(PARENTS_COMPARED, homes.size())), Home::cell);
   }
 
   // ---- cells
 
   private long newCell(int level, float[] centroid) {
-    long parent = level + 1 == cells.size() ? root : nearest(centroid, level + 1).cell();
+    long parent =
+        level + 1 == cells.size() ? root : nearest(List.of(centroid), level + 1).getFirst().cell();
     long id = nextCell++;
     setChild(new Cell(level + 1, parent), id, centroid);
     cells.set(level, cells.get(level) + 1);
@@ -275,9 +289,10 @@ final class TreeUpdate {
       return;
     }
     removeCell(cell);
+    List<Home> nearest = reassigns ? nearest(all, cell.level()) : List.of();
     for (int i = 0; i < ids.size(); i++) {
       Home own = homes.get(i);
-      Home best = own == null || reassigns ? nearest(all.get(i), cell.level()) : own;
+      Home best = reassigns ? nearest.get(i) : requireNonNull(own);
       placing.place(
           own != null && own.distance() <= best.distance() ? own : best, ids.get(i), all.get(i));
     }

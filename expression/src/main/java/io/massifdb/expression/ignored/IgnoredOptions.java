@@ -59,7 +59,11 @@ public final class IgnoredOptions {
           case "temp_tablespaces" -> unless(tablespace(value).isEmpty(), Ignored.TABLESPACE);
           default -> {
             PostgresSetting setting = PostgresSetting.find(name);
-            yield setting == null ? null : setting.ignored();
+            if (setting != null) {
+              yield setting.ignored();
+            }
+            // Any other name with a dot is a setting of the application's own.
+            yield unless(!name.matches("(?is)(hnsw|ivfflat)\\..*"), Ignored.UNKNOWN_OPTION);
           }
         };
     return notice(kind, "parameter", name);

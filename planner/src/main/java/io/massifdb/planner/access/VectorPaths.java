@@ -69,8 +69,7 @@ public final class VectorPaths {
           && vectors.nearness().operator().equals(call.function().name())
           && AccessPaths.applies(read, index)
           && testsPredicateFirst(read, index)) {
-        int goal = (int) Math.min(Integer.MAX_VALUE, first.count());
-        return TableReads.through(read, table -> scan(read, table, index, call, goal));
+        return TableReads.through(read, table -> scan(read, table, index, call));
       }
     }
     return null;
@@ -92,7 +91,7 @@ public final class VectorPaths {
   }
 
   private static PhysicalPlan scan(
-      TableRead read, IndexScan table, IndexLayout index, Expression.Call call, int goal) {
+      TableRead read, IndexScan table, IndexLayout index, Expression.Call call) {
     IndexLayout primary = read.table().primary();
     Expression distance = IndexExpressions.restore(call, read, primary);
     int place = columnPlace(call);
@@ -101,7 +100,7 @@ public final class VectorPaths {
             List.of(distance, distance.children().get(place)),
             it -> ExpressionTree.mapColumns(it, read.output()::indexOf));
     return new PhysicalPlan.VectorScan(
-        table, index, call.arguments().get(1 - place), measures, exact(read, distance), goal);
+        table, index, call.arguments().get(1 - place), measures, exact(read, distance));
   }
 
   /// Sorts only keys and distances, which the ranges compute.

@@ -160,11 +160,15 @@ public record FirstRows(
     return limit == null ? input.rows() : Math.min(input.rows(), count);
   }
 
-  /// Takes the first rows of an input that has the first key nearly in order, and sorts them. With
+  /// Takes the wanted rows of an input that has the first key nearly in order, and sorts them. With
   /// further keys, it sorts the rows that tie in the first one before it chooses.
   public PhysicalPlan ofNearlyOrdered(PhysicalPlan input) {
-    FirstRows enough = fromStart();
-    return of(keys.size() == 1 ? enough.limited(input) : enough.of(input, 1), 0);
+    return withoutOffset().of(keys.size() == 1 ? limited(input) : of(input, 1), 0);
+  }
+
+  /// The same order and limit, for an input that has skipped the rows already.
+  public FirstRows withoutOffset() {
+    return new FirstRows(keys, limit, null);
   }
 
   /// Keys that are computed become further columns.

@@ -118,14 +118,12 @@ public sealed interface PhysicalPlan {
   /// @param operand an expression without columns
   /// @param measures the distance and the indexed value, over the output
   /// @param exact gives the primary keys of the same rows in their exact order
-  /// @param goal the estimated number of rows that will be requested
   record VectorScan(
       IndexScan table,
       IndexLayout index,
       Expression operand,
       List<Expression> measures,
-      PhysicalPlan exact,
-      int goal)
+      PhysicalPlan exact)
       implements Leaf {
     @Override
     public List<OutputColumn> columns() {

@@ -573,8 +573,7 @@ final class RelTranslator implements JoinInput.Translator {
     }
     // A join, a policy or a lock has taken its rows straight from the index.
     SortedSet<Integer> wide = ExpressionTree.withColumns(needed, first.values());
-    Piece enough = first(node, wide, conditions, first.fromStart());
-    return exact.of(enough);
+    return exact.withoutOffset().of(first(node, wide, conditions, first));
   }
 
   Piece exchanged(Piece sorted) {

@@ -173,6 +173,7 @@ final class SqlPart {
                 streams.planner(),
                 tableStatistics,
                 new NodeContext(storage.version::isActive),
+                storage.admission,
                 clock),
             usage,
             new RowIds(catalog.entries()),

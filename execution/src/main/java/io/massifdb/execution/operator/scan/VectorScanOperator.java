@@ -34,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 /// for candidates, fetches the rows that it has not seen, and ranks them by their exact distance.
 /// Where the index would not save work, the remaining rows follow from an exact scan. So a filter
 /// never starves a LIMIT, and rows without a distance come last.
+///
+/// The rounds do not depend on how many rows are wanted. So the pages that OFFSET cuts from one
+/// search neither overlap nor leave gaps.
 public final class VectorScanOperator implements Operator {
   private static final int USUAL_LIMIT = 10;
   private static final int GROWTH = 4;
@@ -72,6 +75,7 @@ public final class VectorScanOperator implements Operator {
   /// How many rows at the start of [#waiting] may be delivered.
   private int ripe;
 
+  private long delivered;
   private long fetched;
   private long reservedBytes;
 
@@ -99,6 +103,7 @@ public final class VectorScanOperator implements Operator {
     query = layout.point(Evaluator.evaluateConstant(plan.operand(), scope));
     search = query == null ? null : TreeSearch.begin(layout, query, context.data(), scope);
     goal = 0;
+    delivered = 0;
     fetched = 0;
   }
 
@@ -111,7 +116,7 @@ public final class VectorScanOperator implements Operator {
   public @Nullable Batch next(int wanted) {
     while (ripe == 0 && exact == null) {
       scope.checkCancelled();
-      goal = goal > 0 ? GROWTH * goal : Math.max(USUAL_LIMIT, wanted == ALL ? plan.goal() : wanted);
+      goal = Math.max(USUAL_LIMIT, GROWTH * goal);
       if (search == null || !searchFor(goal, search)) {
         beginExactScan();
       }
@@ -142,7 +147,9 @@ public final class VectorScanOperator implements Operator {
     // The rows that were not fetched score about this or worse. So does a row whose entry is stale,
     // if it has moved away.
     float horizon = candidates.get((candidates.size() - 1) / oversampling).score();
-    ripe = (int) waiting.stream().filter(it -> it.score() <= horizon).count();
+    long within = waiting.stream().filter(it -> it.score() <= horizon).count();
+    // Rows beyond the goal wait for a wider round, which may find nearer ones.
+    ripe = (int) Math.min(within, rows - delivered);
     waiting.sort(Comparator.comparingDouble(Found::distance));
     return true;
   }
@@ -196,6 +203,7 @@ public final class VectorScanOperator implements Operator {
     }
     Batch rows = new Batch(taken.size(), columns);
     ripe -= taken.size();
+    delivered += taken.size();
     taken.clear();
     return rows;
   }

@@ -9,6 +9,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.datatype.TextParser;
+import io.massifdb.expression.datatype.pairs.Hstore;
 import io.massifdb.expression.eval.DomainChecks;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.json.JsonText;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.datatype.pairs.Hstore;
 import io.massifdb.expression.inverted.OperatorClass;
 import io.massifdb.expression.inverted.TermQuery;
 import io.massifdb.expression.inverted.TermScheme;

@@ -7,6 +7,7 @@ import io.massifdb.expression.bytes.ByteWriter;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.datatype.Casts;
 import io.massifdb.expression.datatype.DataType;
+import io.massifdb.expression.datatype.pairs.Hstore;
 import io.massifdb.expression.json.JsonText;
 import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.text.LongTexts;

@@ -11,7 +11,7 @@ import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.call.Function.CallSite;
 import io.massifdb.expression.call.Function.Flag;
 import io.massifdb.expression.datatype.TextFormat;
-import io.massifdb.expression.datatype.hstore.Hstore;
+import io.massifdb.expression.datatype.pairs.Hstore;
 import io.massifdb.expression.datetime.DateStyle;
 import io.massifdb.expression.datetime.DateTimeFormat;
 import io.massifdb.expression.function.FunctionRegistry;

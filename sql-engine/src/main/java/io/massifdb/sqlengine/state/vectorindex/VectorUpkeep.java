@@ -12,6 +12,11 @@ import io.massifdb.execution.vectorindex.TreeUpkeep;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.WaitPolicy;
+import io.massifdb.kvapi.admission.Account;
+import io.massifdb.kvapi.admission.Admission;
+import io.massifdb.kvapi.admission.Priority;
+import io.massifdb.kvapi.admission.StopSignal;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.task.PeriodicTask;
@@ -53,6 +58,7 @@ public final class VectorUpkeep implements AutoCloseable {
   private final StatementPlanner planner;
   private final StatisticsStore statistics;
   private final EvaluationContext evaluation;
+  private final Admission admission;
   private final Clock clock;
   private final PeriodicTask rounds;
   private final LongAdder filed = new LongAdder();
@@ -85,12 +91,14 @@ public final class VectorUpkeep implements AutoCloseable {
       StatementPlanner planner,
       StatisticsStore statistics,
       EvaluationContext evaluation,
+      Admission admission,
       Clock clock) {
     this.transactions = transactions;
     this.catalog = catalog;
     this.planner = planner;
     this.statistics = statistics;
     this.evaluation = evaluation;
+    this.admission = admission;
     this.clock = clock;
     this.rounds =
         new PeriodicTask(
@@ -112,8 +120,10 @@ public final class VectorUpkeep implements AutoCloseable {
         splits::sum);
   }
 
+  /// Each step has the priority of a new statement. As background work it would fall behind busy
+  /// writers, and the searches, which that makes slower, would then starve it.
   public void start(Scheduler scheduler) {
-    rounds.startOn(scheduler::spawnBackground);
+    rounds.startOn(scheduler::spawn);
   }
 
   @Override
@@ -185,8 +195,12 @@ public final class VectorUpkeep implements AutoCloseable {
   private boolean continues(TreeUpkeep pass, long tableId, int indexId) {
     try {
       for (int steps = 0; steps < STEPS_MAX; steps++) {
-        if (rounds.isClosed() || step(pass, tableId, indexId, WaitPolicy.NO_WAIT)) {
-          return false;
+        Account account = new Account(Priority.FRESH);
+        account.accept();
+        try (Work _ = admission.begin(account, StopSignal.NEVER)) {
+          if (rounds.isClosed() || step(pass, tableId, indexId, WaitPolicy.NO_WAIT)) {
+            return false;
+          }
         }
       }
       rounds.wake();

@@ -64,15 +64,17 @@ class ExactSearchTest {
             connection,
             "PREPARE nearest (text, int) AS SELECT id FROM items ORDER BY e <#> $1::vector LIMIT"
                 + " $2");
-        List<String> found = rows(connection, query);
+        // This scan also shows the node where the ranges lie, which it must know to plan flows.
+        run(connection, "SET enable_flows = off");
+        List<String> expected = rows(connection, query);
+        run(connection, "RESET enable_flows", "DISCARD PLANS");
         String plan = String.join("\n", rows(connection, "EXPLAIN ANALYZE " + query));
         assertThat(plan).containsPattern("Gather .* rows=(12|20) loops=1");
         // A flow on the gateway itself counts the bytes that it reads.
         if (!plan.matches("(?s).*nodes=[n\\d,]*n" + (node + 1) + ".*")) {
           assertThat(bytes(plan)).as(plan).isLessThan(10_000);
         }
-        run(connection, "SET enable_flows = off");
-        assertThat(found).hasSize(3).isEqualTo(rows(connection, query));
+        assertThat(rows(connection, query)).hasSize(3).isEqualTo(expected);
       }
     }
   }

@@ -29,6 +29,10 @@ class VectorIndexTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
 
   private static final int ROWS = 1500;
+
+  /// A search that reads every cell, or rows that are still pending, reads at least [#ROWS].
+  private static final long ENTRIES_OF_A_NARROW_SEARCH = ROWS * 3L / 4;
+
   private static final String SMALL_CELLS = " WITH (max_cell_size = 8)";
   private static final AtomicInteger SCHEMAS = new AtomicInteger();
 
@@ -165,7 +169,7 @@ class VectorIndexTest {
       run(sql, "INSERT INTO grown SELECT * FROM source WHERE id / 301 = " + part, "ANALYZE grown");
     }
     run(sql, "SET hnsw.ef_search = 1");
-    assertThat(entriesRead(nearest(700, 10))).isBetween(10L, ROWS / 2L);
+    assertThat(entriesRead(nearest(700, 10))).isBetween(10L, ENTRIES_OF_A_NARROW_SEARCH);
     for (String table : List.of("item", "grown")) {
       String recall =
           """
@@ -299,6 +303,21 @@ class VectorIndexTest {
     assertThat(searched(sql, nearest(700, 3))).hasSize(3);
   }
 
+  /// Points without clusters make a narrow search miss many rows, which wider rounds then find.
+  @Test
+  void pagesOfOneSearchNeitherOverlapNorLeaveGaps() throws SQLException {
+    run(
+        sql,
+        "UPDATE item SET v = ARRAY(SELECT hashint4(id * 40 + i) FROM generate_series(1, 40) i)");
+    index();
+    run(sql, "SET hnsw.ef_search = 1");
+    List<String> paged = new ArrayList<>();
+    for (int offset = 0; offset < 100; offset += 20) {
+      paged.addAll(rows(sql, nearest(700, 20) + " OFFSET " + offset));
+    }
+    assertThat(paged).containsExactlyInAnyOrderElementsOf(rows(sql, nearest(700, 100)));
+  }
+
   @Test
   void aTreeMayBeginWithRowsThatHaveGone() throws SQLException {
     run(
@@ -395,7 +414,8 @@ class VectorIndexTest {
         "INSERT INTO item SELECT * FROM source",
         "SET hnsw.ef_search = 1");
     String query = nearest(700, 10);
-    Await.eventually(() -> assertThat(entriesRead(query)).isBetween(1L, ROWS / 2L));
+    Await.eventually(
+        () -> assertThat(entriesRead(query)).isBetween(1L, ENTRIES_OF_A_NARROW_SEARCH));
     assertSound("item");
   }
 
@@ -490,7 +510,13 @@ class VectorIndexTest {
     fails("CREATE INDEX ON odd USING hnsw ((same(v)::vector(3)) vector_l2_ops)", "0A000");
     fails("ALTER TABLE odd ADD EXCLUDE USING hnsw (v vector_l2_ops WITH =)", "0A000");
     fails("SET hnsw.ef_search = 0", "22023");
+    for (String wrong : List.of("lists = 4", "max_cell_size = 0", "m = 64", "mm = 1")) {
+      fails("CREATE INDEX ON odd USING hnsw (v vector_l2_ops) WITH (" + wrong + ")", "22023");
+    }
     try (Statement statement = sql.createStatement()) {
+      statement.execute("SET hnsw.ef_serch = 10");
+      assertThat(statement.getWarnings().getMessage())
+          .isEqualTo("parameter \"hnsw.ef_serch\" has no effect");
       statement.execute("CREATE INDEX odd_v ON odd USING hnsw (v vector_ip_ops) WITH (m = 24)");
       assertThat(statement.getWarnings().getMessage())
           .isEqualTo("storage parameter \"m\" has no effect");
@@ -498,6 +524,7 @@ class VectorIndexTest {
     assertThat(rows(sql, "SELECT pg_get_indexdef('odd_v'::regclass)"))
         .containsExactly(
             "CREATE INDEX odd_v ON " + schema + ".odd USING hnsw (v vector_ip_ops) WITH (m='24')");
+    fails("ALTER INDEX odd_v SET (ef_construction = 40)", "22023");
     fails("ALTER TABLE odd ALTER v TYPE vector", "22023");
     fails("ALTER TABLE odd ALTER v TYPE halfvec(3)", "42804");
   }

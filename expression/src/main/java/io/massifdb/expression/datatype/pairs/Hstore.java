@@ -1,4 +1,4 @@
-package io.massifdb.expression.datatype.hstore;
+package io.massifdb.expression.datatype.pairs;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -30,12 +30,12 @@ public final class Hstore {
 
   private Hstore() {}
 
-  static Map<String, @Nullable String> of(byte[] datum) {
+  public static Map<String, @Nullable String> of(byte[] datum) {
     return read(new ByteReader(datum), TextEncoding.UTF8);
   }
 
   /// The pair of one key, if there is any; the others are not decoded.
-  static Map<String, @Nullable String> partOf(byte[] datum, String key) {
+  public static Map<String, @Nullable String> partOf(byte[] datum, String key) {
     byte[] wanted = key.getBytes(UTF_8);
     ByteBuffer in = ByteBuffer.wrap(datum);
     for (int count = in.getInt(); count > 0; count--) {
@@ -51,14 +51,14 @@ public final class Hstore {
     return Map.of();
   }
 
-  static byte[] datum(Map<String, @Nullable String> pairs) {
+  public static byte[] datum(Map<String, @Nullable String> pairs) {
     ByteWriter out = new ByteWriter(64);
     write(out, pairs, TextEncoding.UTF8);
     return out.toBytes();
   }
 
   /// Adds a pair; the first value of a repeated key wins.
-  static void add(
+  public static void add(
       Map<String, @Nullable String> pairs, @Nullable Object key, @Nullable Object value) {
     if (!(key instanceof String name)) {
       throw new SqlException(
@@ -70,7 +70,7 @@ public final class Hstore {
     }
   }
 
-  static Map<String, @Nullable String> read(ByteReader in, TextEncoding encoding) {
+  public static Map<String, @Nullable String> read(ByteReader in, TextEncoding encoding) {
     Map<String, @Nullable String> pairs = new LinkedHashMap<>();
     for (int count = in.readInt(); count > 0; count--) {
       LongLoop.turn(count);
@@ -84,7 +84,8 @@ public final class Hstore {
     return length < 0 ? null : encoding.decode(in.readBytes(length));
   }
 
-  static void write(ByteWriter out, Map<String, @Nullable String> pairs, TextEncoding encoding) {
+  public static void write(
+      ByteWriter out, Map<String, @Nullable String> pairs, TextEncoding encoding) {
     out.writeInt(pairs.size());
     LongLoop loop = new LongLoop();
     for (String key : pairs.keySet().stream().sorted(LongLoop.comparing(ORDER)).toList()) {
@@ -122,7 +123,7 @@ public final class Hstore {
   }
 
   /// Builds an hstore from alternating keys and values, or from a two-column array.
-  static byte[] ofArray(ArrayValue array) {
+  public static byte[] ofArray(ArrayValue array) {
     int dimensions = array.dimensions().size();
     if (dimensions > 2
         || (dimensions == 2 ? array.dimensions().get(1) != 2 : array.size() % 2 != 0)) {
