@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
@@ -49,6 +50,11 @@ class BankTest {
     world.timeline.runUntil(ended::get, Duration.ofHours(2));
     world.scheduler.rethrowFailure();
     assertThat(ended).isTrue();
+  }
+
+  @Example
+  void aLateCopyOfARefusedCommitIsReportedAsAmbiguous() {
+    transfersAreAtomicAndHappenOnce(-3169);
   }
 
   private static void scenario(World world) {

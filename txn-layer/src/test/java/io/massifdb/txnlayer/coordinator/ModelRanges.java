@@ -141,10 +141,21 @@ final class ModelRanges implements RangeClient {
       }
       case DUPLICATE -> {
         late.add(batch);
-        yield reply(service.execute(batch));
+        BatchResult result = service.execute(batch);
+        yield refusesCommit(batch, result)
+            ? new BatchResult.Ambiguous("a copy is under way")
+            : reply(result);
       }
       case UNAVAILABLE -> new BatchResult.Unavailable("no quorum");
     };
+  }
+
+  /// A refusal leaves nothing in the range that would stop a copy from committing. The transport
+  /// delivers a call at most once, so a real copy is under way only after an ambiguous answer.
+  private static boolean refusesCommit(BatchRequest batch, BatchResult result) {
+    return batch.requests().stream().anyMatch(Request.EndTransaction.class::isInstance)
+        && result instanceof BatchResult.Answers answers
+        && answers.answers().stream().anyMatch(Answer.Refused.class::isInstance);
   }
 
   /// Other threads run meanwhile; an interrupt is noticed by whoever waits next.
