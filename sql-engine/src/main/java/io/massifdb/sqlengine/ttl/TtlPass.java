@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// One pass of a job over a table and its partitions: it reads a page, deletes the page's expired
 /// rows in small transactions, and continues behind it. It looks at the table again before each
 /// transaction, so a change of the parameters takes effect at once. Confined to the job's thread.
+/// [Sweeps] says when it goes through the table more than once.
 ///
 /// Deleting an expired row is right on any node and at any time, so only checkpoints are fenced.
 final class TtlPass implements AutoCloseable {
@@ -60,6 +61,7 @@ final class TtlPass implements AutoCloseable {
   private final long cutoffMicros;
   private final Pace pace = Pace.begin();
   private final List<Key> lockedKeys = new ArrayList<>();
+  private final Sweeps sweeps;
   private CatalogSnapshot catalog;
   private TtlPosition position;
   private JobProgress progress;
@@ -79,6 +81,7 @@ final class TtlPass implements AutoCloseable {
     List<byte[]> checkpoints = run.checkpoints();
     this.position =
         checkpoints.isEmpty() ? TtlPosition.START : TtlCodec.position(checkpoints.getLast());
+    this.sweeps = new Sweeps(position);
     this.progress = run.job().progress();
     this.checkpointNanos = services.clock().monotonicNanos();
   }
@@ -89,21 +92,32 @@ final class TtlPass implements AutoCloseable {
 
   /// Returns the position at the end of the table, which counts the rows that are left.
   TtlPosition run() {
+    sweep();
+    while (sweeps.turn(position, table(), catalog)) {
+      // The next sweep meets all rows that are left, and counts them anew.
+      position = TtlPosition.START;
+      sweep();
+    }
+    advance(1, 0);
+    return position;
+  }
+
+  private void sweep() {
     List<Long> leaves =
         PartitionTree.leaves(catalog, table()).stream().map(TableDescriptor::id).sorted().toList();
     for (int i = 0; i < leaves.size(); i++) {
-      long leafId = leaves.get(i);
-      if (leafId >= position.leafId()) {
+      long leafId = (sweeps.isBackward() ? leaves.reversed() : leaves).get(i);
+      if (!sweeps.isFirst() || leafId >= position.leafId()) {
         int done = i;
-        passLeaf(leafId, part -> advance((done + part) / leaves.size(), 0));
+        passLeaf(leafId, part -> advance(Math.min(0.99, (done + part) / leaves.size()), 0));
       }
     }
-    return position;
   }
 
   /// @param reached is told which part of the leaf is done, from 0 to 1
   private void passLeaf(long leafId, DoubleConsumer reached) {
-    position = position.at(leafId, leafId == position.leafId() ? position.lastKey() : null);
+    boolean continues = sweeps.isFirst() && leafId == position.leafId();
+    position = position.at(leafId, continues ? position.lastKey() : sweeps.start(leafId));
     lockedKeys.clear();
     isSecondTry = false;
     TableStatistics known = services.statistics().table(leafId);
@@ -119,6 +133,10 @@ final class TtlPass implements AutoCloseable {
         return;
       }
       position = position.at(leafId, page.lastKey());
+      Key end = page.firstUnexpired();
+      if (end != null) {
+        sweeps.noteEnd(leafId, end);
+      }
       read += page.read();
       Long micros = page.lastMicros();
       firstMicros = firstMicros == null ? micros : firstMicros;
@@ -162,7 +180,10 @@ final class TtlPass implements AutoCloseable {
       int limit = withinRate(ttl.selectBatchSize(), ttl.selectRateLimit());
       ExpiredPage page =
           session
-              .run(table, catalog, it -> it.read(target(table), position.lastKey(), limit))
+              .run(
+                  table,
+                  catalog,
+                  it -> it.read(target(table), position.lastKey(), sweeps.isBackward(), limit))
               .orElse(null);
       TtlPosition before = position;
       int lockedBefore = lockedKeys.size();
@@ -220,6 +241,7 @@ final class TtlPass implements AutoCloseable {
   private void count(ExpiredRows.Outcome.Done done, TableDescriptor table) {
     counters.addDeleted(done.deleted());
     advance(0, done.deleted());
+    sweeps.noteDeleted(done.deleted());
     done.locked().forEach(this::leaveLocked);
     for (Key key : done.kept()) {
       leave(
@@ -241,6 +263,9 @@ final class TtlPass implements AutoCloseable {
     if (isContention(error) || (JobErrors.isTransient(error) && !isSecondTry)) {
       leaveLocked(key);
     } else {
+      if (error.state().equals(SqlState.FOREIGN_KEY_VIOLATION)) {
+        sweeps.noteReferencedRow();
+      }
       String row = session.run(table, catalog, it -> it.describe(key));
       position = position.withFailed(new SqlException(error.state(), row + ": " + error.message()));
     }
@@ -305,7 +330,9 @@ final class TtlPass implements AutoCloseable {
 
   private void checkpointIfDue() {
     if (services.clock().monotonicNanos() - checkpointNanos >= CHECKPOINT_NANOS) {
-      run.checkpoint(TtlCodec.encode(position), _ -> progress);
+      // A position has no direction, so a job that is interrupted in a later sweep begins again.
+      run.checkpoint(
+          TtlCodec.encode(sweeps.isFirst() ? position : TtlPosition.START), _ -> progress);
       checkpointNanos = services.clock().monotonicNanos();
     }
   }

@@ -174,7 +174,7 @@ final class DdlParser {
       }
       statements.ignored.add(Ignored.OPERATOR_CLASS.of("operator class", named.toString()));
     } else if (named != null && in.at(LPAREN)) {
-      options = statements.ignored.storageParameters();
+      options = statements.ignored.classParameters();
     }
     boolean descending = in.accept(DESC);
     if (!descending) {

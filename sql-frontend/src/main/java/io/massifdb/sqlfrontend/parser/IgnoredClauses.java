@@ -53,7 +53,7 @@ final class IgnoredClauses {
               (name, value) ->
                   name.equals("bucket_count") && create.method().equalsIgnoreCase("hash")
                       ? Optional.empty()
-                      : IgnoredOptions.storageParameter(name, value));
+                      : relationParameter(name, value));
 
       default -> {}
     }
@@ -71,23 +71,25 @@ final class IgnoredClauses {
     options.forEach((name, value) -> rule.apply(name, value).ifPresent(this::add));
   }
 
-  /// Reads the option list after WITH, SET or RESET.
-  Map<String, String> storageParameters() throws ParseException {
+  /// Reads the option list of an operator class.
+  Map<String, String> classParameters() throws ParseException {
     Map<String, String> options = new DdlParser(statements).options();
     judge(options, IgnoredOptions::storageParameter);
     return options;
   }
 
-  /// Reads the option list of a table, which may hold parameters that have an effect.
-  Map<String, String> tableParameters() throws ParseException {
+  /// Reads the option list of a table, an index or a key after WITH, SET or RESET.
+  Map<String, String> storageParameters() throws ParseException {
     Map<String, String> options = new DdlParser(statements).options();
-    judge(
-        options,
-        (name, value) ->
-            StorageParameter.isOwn(name)
-                ? Optional.empty()
-                : IgnoredOptions.storageParameter(name, value));
+    judge(options, IgnoredClauses::relationParameter);
     return options;
+  }
+
+  /// MassifDB's own parameters are never ignored: a table heeds them, and an index refuses them.
+  private static Optional<IgnoredNotice> relationParameter(String name, String value) {
+    return StorageParameter.isOwn(name)
+        ? Optional.empty()
+        : IgnoredOptions.storageParameter(name, value);
   }
 
   void tablespace() throws ParseException {
@@ -104,7 +106,7 @@ final class IgnoredClauses {
     Declaration declared =
         switch (verb.value) {
           case "set" -> set();
-          case "reset" -> new Declaration.Parameters(tableParameters(), true);
+          case "reset" -> new Declaration.Parameters(storageParameters(), true);
           case "cluster" -> {
             in.expect(ON);
             add(Ignored.CLUSTER.of("CLUSTER ON"));
@@ -123,7 +125,7 @@ final class IgnoredClauses {
   /// Returns null for a clause that the catalog does not show.
   private @Nullable Declaration set() throws ParseException {
     if (in.at(LPAREN)) {
-      return new Declaration.Parameters(tableParameters(), false);
+      return new Declaration.Parameters(storageParameters(), false);
     }
     if (unlogged()) {
       return new Declaration.Persistence(true);

@@ -126,7 +126,7 @@ final class TableParser {
       statements.ignored.accessMethod();
     }
     if (in.accept(WITH)) {
-      options = statements.ignored.tableParameters();
+      options = statements.ignored.storageParameters();
     } else {
       in.accept("without", "oids");
     }

@@ -11,5 +11,10 @@ import org.jspecify.annotations.Nullable;
 /// @param lastKey where the next page continues; null if this is the last
 /// @param lastMicros in an index that is ordered by expiration, the time that the page has reached;
 ///   else null
+/// @param firstUnexpired the entry at which such an index was left, since no expired row follows it
 public record ExpiredPage(
-    List<Key> keys, int read, @Nullable Key lastKey, @Nullable Long lastMicros) {}
+    List<Key> keys,
+    int read,
+    @Nullable Key lastKey,
+    @Nullable Long lastMicros,
+    @Nullable Key firstUnexpired) {}

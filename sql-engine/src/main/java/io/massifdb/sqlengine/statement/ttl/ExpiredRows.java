@@ -102,9 +102,10 @@ public final class ExpiredRows {
   }
 
   /// Reads the next entries. Empty if the table is locked or has changed.
-  public Optional<ExpiredPage> read(Target target, @Nullable Key after, int limit) {
+  public Optional<ExpiredPage> read(
+      Target target, @Nullable Key after, boolean backward, int limit) {
     try {
-      return transact("SELECT FROM " + target.shown(), () -> page(target, after, limit));
+      return transact("SELECT FROM " + target.shown(), () -> page(target, after, backward, limit));
     } catch (SqlException e) {
       if (e.state().equals(SqlState.LOCK_NOT_AVAILABLE)) {
         return Optional.empty();
@@ -113,14 +114,15 @@ public final class ExpiredRows {
     }
   }
 
-  private Optional<ExpiredPage> page(Target target, @Nullable Key after, int limit) {
+  private Optional<ExpiredPage> page(
+      Target target, @Nullable Key after, boolean backward, int limit) {
     Plans current = locked(target, LockMode.ACCESS_SHARE);
     if (current == null) {
       return Optional.empty();
     }
     Transaction open = beginStatement();
     return Optional.of(
-        inUtc(it -> current.scan.read(open, after, limit, target.cutoffMicros(), it)));
+        inUtc(it -> current.scan.read(open, after, backward, limit, target.cutoffMicros(), it)));
   }
 
   /// Deletes those of the rows that are still expired once it has locked them.

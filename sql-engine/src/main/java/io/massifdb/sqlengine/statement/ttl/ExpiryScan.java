@@ -142,20 +142,22 @@ final class ExpiryScan {
   }
 
   /// @param after a key of another index, as after DDL, starts at the beginning again
+  /// @param backward whether to read from the last rows to expire towards the first
   ExpiredPage read(
       Transaction transaction,
       @Nullable Key after,
+      boolean backward,
       int limit,
       long cutoffMicros,
       EvaluationContext evaluation) {
-    boolean reversed = order != null && order.descending();
+    boolean reversed = backward != (order != null && order.descending());
     KeySpan rest = index.span();
     if (after != null && rest.contains(after)) {
       rest = reversed ? rest.before(after) : rest.from(after.next());
     }
     List<Key> keys = new ArrayList<>();
     if (rest == null) {
-      return new ExpiredPage(keys, 0, null, null);
+      return new ExpiredPage(keys, 0, null, null, null);
     }
     ScanSpec spec = ScanSpec.all(rest).withLimit(limit);
     int read = 0;
@@ -172,13 +174,13 @@ final class ExpiryScan {
           if (micros == null || micros <= cutoffMicros) {
             keys.add(primary.key(row));
             reached = order == null || micros == null ? reached : micros;
-          } else if (endsScan(row)) {
-            return new ExpiredPage(keys, read, null, reached);
+          } else if (!backward && endsScan(row)) {
+            return new ExpiredPage(keys, read, null, reached, last);
           }
         }
       }
     }
-    return new ExpiredPage(keys, read, read < limit ? null : last, reached);
+    return new ExpiredPage(keys, read, read < limit ? null : last, reached, null);
   }
 
   /// Whether no expired row follows this one, which has not expired.

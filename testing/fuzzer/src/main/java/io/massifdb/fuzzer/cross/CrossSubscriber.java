@@ -45,10 +45,10 @@ final class CrossSubscriber implements AutoCloseable {
       "SELECT format('ALTER TABLE %s DISABLE TRIGGER %I', tgrelid::regclass, tgname)"
           + " FROM pg_trigger WHERE tgenabled IN ('A', 'R')";
 
-  /// The source's old rows may violate a NOT VALID check, which would stop the first copy as it
-  /// does in PostgreSQL. So the standby gets these checks after that copy, as its manual says.
+  /// The source's old rows may violate a NOT VALID check or NOT NULL, which would stop the first
+  /// copy as it does in PostgreSQL. So the standby gets them after that copy, as its manual says.
   private static final String UNVALIDATED =
-      " FROM pg_constraint WHERE contype = 'c' AND conrelid <> 0 AND NOT convalidated"
+      " FROM pg_constraint WHERE contype IN ('c', 'n') AND conrelid <> 0 AND NOT convalidated"
           + " AND coninhcount = 0";
 
   private static final String DROPPED_CHECKS =

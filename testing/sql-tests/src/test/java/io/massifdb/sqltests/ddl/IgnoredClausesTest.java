@@ -64,7 +64,7 @@ class IgnoredClausesTest {
           """
           00000 | CREATE UNLOGGED TABLE u (a int)
           00000 | CREATE TABLE f (a int) WITH (fillfactor = 100)
-          01000 | CREATE TABLE e (a int) WITH (ttl_expire_after = '1 day')
+          01000 | CREATE TABLE e (a int) WITH (retention = '1 day')
           01000 | CREATE TABLE s (a int) TABLESPACE fast
           00000 | CREATE INDEX ON t (b text_pattern_ops)
           01000 | CREATE TABLE lasting (a int) ON COMMIT DELETE ROWS

@@ -17,6 +17,7 @@ import io.massifdb.sqltests.TestCluster;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -235,6 +236,59 @@ class TtlDeletesTest {
     awaitStatus(sql, "troubled", "last_status, rows_left, lag_seconds = 0", "succeeded|0|t");
     assertThat(rows(sql, "TABLE troubled")).isEmpty();
     run(sql, "DROP TABLE troubled");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "by_key, n - 1, (p), 0",
+    "children_first, n + 1, (e), 2000",
+    "parents_first, n - 1, (e), 2000",
+    "descending, n - 1, (e DESC), 2000"
+  })
+  void oneJobDeletesAChainOfReferences(String table, String parent, String index, int live)
+      throws SQLException {
+    run(
+        sql,
+        """
+        CREATE TABLE %1$s (id int PRIMARY KEY, p int REFERENCES %1$s, e timestamptz);
+        CREATE INDEX ON %1$s %2$s;
+        INSERT INTO %1$s SELECT n, CASE WHEN %3$s BETWEEN 1 AND 250 THEN %3$s END,
+          %4$s + n * interval '1 s' FROM generate_series(1, 250) n;
+        INSERT INTO %1$s SELECT 250 + n, NULL, %5$s FROM generate_series(1, %6$d) n\
+        """
+            .formatted(table, index, parent, PAST, FUTURE, live));
+    TtlCounters counters = CLUSTER.running().nodes().getFirst().node().ttls().counters();
+    long before = counters.read();
+    awaitJob(table, "|succeeded|250|");
+    // Two sweeps read the expired rows, and each later job reads one entry.
+    assertThat(counters.read() - before).isLessThan(600);
+    assertThat(rows(sql, "SELECT count(*) FROM " + table)).containsExactly(String.valueOf(live));
+    run(sql, "DROP TABLE " + table);
+  }
+
+  @Test
+  void aTreeInPartitionsLosesAllButTheAncestorsOfALiveRow() throws SQLException {
+    run(
+        sql,
+        """
+        CREATE TABLE tree (id int PRIMARY KEY, p int REFERENCES tree, e timestamptz)
+          PARTITION BY HASH (id);
+        CREATE TABLE tree0 PARTITION OF tree FOR VALUES WITH (MODULUS 2, REMAINDER 0);
+        CREATE TABLE tree1 PARTITION OF tree FOR VALUES WITH (MODULUS 2, REMAINDER 1);
+        INSERT INTO tree SELECT n, nullif(n / 2, 0), '2000-01-01' FROM generate_series(1, 127) n;
+        UPDATE tree SET e = NULL WHERE id = 9\
+        """);
+    assertThat(awaitJob("tree", "|failed|123|")).contains("could not delete 3 expired rows");
+    assertThat(rows(sql, "SELECT id FROM tree ORDER BY 1")).containsExactly("1", "2", "4", "9");
+    run(sql, "DROP TABLE tree");
+  }
+
+  /// Gives the table a TTL, and returns the row of `SHOW JOBS` for its job that ends in this way.
+  private static String awaitJob(String table, String end) throws SQLException {
+    run(sql, "ALTER TABLE %s SET (%s, ttl_select_batch_size = 40)".formatted(table, BY_E));
+    Predicate<String> wanted = it -> it.contains(table + "\" IN DATABASE") && it.contains(end);
+    eventually(() -> assertThat(rows(sql, "SHOW JOBS")).anyMatch(wanted));
+    return rows(sql, "SHOW JOBS").stream().filter(wanted).findFirst().orElseThrow();
   }
 
   @Test

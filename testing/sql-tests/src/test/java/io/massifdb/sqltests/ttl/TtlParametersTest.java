@@ -6,10 +6,12 @@ import static io.massifdb.sqltests.ttl.Ttls.error;
 import static io.massifdb.sqltests.ttl.Ttls.notices;
 import static io.massifdb.sqltests.ttl.Ttls.status;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.sqltests.TestCluster;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The storage parameters of a TTL, and what other DDL does to them. No job runs here.
 @Timeout(90)
@@ -84,6 +87,23 @@ class TtlParametersTest {
     assertThat(options("kinds")).contains("ttl_expiration_expression=e");
     assertThat(options("alike")).isEmpty();
     assertThat(options("copied")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "CREATE INDEX ON indexed (id) WITH",
+        "ALTER TABLE indexed ADD UNIQUE (id) WITH",
+        "ALTER TABLE indexed ADD EXCLUDE (id WITH =) WITH",
+        "ALTER INDEX indexed_pkey SET"
+      })
+  void anIndexRefusesATtlWithoutAWarning(String start) throws SQLException {
+    run(sql, "CREATE TABLE IF NOT EXISTS indexed (id int PRIMARY KEY, e timestamptz)");
+    try (Statement statement = sql.createStatement()) {
+      assertThatThrownBy(() -> statement.execute(start + " (ttl_expiration_expression = 'e')"))
+          .hasMessageContaining("cannot have parameter");
+      assertThat((Throwable) statement.getWarnings()).isNull();
+    }
   }
 
   @Test
