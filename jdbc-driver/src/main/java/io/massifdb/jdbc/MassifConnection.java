@@ -74,8 +74,8 @@ final class MassifConnection extends ForwardingConnection {
 
   final Replay replay;
 
-  /// Whether a transaction manager ends the transaction, and the application must not.
-  private boolean isInBranch;
+  /// Present while a transaction manager ends the transaction, and the application must not.
+  private volatile @Nullable BranchGuard branch;
 
   MassifConnection(Cluster cluster, MassifUrl url, Runnable onClose) throws SQLException {
     this.url = url;
@@ -99,6 +99,7 @@ final class MassifConnection extends ForwardingConnection {
 
   /// For a call that talks to the server and is not repeated after a loss.
   private Connection checked() throws SQLException {
+    observeBranch();
     link.checkIfRested();
     return physical();
   }
@@ -132,7 +133,12 @@ final class MassifConnection extends ForwardingConnection {
 
   /// Runs a call that sends `traits`' statement, with the rules of this class.
   <T> T run(StatementTraits traits, Call<T> call) throws SQLException {
-    return link.run(traits, call);
+    return inBranch(traits, () -> link.run(traits, call));
+  }
+
+  /// Like [#run], and logs the statement for a replay.
+  <T> T runLogged(Execution<T> execution, Call<T> first) throws SQLException {
+    return inBranch(execution.traits, () -> replay.execute(execution, first));
   }
 
   void statementOpened() {
@@ -275,15 +281,49 @@ final class MassifConnection extends ForwardingConnection {
 
   // Branches of global transactions
 
-  void setInBranch(boolean is) {
-    isInBranch = is;
+  BranchGuard enterBranch() {
+    BranchGuard guard = new BranchGuard(link);
+    branch = guard;
+    return guard;
+  }
+
+  void leaveBranch() {
+    branch = null;
+  }
+
+  /// Throws if the connection is in a branch that does not allow the statement.
+  void admit(StatementTraits traits) throws SQLException {
+    BranchGuard guard = branch;
+    if (guard != null) {
+      guard.admit(traits);
+    }
+  }
+
+  private <T> T inBranch(StatementTraits traits, Call<T> call) throws SQLException {
+    admit(traits);
+    try {
+      return call.call();
+    } catch (SQLException e) {
+      // Not even a procedure can commit in a branch, so the work has gone with the session.
+      if (branch != null && SqlStates.COMMIT_OUTCOME_UNKNOWN.equals(e.getSQLState())) {
+        link.loseTransaction();
+      }
+      throw e;
+    } finally {
+      observeBranch();
+    }
+  }
+
+  private void observeBranch() {
+    BranchGuard guard = branch;
+    if (guard != null) {
+      guard.observe();
+    }
   }
 
   private void requireNoBranch(String action) throws SQLException {
-    if (isInBranch) {
-      throw new SQLException(
-          "cannot " + action + " while the connection takes part in an XA transaction",
-          SqlStates.INVALID_TERMINATION);
+    if (branch != null) {
+      throw BranchGuard.refusal(action);
     }
   }
 

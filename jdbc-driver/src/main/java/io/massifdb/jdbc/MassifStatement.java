@@ -141,7 +141,7 @@ class MassifStatement extends ForwardingStatement {
     closeReplayed();
     Execution<T> execution = new Execution<>(connection.replay, this, traits, opener, recipe, call);
     latest = execution;
-    return connection.replay.execute(execution, () -> call.on(executing()));
+    return connection.runLogged(execution, () -> call.on(executing()));
   }
 
   /// Adds the parameters as they are now.
@@ -311,6 +311,12 @@ class MassifStatement extends ForwardingStatement {
   }
 
   private <T> T runBatch(SqlCall<T> call) throws SQLException {
+    try {
+      connection.admit(batchTraits);
+    } catch (SQLException e) {
+      clearBatch(); // PgJDBC would otherwise send the refused statements with the next batch.
+      throw e;
+    }
     beforeExecution();
     try {
       if (!connection.replay.isEnabled()) {

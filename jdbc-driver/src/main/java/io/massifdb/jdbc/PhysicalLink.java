@@ -104,6 +104,16 @@ final class PhysicalLink {
     return ServerTransaction.isOpen(physical);
   }
 
+  /// Whether the transaction has ended with its session, and no rollback has followed yet.
+  boolean hasLostTransaction() {
+    return transactionLost;
+  }
+
+  /// Fails all calls until the next rollback.
+  void loseTransaction() {
+    transactionLost = true;
+  }
+
   boolean isClosed() {
     return closed;
   }

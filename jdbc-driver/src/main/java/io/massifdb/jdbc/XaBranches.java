@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 /// call it from any thread.
 ///
 /// An error of the `XA_RB` family says that the branch is certainly rolled back. `XAER_RMFAIL` says
-/// that it may be prepared, so that the manager's recovery must look after it.
+/// that it may be prepared, so that the manager's recovery must look after it. `XA_HEURHAZ` says
+/// that the application has ended the transaction, with an outcome that is not known.
 final class XaBranches implements XAResource {
   /// How often a decision or a recovery scan is sent, if hosts are lost meanwhile.
   private static final int ATTEMPTS = 3;
@@ -29,16 +30,21 @@ final class XaBranches implements XAResource {
   private final ReentrantLock lock = new ReentrantLock();
   private volatile @Nullable Branch branch;
 
+  /// The last branch that was reported with `XA_HEURHAZ`, until the manager forgets it.
+  private volatile @Nullable String hazard;
+
   /// The connection's transaction, from `start` until it is prepared or has ended.
   private static final class Branch {
     final String name;
     final boolean autoCommitBefore;
+    final BranchGuard guard;
     boolean isEnded;
     boolean hasFailed;
 
-    Branch(String name, boolean autoCommitBefore) {
+    Branch(String name, boolean autoCommitBefore, BranchGuard guard) {
       this.name = name;
       this.autoCommitBefore = autoCommitBefore;
+      this.guard = guard;
     }
   }
 
@@ -73,10 +79,9 @@ final class XaBranches implements XAResource {
       if (connection.inTransaction()) {
         throw error(XAException.XAER_OUTSIDE, "the connection has a local transaction");
       }
-      Branch begun = new Branch(name, connection.getAutoCommit());
+      boolean autoCommit = connection.getAutoCommit();
       connection.setAutoCommit(false);
-      connection.setInBranch(true);
-      branch = begun;
+      branch = new Branch(name, autoCommit, connection.enterBranch());
     } catch (SQLException e) {
       throw error(XAException.XAER_RMFAIL, e);
     } finally {
@@ -125,8 +130,12 @@ final class XaBranches implements XAResource {
     lock.lock();
     try {
       Branch own = ended(name);
-      connection.setInBranch(false);
+      connection.leaveBranch();
       try {
+        if (own.guard.hasEndedOutside()) {
+          // The standard does not let a prepare report a heuristic outcome.
+          throw endedOutside(name, prepares ? XAException.XAER_RMERR : XAException.XA_HEURHAZ);
+        }
         boolean isOpen = connection.inTransaction();
         if (own.hasFailed || connection.inAbortedTransaction()) {
           throw error(
@@ -146,6 +155,14 @@ final class XaBranches implements XAResource {
     } finally {
       lock.unlock();
     }
+  }
+
+  private XAException endedOutside(String name, int code) {
+    if (code == XAException.XA_HEURHAZ) {
+      hazard = name;
+    }
+    return error(
+        code, "the application has committed or rolled back the work of the branch " + name);
   }
 
   private static int codeOfFailure(SQLException e) {
@@ -170,7 +187,7 @@ final class XaBranches implements XAResource {
   /// Rolls back what is left of the branch, and gives the connection back to the application.
   private void leave(Branch own) {
     branch = null;
-    connection.setInBranch(false);
+    connection.leaveBranch();
     try {
       connection.rollback();
       connection.setAutoCommit(own.autoCommitBefore);
@@ -195,7 +212,11 @@ final class XaBranches implements XAResource {
     try {
       Branch own = branch;
       if (own != null && own.name.equals(name)) {
+        boolean hasEnded = own.guard.hasEndedOutside();
         leave(own);
+        if (hasEnded) {
+          throw endedOutside(name, XAException.XA_HEURHAZ);
+        }
       } else {
         decide("ROLLBACK", name);
       }
@@ -281,11 +302,15 @@ final class XaBranches implements XAResource {
     }
   }
 
-  /// The cluster never ends a prepared transaction by itself, so there is no heuristic outcome to
-  /// forget.
+  /// The cluster never ends a prepared transaction by itself, so only the application can cause a
+  /// heuristic outcome.
   @Override
   public void forget(Xid xid) throws XAException {
-    throw error(XAException.XAER_NOTA, "the branch " + name(xid) + " has no heuristic outcome");
+    String name = name(xid);
+    if (!name.equals(hazard)) {
+      throw error(XAException.XAER_NOTA, "the branch " + name + " has no heuristic outcome");
+    }
+    hazard = null;
   }
 
   /// Two connections cannot share a branch.

@@ -73,6 +73,10 @@ public sealed interface Answer {
   record Refused(Reason reason, String message) implements Answer {
     /// The answer to a request that relies on a row lock which the range does not hold.
     public static final Refused LOCK_LOST = new Refused(Reason.CONFLICT, "a row lock was lost");
+
+    /// The answer to a request that has used up its [TransactionHeader#decisionWait].
+    public static final Refused UNDECIDED =
+        new Refused(Reason.CONFLICT, "a prepared transaction was not decided in time");
   }
 
   /// The request may have been executed. The sender must not change the commit form, the attempt or

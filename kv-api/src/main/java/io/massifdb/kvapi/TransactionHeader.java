@@ -1,5 +1,6 @@
 package io.massifdb.kvapi;
 
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 /// @param needsSnapshot whether the leaseholder allocates a new S when the batch arrives, uses it
 ///   in place of `readTimestamp`, and returns it
 /// @param patient whether the leaseholder may wait to share its call for B with other nodes
+/// @param decisionWait how long the batch waits for the decision of a prepared transaction before
+///   it is refused (R15). Zero means without limit
 public record TransactionHeader(
     TransactionId id,
     @Nullable Key anchor,
@@ -34,7 +37,8 @@ public record TransactionHeader(
     List<Integer> liveSequences,
     @Nullable List<KeySpan> earlierReads,
     boolean needsSnapshot,
-    boolean patient) {
+    boolean patient,
+    Duration decisionWait) {
   public TransactionHeader {
     liveSequences = List.copyOf(liveSequences);
     earlierReads = earlierReads == null ? null : List.copyOf(earlierReads);
@@ -58,7 +62,8 @@ public record TransactionHeader(
         liveSequences,
         earlierReads,
         needsSnapshot,
-        false);
+        false,
+        Duration.ZERO);
   }
 
   public TransactionHeader(
@@ -101,7 +106,22 @@ public record TransactionHeader(
         liveSequences,
         earlierReads,
         needsSnapshot,
-        mayWait);
+        mayWait,
+        decisionWait);
+  }
+
+  public TransactionHeader withDecisionWait(Duration limit) {
+    return new TransactionHeader(
+        id,
+        anchor,
+        gateway,
+        readTimestamp,
+        readSequence,
+        liveSequences,
+        earlierReads,
+        needsSnapshot,
+        patient,
+        limit);
   }
 
   public boolean isBeginning() {
@@ -123,7 +143,17 @@ public record TransactionHeader(
   }
 
   public TransactionHeader at(Timestamp timestamp) {
-    return new TransactionHeader(id, anchor, gateway, timestamp, readSequence, liveSequences);
+    return new TransactionHeader(
+        id,
+        anchor,
+        gateway,
+        timestamp,
+        readSequence,
+        liveSequences,
+        null,
+        false,
+        false,
+        decisionWait);
   }
 
   public TransactionHeader withLiveSequences(List<Integer> ascending) {

@@ -8,6 +8,7 @@ import io.massifdb.server.embedded.EmbeddedCluster;
 import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -26,6 +27,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.jdbc.PgConnection;
 import org.postgresql.xa.PGXADataSource;
 
 /// The XA resources of MassifDB's driver and of PgJDBC, on nodes in this process.
@@ -157,6 +160,65 @@ class XaResourceTest {
     pooled.close();
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void noStatementEndsABranch(boolean replay) throws Exception {
+    XAConnection pooled =
+        new MassifXADataSource(url("massif", 0) + "&massif.replay=" + replay).getXAConnection();
+    XAResource resource = pooled.getXAResource();
+    Connection session = pooled.getConnection();
+    Id id = insert(resource, session);
+    resource.start(id, XAResource.TMJOIN);
+    for (String sql : List.of("commit", "ROLLBACK", "END AND CHAIN", "PREPARE TRANSACTION 'own'")) {
+      try (Statement batch = session.createStatement();
+          PreparedStatement prepared = session.prepareStatement(sql)) {
+        batch.addBatch(sql);
+        for (ThrowingCallable call :
+            List.<ThrowingCallable>of(
+                () -> run(session, sql), prepared::execute, batch::executeBatch)) {
+          assertThatThrownBy(call).as(sql).hasMessageContaining("XA transaction");
+        }
+        assertThat(batch.executeBatch()).isEmpty();
+      }
+    }
+    assertThatThrownBy(() -> run(session, "SELECT 1 / 0; ABORT"))
+        .hasMessageContaining("XA transaction");
+    run(session, "SAVEPOINT s; DELETE FROM t WHERE id = " + id.number + "; ROLLBACK TO s");
+    resource.end(id, XAResource.TMSUCCESS);
+    assertThat(resource.prepare(id)).isEqualTo(XAResource.XA_OK);
+    assertThat(exists(id)).isFalse();
+    resource.commit(id, false);
+    assertThat(exists(id)).isTrue();
+    run(session, "BEGIN; COMMIT");
+    pooled.close();
+  }
+
+  @Test
+  void aBranchThatWasEndedBehindTheDriverIsReported() throws Exception {
+    XAConnection pooled = open("massif", 0);
+    XAResource resource = pooled.getXAResource();
+    Connection session = pooled.getConnection();
+    PgConnection inner = session.unwrap(PgConnection.class);
+    Id undone = insert(resource, session);
+    inner.rollback();
+    assertCode(XAException.XAER_RMERR, () -> resource.prepare(undone));
+
+    Id early = insert(resource, session);
+    inner.commit();
+    assertThatThrownBy(() -> run(session, "SELECT 1")).hasMessageContaining("without its manager");
+    assertCode(XAException.XA_HEURHAZ, () -> resource.commit(early, true));
+    resource.forget(early);
+
+    Id kept = insert(resource, session);
+    inner.commit();
+    assertCode(XAException.XA_HEURHAZ, () -> resource.rollback(kept));
+
+    Id sound = insert(resource, session);
+    resource.commit(sound, true);
+    assertThat(exists(sound)).isTrue();
+    pooled.close();
+  }
+
   @Test
   void aBranchThatFailsIsReportedAsRolledBack() throws Exception {
     XAConnection pooled = open("massif", 0);
@@ -174,6 +236,13 @@ class XaResourceTest {
     terminate(session);
     assertThatThrownBy(() -> run(session, "SELECT 1")).isInstanceOf(SQLException.class);
     assertCode(XAException.XA_RBCOMMFAIL, () -> resource.prepare(lost));
+
+    // The driver takes this text for one that may commit.
+    Id lostInText = insert(resource, session);
+    terminate(session);
+    assertThatThrownBy(() -> run(session, "SELECT 1; SELECT 'end'"))
+        .isInstanceOf(SQLException.class);
+    assertCode(XAException.XA_RBCOMMFAIL, () -> resource.prepare(lostInText));
 
     Id inDoubt = insert(resource, session);
     terminate(session);

@@ -12,6 +12,7 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.proto.KvProto;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -91,6 +92,7 @@ final class PartsCodec {
             .setGateway(header.gateway().value())
             .setReadTimestamp(header.readTimestamp().value())
             .setPatient(header.patient())
+            .setDecisionWaitMillis(Math.toIntExact(header.decisionWait().toMillis()))
             .addAllLiveSequences(header.liveSequences())
             .setNeedsSnapshot(header.needsSnapshot());
     Key anchor = header.anchor();
@@ -120,7 +122,8 @@ final class PartsCodec {
             ? header.getEarlierReadsList().stream().map(PartsCodec::span).toList()
             : null,
         header.getNeedsSnapshot(),
-        header.getPatient());
+        header.getPatient(),
+        Duration.ofMillis(header.getDecisionWaitMillis()));
   }
 
   static KvProto.Contention contention(Contention contention) {

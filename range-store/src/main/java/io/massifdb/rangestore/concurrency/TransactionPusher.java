@@ -68,6 +68,16 @@ public final class TransactionPusher {
         : state.state();
   }
 
+  /// Returns false also if the record does not answer.
+  public boolean isPrepared(Intent intent, Duration budget) {
+    return sender.send(
+                new Request.DecidePrepared(
+                    intent.anchor(), intent.transaction(), Request.DecidePrepared.Decision.NONE),
+                budget)
+            instanceof Answer.State(RecordState state)
+        && state instanceof RecordState.Prepared;
+  }
+
   private @Nullable RecordState recover(
       Key anchor, TransactionId transaction, RecordState.Staging staging, Duration budget) {
     Boolean allInPlace = areAllInPlace(transaction, staging, budget);

@@ -68,6 +68,7 @@ final class ObstacleWait {
   private long reportedNanos;
   private long askedNanos;
   private long reopenedNanos;
+  private long undecidedNanos;
 
   /// The anchor of the waiting write's transaction, if that may have intents elsewhere.
   private @Nullable Key ownAnchor;
@@ -103,6 +104,7 @@ final class ObstacleWait {
     reportedNanos = beganNanos;
     askedNanos = beganNanos;
     reopenedNanos = beganNanos;
+    undecidedNanos = beganNanos;
   }
 
   /// Says that the waiting batch writes, and is only a part of its transaction's writes.
@@ -123,6 +125,24 @@ final class ObstacleWait {
       pusher.reopen(
           anchor, header.id(), header.readTimestamp(), deadline.remainingUpTo(REOPEN_AFTER));
     }
+  }
+
+  /// The manager that waits for this prepare may be the one that must decide the blocker, and the
+  /// deadlock detector cannot see that edge (R15).
+  private boolean hasWaitedTooLongForDecision(List<Blocker> blockers) {
+    Duration limit = header.decisionWait();
+    long now = services.clock().monotonicNanos();
+    if (limit.isZero() || now - undecidedNanos < limit.toNanos()) {
+      return false;
+    }
+    undecidedNanos = now;
+    for (Blocker blocker : blockers) {
+      Intent intent = blocker.intent();
+      if (intent != null && pusher.isPrepared(intent, deadline.remainingUpTo(limit))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /// Returns a refusal, or null if the batch should be evaluated again.
@@ -229,6 +249,9 @@ final class ObstacleWait {
         Answer.Refused refused = speculative == null ? refusal(wait) : speculative.refusal(wait);
         if (refused != null) {
           return refused;
+        }
+        if (hasWaitedTooLongForDecision(blockers)) {
+          return Answer.Refused.UNDECIDED;
         }
         askHolders(blockers);
         reopenOwnRecord(blockers);

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What a prepared transaction keeps, and who waits for it, on three nodes in virtual time.
@@ -154,6 +155,60 @@ class PreparedTransactionsTest {
           "PREPARE TRANSACTION 'q'");
       s.c.run("UPDATE t SET v = 30 WHERE id = 3", "COMMIT PREPARED 'q'", COMMIT);
       assertThat(s.c.rows("SELECT v FROM t ORDER BY id")).containsExactly("10", "20", "30");
+    });
+  }
+
+  /// Their manager decides neither before both have answered, so a wait would never end.
+  @ParameterizedTest
+  @CsvSource({
+    "SERIALIZABLE, SELECT count(*) FROM t, 1",
+    "SERIALIZABLE, SELECT 1, 3",
+    "REPEATABLE READ, SELECT count(*) FROM t, 3",
+    "READ COMMITTED, SELECT count(*) FROM t, 3"
+  })
+  void aPrepareThatWritesWhatItHasReadFailsSoon(String level, String read, int seconds) {
+    s.play(() -> {
+      s.a.run("ALTER TABLE t SPLIT AT VALUES (5)");
+      s.b.run("BEGIN ISOLATION LEVEL " + level, read, "INSERT INTO t VALUES (0, 0), (11, 11)");
+      s.a.run("BEGIN", "SELECT FROM t WHERE id > 5", "INSERT INTO t VALUES (10, 10)", PREPARE);
+      s.b.run("SET statement_timeout = '" + seconds + "s'");
+      assertThat(s.b.outcome("PREPARE TRANSACTION 'q'")).startsWith("40001");
+      assertThat(s.c.rows(LIST)).containsExactly("p");
+      s.c.run(COMMIT, "SET lock_timeout = '1s'", "INSERT INTO t VALUES (0, 1), (11, 1)");
+      s.world.sleep(Duration.ofSeconds(3));
+      assertThat(storedLocks()).isZero();
+    });
+  }
+
+  @Test
+  void aPrepareThatHasSearchedItsWritesFailsSoonAtReadCommitted() {
+    s.play(() -> {
+      s.a.run("CREATE TABLE child (id int PRIMARY KEY, parent int REFERENCES t)");
+      s.b.run(READ_COMMITTED, "DELETE FROM t WHERE id = 1");
+      s.a.run(READ_COMMITTED, "INSERT INTO child VALUES (1, 2)", PREPARE);
+      s.b.run("SET statement_timeout = '5s'");
+      assertThat(s.b.outcome("PREPARE TRANSACTION 'q'")).startsWith("40001");
+      s.c.run(COMMIT, "DELETE FROM t WHERE id = 1");
+    });
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"SERIALIZABLE", "READ COMMITTED"})
+  void aPrepareSucceedsIfTheDecisionComesInTime(String level) {
+    s.play(() -> {
+      s.b.run(
+          "BEGIN ISOLATION LEVEL " + level,
+          "SELECT FROM t WHERE id = 1",
+          "INSERT INTO t VALUES (11, 11)");
+      s.a.run("BEGIN", "SELECT count(*) FROM t", "INSERT INTO t VALUES (10, 10)", PREPARE);
+      s.world.spawn(
+          "manager",
+          () -> {
+            s.world.sleep(Duration.ofMillis(1500));
+            s.c.run(COMMIT);
+          });
+      s.b.run("PREPARE TRANSACTION 'q'", "COMMIT PREPARED 'q'");
+      assertThat(s.b.rows("SELECT id FROM t WHERE id > 5 ORDER BY id")).containsExactly("10", "11");
     });
   }
 

@@ -788,6 +788,7 @@ final class BufferedTransaction implements Transaction {
     if (ended) {
       throw new AssertionError("a second end of a transaction");
     }
+    context.beginPrepare();
     releaseHeldWrites();
     timestamps.releaseKept();
     copies.beforePrepare();

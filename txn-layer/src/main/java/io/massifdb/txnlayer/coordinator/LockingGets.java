@@ -66,7 +66,9 @@ final class LockingGets {
       ReclaimHistory.Moment sent = context.gateway.registry().now();
       List<RoutedAnswer> answers =
           context.sendWaitingForLocks(
-              gets, (open, budget) -> draws.sendAcross(header, open, budget, context.cancellation));
+              gets,
+              (open, budget) ->
+                  draws.sendAcross(context.forWaiting(header), open, budget, context.cancellation));
       if (accept(answers, sent)) {
         return answers;
       }

@@ -16,6 +16,7 @@ import io.massifdb.txnlayer.TransactionToken;
 import io.massifdb.txnlayer.footprint.ReadSpans;
 import io.massifdb.txnlayer.footprint.WriteBuffer;
 import io.massifdb.txnlayer.routing.RoutedAnswer;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -30,7 +31,8 @@ import java.util.function.Function;
 /// Prepares a transaction, so that it can commit at any later timestamp (R15, R16):
 ///
 /// 1. It flushes the writes as intents under a PENDING record.
-/// 2. It stores locks on all that the commit would validate, and on the locked rows.
+/// 2. It stores locks on all that the commit would validate, and on the locked rows. If the flush
+///    is held up, this step runs beside it.
 /// 3. It has the transaction listed.
 /// 4. It validates the reads at a new timestamp. The locks keep them valid from then on.
 /// 5. It makes the record PREPARED.
@@ -43,6 +45,9 @@ final class Preparer {
 
   private static final int RECORD_SPANS_MAX = 1_000;
   private static final int LOCKS_PER_ROUND = 2_000;
+
+  /// A flush that takes longer may be waiting for another transaction.
+  private static final Duration FLUSH_HEAD_START = Duration.ofMillis(100);
 
   private final TransactionContext context;
   private final Timestamps timestamps;
@@ -107,16 +112,24 @@ final class Preparer {
       writes.intents().beginWithoutIntents(ANCHOR_WITHOUT_WRITES);
     } else if (writes.hasFlushed()) {
       try {
-        writes.flush(locks);
+        writes.startFlush(locks, List.of());
       } finally {
         writes.intents().written().forEach(this::touch);
       }
     } else {
       // The spans of a flush would reach across all ranges between a few keys.
       writes.plan(Map.of()).written(context.gateway.limits().stagedKeysMax()).forEach(this::touch);
-      writes.flushOnce(locks);
+      writes.startOnlyFlush(locks);
     }
-    lock(missing);
+    // The transaction that holds up the flush may also have written what this one has read. The
+    // locks find that out, so that the prepare does not wait only to fail afterwards.
+    if (!refresher.isPatient() && writes.intents().isFlushingAfter(FLUSH_HEAD_START)) {
+      lock(missing);
+      writes.awaitFlush();
+    } else {
+      writes.awaitFlush();
+      lock(missing);
+    }
   }
 
   /// The new timestamp also proves that the gateway's leases outlasted the listing.
@@ -183,6 +196,8 @@ final class Preparer {
         if (routed.answer() instanceof Answer.Partial(Key resume)
             && routed.request() instanceof Request.PrepareLock rest) {
           open.add(rest.over(new KeySpan(resume, rest.span().end())));
+        } else if (routed.answer().equals(Answer.Refused.UNDECIDED)) {
+          throw Refusals.exception(Answer.Refused.UNDECIDED);
         } else if (!refresher.isValid(routed.answer())) {
           throw Committer.conflict();
         }
@@ -209,6 +224,7 @@ final class Preparer {
   /// Only this gateway could make the record PREPARED, so the transaction has failed even if the
   /// record does not answer.
   private void abort() {
+    writes.intents().cancelFlush();
     if (writes.hasFlushed() && record().abort() instanceof TransactionOutcome.Aborted) {
       cleanUp();
     }

@@ -21,6 +21,10 @@ final class Refusals {
       return new TransactionRetryException(
           "a row lock was lost in a failover, or because the node held too many");
     }
+    if (refused.equals(Answer.Refused.UNDECIDED)) {
+      return new TransactionRetryException(
+          "could not serialize access due to a conflict with a prepared transaction");
+    }
     String message = refused.message();
     return switch (refused.reason()) {
       case CONFLICT, NEWER_VERSION ->

@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 /// transaction's thread, except for the methods that send and the deadlines, which a background
 /// flush or scan also uses.
 final class TransactionContext {
+  /// A range counts this anew for each try of a batch, so it must be shorter than a try.
+  private static final Duration DECISION_WAIT = Duration.ofSeconds(2);
+
   final Gateway gateway;
 
   /// The gateway that knows whether the transaction is alive.
@@ -39,6 +42,7 @@ final class TransactionContext {
   final Cancellation cancellation = new Cancellation();
 
   private volatile Duration lockTimeout = Duration.ZERO;
+  private volatile boolean isPreparing;
   private @Nullable Consumer<RequestCost> observer;
   private TransactionWatcher watcher = TransactionWatcher.NOBODY;
 
@@ -87,6 +91,16 @@ final class TransactionContext {
     return lockTimeout;
   }
 
+  /// From now on the transaction waits only briefly for prepared ones (R15).
+  void beginPrepare() {
+    isPreparing = true;
+  }
+
+  /// Returns the header for a round that may wait for other transactions.
+  TransactionHeader forWaiting(TransactionHeader header) {
+    return isPreparing ? header.withDecisionWait(DECISION_WAIT) : header;
+  }
+
   Deadline deadline() {
     return Deadline.in(gateway.clock(), gateway.limits().requestBudget());
   }
@@ -112,7 +126,9 @@ final class TransactionContext {
   List<RoutedAnswer> sendWaitingForLocks(
       TransactionHeader header, List<Request> requests, @Nullable Cancellation cancellable) {
     return sendWaitingForLocks(
-        requests, (open, budget) -> gateway.sender().sendAcross(header, open, budget, cancellable));
+        requests,
+        (open, budget) ->
+            gateway.sender().sendAcross(forWaiting(header), open, budget, cancellable));
   }
 
   /// @param round sends the requests once, within the budget

@@ -183,10 +183,9 @@ final class WriteSet {
     awaitFlush();
   }
 
-  /// Like [#flush], for the only flush of a transaction. It knows where each row has ended up.
-  void flushOnce(WriteThrough.Locks locks) {
+  /// Starts the only flush of a transaction, which knows where each row has ended up.
+  void startOnlyFlush(WriteThrough.Locks locks) {
     intents.startFlush(locks, List.of(), vacated.outcomes());
-    awaitFlush();
   }
 
   /// See [WriteThrough#startFlush].

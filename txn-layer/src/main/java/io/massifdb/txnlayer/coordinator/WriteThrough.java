@@ -249,6 +249,30 @@ final class WriteThrough {
     throw (RuntimeException) failure;
   }
 
+  /// Waits a while for the running flush, and returns whether it is still running.
+  boolean isFlushingAfter(Duration wait) {
+    Running flush = running;
+    if (flush == null) {
+      return false;
+    }
+    try {
+      var _ = context.gateway.clock().await(flush.done, wait);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return !flush.done.isDone();
+  }
+
+  /// Stops the running flush of a transaction that has failed, and waits for that. A write that
+  /// went on would leave its intent behind the clean-up.
+  void cancelFlush() {
+    Running flush = running;
+    if (flush != null) {
+      flush.cancellation.cancel();
+      var _ = await(flush.done);
+    }
+  }
+
   /// Returns false if the statement was cancelled first.
   private boolean await(CompletableFuture<?> done) {
     Cancellation.enter(context.cancellation);

@@ -11,6 +11,8 @@ import java.util.regex.Pattern;
 /// @param mayCommit its outcome is unknown when the connection dies while it runs, even when it is
 ///   the first of a transaction
 /// @param rollsBack it ends the transaction without a trace
+/// @param endsTransaction one of its statements is COMMIT, ROLLBACK, PREPARE TRANSACTION or a
+///   synonym. This one is exact, and no guess
 /// @param leavesSessionState it creates something that lives in the server's session and that
 ///   cannot be made again elsewhere (temporary table, LISTEN, advisory lock, cursor WITH HOLD, ...)
 /// @param effects the settings that it may change
@@ -20,12 +22,13 @@ public record StatementTraits(
     boolean readOnly,
     boolean mayCommit,
     boolean rollsBack,
+    boolean endsTransaction,
     boolean leavesSessionState,
     SessionEffects effects,
     boolean oneRequest) {
 
   public static final StatementTraits EMPTY =
-      new StatementTraits("", true, false, false, false, SessionEffects.NONE, true);
+      new StatementTraits("", true, false, false, false, false, SessionEffects.NONE, true);
 
   private static final int FLAGS = Pattern.CASE_INSENSITIVE | Pattern.DOTALL;
   private static final Pattern LEADING_NOISE =
@@ -63,7 +66,8 @@ public record StatementTraits(
     SessionEffects effects = SessionEffects.of(sql);
     boolean state = effects.untracked() || SESSION_STATE.matcher(text).find();
     boolean rollsBack = !several && isWholeRollback(word, text);
-    return new StatementTraits(sql, reads, commits, rollsBack, state, effects, !several);
+    return new StatementTraits(
+        sql, reads, commits, rollsBack, TransactionEnds.areIn(sql), state, effects, !several);
   }
 
   /// The traits of a batch that gets another statement. A batch is never repeated as a read.
@@ -73,6 +77,7 @@ public record StatementTraits(
         false,
         mayCommit || next.mayCommit,
         false,
+        endsTransaction || next.endsTransaction,
         leavesSessionState || next.leavesSessionState,
         effects.and(next.effects),
         false);
@@ -81,7 +86,7 @@ public record StatementTraits(
   /// The traits of a query that turned out to call a function that may write.
   public StatementTraits writing() {
     return new StatementTraits(
-        sql, false, mayCommit, rollsBack, leavesSessionState, effects, oneRequest);
+        sql, false, mayCommit, rollsBack, endsTransaction, leavesSessionState, effects, oneRequest);
   }
 
   private static boolean isWholeRollback(String word, String text) {

@@ -41,6 +41,36 @@ class StatementTraitsTest {
   }
 
   @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "COMMIT",
+        ";abort",
+        "/* a /* b */ */ end work",
+        "rollback and chain",
+        "select ';'; -- why\n Commit",
+        "rollback to s; rollback",
+        "prepare transaction E'x'",
+        "create function f() returns int begin atomic select 1; end; end",
+        "create procedure p() begin atomic end; end"
+      })
+  void endsTheTransaction(String sql) {
+    assertThat(StatementTraits.of(sql).endsTransaction()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ROLLBACK WORK TO SAVEPOINT s",
+        "select '; commit', E'\\'; commit' -- ; commit",
+        "do $$ begin perform 1; end $$",
+        "prepare transaction as select 1",
+        "create function f() returns int begin atomic select case when true then 1 end; end"
+      })
+  void leavesTheTransactionOpen(String sql) {
+    assertThat(StatementTraits.of(sql).endsTransaction()).isFalse();
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"COMMIT", "end", "insert into t values (1); commit", "call p()"})
   void commits(String sql) {
     assertThat(StatementTraits.of(sql).mayCommit()).isTrue();
