@@ -8,9 +8,9 @@ import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.index.IndexDefinition;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.tree.Ddl;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -51,9 +51,11 @@ final class IndexColumnNames {
 
   static TableDescriptor afterCopy(
       IndexDescriptor original, TableDescriptor table, IndexDescriptor copy, DdlContext context) {
-    if (!namesCopiesAnew(original)) {
-      return table;
-    }
+    return namesCopiesAnew(original) ? namedAnew(original, table, copy, context) : table;
+  }
+
+  private static TableDescriptor namedAnew(
+      IndexDescriptor original, TableDescriptor table, IndexDescriptor copy, DdlContext context) {
     List<String> former = original.originalColumnNames();
     List<String> names = former.isEmpty() ? present(table, copy, context) : former;
     return replaced(
@@ -69,22 +71,35 @@ final class IndexColumnNames {
   /// Names the indexes that a new table has copied from another.
   static TableDescriptor afterLike(
       TableDescriptor source, TableDescriptor created, DdlContext context) {
-    TableDescriptor table = created;
-    Set<Integer> named = new HashSet<>();
+    // Exclusion constraints compete with temporal keys for their names, and the older one wins.
+    boolean compete = Each.any(source.indexes(), IndexDescriptor::isTemporalKey);
+    Map<IndexDescriptor, IndexDescriptor> originals = new LinkedHashMap<>();
     for (IndexDescriptor original :
-        Each.filter(source.indexes(), IndexColumnNames::namesCopiesAnew)) {
-      for (IndexDescriptor copy : table.indexes()) {
-        if (!named.contains(copy.id())
-            && copy.constraint() == original.constraint()
-            && copy.name().startsWith(created.name())
-            && TableParts.areAlike(source, original, created, copy, context)) {
-          table = afterCopy(original, table, copy, context);
-          named.add(copy.id());
-          break;
-        }
-      }
+        Each.filter(source.indexes(), it -> namesCopiesAnew(it) || (compete && isExclusion(it)))) {
+      created.indexes().stream()
+          .filter(copy ->
+              !originals.containsKey(copy)
+                  && copy.constraint() == original.constraint()
+                  && copy.name().startsWith(created.name())
+                  && TableParts.areAlike(source, original, created, copy, context))
+          .findFirst()
+          .ifPresent(copy -> originals.put(copy, original));
+    }
+    TableDescriptor table =
+        changed(
+            created,
+            it ->
+                originals.containsKey(it) && isExclusion(it)
+                    ? it.withName("........" + it.oid())
+                    : it);
+    for (Map.Entry<IndexDescriptor, IndexDescriptor> entry : originals.entrySet()) {
+      table = namedAnew(entry.getValue(), table, entry.getKey(), context);
     }
     return table;
+  }
+
+  private static boolean isExclusion(IndexDescriptor index) {
+    return index.excludes() && !index.isTemporalKey();
   }
 
   private static String nameFor(
