@@ -43,8 +43,10 @@ class LibrariesTest {
           "io/massifdb/server/(Main|command/|memory/(HeapOption|MemoryOptions)|trace/OtlpTracer).*");
 
   /// `NodeDestinations` looks for the SDK of S3 first, and only `massif start` sends traces.
+  /// `KernelChoice` takes the plain kernels in a JVM without the Vector API.
   private static final Pattern GUARDED =
-      Pattern.compile("io/massifdb/server/(seam/archive/S3|trace/OtlpTracer).*");
+      Pattern.compile(
+          "io/massifdb/(server/(seam/archive/S3|trace/OtlpTracer)|expression/distance/Simd).*");
 
   /// Netty and Prometheus use these if they find them, and only Spring calls our initialiser.
   private static final Pattern OPTIONAL =

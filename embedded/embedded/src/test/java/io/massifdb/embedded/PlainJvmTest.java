@@ -71,6 +71,19 @@ class PlainJvmTest {
   }
 
   @Test
+  void distancesNeedNoVectorApi() throws Exception {
+    Output output =
+        run(
+            JAVA,
+            Application.class.getName(),
+            "jdbc:massif:embedded:mem:x",
+            "CREATE EXTENSION vector",
+            "SELECT array_fill(2, ARRAY[64])::vector <-> array_fill(1, ARRAY[64])::vector");
+    assertThat(output.out()).startsWith("8", "ports 0");
+    assertThat(output.err()).allMatch(line -> line.startsWith("SLF4J"));
+  }
+
+  @Test
   void aLibraryThatDoesNotFitIsNamed() throws Exception {
     String withoutProtobuf =
         Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))

@@ -112,7 +112,7 @@ public sealed interface PhysicalPlan {
   }
 
   /// Gives the rows of a full table scan, *nearly* in the order of their distance from an operand.
-  /// Whoever takes the first rows must sort them again.
+  /// The plan therefore sorts the rows above this scan before it applies a limit.
   ///
   /// @param table that scan, without locks and without a limit
   /// @param operand an expression without columns
