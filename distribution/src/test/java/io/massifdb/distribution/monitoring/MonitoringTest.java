@@ -63,6 +63,7 @@ class MonitoringTest {
     Node first = requireNonNull(cluster.nodes().getFirst().node());
     first.backupMetrics().schedules().read();
     first.slotCounts().read();
+    first.ttlStatuses().read();
   }
 
   private static int port(String address) {
