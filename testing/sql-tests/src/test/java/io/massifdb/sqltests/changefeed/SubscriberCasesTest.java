@@ -84,6 +84,10 @@ class SubscriberCasesTest {
         subscriber,
         "ALTER SUBSCRIPTION s ADD PUBLICATION %s WITH (copy_data = false)"
             .formatted(cases.stream().map(Case::name).collect(Collectors.joining(", "))));
+    // The old worker streams without the new publications until it notices the change, and may
+    // confirm a position behind their rows. It exits before it applies this row.
+    run(publisher, "INSERT INTO public.done VALUES ('restart')");
+    awaitApplied("restart", subscriber);
   }
 
   private void play(Case each, Connection publisher, Connection subscriber) throws Exception {
