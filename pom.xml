@@ -4,7 +4,7 @@
 
   <groupId>io.massifdb</groupId>
   <artifactId>massifdb</artifactId>
-  <version>0.3.0-SNAPSHOT</version>
+  <version>0.3.0</version>
   <packaging>pom</packaging>
   <name>MassifDB</name>
   <description>A distributed SQL database in Java: PostgreSQL protocol, Apache Calcite, Raft, RocksDB.</description>
