@@ -34,12 +34,36 @@ final class FailoverElection {
         && overdue >= TICKS_PER_TURN * (1 + (place + group.range().value()) % candidates.size());
   }
 
+  /// Whether a message that the member has just handled is a reason to campaign without a timeout.
+  static boolean shouldCampaignAfter(RaftNode member, Message message) {
+    return isAheadOfCandidate(member, message) || precedesRival(member, message);
+  }
+
   /// Whether the candidate's log is behind this member's, so that it campaigns in vain. The member
   /// then waits only for its promise, not for its own timeout.
-  static boolean isAheadOfCandidate(RaftNode member, Message message) {
+  private static boolean isAheadOfCandidate(RaftNode member, Message message) {
     return message instanceof Message.PreVoteRequest request
         && request.lastIndex() < member.lastIndex()
         && request.lastTerm() == member.term()
         && (member.role() == Role.FOLLOWER || member.role() == Role.PRE_CANDIDATE);
+  }
+
+  /// Whether the message comes from a rival in this member's own election, and this member should
+  /// try again at once. Two candidates split the vote, and would both wait for a whole timeout. The
+  /// one with the better log goes first, because only it can win, and otherwise the lower id.
+  private static boolean precedesRival(RaftNode member, Message message) {
+    if (!(message instanceof Message.VoteRequest rival)
+        || rival.transfer()
+        || member.role() != Role.CANDIDATE
+        || rival.term() != member.term()) {
+      return false;
+    }
+    long lastTerm = member.termOf(member.lastIndex());
+    if (lastTerm != rival.lastTerm()) {
+      return lastTerm > rival.lastTerm();
+    }
+    return member.lastIndex() != rival.lastIndex()
+        ? member.lastIndex() > rival.lastIndex()
+        : member.id() < rival.from();
   }
 }

@@ -197,7 +197,7 @@ final class Group {
     }
     node.step(message);
     sleep.stepped(from, message, sign);
-    if (FailoverElection.isAheadOfCandidate(node, message) && !sleep.isAsleep()) {
+    if (FailoverElection.shouldCampaignAfter(node, message) && !sleep.isAsleep()) {
       node.campaign();
     }
     loop.dirty(this);

@@ -10,9 +10,9 @@ class FailoverElectionTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aCrashedLeaderHasASuccessorWithinASecond(boolean asleep) {
-    for (int seed = 1; seed <= 40; seed++) {
+    for (int seed = 1; seed <= 300; seed++) {
       TestCluster cluster = new TestCluster(seed, 3, LoopSettings.DEFAULT).startWithRange(1, 2, 3);
-      for (int i = 0; i < 30 + seed; i++) {
+      for (int i = 0; i < 30 + seed % 40; i++) {
         cluster.put(TestCluster.RANGE, "k", "v" + i);
       }
       TestStore leader = cluster.leaseholder(TestCluster.RANGE);
