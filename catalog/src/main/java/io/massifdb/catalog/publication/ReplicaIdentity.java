@@ -8,7 +8,6 @@ import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Publication;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableReplication;
-import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -48,22 +47,16 @@ public final class ReplicaIdentity {
         .toList();
   }
 
-  /// Refuses an UPDATE or a DELETE whose rows a consumer could not find.
+  /// Refuses an UPDATE or a DELETE whose rows a consumer could not find. The table must store rows.
   public static void require(
       Publication.Action action, TableDescriptor table, CatalogSnapshot catalog) {
-    if (table.isPartitioned()) {
-      if (!PublishedTable.publications(table.databaseId(), catalog).isEmpty()) {
-        PartitionTree.leaves(catalog, table).forEach(leaf -> require(action, leaf, catalog));
-      }
-      return;
-    }
     refusal(action, table, catalog)
         .ifPresent(error -> {
           throw error.get();
         });
   }
 
-  /// Makes the error of [#require] for a table that stores rows; empty if it may be changed.
+  /// Makes the error of [#require]; empty if the table may be changed.
   public static Optional<Supplier<SqlException>> refusal(
       Publication.Action action, TableDescriptor table, CatalogSnapshot catalog) {
     boolean update = action == Publication.Action.UPDATE;

@@ -2,6 +2,7 @@ package io.massifdb.sqlengine.execution;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.catalog.publication.ReplicaIdentity;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.execution.Executor;
 import io.massifdb.execution.ResultCursor;
@@ -253,6 +254,16 @@ public final class PlanExecutor {
     }
   }
 
+  /// Refuses a change of a published table whose rows a subscriber could not find.
+  public void requireReplicaIdentities(PlannedStatement plan) {
+    for (int i = 0; i < plan.accesses().size(); i++) {
+      if (plan.accesses().get(i) instanceof Access.WithoutIdentity(long tableId, var action)) {
+        CatalogSnapshot catalog = transaction.schema().catalog();
+        catalog.table(tableId).ifPresent(it -> ReplicaIdentity.require(action, it, catalog));
+      }
+    }
+  }
+
   public static String tagOf(PhysicalPlan plan) {
     return switch (plan) {
       case PhysicalPlan.PartitionedWrite write -> tagOf(write.statement());
@@ -302,6 +313,7 @@ public final class PlanExecutor {
     requireWritable(plan);
     session.statement().runs(plan.plan());
     transaction.locks().require(plan);
+    requireReplicaIdentities(plan);
   }
 
   /// Records the writes and checks of one INSERT that combines many runs of the plan.
@@ -375,6 +387,7 @@ public final class PlanExecutor {
     transaction.schema().noteUse(plan.tables());
     triggers.statementBegins(plan.locks().tables());
     transaction.locks().require(plan);
+    requireReplicaIdentities(plan);
     Transaction open = transaction.kv().open();
     open.beginStatement();
     if (!(plan.plan() instanceof PhysicalPlan.Mutation

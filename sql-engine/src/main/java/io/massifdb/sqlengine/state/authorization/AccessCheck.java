@@ -33,7 +33,7 @@ public final class AccessCheck {
                 .or(() -> catalog.schema(schemaId))
                 .ifPresent(schema -> requireUsage(schema, user));
         case Access.OnPolicies _ -> {} // the plan itself applies the policies
-        case Access.LargeObjectWrite _ -> {}
+        case Access.LargeObjectWrite _, Access.WithoutIdentity _ -> {} // these are no privileges
         case Access.InPast _ -> {} // the caller checks these under their own catalog
         case Access.OnRelation onRelation -> requireOne(onRelation, catalog, now, user);
       }

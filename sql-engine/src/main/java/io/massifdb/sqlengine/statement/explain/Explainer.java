@@ -135,6 +135,7 @@ public final class Explainer {
             ? executor.plans().of(inner, arguments.types())
             : executor.plans().forRun(inner, arguments.types(), arguments.values());
     executor.requireRights(plan);
+    executor.requireReplicaIdentities(plan);
     double planningMillis = (nanos() - started) / 1e6;
     PlanProfile profile = new PlanProfile(this::nanos);
     List<Map.Entry<String, Double>> times = new ArrayList<>();

@@ -26,6 +26,7 @@ import io.massifdb.sqlfrontend.bind.query.RelationLookup;
 import io.massifdb.sqlfrontend.bind.query.Relations;
 import io.massifdb.sqlfrontend.bind.query.Source;
 import io.massifdb.sqlfrontend.bind.query.TablePolicies;
+import io.massifdb.sqlfrontend.bind.result.Access;
 import io.massifdb.sqlfrontend.bind.result.BoundStatement;
 import io.massifdb.sqlfrontend.bind.result.CheckKind;
 import io.massifdb.sqlfrontend.bind.result.Heading;
@@ -150,8 +151,8 @@ final class DmlTarget {
     this.policies = new WritePolicies(table, schema, access, scope);
   }
 
-  /// Whether the statement is bound to be stored or shown. Checks that depend on triggers, indexes
-  /// or publications then wait until it runs: a dump creates those after the routines.
+  /// Whether the statement is bound to be stored or shown. Checks that depend on triggers or
+  /// indexes then wait until it runs: a dump creates those after the routines.
   boolean isDefinition() {
     return binding.resolutions().areKept();
   }
@@ -370,7 +371,7 @@ final class DmlTarget {
     }
     access.note(table, privilege, present.id());
     if (!present.hidden()) {
-      requireIdentity(privilege);
+      noteIdentity(privilege);
     }
     return present;
   }
@@ -446,19 +447,18 @@ final class DmlTarget {
   void note(String privilege, int columnId) {
     views.forEach(view -> view.access().note(view.descriptor(), privilege, columnId));
     access.note(table, privilege, columnId);
-    requireIdentity(privilege);
+    noteIdentity(privilege);
   }
 
   /// The executor checks the partitions of a table, once it knows which of them are pruned.
-  private void requireIdentity(String privilege) {
-    if (!privilege.equals("insert")
-        && !table.isView()
-        && !table.isPartitioned()
-        && !isDefinition()) {
-      ReplicaIdentity.require(
-          privilege.equals("update") ? Publication.Action.UPDATE : Publication.Action.DELETE,
-          table,
-          binding.context().catalog());
+  private void noteIdentity(String privilege) {
+    if (privilege.equals("insert") || table.isView() || table.isPartitioned()) {
+      return;
+    }
+    Publication.Action action =
+        privilege.equals("update") ? Publication.Action.UPDATE : Publication.Action.DELETE;
+    if (ReplicaIdentity.refusal(action, table, binding.context().catalog()).isPresent()) {
+      binding.user().note(new Access.WithoutIdentity(table.id(), action));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.massifdb.sqlfrontend.bind.result;
 
 import io.massifdb.catalog.descriptor.Owner;
+import io.massifdb.catalog.descriptor.Publication;
 import io.massifdb.expression.call.HistoryAccess;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,10 @@ public sealed interface Access {
 
   /// Writing a large object requires a read-write transaction.
   record LargeObjectWrite() implements Access {}
+
+  /// The statement makes a change that a publication sends, and the table's replica identity does
+  /// not allow that. As in PostgreSQL, it can be prepared, but fails when it runs.
+  record WithoutIdentity(long tableId, Publication.Action action) implements Access {}
 
   /// Accesses to a table with AS OF SYSTEM TIME, whose ids are those of that time. The plan holds
   /// that moment and its reader, so it serves one statement only.

@@ -72,6 +72,12 @@ public final class AccessLog {
     }
   }
 
+  public void note(Access.WithoutIdentity access) {
+    if (log != null) {
+      log.add(access);
+    }
+  }
+
   public void note(Access.InPast access) {
     if (log != null) {
       log.add(access);

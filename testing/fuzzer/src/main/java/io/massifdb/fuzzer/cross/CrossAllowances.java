@@ -39,11 +39,6 @@ final class CrossAllowances {
               "55006",
               "pending trigger events"),
           new Limit(
-              "an SQL routine whose write would lack a replica identity",
-              "CREATE (FUNCTION|PROCEDURE) .* LANGUAGE sql .*",
-              "42P10",
-              "Replica identity must not"),
-          new Limit(
               "a MERGE beside a pruned partition without a replica identity",
               "MERGE .*",
               "55000",
@@ -244,10 +239,6 @@ final class CrossAllowances {
         && second.message().contains("must include all partitioning columns")) {
       return Optional.of(
           "both refuse a partition that fits neither a key nor the default partition");
-    }
-    if (first.state().equals("42501")
-        && second.message().contains("does not have a replica identity")) {
-      return Optional.of("both refuse a write that lacks a privilege and a replica identity");
     }
     return concernsARow(first) && concernsARow(second)
         ? Optional.of("both refuse a row, with " + states)

@@ -1,0 +1,45 @@
+-- A change of a published table without a replica identity fails when it runs, and no earlier.
+CREATE TABLE owners (id int PRIMARY KEY);
+CREATE TABLE pets (id int PRIMARY KEY, owner int REFERENCES owners ON DELETE CASCADE ON UPDATE CASCADE, age int);
+INSERT INTO owners VALUES (1), (2);
+INSERT INTO pets VALUES (1, 1, 1), (2, 2, 2);
+CREATE VIEW young AS SELECT * FROM pets WHERE age < 5;
+ALTER TABLE pets REPLICA IDENTITY NOTHING;
+SET client_min_messages = error;
+CREATE PUBLICATION all_pets FOR TABLE pets;
+RESET client_min_messages;
+PREPARE birthday (int) AS UPDATE pets SET age = age + 1 WHERE id = $1;
+PREPARE forget AS DELETE FROM young;
+CREATE FUNCTION birthday() RETURNS void LANGUAGE sql AS $$ UPDATE pets SET age = age + 1 $$;
+EXECUTE birthday (1);
+EXECUTE forget;
+SELECT birthday();
+UPDATE pets SET age = 3 WHERE id = 1;
+UPDATE pets SET age = 3 WHERE false;
+DELETE FROM pets WHERE id = 1;
+EXPLAIN DELETE FROM pets;
+INSERT INTO pets VALUES (3, 1, 3) ON CONFLICT (id) DO UPDATE SET age = 4;
+WITH gone AS (DELETE FROM pets RETURNING id) SELECT count(*) FROM gone;
+MERGE INTO pets USING owners ON owner = owners.id WHEN MATCHED THEN UPDATE SET age = 0;
+DELETE FROM owners WHERE id = 1;
+UPDATE owners SET id = 3 WHERE id = 2;
+DO $$ BEGIN DELETE FROM pets; END $$;
+-- A missing privilege and a read-only transaction are reported first.
+SET ROLE pg_read_all_data;
+DELETE FROM pets;
+RESET ROLE;
+BEGIN READ ONLY;
+DELETE FROM pets;
+ROLLBACK;
+SELECT * FROM pets ORDER BY id;
+-- The prepared statements follow the identity and the publication.
+ALTER TABLE pets REPLICA IDENTITY DEFAULT;
+EXECUTE birthday (1);
+ALTER TABLE pets REPLICA IDENTITY NOTHING;
+EXECUTE birthday (1);
+ALTER PUBLICATION all_pets SET (publish = 'insert, delete');
+EXECUTE birthday (1);
+EXECUTE forget;
+DROP PUBLICATION all_pets;
+SELECT * FROM pets ORDER BY id;
+EXECUTE forget;
