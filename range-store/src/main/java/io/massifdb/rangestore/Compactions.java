@@ -67,7 +67,8 @@ public final class Compactions {
   /// Called after all versions of a part of a range were deleted.
   void cleared(KeySpan span) {
     if (scarce
-        || engine.approximateBytes(span.start().bytes(), span.end().bytes()) >= CLEARED_BYTES_MIN) {
+        || engine.approximateVersionBytes(span.start().bytes(), span.end().bytes())
+            >= CLEARED_BYTES_MIN) {
       addVersionsOf(span);
     }
   }

@@ -350,7 +350,7 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
   private long bytes(RangeStatistics statistics, KeySpan span) {
     long stored =
         statistics.isEstimate()
-            ? services.engine().approximateBytes(span.start().bytes(), span.end().bytes())
+            ? services.engine().approximateVersionBytes(span.start().bytes(), span.end().bytes())
             : 0;
     return Math.max(stored, statistics.totalBytes());
   }

@@ -92,7 +92,8 @@ class CompactionsTest {
     engine.write(clearing);
 
     compactions.cleared(TABLE);
-    assertThat(engine.approximateBytes(TABLE.start().bytes(), TABLE.end().bytes())).isZero();
+    assertThat(engine.approximateBytes(Family.DATA, TABLE.start().bytes(), TABLE.end().bytes()))
+        .isZero();
   }
 
   private void round() {

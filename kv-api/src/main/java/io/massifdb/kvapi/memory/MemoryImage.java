@@ -57,10 +57,10 @@ public final class MemoryImage implements Engine.Snapshot {
     families.get(slot(family)).forEach(visitor);
   }
 
-  /// The bytes of the keys and values in [lower, upper) of `DATA`.
-  public long dataBytes(byte[] lower, byte[] upper) {
+  /// The bytes of the keys and values in [lower, upper) of a family.
+  public long bytes(Family family, byte[] lower, byte[] upper) {
     long bytes = 0;
-    try (EngineIterator it = iterator(Family.DATA, lower, upper)) {
+    try (EngineIterator it = iterator(family, lower, upper)) {
       for (it.seekToFirst(); it.isValid(); it.next()) {
         bytes += it.key().length + it.value().length;
       }

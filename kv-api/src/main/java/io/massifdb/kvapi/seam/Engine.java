@@ -33,8 +33,14 @@ public interface Engine extends EngineReader, AutoCloseable {
   /// away, which iterators have to step over until then.
   default void startFlush() {}
 
-  /// Returns the approximate size of [lower, upper) in `DATA`.
-  long approximateBytes(byte[] lower, byte[] upper);
+  /// Returns the approximate size of [lower, upper) in a family.
+  long approximateBytes(Family family, byte[] lower, byte[] upper);
+
+  /// Returns the approximate size of the versions in [lower, upper), also of the moved ones.
+  default long approximateVersionBytes(byte[] lower, byte[] upper) {
+    return approximateBytes(Family.DATA, lower, upper)
+        + approximateBytes(Family.HISTORY, lower, upper);
+  }
 
   /// Deletes the files that are entirely within [lower, upper) of `DATA`, whose content must
   /// already be deleted. This must not make deleted versions visible again.

@@ -494,11 +494,7 @@ public final class RocksEngine implements Engine {
   }
 
   @Override
-  public long approximateBytes(byte[] lower, byte[] upper) {
-    return approximateBytes(Family.DATA, lower, upper);
-  }
-
-  private long approximateBytes(Family family, byte[] lower, byte[] upper) {
+  public long approximateBytes(Family family, byte[] lower, byte[] upper) {
     enter();
     try (Slice from = new Slice(lower);
         Slice to = new Slice(upper)) {

@@ -12,7 +12,7 @@ import io.massifdb.kvapi.seam.EngineReader;
 /// are large, it scans the start of the part and extrapolates by the engine's size estimates.
 public final class SpanMeasure {
   /// The most that a sample is scaled up. A smaller share of the stored bytes is not
-  /// representative, because it was mostly moved versions.
+  /// representative.
   private static final int FACTOR_MAX = 16;
 
   private final Engine engine;
@@ -70,7 +70,7 @@ public final class SpanMeasure {
   }
 
   private long stored(Key from, Key to) {
-    return from.compareTo(to) < 0 ? engine.approximateBytes(from.bytes(), to.bytes()) : 0;
+    return from.compareTo(to) < 0 ? engine.approximateVersionBytes(from.bytes(), to.bytes()) : 0;
   }
 
   private static RangeStatistics times(RangeStatistics seen, double factor) {

@@ -3,6 +3,7 @@ package io.massifdb.rangestore.versions;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.seam.Engine;
+import io.massifdb.kvapi.seam.Family;
 import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.List;
@@ -35,7 +36,8 @@ public final class SpanCuts {
   ///
   /// @param pieceBytes the stored, compressed size of a piece
   public static List<Key> of(Engine engine, KeySpan span, long pieceBytes) {
-    if (engine.approximateBytes(span.start().bytes(), span.end().bytes()) <= pieceBytes) {
+    if (engine.approximateBytes(Family.DATA, span.start().bytes(), span.end().bytes())
+        <= pieceBytes) {
       return List.of();
     }
     SpanCuts search = new SpanCuts(engine, span, pieceBytes);
@@ -44,7 +46,7 @@ public final class SpanCuts {
   }
 
   private void visit(BigInteger from, BigInteger to) {
-    long bytes = engine.approximateBytes(key(from), key(to));
+    long bytes = engine.approximateBytes(Family.DATA, key(from), key(to));
     BigInteger middle = from.add(to).shiftRight(1);
     if (bytes > pieceBytes / 2 && !middle.equals(from)) {
       visit(from, middle);

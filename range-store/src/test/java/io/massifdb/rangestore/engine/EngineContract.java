@@ -190,8 +190,9 @@ abstract class EngineContract {
       put(Family.DATA, "k" + (1000 + i) + "x".repeat(1000));
     }
     engine.flush();
-    long all = engine.approximateBytes(bytes("a"), bytes("z"));
+    long all = engine.approximateBytes(Family.DATA, bytes("a"), bytes("z"));
     assertThat(all).isPositive();
-    assertThat(engine.approximateBytes(bytes("l"), bytes("z"))).isZero();
+    assertThat(engine.approximateBytes(Family.DATA, bytes("l"), bytes("z"))).isZero();
+    assertThat(engine.approximateBytes(Family.HISTORY, bytes("a"), bytes("z"))).isZero();
   }
 }

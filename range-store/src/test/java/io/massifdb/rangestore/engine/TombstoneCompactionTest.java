@@ -70,6 +70,6 @@ class TombstoneCompactionTest {
 
   /// Other families keep files of their own, if only for the marker of flushes.
   private static long dataBytes(RocksEngine engine) {
-    return engine.approximateBytes(new byte[] {0}, new byte[] {-1});
+    return engine.approximateBytes(Family.DATA, new byte[] {0}, new byte[] {-1});
   }
 }

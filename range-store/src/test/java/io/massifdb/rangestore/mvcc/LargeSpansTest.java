@@ -9,6 +9,9 @@ import io.massifdb.kvapi.RangeStatistics;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.seam.Engine;
+import io.massifdb.kvapi.seam.EngineIterator;
+import io.massifdb.kvapi.seam.Family;
+import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.rangestore.engine.RocksEngine;
 import io.massifdb.rangestore.engine.RocksSettings;
 import io.massifdb.rangestore.versions.SpanCuts;
@@ -91,5 +94,28 @@ class LargeSpansTest {
     assertThat(measure(first).isEstimate()).isTrue();
     assertThat(measure(first).liveKeys()).isBetween(1_800L, 2_200L);
     assertThat(measure(second).liveKeys()).isBetween(2_700L, 3_300L);
+  }
+
+  @Test
+  void movedVersionsAtTheStartDoNotInflateAnEstimate() throws InterruptedException {
+    fill(100, 3_000);
+    KeySpan table = fill(101, 2_000);
+    // Four in five of the first thousand rows, which the sample covers, move to the history.
+    WriteBatch move = new WriteBatch();
+    try (EngineIterator versions =
+        engine.iterator(Family.DATA, table.start().bytes(), table.end().bytes())) {
+      versions.seekToFirst();
+      for (int row = 0; row < 1_000; row++, versions.next()) {
+        if (row % 5 != 0) {
+          move.put(Family.HISTORY, versions.key(), versions.value());
+          move.delete(Family.DATA, versions.key());
+        }
+      }
+    }
+    engine.write(move);
+    engine.flush();
+    engine.compact(Family.DATA, table.start().bytes(), table.end().bytes(), Long.MAX_VALUE);
+    assertThat(measure(table).isEstimate()).isTrue();
+    assertThat(measure(table).versions()).isBetween(1_800L, 2_200L);
   }
 }

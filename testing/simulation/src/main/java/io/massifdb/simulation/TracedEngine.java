@@ -100,8 +100,8 @@ final class TracedEngine implements Engine {
   }
 
   @Override
-  public long approximateBytes(byte[] lower, byte[] upper) {
-    return engine.approximateBytes(lower, upper);
+  public long approximateBytes(Family family, byte[] lower, byte[] upper) {
+    return engine.approximateBytes(family, lower, upper);
   }
 
   @Override

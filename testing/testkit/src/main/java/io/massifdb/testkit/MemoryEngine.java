@@ -107,8 +107,8 @@ public final class MemoryEngine implements Engine {
   }
 
   @Override
-  public long approximateBytes(byte[] lower, byte[] upper) {
-    return present.dataBytes(lower, upper);
+  public long approximateBytes(Family family, byte[] lower, byte[] upper) {
+    return present.bytes(family, lower, upper);
   }
 
   /// Batches written since the last flush.

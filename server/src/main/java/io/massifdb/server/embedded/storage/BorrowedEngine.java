@@ -86,8 +86,8 @@ public final class BorrowedEngine implements Engine {
   }
 
   @Override
-  public long approximateBytes(byte[] lower, byte[] upper) {
-    return engine.approximateBytes(lower, upper);
+  public long approximateBytes(Family family, byte[] lower, byte[] upper) {
+    return engine.approximateBytes(family, lower, upper);
   }
 
   @Override

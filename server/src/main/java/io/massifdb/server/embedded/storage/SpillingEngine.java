@@ -163,11 +163,11 @@ final class SpillingEngine implements Engine {
   }
 
   @Override
-  public long approximateBytes(byte[] lower, byte[] upper) {
+  public long approximateBytes(Family family, byte[] lower, byte[] upper) {
     EngineReader now = present;
     return now instanceof Engine spilled
-        ? spilled.approximateBytes(lower, upper)
-        : ((MemoryImage) now).dataBytes(lower, upper);
+        ? spilled.approximateBytes(family, lower, upper)
+        : ((MemoryImage) now).bytes(family, lower, upper);
   }
 
   @Override
