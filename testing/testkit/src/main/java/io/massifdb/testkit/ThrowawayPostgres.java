@@ -42,8 +42,7 @@ public final class ThrowawayPostgres implements AutoCloseable {
 
   /// As [#start()], for any major version.
   public static Optional<ThrowawayPostgres> start(int version) {
-    String others = System.getenv().getOrDefault(OTHER_VERSIONS, "$" + OTHER_VERSIONS);
-    Path programs = version == 15 ? PROGRAMS : Path.of(others, Integer.toString(version), "bin");
+    Path programs = programsOf(version);
     if (!Files.isExecutable(programs.resolve("initdb"))) {
       System.err.println(
           "SKIPPED: tests against PostgreSQL " + version + ", which is not in " + programs);
@@ -59,11 +58,22 @@ public final class ThrowawayPostgres implements AutoCloseable {
     }
   }
 
+  private static Path programsOf(int version) {
+    String others = System.getenv().getOrDefault(OTHER_VERSIONS, "$" + OTHER_VERSIONS);
+    return version == 15 ? PROGRAMS : Path.of(others, Integer.toString(version), "bin");
+  }
+
   /// One of PostgreSQL's client programs, or a loud line that it is not there.
   public static Optional<Path> program(String name) {
-    Path program = PROGRAMS.resolve(name);
+    return program(name, 15);
+  }
+
+  /// As [#program(String)], for any major version.
+  public static Optional<Path> program(String name, int version) {
+    Path program = programsOf(version).resolve(name);
     if (!Files.isExecutable(program)) {
-      System.err.println("SKIPPED: tests with " + name + ", which is not in " + PROGRAMS);
+      System.err.println(
+          "SKIPPED: tests with " + name + ", which is not in " + program.getParent());
       return Optional.empty();
     }
     return Optional.of(program);

@@ -112,9 +112,7 @@ class RestoreClusterTest {
       assertThat(rows(target, oid)).isNotEqualTo(rows(source, oid));
       assertThat(rows(target, "SELECT relname FROM pg_class WHERE relname = 'fleeting'")).isEmpty();
       compareDefinitions();
-      if (Boolean.getBoolean("massif.long")) {
-        compareDumps();
-      }
+      compareDumps();
       use(target);
     }
   }
@@ -169,7 +167,8 @@ class RestoreClusterTest {
   }
 
   private void compareDumps() throws Exception {
-    Optional<Path> program = ThrowawayPostgres.program("pg_dump");
+    // Older versions cannot dump the fixture's virtual generated column.
+    Optional<Path> program = ThrowawayPostgres.program("pg_dump", 18);
     if (program.isPresent()) {
       for (String database : List.of("massif", "other", "defined")) {
         assertThat(dump(program.get(), TARGET, database))
