@@ -8,12 +8,17 @@ import java.util.stream.Stream;
 /// PREPARED. All that the other checks must still hold.
 final class PreparedWorkload implements Workload {
   private final Workload inner;
-  private final TwoPhaseCommits manager = new TwoPhaseCommits();
-
+  private final TwoPhaseCommits manager;
   private final PairInserts pairs = new PairInserts();
+  private final double shareOfPairs;
 
-  PreparedWorkload(Workload inner) {
+  /// A commit is reopened (R18) only if it has waited for half a second. So in some runs the
+  /// clients mostly insert pairs, and the manager is slow.
+  PreparedWorkload(Workload inner, SeededRandom random) {
+    boolean blocksCommits = random.split("pairs").chance(0.3);
     this.inner = inner;
+    this.manager = new TwoPhaseCommits(blocksCommits ? 0.9 : 0.15);
+    this.shareOfPairs = blocksCommits ? 0.9 : 0.25;
   }
 
   @Override
@@ -32,7 +37,7 @@ final class PreparedWorkload implements Workload {
     if (actor.random().chance(0.15)) {
       var _ = manager.recover(actor);
     }
-    if (actor.random().chance(0.25)) {
+    if (actor.random().chance(shareOfPairs)) {
       pairs.act(actor);
     } else {
       inner.act(actor);

@@ -40,7 +40,13 @@ final class TwoPhaseCommits {
   /// The transactions whose PREPARE had no answer. They may turn up at any later time.
   private final Set<String> inDoubt = new TreeSet<>();
 
+  private final double shareOfSlowPauses;
   private int last;
+
+  /// @param shareOfSlowPauses how many of the pauses before a decision may last for seconds
+  TwoPhaseCommits(double shareOfSlowPauses) {
+    this.shareOfSlowPauses = shareOfSlowPauses;
+  }
 
   ClientOutcome commit(Actor actor, String begin) {
     String gid = "t" + ++last;
@@ -70,7 +76,9 @@ final class TwoPhaseCommits {
       actor.sleep(
           Duration.ofMillis(
               random.nextInt(
-                  random.chance(0.02) ? LONG_WAIT_MILLIS : random.chance(0.15) ? 2_000 : 300)));
+                  random.chance(0.02)
+                      ? LONG_WAIT_MILLIS
+                      : random.chance(shareOfSlowPauses) ? 2_000 : 300)));
     }
     boolean commits = random.chance(0.9);
     undecided.remove(gid);

@@ -149,7 +149,7 @@ public enum WorkloadKind {
   private static Workload inTwoPhases(
       List<WorkloadKind> kinds, SeededRandom random, boolean readCommitted) {
     return new PreparedWorkload(
-        kinds.get(random.nextInt(kinds.size())).draw(random, readCommitted));
+        kinds.get(random.nextInt(kinds.size())).draw(random, readCommitted), random);
   }
 
   /// Whether the workload needs a write buffer that a few rows fill.
