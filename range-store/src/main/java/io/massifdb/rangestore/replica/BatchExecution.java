@@ -55,6 +55,11 @@ final class BatchExecution {
   /// Long enough to revoke the speculative lock of a holder that does not finish.
   private static final Duration GIVE_WAY_MAX = Duration.ofMillis(300);
 
+  /// A prepare gives up a lock once it has met so many obstacles, and waited for so long in all.
+  private static final int PREPARE_WAITS_MAX = 3;
+
+  private static final Duration PREPARE_PATIENCE = Duration.ofSeconds(1);
+
   private final Replica replica;
   private final BatchRequest batch;
   private final Deadline deadline;
@@ -82,6 +87,7 @@ final class BatchExecution {
   /// The latches of the current round.
   private List<LatchSpan> latches = List.of();
 
+  private int waits;
   private long lockNanos;
   private long consensusNanos;
   private long oracleNanos;
@@ -154,8 +160,12 @@ final class BatchExecution {
                       Answer.Reason.LOCK_NOT_AVAILABLE,
                       "another transaction blocks the first read"));
             }
+            if (isStarvedPrepare()) {
+              return all(
+                  new Answer.Refused(
+                      Answer.Reason.CONFLICT, "other transactions keep changing what was read"));
+            }
             Answer.Refused refused = await(met.obstacle(), deadline);
-
             if (refused != null) {
               return all(refused);
             }
@@ -184,6 +194,14 @@ final class BatchExecution {
       releaseScopedLocks();
       attempt.settlePassed(replica.settler()::start);
     }
+  }
+
+  /// A prepared lock has no place in a queue, so new writers can pass it without end. Those that
+  /// wait for the prepare's locks in other ranges lose a deadlock and return as retries (R15).
+  private boolean isStarvedPrepare() {
+    return waits >= PREPARE_WAITS_MAX
+        && lockNanos >= PREPARE_PATIENCE.toNanos()
+        && batch.requests().getFirst() instanceof Request.PrepareLock;
   }
 
   private void releaseScopedLocks() {
@@ -237,6 +255,7 @@ final class BatchExecution {
       return refused;
     } finally {
       long waited = nanos() - since;
+      waits++;
       lockNanos += waited;
       // In a deadlock, the current holder is the cause. Otherwise it may have only just arrived, so
       // the first one is reported.

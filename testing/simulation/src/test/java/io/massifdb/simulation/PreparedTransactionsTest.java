@@ -11,6 +11,7 @@ import io.massifdb.rangestore.ReplicaStatus;
 import io.massifdb.rangestore.concurrency.PreparedLock;
 import io.massifdb.server.node.NodeSettings;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -233,6 +234,31 @@ class PreparedTransactionsTest {
       s.c.run(COMMIT);
       assertThat(commit.get()).isEqualTo("ok");
       assertThat(s.c.rows("SELECT id FROM t ORDER BY id")).containsExactly("0", "1", "2", "3", "7");
+    });
+  }
+
+  /// The prepare locks the lower range, and waits in the upper one for an insert that waits for
+  /// that lock. The insert loses the deadlock and is retried, so one of them is always in the way.
+  @Test
+  void retriedWritersDoNotHoldUpAPrepareForever() {
+    s.play(() -> {
+      s.a.run(
+          "ALTER TABLE t SPLIT AT VALUES (100)",
+          "CREATE TABLE other (id int)",
+          "BEGIN",
+          "SELECT FROM t WHERE id < 100",
+          "INSERT INTO other VALUES (1)",
+          PREPARE);
+      s.b.run("BEGIN", "TABLE t", "INSERT INTO other VALUES (2)");
+      List<Supplier<String>> inserts = new ArrayList<>();
+      for (int i = 10; i < 14; i++) {
+        inserts.add(s.another(2).start("INSERT INTO t VALUES (%1$d, 0), (1%1$d, 0)".formatted(i)));
+      }
+      long since = s.world.nanos();
+      assertThat(s.b.outcome("PREPARE TRANSACTION 'q'")).startsWith("40001");
+      assertThat(Duration.ofNanos(s.world.nanos() - since)).isLessThan(Duration.ofSeconds(2));
+      s.a.run(COMMIT);
+      inserts.forEach(insert -> assertThat(insert.get()).isEqualTo("ok"));
     });
   }
 
