@@ -734,6 +734,7 @@ public enum PlantedBug {
       case ORIGIN_NOT_CHECKED -> "simulation.RelayTest#anEnvelopeNeedsAnAdmittedOrigin";
       case COMMAND_RELAYED -> "simulation.RelayTest#commandsOfAdministratorsAreNotRelayed";
       case VOTE_FOR_SHORTER_LOG -> "raft.PaperTest#noVoteForAShorterOrOlderLog";
+      case FORGOTTEN_VOTE -> "raft.PaperTest#oneVotePerTermEvenAfterRestart";
       case NO_CHECK_QUORUM -> "raft.ChecklistTest#item4ALeaderWithoutQuorumStepsDown";
       case NEW_VOTERS_ALONE -> "raft.ThesisTest#aJointConfigurationNeedsBothMajorities";
       case LEASE_FOREVER -> leaseStates + "aPromiseOutlivesTheTermItWasMadeIn";
