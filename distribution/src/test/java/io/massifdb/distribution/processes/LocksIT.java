@@ -124,10 +124,13 @@ ALTER TABLE pgbench_history RENAME TO past; CREATE TABLE pgbench_history AS TABL
     }
   }
 
+  /// Each client gets a thread, because pgbench blocks its thread while it prepares a statement. If
+  /// that waits behind an ALTER TABLE, which waits for another client of the same thread, pgbench
+  /// hangs for good, on PostgreSQL too.
   private long load(int node, String protocol) throws Exception {
     long committed = 0;
     while (!done) {
-      String report = pgbench(node, "-n -c 3 -T 5 --failures-detailed -M " + protocol);
+      String report = pgbench(node, "-n -c 3 -j 3 -T 5 --failures-detailed -M " + protocol);
       assertThat(report).contains("failed transactions: 0 ");
       committed += Long.parseLong(report.replaceAll("(?s).*actually processed: (\\d+).*", "$1"));
     }
