@@ -88,6 +88,11 @@ final class TableRestore {
     remarks.addAll(source.sequenceRemarks(selection));
     truncated.forEach(it -> remarks.addAll(lostColumns(it)));
     truncated.forEach(it -> remarks.addAll(movedSince(it)));
+    if (isInPlace(asked)) {
+      Set<Long> restored = new TreeSet<>(refills.keySet());
+      selection.chosen().relations().forEach(it -> restored.add(it.id()));
+      remarks.addAll(new LaterPartitions(source, past).remarks(asked.targets().ids(), restored));
+    }
     remarks.addAll(publishing.remarksOnRefills(source.today(), refills.keySet()));
     SessionPublishing session = new SessionPublishing(job.transaction(), statement, selection, ids);
     long id =

@@ -88,6 +88,17 @@ public final class PastCatalog {
         .toList();
   }
 
+  /// The table as it is today, or as it was last if it has been dropped since the moment.
+  public Optional<TableDescriptor> latest(long tableId) {
+    List<Descriptor> later = versions.getOrDefault(tableId, List.of());
+    return today
+        .table(tableId)
+        .or(() ->
+            !later.isEmpty() && later.getLast() instanceof TableDescriptor last
+                ? Optional.of(last)
+                : then.table(tableId));
+  }
+
   private Owner known(Owner owner) {
     if (owner.roleId() != 0) {
       addDroppedRole(owner.roleId());

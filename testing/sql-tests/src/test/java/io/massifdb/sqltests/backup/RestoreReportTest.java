@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What a mistake took either comes back with RESTORE TABLE, or a warning names it.
 @Tag("slow")
@@ -113,6 +115,38 @@ class RestoreReportTest {
         .hasSize(4)
         .asString()
         .contains("type \"s.mood\"", "column \"m\"", "publication \"pub\"", "default privileges");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"TRUNCATE", "DROP TABLE"})
+  void tablesThatBecamePartitionsLaterAreNamed(String mistake) throws SQLException {
+    run(
+        session,
+        PARTITIONED,
+        """
+        CREATE TABLE late (LIKE p INCLUDING ALL); CREATE TABLE named (LIKE late INCLUDING ALL);
+        CREATE TABLE branch (LIKE late INCLUDING ALL) PARTITION BY LIST (k);
+        CREATE TABLE twig PARTITION OF branch DEFAULT; CREATE TABLE apart ();
+        INSERT INTO late VALUES (3, 7, 1); INSERT INTO named VALUES (4, 8, 1);
+        INSERT INTO branch VALUES (5, 9, 1)\
+        """);
+    String then = moment();
+    run(
+        session,
+        "ALTER TABLE p ATTACH PARTITION late FOR VALUES IN (3)",
+        "ALTER TABLE p ATTACH PARTITION named FOR VALUES IN (4)",
+        "ALTER TABLE p ATTACH PARTITION branch FOR VALUES IN (5)",
+        mistake + " p, apart");
+    assertThat(warnings("RESTORE TABLE p, named" + then))
+        .map(it -> it.replace("public.", ""))
+        .containsExactlyInAnyOrder(
+            "the rows of table \"late\" are not restored: it became a partition of table \"p\""
+                + " later",
+            "the rows of table \"twig\" are not restored: it became a partition of table \"p\""
+                + " later");
+    assertThat(warnings("RESTORE TABLE late, branch" + then)).isEmpty();
+    assertThat(rows(session, "TABLE late UNION TABLE named UNION TABLE twig ORDER BY k"))
+        .containsExactly("3|7|1", "4|8|1", "5|9|1");
   }
 
   @Test
