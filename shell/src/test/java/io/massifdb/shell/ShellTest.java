@@ -182,6 +182,18 @@ class ShellTest {
   }
 
   @Test
+  void theLongDescriptionHasTheStorageParameters() {
+    sql(
+        "create table expiring (due timestamptz) with (ttl_expiration_expression = 'due');"
+            + " create table lasting (due timestamptz)");
+    assertThat(run("-e", "\\d+ expiring").out())
+        .containsPattern("(?m)^Options: .*ttl_expiration_expression=due");
+    assertThat(run("-e", "\\d expiring", "-e", "\\d+ lasting").out())
+        .contains("expiring", "lasting")
+        .doesNotContain("Options");
+  }
+
+  @Test
   void describesObjectsAndTheCluster() {
     sql(
         "create table described (id int primary key, name text); create view shown as select 1 as"

@@ -77,6 +77,12 @@ final class RelationFooters {
       ORDER BY pg_catalog.pg_get_expr(c.relpartbound, c.oid) = 'DEFAULT', 1
       """;
 
+  private static final String OPTIONS =
+      """
+      SELECT 'Options: ' || pg_catalog.array_to_string(reloptions, ', ')
+      FROM pg_catalog.pg_class WHERE oid = :oid AND pg_catalog.cardinality(reloptions) > 0
+      """;
+
   private final Catalog catalog;
   private final String oid;
   private final List<String> footers = new ArrayList<>();
@@ -110,6 +116,9 @@ final class RelationFooters {
     section("Triggers firing on replica only:", TRIGGERS.formatted("R"));
     if (kind == 'p') {
       partitions(plus);
+    }
+    if (plus) {
+      footers.addAll(lines(OPTIONS));
     }
     return footers;
   }

@@ -93,7 +93,10 @@ final class StatementHelp {
   }
 
   private static List<Topic> topics(Predicate<String> name) {
-    return TOPICS.stream().filter(topic -> topic.names().stream().anyMatch(name)).toList();
+    return TOPICS.stream()
+        .filter(
+            topic -> topic.names().stream().map(it -> it.toUpperCase(Locale.ROOT)).anyMatch(name))
+        .toList();
   }
 
   private static String seeAlso(List<Topic> related, Topic shown) {

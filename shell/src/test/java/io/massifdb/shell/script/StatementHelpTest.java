@@ -125,6 +125,9 @@ class StatementHelpTest {
     assertThat(StatementHelp.about("restore table orders")).startsWith("RESTORE\n");
     assertThat(StatementHelp.about("alter table")).containsSubsequence("See also", "SPLIT AT");
     assertThat(StatementHelp.about("create sch")).startsWith("CREATE SCHEDULE\n");
+    assertThat(StatementHelp.about("ttl")).contains("ttl_expiration_expression");
+    assertThat(StatementHelp.about("vectors")).contains("USING {hnsw | ivfflat}");
+    assertThat(StatementHelp.about("commit prepared")).startsWith("PREPARE TRANSACTION\n");
     assertThat(StatementHelp.about("%s (")).isEqualTo("No help for \"%s (\". Try \\h.");
     assertThat(StatementHelp.about("create role"))
         .isEqualTo("No help for \"create role\". Try \\h.");
