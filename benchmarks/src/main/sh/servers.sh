@@ -25,7 +25,7 @@ cleanup() {
   # The harness is one of the jobs, and kills its nodes as it ends.
   for job in $(jobs -p); do kill "$job" 2>/dev/null || true; done
   wait
-  [ "$status" = 0 ] || tail -n 5 "$work"/*.log "$work"/cluster.*/node*.err 2>/dev/null || true
+  [ "$status" = 0 ] || tail -n 5 "$work"/*.log "$work"/clusters/*/node*.err 2>/dev/null || true
   rm -rf "$work"
   exit "$status"
 }
@@ -108,7 +108,8 @@ tell_harness() { # WORD...
 
 # Starts nodes with the options in 'start_options', beside those that run already. Their data and logs are in $cluster_folder.
 massif_start() { # COUNT
-  cluster_folder=$(mktemp -d "$work/cluster.XXXXXX")
+  mkdir -p "$work/clusters"
+  cluster_folder=$(mktemp -d "$work/clusters/XXXXXX")
   # shellcheck disable=SC2086  # a list of options
   tell_harness start "$cluster_folder" "$1" "$massif" --insecure ${start_options:-}
 }
@@ -118,7 +119,7 @@ massif_restart() { tell_harness restart; }
 # Kills all nodes and removes their data.
 massif_kill() {
   tell_harness kill
-  rm -rf "$work"/cluster.*
+  rm -rf "$work/clusters"
 }
 
 # So far, without the JVMs' compiler threads. With -XX:-UseDynamicNumberOfCompilerThreads none of those ends unseen.

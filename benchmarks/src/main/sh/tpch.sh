@@ -186,6 +186,13 @@ else
 fi
 for name in "${systems[@]}"; do measure_massif "$name" "${nodes[$name]}"; done
 
+# A pass without times would appear in the tables as one that took no time.
+for name in peer "${systems[@]}"; do
+  for pass in cold warm written; do
+    [ -s "$work/$name.$pass.tsv" ] || { echo "the pass '$pass' of $name has left no times" >&2; exit 1; }
+  done
+done
+
 {
   cat <<TEXT
 Made by \`benchmarks/src/main/sh/tpch.sh --scale $scale --runs $runs --systems $chosen --timeout $timeout --writes $writes${memory:+ --memory $memory}\` on $(date -u +%F), $build, $version.
