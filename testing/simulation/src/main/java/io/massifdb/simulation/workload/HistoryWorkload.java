@@ -5,6 +5,7 @@ import io.massifdb.testkit.history.ClientOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 
 /// Queues through which many rows pass, read in the present, in the past and by slow transactions.
@@ -42,9 +43,7 @@ final class HistoryWorkload implements Workload {
     int lane = actor.random().nextInt(LANES);
     int choice = actor.random().nextInt(11);
     if (choice == 10) {
-      // The tables may not have been there.
-      var _ = actor.tolerating("42P01").transact(isolation.begin(), () -> undo(actor, lane));
-      var _ = actor.tolerating();
+      undoAndJudge(actor, lane);
     } else if (choice < 5) {
       List<Long> ends = new ArrayList<>();
       if (actor.transact(isolation.begin(), () -> ends.addAll(advance(actor, lane)))
@@ -85,8 +84,22 @@ final class HistoryWorkload implements Workload {
     return List.of(low, high);
   }
 
+  /// At READ COMMITTED, a transaction that has lost its lane's lock in a failover sees the rows of
+  /// later writers. Its commit must then be refused, so a mismatch counts only if it commits.
+  private void undoAndJudge(Actor actor, int lane) {
+    List<String> mismatches = new ArrayList<>();
+    // The tables may not have been there.
+    ClientOutcome outcome =
+        actor.tolerating("42P01").transact(isolation.begin(), () -> undo(actor, lane, mismatches));
+    var _ = actor.tolerating();
+    boolean counts = isolation != Isolation.READ_COMMITTED || outcome == ClientOutcome.COMMITTED;
+    if (counts && !mismatches.isEmpty()) {
+      throw new InvariantViolation(mismatches.getFirst());
+    }
+  }
+
   /// One statement restores the bounds and the rows, so both must come from one moment.
-  private static boolean undo(Actor actor, int lane) {
+  private static boolean undo(Actor actor, int lane, List<String> mismatches) {
     String past = "AS OF SYSTEM TIME '-" + (1 + actor.random().nextInt(PAST_MILLIS_MAX)) + "ms'";
     var _ = actor.numbers("SELECT low FROM lanes WHERE lane = $1 FOR UPDATE", lane);
     var _ = actor.query("DELETE FROM passing WHERE lane = $1", lane);
@@ -98,7 +111,8 @@ final class HistoryWorkload implements Workload {
                 .formatted(past),
             lane);
     for (List<Long> it : ends) {
-      check(actor, lane, LongStream.range(it.get(0), it.get(1)).boxed().toList());
+      List<Long> ids = LongStream.range(it.get(0), it.get(1)).boxed().toList();
+      mismatch(actor, lane, ids).ifPresent(mismatches::add);
     }
     return !ends.isEmpty();
   }
@@ -139,6 +153,13 @@ final class HistoryWorkload implements Workload {
   }
 
   private static void check(Actor actor, int lane, List<Long> ids) {
+    Optional<String> mismatch = mismatch(actor, lane, ids);
+    if (mismatch.isPresent()) {
+      throw new InvariantViolation(mismatch.get());
+    }
+  }
+
+  private static Optional<String> mismatch(Actor actor, int lane, List<Long> ids) {
     boolean byIndex = actor.random().chance(0.5);
     boolean descending = actor.random().chance(0.5);
     boolean headOnly = actor.random().chance(0.5);
@@ -152,9 +173,10 @@ final class HistoryWorkload implements Workload {
     List<Long> ordered = byIndex == descending ? ids : ids.reversed();
     List<Long> expected = headOnly ? ordered.stream().limit(1).toList() : ordered;
     List<Long> found = actor.column(query);
-    if (!found.equals(expected)) {
-      throw new InvariantViolation("%s: expected %s, was %s".formatted(query, expected, found));
+    if (found.equals(expected)) {
+      return Optional.empty();
     }
+    return Optional.of("%s: expected %s, was %s".formatted(query, expected, found));
   }
 
   @Override
