@@ -4,7 +4,7 @@
 
   <groupId>io.massifdb</groupId>
   <artifactId>massifdb</artifactId>
-  <version>0.3.0</version>
+  <version>0.4.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>MassifDB</name>
   <description>A distributed SQL database in Java: PostgreSQL protocol, Apache Calcite, Raft, RocksDB.</description>
@@ -100,7 +100,6 @@
     <caffeine.version>3.3.1</caffeine.version>
     <calcite.version>1.42.0</calcite.version>
     <commons-lang3.version>3.22.0</commons-lang3.version>
-    <cron-utils.version>9.2.1</cron-utils.version>
     <errorprone.version>2.50.0</errorprone.version>
     <google-java-format.version>2.0.0</google-java-format.version>
     <guava.version>33.8.0-jre</guava.version>
@@ -221,7 +220,6 @@
         </exclusions>
       </dependency>
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>url-connection-client</artifactId><version>${aws-sdk.version}</version></dependency>
-      <dependency><groupId>com.cronutils</groupId><artifactId>cron-utils</artifactId><version>${cron-utils.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${postgresql.version}</version></dependency>
       <dependency><groupId>com.pgvector</groupId><artifactId>pgvector</artifactId><version>${pgvector.version}</version></dependency>

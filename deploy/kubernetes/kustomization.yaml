@@ -15,7 +15,7 @@ resources:
 images:
   - name: massifdb
     newName: registry.example.com/massifdb
-    newTag: "0.3.0"
+    newTag: "0.4.0-SNAPSHOT"
 
 # Decommission a node before you lower the count. It is never below 3.
 replicas:

@@ -23,8 +23,9 @@ spec:
       automountServiceAccountToken: false
       # The variables of a service named massif would begin with MASSIF_, as the node's options do.
       enableServiceLinks: false
-      # preStop, the drain of up to 30 s, and time for the leases and the store.
-      terminationGracePeriodSeconds: 60
+      # The longest that preStop can keep a pod on which a majority depends. Otherwise a pod stops
+      # within a minute.
+      terminationGracePeriodSeconds: 86400
       securityContext:
         runAsNonRoot: true
         # The image names its user, and the kubelet can check only a number.
@@ -123,10 +124,21 @@ spec:
             timeoutSeconds: 3
             failureThreshold: 2
           lifecycle:
-            # The service stops sending new connections before the node closes its port.
+            # A rollout ignores the disruption budget, and deletes a pod even while another is down.
+            # So the pod keeps voting until its ranges can spare it. During the last sleep the
+            # service stops sending new connections, and pods that are deleted together all pass.
             preStop:
               exec:
-                command: [sleep, "5"]
+                command:
+                  - bash
+                  - -c
+                  - |
+                    while exec 3<>/dev/tcp/127.0.0.1/7480 &&
+                      printf 'GET /health/spare HTTP/1.0\r\n\r\n' >&3 &&
+                      read -r -t 30 _ status _ <&3 && [ "$status" = 503 ]; do
+                      sleep 1
+                    done
+                    sleep 5
           resources:
             requests:
               cpu: "2"

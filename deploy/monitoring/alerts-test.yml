@@ -253,13 +253,14 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: massif}
             exp_annotations: {summary: "The nodes have different versions of ICU"}
-  - name: a backup that fails, and none that succeeds on nodes of an older release
+  - name: a backup that fails, and none that succeeds
     interval: 1m
     input_series:
       - {series: 'massif_jobs_failed_total{job="massif", instance="n1", kind="backup"}', values: '0 1x30'}
       # The test's clock starts at 0, so these backups are 26h and 25h40m old at its start.
       - {series: 'massif_backup_last_success_timestamp_seconds{job="massif", instance="n1"}', values: '-93600x30'}
       - {series: 'massif_backup_last_success_timestamp_seconds{job="massif", instance="n2"}', values: '-92400x30'}
+      - {series: 'massif_backup_alert_age_seconds{job="massif", instance="n1"}', values: '93600x30'}
     alert_rule_test:
       - eval_time: 5m
         alertname: MassifBackupFailed

@@ -155,11 +155,9 @@ groups:
         annotations:
           summary: "A backup has failed within the last hour"
       - alert: MassifBackupOverdue
-        # Nodes of an older release do not report the setting, so its default stands in.
         expr: >-
           time() - max by (job) (massif_backup_last_success_timestamp_seconds)
-          > ((max by (job) (massif_backup_alert_age_seconds)
-          or 0 * max by (job) (massif_backup_last_success_timestamp_seconds) + 26 * 3600) > 0)
+          > (max by (job) (massif_backup_alert_age_seconds) > 0)
         for: 5m
         labels: {severity: warning}
         annotations:

@@ -6,7 +6,7 @@
   <version>1.0</version>
 
   <properties>
-    <massif.version>0.3.0</massif.version>
+    <massif.version>0.4.0-SNAPSHOT</massif.version>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <exec.mainClass>example.hikari.Main</exec.mainClass>

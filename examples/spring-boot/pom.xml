@@ -7,7 +7,7 @@
   <version>1.0</version>
 
   <properties>
-    <massif.version>0.3.0</massif.version>
+    <massif.version>0.4.0-SNAPSHOT</massif.version>
   </properties>
 
   <dependencies>

@@ -62,7 +62,7 @@ done
 mkdir -p "$results"
 
 # The README's rows: the first cell of the row in the page, and whether the figures there are rates, times, or the times of
-# bulk.sh, which follow a count of rows.
+# bulk.sh, which follow a count of rows. A search is named after the head of its table.
 headlines="grouping 1,000,000 rows|rate
 TPC-H's 22 queries on three nodes, warm|time
 bank transfer, both serializable|rate
@@ -72,7 +72,12 @@ read by key|rate
 TPC-H's 22 queries on three nodes, beside 50 writes a second|time
 update by key|rate
 read by secondary index|rate
-COPY into a table with rows|bulk"
+COPY into a table with rows|bulk
+COPY into a new table|bulk
+DELETE of nearly all rows|bulk
+TPC-H's 22 queries on three nodes, cold|time
+searching 100,000 real embeddings|search
+searching 1,000,000 generated embeddings|search"
 
 # Puts the file $results/NAME.md between the page's comments "figures: NAME" and "end of figures".
 publish() { # NAME PAGE
@@ -108,11 +113,13 @@ headline_table() {
     LC_ALL=C awk -F' *[|] *' -v load="$load" -v kind="$kind" '
       function number(text) { gsub(/,/, "", text); return text + 0 }
       function row(theirs, ours) {
-        ratio = kind == "rate" ? number(ours) / number(theirs) : number(theirs) / number(ours)
+        ratio = kind ~ /rate|search/ ? number(ours) / number(theirs) : number(theirs) / number(ours)
         format = ratio < 1 ? "%f | %s | %.2f× |\n" : "%f | %s | %.1f× |\n"
         printf format, ratio, load, ratio
         found = 1
       }
+      /^[|] [0-9,]+ [a-z]+ embeddings / { search = "searching " $2 }
+      search == load && $2 == "queries a second at the recall 0.95" { row($3, $4) }
       $2 == load && kind == "time" { row($3, $4) }
       $2 == load && kind == "bulk" && NF == 10 { row($4, $5) }
       $2 == "**" load "**" && $3 == "PostgreSQL" { theirs = $4; getline; row(theirs, $4) }

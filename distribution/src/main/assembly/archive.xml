@@ -6,7 +6,6 @@
   <files>
     <file><source>${massif.home}/massif</source><fileMode>0755</fileMode><lineEnding>unix</lineEnding></file>
     <file><source>${project.basedir}/../deploy/kubernetes/create-secrets.sh</source><outputDirectory>deploy/kubernetes</outputDirectory><fileMode>0755</fileMode></file>
-    <file><source>${project.basedir}/../deploy/kubernetes/create-secrets.sh</source><outputDirectory>kubernetes</outputDirectory><fileMode>0755</fileMode></file>
   </files>
   <fileSets>
     <!-- An entry for the top folder itself, or tar would make it with the umask of who unpacks. -->
@@ -46,18 +45,6 @@
         <exclude>**/target/**</exclude>
         <exclude>deploy/kubernetes/create-secrets.sh</exclude>
       </excludes>
-      <fileMode>0644</fileMode>
-      <directoryMode>0755</directoryMode>
-    </fileSet>
-    <!-- Users' scripts find these two folders at the top of the archive. -->
-    <fileSet>
-      <directory>${project.basedir}/../deploy</directory>
-      <outputDirectory>.</outputDirectory>
-      <includes>
-        <include>kubernetes/**</include>
-        <include>monitoring/**</include>
-      </includes>
-      <excludes><exclude>kubernetes/create-secrets.sh</exclude></excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>

@@ -24,7 +24,7 @@ start_postgresql() {
 
 start_massifdb() {
   exec "$massif" demo --nodes 1 --no-shell --data "$work/data-massifdb" --sql-port "${ports[massifdb]}" \
-    --http-port $((ports[massifdb] + 1))
+    --http-port $((ports[massifdb] + 1)) --postgresql-version 15
 }
 
 start() { # SERVER

@@ -1,4 +1,3 @@
--- only at version 18
 CREATE TABLE whole (k int, id int GENERATED ALWAYS AS IDENTITY, v text) PARTITION BY LIST (k);
 CREATE TABLE part1 PARTITION OF whole FOR VALUES IN (1);
 CREATE TABLE part2 (v text, id int NOT NULL, k int) PARTITION BY LIST (v);

@@ -1,4 +1,3 @@
--- only at version 18
 -- A bound cursor gets an unused name when it is opened, so a routine can call itself.
 CREATE FUNCTION total(n int) RETURNS int LANGUAGE plpgsql AS $$
 DECLARE

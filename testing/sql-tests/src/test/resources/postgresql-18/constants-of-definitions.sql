@@ -1,4 +1,3 @@
--- only at version 18
 -- section: a literal keeps the meaning that it had for its author
 SET TimeZone = 'Asia/Tokyo';
 SET DateStyle = 'ISO, DMY';

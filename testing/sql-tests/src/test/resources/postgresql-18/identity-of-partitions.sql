@@ -1,4 +1,3 @@
--- only at version 18
 -- section: a partition draws from the identity of its table
 CREATE TABLE t (id int GENERATED ALWAYS AS IDENTITY, k int) PARTITION BY LIST (k);
 CREATE TABLE t1 PARTITION OF t FOR VALUES IN (1) PARTITION BY LIST (k);

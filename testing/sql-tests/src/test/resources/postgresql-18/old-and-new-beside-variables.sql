@@ -1,4 +1,3 @@
--- only at version 18
 CREATE TABLE counters (id int PRIMARY KEY, n int);
 CREATE TABLE events (id int, n int);
 INSERT INTO counters VALUES (1, 10);

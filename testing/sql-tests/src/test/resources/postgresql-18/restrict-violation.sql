@@ -1,4 +1,3 @@
--- only at version 18
 CREATE TABLE parent (id int PRIMARY KEY);
 CREATE TABLE strict_child (id int REFERENCES parent ON DELETE RESTRICT ON UPDATE RESTRICT);
 CREATE TABLE plain_child (id int REFERENCES parent);

@@ -1,4 +1,3 @@
--- only at version 18
 CREATE ROLE named_twice;
 DROP ROLE named_twice, named_twice;
 SELECT count(*) FROM pg_roles WHERE rolname = 'named_twice';

@@ -1,4 +1,3 @@
--- only at version 18
 -- section: an AFTER trigger runs as the role that queued it
 CREATE ROLE tr_ann;
 CREATE ROLE tr_bob;

@@ -62,7 +62,6 @@ SELECT '40000'::int2vector;
 SELECT '{1}'::oidvector;
 SELECT name FROM keys WHERE indkey = 'x';
 SELECT count(*) FROM pg_proc WHERE proname = 'lower' AND proargtypes IN ('25', '25 25');
--- differs: a literal in braces beside a vector is an array, as in release 0.2.0
 SELECT name FROM keys WHERE indkey @> '{2}';
 -- differs: an oidvector sorts like an array, and not by its length first
 SELECT '9'::oidvector < '1 2';

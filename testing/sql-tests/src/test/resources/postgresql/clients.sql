@@ -12,7 +12,6 @@ SELECT c.tableoid::regclass, c.relname FROM pg_class c WHERE c.relname = 't';
 SELECT d.tableoid::regclass, a.tableoid::regclass FROM pg_class d JOIN pg_attribute a ON a.attrelid = d.oid WHERE d.relname = 't' AND a.attname = 'v';
 UPDATE t SET v = 'c' WHERE tableoid = 't'::regclass AND id = 2;
 DELETE FROM t WHERE tableoid = 'pg_class'::regclass;
--- differs: said to be ambiguous
 SELECT tableoid FROM t a JOIN t b ON a.id = b.id;
 CREATE VIEW tv AS SELECT * FROM t;
 SELECT tableoid FROM tv;

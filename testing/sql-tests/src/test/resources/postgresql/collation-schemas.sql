@@ -14,5 +14,4 @@ SELECT 'a' = 'A' COLLATE other.ci;
 CREATE COLLATION IF NOT EXISTS other.ci (provider = icu, locale = 'und');
 -- differs: collations of one name have the same rules
 CREATE COLLATION IF NOT EXISTS public.ci (provider = icu, locale = 'und');
--- differs: collations of one name have the same rules
 CREATE COLLATION IF NOT EXISTS public."de-x-icu" (provider = icu, locale = 'de-u-ks-level1', deterministic = false);

@@ -58,13 +58,13 @@ SELECT * FROM members WHERE name = 'oTTer' OR m IN ('C@d', 'z') ORDER BY name;
 SELECT * FROM members WHERE name = 'oTTer' COLLATE "C";
 -- differs: PostgreSQL 18 added LIKE under a nondeterministic collation
 SELECT * FROM members WHERE name LIKE 'o%';
-CREATE TABLE visits (who text REFERENCES members, n int);
+CREATE TABLE visits (who text COLLATE folded REFERENCES members, n int);
 INSERT INTO visits VALUES ('otter', 1), ('OTTER', 2), ('Beaver', 3);
 INSERT INTO visits VALUES ('nobody', 4);
 DELETE FROM members WHERE name = 'BEAVER';
 SELECT name, who FROM members JOIN visits ON who = name ORDER BY n;
 SELECT sum(n) FROM visits GROUP BY who COLLATE folded ORDER BY min(n);
-SELECT count(DISTINCT who COLLATE folded), count(DISTINCT who) FROM visits;
+SELECT count(DISTINCT who COLLATE folded), count(DISTINCT who COLLATE "C") FROM visits;
 CREATE TABLE copied AS SELECT w FROM words;
 SELECT * FROM copied ORDER BY w;
 SELECT COLLATION FOR (w), pg_collation_for(w COLLATE numbers), COLLATION FOR ('a'::text), COLLATION FOR ('a'::name) FROM copied LIMIT 1;

@@ -1,6 +1,6 @@
 -- section: input of dates, times and intervals
 SET TIME ZONE 'UTC';
-SELECT t::timestamptz FROM unnest(ARRAY['20230405T0607', '20230405 060708-08', '2023-04-05 06:07 +530', '2023-04-05 06:07 - 8', 'J2460040.5', '2023 095', '5 April 23', '05-Apr-2023', 'April 5, 99 BC', 'Wed, 05 Apr 2023 06:07:08 NDT', '2023-04-05 EST DST', '"2023-04-05 06:07"', '2023-04-05 06:07.5', 'y2023m4d5h6mm7s8.5', '4714-11-23 23:00-02 BC']) AS t;
+SELECT t::timestamptz FROM unnest(ARRAY['20230405T0607', '20230405 060708-08', '2023-04-05 06:07 +530', '2023-04-05 06:07 - 8', 'J2460040.5', '2023 095', '5 April 23', '05-Apr-2023', 'April 5, 99 BC', 'Wed, 05 Apr 2023 06:07:08 NDT', '2023-04-05 EST DST', '"2023-04-05 06:07"', '2023-04-05 06:07.5', '4714-11-23 23:00-02 BC']) AS t;
 SELECT t::timetz FROM unnest(ARRAY['0607', 'T060708.5', '060708-08', '6:07 pm MSK', 'allballs', '2023-07-01 06:07 Europe/Rome']) AS t;
 SELECT '2023-04-05 2023-04-06'::date;
 SELECT '2023-04-05 PST EST'::timestamptz;

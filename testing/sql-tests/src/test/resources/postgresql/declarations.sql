@@ -116,13 +116,9 @@ begin;
 alter table keyless set (fillfactor = 11);
 rollback;
 select reloptions from options where relname = 'keyless';
--- differs: earlier releases accepted any value, so it gives a warning
 alter table keyless set (fillfactor = 5);
--- differs: earlier releases accepted any parameter, so it gives a warning
 alter index used set (fastupdate = on);
--- differs: earlier releases accepted any storage, so it gives a warning
 alter table keyless alter a set storage external;
--- differs: earlier releases accepted any index, so it gives a warning
 alter table t cluster on t_gin;
 select reloptions, attstorage, (select count(*) from definitions where indisclustered and owner = 't') from options, attributes where relname in ('keyless', 'used') and owner = 'keyless' and attnum = 1 order by relname;
 -- A COLLATE behind DEFAULT belongs to the column, as pg_dump writes it.

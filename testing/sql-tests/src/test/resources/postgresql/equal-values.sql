@@ -100,6 +100,7 @@ SELECT email FROM rates WHERE email = 'ANN';
 SELECT * FROM uses;
 CREATE TABLE held (rate numeric REFERENCES rates ON UPDATE RESTRICT);
 INSERT INTO held VALUES (1);
+-- differs: RESTRICT has the SQLSTATE of PostgreSQL 18
 UPDATE rates SET rate = 1.000;
 DROP TABLE held;
 CREATE TABLE checked (rate numeric REFERENCES rates);

@@ -14,5 +14,4 @@ CREATE VIEW matched AS SELECT x FROM t WHERE EXISTS (SELECT FROM a, b JOIN c ON 
 TABLE matched;
 DELETE FROM t WHERE EXISTS (SELECT FROM a, b JOIN c ON x = z);
 TABLE t;
--- differs: earlier releases let ON see earlier items
 SELECT y FROM a, b JOIN c ON x = z AND a.x = y;

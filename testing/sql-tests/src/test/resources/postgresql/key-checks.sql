@@ -99,7 +99,7 @@ SELECT count(*) FROM kc_c9;
 DELETE FROM kc_p9;
 SELECT count(*) FROM kc_c9;
 CREATE TABLE kc_p10 (k text COLLATE kc_folded PRIMARY KEY);
-CREATE TABLE kc_c10 (k text REFERENCES kc_p10);
+CREATE TABLE kc_c10 (k text COLLATE kc_folded REFERENCES kc_p10);
 INSERT INTO kc_p10 VALUES ('de');
 INSERT INTO kc_c10 VALUES ('DE');
 INSERT INTO kc_c10 VALUES ('d');
@@ -108,7 +108,7 @@ ALTER TABLE kc_c10 DROP CONSTRAINT kc_c10_k_fkey, ADD FOREIGN KEY (k) REFERENCES
 DELETE FROM kc_p10;
 SELECT count(*) FROM kc_c10;
 CREATE TABLE kc_p11 (k text COLLATE kc_folded PRIMARY KEY);
-CREATE TABLE kc_c11 (k varchar COLLATE "de-x-icu" REFERENCES kc_p11);
+CREATE TABLE kc_c11 (k varchar COLLATE kc_folded REFERENCES kc_p11);
 INSERT INTO kc_p11 VALUES ('de');
 INSERT INTO kc_c11 VALUES ('DE');
 INSERT INTO kc_c11 VALUES ('d');

@@ -106,5 +106,4 @@ comment on role commented_role is 'x';
 reset role;
 drop role commented_role;
 select count(*) from pg_shdescription where description = '#role';
--- differs: earlier releases did not look for the object, so it gives a warning
 comment on sequence nothing is 'x';

@@ -220,6 +220,7 @@ GRANT priv_a TO priv_a;
 SELECT r.rolname, m.rolname, a.admin_option FROM pg_auth_members a JOIN pg_roles r ON r.oid = a.roleid JOIN pg_roles m ON m.oid = a.member WHERE r.rolname LIKE 'priv%' ORDER BY 1, 2;
 REVOKE priv_group FROM priv_b;
 SET ROLE priv_b;
+-- differs: as in PostgreSQL 18, REVOKE leaves the membership that another grantor has given
 SELECT count(*) FROM g;
 RESET ROLE;
 BEGIN;

@@ -4,41 +4,14 @@ SELECT to_regproc('uuidv7'), to_regprocedure('array_sort(anyarray)'), 'random'::
 CREATE FUNCTION uuidv7(at timestamptz DEFAULT '2020-01-01+00') RETURNS uuid LANGUAGE plpgsql IMMUTABLE
   AS $$BEGIN RETURN md5(extract(epoch FROM at)::text)::uuid; END$$;
 CREATE FUNCTION array_sort(anyarray) RETURNS anyarray LANGUAGE sql IMMUTABLE AS 'SELECT array_agg(DISTINCT x ORDER BY x DESC) FROM unnest($1) x';
-CREATE FUNCTION random(min numeric, max numeric) RETURNS text LANGUAGE sql IMMUTABLE AS $$SELECT 'own'$$;
 CREATE FUNCTION date_add(date, interval) RETURNS date LANGUAGE sql IMMUTABLE AS 'SELECT ($1 + $2)::date';
 CREATE FUNCTION to_bin(numeric) RETURNS text LANGUAGE sql IMMUTABLE AS $$SELECT 'bin ' || $1$$;
-CREATE FUNCTION array_shuffle(int[]) RETURNS int[] LANGUAGE sql IMMUTABLE AS 'SELECT $1';
-CREATE FUNCTION pg_input_error_info(text, text) RETURNS text LANGUAGE sql AS $$SELECT 'own'$$;
-CREATE FUNCTION json_strip_nulls(json, boolean) RETURNS int LANGUAGE sql AS 'SELECT 1';
-CREATE FUNCTION json_agg_strict(int) RETURNS int LANGUAGE sql IMMUTABLE AS 'SELECT $1 + 1';
-CREATE FUNCTION bytea(int) RETURNS text LANGUAGE sql AS $$SELECT 'own'$$;
-CREATE FUNCTION system_user() RETURNS text LANGUAGE sql AS $$SELECT 'own'$$;
-SELECT uuidv7(), uuidv7('2021-01-01+00'), array_sort('{1,2,2}'::int[]), random(1, 2), random(max => 1, min => 2), date_add('2024-01-01', '1 day'), to_bin(5);
-SELECT json_strip_nulls('{}', true), json_strip_nulls('{"a":null}'), bytea(1), system_user(), random() < 1;
-SELECT * FROM pg_input_error_info('x', 'int');
-DO $$BEGIN ASSERT random(1, 2) = 'own' AND to_bin(5) = 'bin 5' AND uuidv7() = uuidv7(); END$$;
-PREPARE drawn (int) AS SELECT random($1, $1), to_bin($1);
-EXECUTE drawn (3);
+CREATE FUNCTION json_value(int, int) RETURNS int LANGUAGE sql IMMUTABLE AS 'SELECT $1 + $2';
+SELECT public.uuidv7(), public.array_sort('{1,2,2}'::int[]), public.to_bin(5), to_bin(5.5), public.json_value(1, 2);
 -- section: in definitions
-CREATE TABLE keyed (id uuid DEFAULT uuidv7(), at timestamptz, ns int[], same uuid GENERATED ALWAYS AS (uuidv7(at)) STORED, kept int[] GENERATED ALWAYS AS (array_shuffle(ns)) STORED, system_user int CHECK (random(1, 2) = 'own'));
-CREATE INDEX ON keyed (uuidv7(at), array_shuffle(ns));
-INSERT INTO keyed (at, ns, system_user) VALUES ('2022-01-01+00', '{1,2,3,4,5}', 7);
-ALTER TABLE keyed ADD later uuid DEFAULT uuidv7(), ADD twin uuid GENERATED ALWAYS AS (uuidv7(at)) STORED;
-ALTER TABLE keyed ALTER system_user TYPE int8;
-SELECT id, same, kept, system_user, later, twin FROM keyed;
+CREATE TABLE keyed (id uuid DEFAULT public.uuidv7(), at timestamptz, n int, same uuid GENERATED ALWAYS AS (public.uuidv7(at)) STORED, sum int GENERATED ALWAYS AS (public.json_value(n, 1)) STORED);
 CREATE TABLE copied (LIKE keyed INCLUDING ALL);
-SELECT pg_get_expr(adbin, adrelid) FROM pg_attrdef WHERE adrelid = 'copied'::regclass ORDER BY adnum;
-CREATE VIEW next AS SELECT at, json_agg_strict(1) FROM keyed;
-UPDATE next SET at = '2023-01-01+00';
-CREATE AGGREGATE sorted (int) (SFUNC = array_append, STYPE = int[], FINALFUNC = array_sort);
-SELECT sorted(n) FROM generate_series(1, 3) n;
-CREATE TYPE pair AS (a int, b int);
-CREATE FUNCTION by_second(pair, pair) RETURNS pair LANGUAGE sql STRICT AS 'SELECT CASE WHEN $1.b > $2.b THEN $1 ELSE $2 END';
-CREATE AGGREGATE max(pair) (SFUNC = by_second, STYPE = pair);
-SELECT max(p), max((p).a) FROM (VALUES ((1, 9)::pair), ((2, 0)::pair)) t (p);
-SELECT max(p) OVER () FROM (VALUES ((1, 9)::pair), ((2, 0)::pair)) t (p);
-CREATE DOMAIN gamma AS float8;
-SELECT gamma(5::float8), gamma('5');
+INSERT INTO copied (at, n) VALUES ('2022-01-01+00', 7) RETURNING id, same, sum;
 -- section: in commands
 SELECT 'uuidv7'::regproc, 'array_sort(anyarray)'::regprocedure, 'to_bin'::regproc, pg_function_is_visible('array_sort'::regproc);
 COMMENT ON FUNCTION uuidv7 IS 'own';

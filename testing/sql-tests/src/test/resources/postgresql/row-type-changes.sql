@@ -26,14 +26,18 @@ SELECT to_json(parted)::text FROM parted ORDER BY n;
 CREATE TABLE crowd (people person[]);
 CREATE TABLE viewed (p person);
 CREATE VIEW of_viewed AS SELECT (p).name FROM viewed;
+BEGIN;
+-- differs: rows within arrays cannot be rewritten
 ALTER TABLE person DROP phone;
-ALTER TABLE person ADD weight numeric;
--- differs: rows within arrays keep their former fields
-INSERT INTO crowd SELECT ARRAY[person] FROM person;
--- differs: a column that a view reads keeps its former fields
-INSERT INTO viewed SELECT person FROM person;
+ROLLBACK;
+DROP TABLE crowd;
+BEGIN;
+-- differs: a column that a view reads cannot be rewritten
+ALTER TABLE person DROP phone;
+ROLLBACK;
 CREATE TABLE pair (a text, b text);
 CREATE TABLE pairs (i int, p pair DEFAULT ROW('a', 'b'));
+-- differs: the default would still list the old fields
 ALTER TABLE pair DROP b;
 INSERT INTO pairs VALUES (1) RETURNING (p).a;
 -- A type that holds a table's columns keeps them in place
@@ -41,8 +45,8 @@ CREATE TABLE item (a int, x text, y text);
 CREATE DOMAIN an_item AS item;
 ALTER TABLE item RENAME x TO t;
 SELECT ((1, 'one', 'two')::item::an_item).y;
--- differs: the domain's field x would be another column
 ALTER TABLE item RENAME y TO x;
+SELECT ((1, 'one', 'two')::item::an_item).x;
 ALTER TABLE item ADD z text;
 -- differs: the domain knows its fields by place
 ALTER TABLE item DROP t;
@@ -50,7 +54,7 @@ CREATE TABLE amount (k int, n int);
 CREATE TYPE wrapped AS (o amount);
 CREATE TABLE amounts (w wrapped);
 ALTER TABLE amount ALTER n TYPE numeric;
--- An outdated copy of a row type takes no rows of the table
+-- A type follows its own table, and no other with the same columns
 CREATE TABLE site (code int, street text, town text);
 CREATE TABLE twin (LIKE site);
 CREATE DOMAIN a_site AS site;
@@ -58,10 +62,11 @@ CREATE TYPE visit AS (s site);
 CREATE TABLE visits (d a_site, v visit);
 INSERT INTO site VALUES (1, 'High St', 'Ely');
 INSERT INTO visits SELECT site, ROW(site)::visit FROM site;
-ALTER TABLE site DROP street, ADD land text;
--- differs: the domain has the old columns
+ALTER TABLE twin DROP street;
+ALTER TABLE site ADD land text DEFAULT NULL;
+UPDATE site SET land = 'UK';
 INSERT INTO visits (d) SELECT site FROM site;
--- differs: the field has the old columns
 INSERT INTO visits (v) SELECT ROW(site)::visit FROM site;
--- differs: the field has the old columns
+SELECT (d).land, ((v).s).land FROM visits ORDER BY 1, 2;
 UPDATE visits SET v.s = site FROM site;
+SELECT v::text FROM visits;

@@ -48,7 +48,9 @@ ALTER TABLE copied ADD p part;
 DROP TABLE part, trail, copied;
 DROP TYPE shade;
 CREATE TEMPORARY TABLE passing (a int);
-CREATE TABLE lasting (id int, p passing);
+CREATE TABLE lasting (id int);
+-- differs: 42P16, since the column would outlive its type as a record, which no dump restores
+ALTER TABLE lasting ADD p passing;
 DISCARD TEMP;
 SELECT count(*) FROM pg_attribute WHERE attrelid = 'lasting'::regclass AND attnum > 0 AND atttypid <> 0 AND atttypid NOT IN (SELECT oid FROM pg_type);
 DROP TABLE lasting;

@@ -49,7 +49,6 @@ CREATE FUNCTION pg_read_file(int) RETURNS int LANGUAGE sql RETURN 1;
 CREATE FUNCTION abbrev(text) RETURNS text LANGUAGE sql RETURN left($1, 1);
 CREATE FUNCTION int4mi(int, int) RETURNS int LANGUAGE sql RETURN 0;
 SELECT pg_read_file(0), abbrev('word'), abbrev('10.1.0.0/16'::cidr), public.int4mi(3, 1), pg_catalog.int4mi(3, 1), less FROM chosen ORDER BY id;
--- differs: a call that went to a user's routine before format version 13 still does
 SELECT int4mi(3, 1);
 -- differs: no function reads the files of a server
 SELECT length(pg_read_file('PG_VERSION'::text));

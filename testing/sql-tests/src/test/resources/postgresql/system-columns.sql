@@ -64,14 +64,14 @@ UPDATE heap SET b = 'first' WHERE ctid = (SELECT ctid FROM heap ORDER BY a LIMIT
 WITH batch AS (SELECT ctid FROM heap WHERE a > 1 LIMIT 5) UPDATE heap SET b = 'joined' FROM batch WHERE heap.ctid = batch.ctid;
 WITH batch AS (SELECT ctid FROM heap LIMIT 1) DELETE FROM heap USING batch WHERE ctid = batch.ctid;
 SELECT a FROM (SELECT ctid, a FROM heap) s WHERE s.ctid IN (SELECT ctid FROM heap WHERE b = 'first');
-SELECT count(*) FROM heap WHERE ctid = '(4000000,9)' OR ctid IN ('(4000000,1)', NULL);
+SELECT count(*) FROM heap WHERE ctid = '(4000000,0)' OR ctid IN ('(4000001,0)', NULL);
 UPDATE heap SET b = 'many' WHERE ctid = (SELECT ctid FROM heap);
 UPDATE heap SET b = 'none' WHERE (SELECT ctid FROM heap WHERE false) = ctid;
 SELECT count(*) FROM heap h WHERE ctid = (SELECT min(ctid) FROM heap WHERE a = h.a);
 CREATE TEMP TABLE saved AS SELECT ctid AS place, a FROM heap;
 WITH u AS (UPDATE heap SET b = b WHERE a = 0 RETURNING ctid) INSERT INTO saved SELECT ctid, 100 FROM u;
 SELECT saved.a FROM heap JOIN saved ON heap.ctid = place ORDER BY 1;
-SELECT count(*) FROM heap WHERE NOT ctid = '(4000000,9)';
+SELECT count(*) FROM heap WHERE NOT ctid = '(4000000,0)';
 CREATE TABLE pairs (k text, d numeric, u uuid, v int, PRIMARY KEY (k, d, u));
 INSERT INTO pairs SELECT k, d, md5(k)::uuid, 0 FROM unnest(ARRAY['', 'é''", ']) k, unnest(ARRAY[-1.50, 2]) d;
 CREATE TABLE signed (id bigint PRIMARY KEY);
@@ -92,7 +92,7 @@ BEGIN
 END $$;
 SELECT k, d, v FROM pairs ORDER BY k, d;
 SELECT count(*) FROM signed;
-SELECT count(*) FROM pairs WHERE ctid = '(4000000,1)';
+SELECT count(*) FROM pairs WHERE ctid = '(4000001,0)';
 CREATE TEMP TABLE todo AS SELECT ctid AS place FROM pairs WHERE v = 1;
 DELETE FROM pairs WHERE ctid IN (TABLE todo);
 SELECT '(1,2)'::tid, '(1,2)'::tid < '(1,10)', '{"(4294967295,65535)"}'::tid[], max(t) FROM (VALUES ('(2,1)'::tid), ('(10,0)')) v(t);

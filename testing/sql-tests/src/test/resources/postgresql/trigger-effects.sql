@@ -244,6 +244,7 @@ ALTER TABLE down OWNER TO triggers_owner;
 GRANT INSERT ON said TO triggers_owner;
 GRANT SELECT, DELETE, TRIGGER ON up TO triggers_user;
 SET ROLE triggers_user;
+-- differs: as in PostgreSQL 18, the AFTER trigger of a cascade runs as the owner of its table
 DELETE FROM up WHERE id = 1;
 DELETE FROM shown;
 CREATE TRIGGER mine BEFORE DELETE ON up FOR EACH ROW EXECUTE FUNCTION who();
@@ -253,10 +254,12 @@ RESET ROLE;
 GRANT INSERT ON said TO triggers_user;
 GRANT DELETE ON shown TO triggers_user;
 SET ROLE triggers_user;
+-- differs: as in PostgreSQL 18, the AFTER trigger of a cascade runs as the owner of its table
 DELETE FROM up WHERE id = 1;
 DELETE FROM shown WHERE id = 2;
 DELETE FROM shown;
 RESET ROLE;
+-- differs: as in PostgreSQL 18, the AFTER trigger of a cascade runs as the owner of its table
 SELECT line FROM said ORDER BY 1;
 DROP OWNED BY triggers_owner, triggers_user;
 DROP ROLE triggers_owner, triggers_user;

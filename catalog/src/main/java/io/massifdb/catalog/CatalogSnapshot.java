@@ -269,7 +269,7 @@ public final class CatalogSnapshot implements Owner.Roles {
   public boolean isListed(RoleDescriptor role) {
     return !PredefinedRole.isNewer(role.id())
         || contents.roles.get(role.id()) != null
-        || postgresVersion() != PostgresVersion.V15;
+        || postgresVersion().listsLaterObjects();
   }
 
   /// The predefined roles whose id and name no stored role has.
@@ -418,7 +418,7 @@ public final class CatalogSnapshot implements Owner.Roles {
   /// change of it ends every plan and conflicts with all DDL.
   public PostgresVersion postgresVersion() {
     ClusterDescriptor cluster = contents.cluster.get(ClusterDescriptor.ID);
-    return cluster == null ? PostgresVersion.DEFAULT : cluster.postgresVersion();
+    return cluster == null ? PostgresVersion.UNSTATED : cluster.postgresVersion();
   }
 
   public Optional<DatabaseDescriptor> database(String name) {

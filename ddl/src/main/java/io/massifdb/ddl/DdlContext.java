@@ -18,7 +18,6 @@ import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.catalog.name.SearchOrder;
 import io.massifdb.catalog.privilege.Rights;
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collation.Collation;
@@ -187,9 +186,6 @@ public record DdlContext(
   public void requireMaintenance(String kind, String name, TableDescriptor table) {
     requireNotForeignTemporary(table);
     if (!rights().may(Privilege.MAINTAIN, table)) {
-      if (catalog.postgresVersion() == PostgresVersion.V15) {
-        requireOwner(kind, name, table.owner());
-      }
       throw Rights.denied(kind, name);
     }
   }
@@ -477,11 +473,13 @@ public record DdlContext(
         "this form of ALTER is not supported yet: " + action.getClass().getSimpleName());
   }
 
-  /// Resolves the role of ALTER ... OWNER TO, which must be the user or a role that it is a member
-  /// of.
-  public Owner newOwner(SqlIdentifier name) {
+  /// Resolves the role of ALTER ... OWNER TO, which must be the present owner, the user or a role
+  /// that it may become.
+  public Owner newOwner(SqlIdentifier name, Owner present) {
     String owner = roleName(name);
-    requireMember(owner);
+    if (!owner.equals(present.name(catalog))) {
+      requireMember(owner);
+    }
     return Owner.named(owner);
   }
 

@@ -62,7 +62,7 @@ public final class Demo implements Callable<Integer> {
   private int rpcPort;
 
   @Option(
-      names = {"--locality", "--demo-locality"},
+      names = "--locality",
       paramLabel = "LIST",
       description = "localities, dealt to the nodes in turn, as zone=a:zone=b:region=eu,zone=c")
   private String localities = "";

@@ -223,9 +223,14 @@ class DocumentsTest {
   /// The two systems' figures stand side by side, or in two rows. Those of TPC-H are times, and so
   /// are those of a large statement, which follow its count of rows.
   private static double speedRatio(String page, String load) {
-    String name = Pattern.quote(load);
+    // A search is named after the head of its table, which has the rate some rows below.
+    String name =
+        load.startsWith("searching ")
+            ? Pattern.quote(load.replace("searching ", ""))
+                + "(?:.*\n)+?\\| queries a second at the recall 0\\.95"
+            : Pattern.quote(load);
     String figure = " \\| ([\\d,.]+)";
-    boolean isLargeStatement = load.matches("(COPY|UPDATE) .*");
+    boolean isLargeStatement = load.matches("(COPY|UPDATE|DELETE) .*");
     String otherFigure = " \\| [\\d,.]+";
     String sideBySide =
         isLargeStatement

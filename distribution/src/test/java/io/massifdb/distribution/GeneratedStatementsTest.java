@@ -39,6 +39,11 @@ class GeneratedStatementsTest {
     compareWithPostgresql("40", "--forms", "EQUAL_VALUES");
   }
 
+  @Test
+  void compareMixedTypesAndUseSystemColumnsAsInPostgresql() {
+    compareWithPostgresql("150", "--forms", "MIXED_COMPARISONS,SYSTEM_COLUMNS");
+  }
+
   private static void compareWithPostgresql(String cases, String... options) {
     String queries = "--queries=" + System.getProperty("massif.fuzz.queries", cases);
     Report report =

@@ -25,7 +25,7 @@ class LogbackSetupTest {
             WARN Topology before SLF4J is used
             WARN SplitQueue failed for alice
             \tjava.lang.IllegalStateException: alice
-            DEBUG BackupJob by its former package
+            DEBUG BackupJob by its package
             DEBUG Topology through java.util.logging
             DEBUG SplitQueue by the general level
             {"time":"","level":"ERROR","logger":"io.massifdb.rangestore.SplitQueue",\
@@ -50,8 +50,8 @@ class LogbackSetupTest {
       splits.warn("failed for {}", "alice", new IllegalStateException("alice"));
       library.info("hidden");
 
-      ProcessLog.configure(LogLevels.parse("sqlengine.backup=debug,jdbc=debug"), LineFormat.TEXT);
-      backups.debug("by its former package");
+      ProcessLog.configure(LogLevels.parse("backup=debug,jdbc=debug"), LineFormat.TEXT);
+      backups.debug("by its package");
       driver.fine("through java.util.logging");
       splits.debug("hidden");
 

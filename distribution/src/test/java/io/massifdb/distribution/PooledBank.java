@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import io.massifdb.jdbc.MassifDataSource;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
+import javax.sql.DataSource;
 
 /// Transfers through HikariCP by clients that never retry, in transaction blocks and in autocommit
 /// mode. Each transfer leaves a row, so that the acknowledged ones can be counted in the end.
@@ -43,9 +45,12 @@ final class PooledBank implements AutoCloseable {
   private long slowestNanos;
 
   PooledBank(String url) throws SQLException {
+    this(new MassifDataSource(url));
+  }
+
+  PooledBank(DataSource source) throws SQLException {
     HikariConfig config = new HikariConfig();
-    config.setJdbcUrl(url);
-    config.setUsername("massif");
+    config.setDataSource(source);
     config.setMaximumPoolSize(9);
     config.setConnectionInitSql("SET app.teller = 'pooled'");
     pool = new HikariDataSource(config);

@@ -4,11 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.cluster.version.StoreFormat;
 import io.massifdb.distribution.harness.Cluster;
+import io.massifdb.jdbc.MassifDataSource;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -58,16 +69,18 @@ class RollingMaintenanceTest {
     }
   }
 
+  /// Applications keep the driver of the last release until the nodes are upgraded.
   @Test
   @EnabledIfSystemProperty(named = "massif.previous", matches = ".+")
   void upgradeBackForwardAndFinalize() throws Exception {
     String previous = System.getProperty("massif.previous");
     try (Cluster nodes = Cluster.foundedBy(previous, directory, 3);
-        PooledBank bank = new PooledBank(nodes.url())) {
+        URLClassLoader driver = driverOf(previous);
+        PooledBank bank = new PooledBank(dataSource(driver, nodes.url()))) {
       report("start", bank);
       roll(nodes, bank, null, 1, 2);
       assertThat(nodes.admin(1, "finalize").failed(1))
-          .contains("node 3 speaks 2-" + nodes.format(3));
+          .contains("node 3 speaks " + (nodes.format(3) - 1) + "-" + nodes.format(3));
       roll(nodes, bank, null, 3);
       changeSchema(bank, "by_new");
       assertThat(nodes.admin(1, "status").out()).contains("is not finalized");
@@ -128,6 +141,51 @@ class RollingMaintenanceTest {
                   .formatted(StoreFormat.CURRENT, olderFormat));
       assertThat(errors).isEmpty();
     }
+  }
+
+  /// A session is replaced only where both nodes report its state.
+  @Test
+  @EnabledIfSystemProperty(named = "massif.previous", matches = ".+")
+  void theNewDriverLosesNoStateAtTheLastRelease() throws Exception {
+    try (Cluster nodes = Cluster.foundedBy(System.getProperty("massif.previous"), directory, 3);
+        Connection session = DriverManager.getConnection(nodes.url());
+        Statement statement = session.createStatement()) {
+      statement.execute("DO $$ BEGIN PERFORM set_config('app.' || 'teller', 'ann', false); END $$");
+      try (ResultSet here =
+          statement.executeQuery(
+              "SELECT node_id FROM massif_internal.massif_nodes WHERE is_current")) {
+        assertThat(here.next()).isTrue();
+        nodes.terminate(here.getInt(1));
+      }
+      try (ResultSet teller =
+          statement.executeQuery("SELECT current_setting('app.teller', true)")) {
+        assertThat(teller.next()).isTrue();
+        assertThat(teller.getString(1)).isEqualTo("ann");
+      } catch (SQLException e) {
+        assertThat(e.getSQLState()).isEqualTo("08006");
+      }
+    }
+  }
+
+  private static URLClassLoader driverOf(String launcher) throws IOException {
+    List<URL> jars = new ArrayList<>();
+    try (DirectoryStream<Path> found =
+        Files.newDirectoryStream(
+            Path.of(launcher).resolveSibling("lib"), "{jdbc-driver,postgresql}-*.jar")) {
+      for (Path jar : found) {
+        jars.add(jar.toUri().toURL());
+      }
+    }
+    return new URLClassLoader(jars.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+  }
+
+  private static DataSource dataSource(ClassLoader driver, String url)
+      throws ReflectiveOperationException {
+    return (DataSource)
+        driver
+            .loadClass(MassifDataSource.class.getName())
+            .getConstructor(String.class)
+            .newInstance(url);
   }
 
   private static void stopAtOnce(Cluster nodes, int... running) throws Exception {

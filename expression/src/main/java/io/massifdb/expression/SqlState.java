@@ -39,6 +39,7 @@ public record SqlState(String code) {
   public static final SqlState BAD_COPY_FILE_FORMAT = new SqlState("22P04");
   public static final SqlState UNTRANSLATABLE_CHARACTER = new SqlState("22P05");
   public static final SqlState NOT_NULL_VIOLATION = new SqlState("23502");
+  public static final SqlState RESTRICT_VIOLATION = new SqlState("23001");
   public static final SqlState FOREIGN_KEY_VIOLATION = new SqlState("23503");
   public static final SqlState WITH_CHECK_OPTION_VIOLATION = new SqlState("44000");
   public static final SqlState UNIQUE_VIOLATION = new SqlState("23505");

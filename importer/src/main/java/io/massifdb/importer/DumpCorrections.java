@@ -123,8 +123,8 @@ final class DumpCorrections {
     return false;
   }
 
-  /// ALL includes MAINTAIN at a source from version 17 on and at a target at 18, so it is replaced
-  /// by what it means at the source.
+  /// ALL includes MAINTAIN at a source from version 17 on and at the target, so it is replaced by
+  /// what it means at the source.
   private static String withAllSpelledOut(String statement, String all) {
     Matcher parts = ALL_ON_TABLES.matcher(statement);
     return parts.matches() ? parts.group(1) + all + parts.group(2) : statement;

@@ -122,7 +122,7 @@ final class Globals {
     }
     NewerRights.check(source, report);
     List<Change> changes = new ArrayList<>();
-    Map<String, Boolean> created = addRoles(changes, foreign.keySet(), target, report);
+    Map<String, Boolean> created = addRoles(changes, foreign.keySet(), report);
     changes.addAll(new Memberships(source, target, foreign).grants(created, report));
     addDatabase(changes, Sql.name(target.database()));
     addSettings(changes, created.keySet(), Sql.name(target.database()));
@@ -138,12 +138,10 @@ final class Globals {
   }
 
   /// Returns the roles that the changes create, and whether each gets INHERIT.
-  private Map<String, Boolean> addRoles(
-      List<Change> changes, Set<String> foreign, Server target, Report report)
+  private Map<String, Boolean> addRoles(List<Change> changes, Set<String> foreign, Report report)
       throws ImportException {
     boolean seesPasswords = seesPasswords(source);
     boolean newerSource = source.majorVersion() >= Memberships.OPTIONS_SINCE;
-    boolean newerTarget = target.majorVersion() >= Memberships.OPTIONS_SINCE;
     String owner =
         source.value(
             "SELECT pg_get_userbyid(datdba) FROM pg_database WHERE datname = current_database()");
@@ -175,9 +173,11 @@ final class Globals {
         }
         created.put(role.get(0), inherits);
         boolean createsRoles = role.get(6).equals("t");
-        if (createsRoles && !superuser && newerSource != newerTarget) {
-          createsRoles = newerTarget;
-          reportCreateRole(name, newerTarget, report);
+        if (createsRoles && !superuser && !newerSource) {
+          // PostgreSQL 16 narrowed CREATEROLE, and the target follows it at both of its versions.
+          report.warn(
+              "role %s has CREATEROLE, with which it manages only the roles on which it has ADMIN, as in PostgreSQL 18"
+                  .formatted(name));
         }
         String alter =
             String.join(
@@ -195,21 +195,6 @@ final class Globals {
       }
     }
     return created;
-  }
-
-  /// PostgreSQL 16 narrowed CREATEROLE, and the target follows the version that it is at.
-  private static void reportCreateRole(String role, boolean newerTarget, Report report) {
-    if (newerTarget) {
-      report.warn(
-          "role %s has CREATEROLE, with which it manages only the roles on which it has ADMIN, since the target is at version 18"
-              .formatted(role));
-    } else {
-      report.lose(
-          "role %s has CREATEROLE, with which it could alter and join every role but the superusers at a target at version 15"
-              .formatted(role),
-          "move the target to 18 with SET CLUSTER SETTING sql.postgresql_version = '18', run ALTER ROLE %s NOCREATEROLE"
-              .formatted(role));
-    }
   }
 
   private static String attribute(String name, boolean held) {

@@ -114,7 +114,6 @@ final class RoutineBodies {
     trial
         .target()
         .run("SET LOCAL check_function_bodies = on; SET LOCAL plpgsql.check_statements = on");
-    bodies.requirePlanning();
     String path = searchPath(source);
     String schema = "";
     for (Routine routine : routines) {
@@ -139,18 +138,6 @@ final class RoutineBodies {
                 + source.scope().schemas()
                 + " ORDER BY 1"));
     return schemas.stream().distinct().map(it -> ", " + Sql.name(it)).collect(Collectors.joining());
-  }
-
-  /// Release 0.2.0 takes the setting and plans nothing.
-  private void requirePlanning() throws ImportException {
-    if (faults(
-            "CREATE SCHEMA massif_import; CREATE PROCEDURE massif_import.probe() LANGUAGE plpgsql"
-                + " AS 'BEGIN PERFORM massif_import.missing(); END'")
-        .isEmpty()) {
-      report.warn(
-          "the target is older than this command, so only names and syntax are checked in"
-              + " PL/pgSQL");
-    }
   }
 
   private void check(Routine routine) throws ImportException {

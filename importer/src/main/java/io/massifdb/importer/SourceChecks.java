@@ -4,21 +4,18 @@ import java.util.List;
 
 /// What the source's catalog tells about an import. Each query returns its findings as sentences.
 final class SourceChecks {
-  private static final String CODE_POINT_LOCALES = "'^(C|POSIX|C\\.utf-?8|PG_UNICODE_FAST)$'";
-
-  /// The collations that the target has not, or has with ICU's rules in place of the C library's.
-  /// The columns of locales have other names in other versions of PostgreSQL.
+  /// The collations that the target has with ICU's rules in place of the C library's. PostgreSQL 14
+  /// has no column for a database's provider.
   private static final String OTHER_ORDERS =
       """
       WITH other_orders (id, locale) AS (
-        SELECT 100::oid, locale FROM (
-          SELECT coalesce(d ->> 'datlocale', d ->> 'daticulocale', d ->> 'datcollate') AS locale
-          FROM pg_database x, to_jsonb(x) d WHERE datname = current_database()) own
-        WHERE locale !~* %1$s
+        SELECT 100::oid, datcollate::text FROM pg_database x, to_jsonb(x) d
+        WHERE datname = current_database() AND coalesce(d ->> 'datlocprovider', 'c') = 'c'
+          AND datcollate !~* %1$s
         UNION ALL SELECT oid, collcollate FROM pg_collation
         WHERE collprovider = 'c' AND collcollate !~* %1$s)
       """
-          .formatted(CODE_POINT_LOCALES);
+          .formatted(DatabaseLocales.OF_CODE_POINTS);
 
   private SourceChecks() {}
 
@@ -91,7 +88,7 @@ final class SourceChecks {
     return List.of(
         OTHER_ORDERS
             + """
-            SELECT format('the database sorts text by the locale %s, and the target by code point, so ORDER BY, <, min and max change; give columns an ICU collation where the order matters', locale)
+            SELECT format('the database sorts text by the C library''s locale %s, and the target by ICU''s, which places spaces and punctuation differently', locale)
             FROM other_orders WHERE id = 100\
             """,
         OTHER_ORDERS
@@ -102,12 +99,10 @@ final class SourceChecks {
             + tables
             + ")",
         """
-        SELECT CASE locale WHEN 'PG_UNICODE_FAST'
-          THEN 'under the database''s locale PG_UNICODE_FAST a letter may become several in upper and initcap; at the target it stays one'
-          ELSE format('under the database''s LC_CTYPE %s only ASCII has letters; at the target upper, lower, ILIKE and citext know all letters', locale) END
-        FROM (SELECT CASE d ->> 'datlocprovider' WHEN 'b' THEN d ->> 'datlocale' ELSE datctype END AS locale
+        SELECT format('under the database''s LC_CTYPE %s only ASCII has letters; at the target citext and text search know all letters', locale)
+        FROM (SELECT CASE d ->> 'datlocprovider' WHEN 'b' THEN d ->> 'datlocale' WHEN 'i' THEN '' ELSE datctype END AS locale
           FROM pg_database x, to_jsonb(x) d WHERE datname = current_database()) own
-        WHERE locale IN ('C', 'POSIX', 'PG_UNICODE_FAST')\
+        WHERE locale IN ('C', 'POSIX')\
         """,
         """
         SELECT format('the database is encoded in %s, and the target in UTF8%s', setting,
@@ -171,6 +166,7 @@ final class SourceChecks {
     source.scope().check(source, report);
     ReplicaIdentities.check(source, report);
     UnknownCatalog.check(source, report);
+    HostRules.check(source, report);
     checkMoney(source, report);
   }
 

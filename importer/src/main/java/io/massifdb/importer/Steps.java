@@ -203,7 +203,7 @@ final class Steps {
       throw new ImportException("the source's schema changed while it was read", "", true);
     }
     if (!servers.targetExists()) {
-      servers.targetAdmin().run("CREATE DATABASE " + Sql.name(target.database()));
+      servers.targetAdmin().run(DatabaseLocales.create(target.database(), servers.source()));
     }
     out.line("Creating the roles and the schema in " + Sql.name(target.database()));
     target.run("BEGIN");

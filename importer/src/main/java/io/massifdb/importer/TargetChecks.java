@@ -26,6 +26,7 @@ final class TargetChecks {
           "the target's database %s is not empty (%s); drop it, or name another with -d"
               .formatted(Sql.name(servers.target().database()), String.join(", ", objects)));
     }
+    DatabaseLocales.check(servers, report);
     return objects.isEmpty();
   }
 

@@ -48,7 +48,7 @@ final class Trial {
     String drop = "DROP DATABASE IF EXISTS " + Sql.name(scratch) + " WITH (FORCE)";
     admin.run(drop);
     if (!inPlace) {
-      admin.run("CREATE DATABASE " + Sql.name(scratch));
+      admin.run(DatabaseLocales.create(scratch, servers.source()));
     }
     try (Server target = inPlace ? servers.target().another() : admin.with("dbname", scratch)) {
       Trial trial = new Trial(target, !servers.source().scope().isEverything(), report);

@@ -1,6 +1,7 @@
 package io.massifdb.jdbc;
 
 import io.massifdb.jdbc.internal.SqlStates;
+import io.massifdb.jdbc.internal.session.ReportedSession;
 import io.massifdb.jdbc.internal.topology.NodeName;
 import io.massifdb.jdbc.internal.url.DriverOption;
 import io.massifdb.jdbc.internal.url.HostAddress;
@@ -29,19 +30,19 @@ final class Dialer {
 
   Cluster.Physical connect(HostAddress host, boolean askForNodes) throws SQLException {
     try {
-      return open(host, askForNodes);
+      return open(host, askForNodes, /* askForState= */ true);
     } catch (SQLException e) {
-      // A connection pooler in between, such as PgBouncer, may refuse the start-up option.
-      if (askForNodes
-          && SqlStates.PROTOCOL_VIOLATION.equals(e.getSQLState())
+      // A connection pooler in between, such as PgBouncer, may refuse the start-up options.
+      if (SqlStates.PROTOCOL_VIOLATION.equals(e.getSQLState())
           && String.valueOf(e.getMessage()).contains("startup parameter")) {
-        return open(host, false);
+        return open(host, false, false);
       }
       throw e;
     }
   }
 
-  private Cluster.Physical open(HostAddress host, boolean askForNodes) throws SQLException {
+  private Cluster.Physical open(HostAddress host, boolean askForNodes, boolean askForState)
+      throws SQLException {
     Properties properties = new Properties();
     for (String name : url.properties().stringPropertyNames()) {
       if (!name.startsWith(DriverOption.PREFIX)) {
@@ -53,6 +54,9 @@ final class Dialer {
     }
     if (askForNodes) {
       turnOn(properties, "massif.report_nodes");
+    }
+    if (askForState) {
+      turnOn(properties, ReportedSession.REPORT);
     }
     if (embeddedServerId != null) {
       PGProperty.SOCKET_FACTORY.set(properties, InProcessSocketFactory.class.getName());

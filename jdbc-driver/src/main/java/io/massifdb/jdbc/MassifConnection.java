@@ -1,7 +1,5 @@
 package io.massifdb.jdbc;
 
-import io.massifdb.jdbc.internal.SqlStates;
-import io.massifdb.jdbc.internal.session.SessionEffects;
 import io.massifdb.jdbc.internal.session.StatementTraits;
 import io.massifdb.jdbc.internal.url.DriverOption;
 import io.massifdb.jdbc.internal.url.HostAddress;
@@ -21,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.jdbc.PSQLSavepoint;
 import org.postgresql.jdbc.PgConnection;
@@ -33,8 +32,8 @@ import org.postgresql.jdbc.PgConnection;
 /// - between transactions: the next call connects to another host, restores autocommit, isolation,
 ///   read-only, schema, role, settings, client info and network timeout; statements are prepared
 ///   again when used. Nobody notices.
-/// - while a query runs in autocommit mode: it runs again elsewhere; no row was seen yet. One that
-///   calls a user's volatile function counts as a write.
+/// - while a statement runs in autocommit mode: it runs again elsewhere, if the server there finds
+///   that it cannot have had an effect; no row was seen yet.
 /// - while the first statement of a transaction runs: the same, writes too: without COMMIT they
 ///   left no trace.
 /// - later in a transaction: 08006; the transaction is gone. Until `rollback()` every further
@@ -44,10 +43,10 @@ import org.postgresql.jdbc.PgConnection;
 ///   committed, 08006 if it did not, 08007 if nobody knows.
 /// - because its node drains, before a single statement has begun: the node says so, and the
 ///   statement runs elsewhere.
-/// - while a write in autocommit mode, or COMMIT as a statement, runs: 08007: it may or may not
-///   have happened. Never repeated in silence.
-/// - while the session holds temporary tables, LISTEN, session locks, cursors WITH HOLD: 08006, and
-///   the connection stays dead.
+/// - while any other statement in autocommit mode, or COMMIT as a statement, runs: 08007: it may or
+///   may not have happened. The session goes on as it was before that statement.
+/// - while the session holds temporary tables, LISTEN, session locks, cursors WITH HOLD, or its
+///   server does not report what it holds: 08006, and the connection stays dead.
 /// - when the role or a setting is not known or cannot be restored: 08006; the session never goes
 ///   on under another role.
 ///
@@ -60,8 +59,6 @@ import org.postgresql.jdbc.PgConnection;
 /// Used by one thread at a time, as every JDBC connection; `cancel`, `abort` and `close` may come
 /// from another.
 final class MassifConnection extends ForwardingConnection {
-  private static final String APPLICATION = "ApplicationName";
-
   private final MassifUrl url;
   private final Runnable onClose;
   private final SessionState state = new SessionState();
@@ -77,6 +74,9 @@ final class MassifConnection extends ForwardingConnection {
   /// Present while a transaction manager ends the transaction, and the application must not.
   private volatile @Nullable BranchGuard branch;
 
+  /// The connection as the application has it, which a pool may have wrapped.
+  private volatile Connection shown = this;
+
   MassifConnection(Cluster cluster, MassifUrl url, Runnable onClose) throws SQLException {
     this.url = url;
     this.onClose = onClose;
@@ -86,6 +86,25 @@ final class MassifConnection extends ForwardingConnection {
     this.replay = new Replay(link, state, settings);
     this.tenant = new TenantRouter(link, cluster.tenants(), url, routeMillis);
     tenant.follow(/* hasStatements= */ false, /* isPinned= */ false);
+  }
+
+  Connection shown() {
+    return shown;
+  }
+
+  /// Statements and metadata that are created from now on name this handle as their connection.
+  void showAs(Connection handle) {
+    shown = handle;
+  }
+
+  /// The listener gets each error after which the connection cannot go on.
+  void onDeath(Consumer<SQLException> listener) {
+    link.onDeath(listener);
+  }
+
+  /// Takes the role and the settings of another connection, as far as the servers report them.
+  void adoptSettingsOf(MassifConnection other) throws SQLException {
+    link.adoptSettingsOf(other.link);
   }
 
   HostAddress host() {
@@ -182,6 +201,15 @@ final class MassifConnection extends ForwardingConnection {
   public void endRequest() throws SQLException {
     super.endRequest();
     moveIfBetter();
+  }
+
+  /// The warnings of a lost session have gone with it. Code that logs them after an error must not
+  /// get a second error.
+  @Override
+  @SuppressWarnings("NullAway") // JDBC: null when there is no warning
+  public SQLWarning getWarnings() throws SQLException {
+    link.requireOpen();
+    return link.isAlive() ? super.getWarnings() : null;
   }
 
   /// The only call that HikariCP makes on every return, and a busy pool never checks validity.
@@ -303,12 +331,6 @@ final class MassifConnection extends ForwardingConnection {
     admit(traits);
     try {
       return call.call();
-    } catch (SQLException e) {
-      // Not even a procedure can commit in a branch, so the work has gone with the session.
-      if (branch != null && SqlStates.COMMIT_OUTCOME_UNKNOWN.equals(e.getSQLState())) {
-        link.loseTransaction();
-      }
-      throw e;
     } finally {
       observeBranch();
     }
@@ -365,16 +387,12 @@ final class MassifConnection extends ForwardingConnection {
   @Override
   public void setTransactionIsolation(int level) throws SQLException {
     checked().setTransactionIsolation(level);
-    state.isolation = level;
-    state.variables.setByDriver("default_transaction_isolation");
   }
 
   @Override
   public void setSchema(String schema) throws SQLException {
     checked().setSchema(schema);
     replay.refuse("it called setSchema");
-    state.variables.sent(SessionEffects.setting("search_path"));
-    link.refreshVariables();
   }
 
   @Override
@@ -420,15 +438,12 @@ final class MassifConnection extends ForwardingConnection {
     }
     clientInfoTarget().setClientInfo(name, value);
     replay.refuse("it called setClientInfo");
-    state.putClientInfo(name, value);
   }
 
   @Override
   public void setClientInfo(Properties properties) throws SQLClientInfoException {
     clientInfoTarget().setClientInfo(properties);
     replay.refuse("it called setClientInfo");
-    // PgJDBC has reset the application's name if the properties lack it.
-    state.putClientInfo(APPLICATION, properties.getProperty(APPLICATION, ""));
     TenantRouter.NAMES.forEach(name -> tenant.set(name, properties.getProperty(name)));
     followTenant();
   }

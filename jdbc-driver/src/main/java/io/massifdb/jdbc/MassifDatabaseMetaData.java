@@ -9,20 +9,21 @@ import org.postgresql.util.DriverInfo;
 
 /// PgJDBC's metadata: product name and version stay PostgreSQL's, since tools decide by them.
 final class MassifDatabaseMetaData extends ForwardingDatabaseMetaData {
-  private static final StatementTraits CATALOG_QUERY = StatementTraits.EMPTY;
-
   private final MassifConnection connection;
+  private final Connection shown;
   private final String url;
 
   MassifDatabaseMetaData(MassifConnection connection, String url) {
     this.connection = connection;
+    this.shown = connection.shown();
     this.url = url;
   }
 
   @Override
   <T> T ask(Question<DatabaseMetaData, T> question) throws SQLException {
     T answer =
-        connection.run(CATALOG_QUERY, () -> question.of(connection.physical().getMetaData()));
+        connection.run(
+            StatementTraits.OWN_READ, () -> question.of(connection.physical().getMetaData()));
     if (answer instanceof ResultSet) {
       connection.replay.refuse("it read DatabaseMetaData");
     }
@@ -31,7 +32,7 @@ final class MassifDatabaseMetaData extends ForwardingDatabaseMetaData {
 
   @Override
   public Connection getConnection() throws SQLException {
-    return connection;
+    return shown;
   }
 
   @Override

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// See [DriverOption] for our properties; every property of PgJDBC works too.
 public final class MassifDriver implements Driver {
   static final int MAJOR = 0;
-  static final int MINOR = 3;
+  static final int MINOR = 4;
   private static final Logger LOG = Logger.getLogger("io.massifdb.jdbc");
 
   static {

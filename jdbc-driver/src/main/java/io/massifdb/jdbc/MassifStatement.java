@@ -17,6 +17,7 @@ class MassifStatement extends ForwardingStatement {
   private static final String CLOSE_ON_COMPLETION = "closeOnCompletion";
 
   final MassifConnection connection;
+  private final Connection shown;
   private final Opener<? extends Statement> opener;
   private final Map<String, Setter<Statement>> settings = new LinkedHashMap<>();
   private volatile Statement current;
@@ -26,7 +27,7 @@ class MassifStatement extends ForwardingStatement {
   private volatile @Nullable Statement left;
 
   private boolean closed;
-  private StatementTraits batchTraits = StatementTraits.EMPTY;
+  private StatementTraits batchTraits = StatementTraits.EMPTY_BATCH;
   private @Nullable Recipe batch;
 
   // Only with replay
@@ -36,6 +37,7 @@ class MassifStatement extends ForwardingStatement {
   MassifStatement(MassifConnection connection, Opener<? extends Statement> opener)
       throws SQLException {
     this.connection = connection;
+    this.shown = connection.shown();
     this.opener = opener;
     this.openedOn = connection.physical();
     this.current = opener.open(openedOn);
@@ -297,7 +299,7 @@ class MassifStatement extends ForwardingStatement {
     current.clearBatch();
     batch = null;
 
-    batchTraits = StatementTraits.EMPTY;
+    batchTraits = StatementTraits.EMPTY_BATCH;
   }
 
   @Override
@@ -326,7 +328,7 @@ class MassifStatement extends ForwardingStatement {
     } finally {
       batch = null;
 
-      batchTraits = StatementTraits.EMPTY;
+      batchTraits = StatementTraits.EMPTY_BATCH;
     }
   }
 
@@ -419,7 +421,7 @@ class MassifStatement extends ForwardingStatement {
   @Override
   public Connection getConnection() throws SQLException {
     current.getConnection(); // throws when closed
-    return connection;
+    return shown;
   }
 
   /// May come from any thread, so it goes to the statement that runs and never reconnects.

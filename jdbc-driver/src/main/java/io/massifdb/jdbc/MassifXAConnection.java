@@ -9,6 +9,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.ConnectionEvent;
 import javax.sql.ConnectionEventListener;
 import javax.sql.StatementEventListener;
@@ -17,16 +18,29 @@ import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
 
 /// A pooled connection with its [XaBranches]. The application gets handles, whose `close` only
-/// tells the pool.
+/// tells the pool. The pool also hears once the connection cannot go on. It does not hear of a loss
+/// that a new session makes up for.
 final class MassifXAConnection implements XAConnection {
   private final MassifConnection connection;
   private final XaBranches branches;
   private final List<ConnectionEventListener> listeners = new CopyOnWriteArrayList<>();
+  private final AtomicBoolean isDead = new AtomicBoolean();
   private @Nullable Handle handle;
 
   MassifXAConnection(Call<MassifConnection> opener) throws SQLException {
     connection = opener.call();
-    branches = new XaBranches(connection, opener);
+    branches = new XaBranches(connection, opener, this::died);
+    connection.onDeath(this::died);
+  }
+
+  private void died(SQLException cause) {
+    if (isDead.compareAndSet(false, true)) {
+      tellOfError(cause);
+    }
+  }
+
+  private void tellOfError(SQLException cause) {
+    listeners.forEach(it -> it.connectionErrorOccurred(new ConnectionEvent(this, cause)));
   }
 
   @Override
@@ -37,9 +51,9 @@ final class MassifXAConnection implements XAConnection {
   /// Closes the previous handle. The work that it has done in a branch stays.
   @Override
   public Connection getConnection() throws SQLException {
-    if (connection.isClosed()) {
+    if (isDead.get() || connection.isClosed()) {
       SQLException closed = closed();
-      listeners.forEach(it -> it.connectionErrorOccurred(new ConnectionEvent(this, closed)));
+      tellOfError(closed);
       throw closed;
     }
     Handle previous = handle;
@@ -48,9 +62,12 @@ final class MassifXAConnection implements XAConnection {
     }
     Handle next = new Handle();
     handle = next;
-    return (Connection)
-        Proxy.newProxyInstance(
-            MassifXAConnection.class.getClassLoader(), new Class<?>[] {Connection.class}, next);
+    Connection proxy =
+        (Connection)
+            Proxy.newProxyInstance(
+                MassifXAConnection.class.getClassLoader(), new Class<?>[] {Connection.class}, next);
+    connection.showAs(proxy);
+    return proxy;
   }
 
   private static SQLException closed() {
@@ -100,10 +117,17 @@ final class MassifXAConnection implements XAConnection {
       if (closed && method.getDeclaringClass() != Object.class) {
         throw closed();
       }
+      if (name.equals("unwrap") && arguments != null && arguments[0] == Connection.class) {
+        return proxy;
+      }
       try {
         return method.invoke(connection, arguments);
       } catch (InvocationTargetException e) {
         throw e.getTargetException();
+      } finally {
+        if (name.equals("abort") && connection.isClosed()) {
+          died(closed());
+        }
       }
     }
 
@@ -114,8 +138,7 @@ final class MassifXAConnection implements XAConnection {
       try {
         end();
       } catch (SQLException e) {
-        listeners.forEach(
-            it -> it.connectionErrorOccurred(new ConnectionEvent(MassifXAConnection.this, e)));
+        died(e);
         return;
       }
       listeners.forEach(it -> it.connectionClosed(new ConnectionEvent(MassifXAConnection.this)));

@@ -1,7 +1,8 @@
 package io.massifdb.jdbc;
 
 import io.massifdb.jdbc.internal.SqlStates;
-import io.massifdb.jdbc.internal.session.CalledFunctions;
+import io.massifdb.jdbc.internal.session.GuardedRepeat;
+import io.massifdb.jdbc.internal.session.ReportedSession;
 import io.massifdb.jdbc.internal.session.StatementTraits;
 import io.massifdb.jdbc.internal.topology.NodeName;
 import io.massifdb.jdbc.internal.topology.SilenceWatch;
@@ -11,6 +12,7 @@ import io.massifdb.jdbc.internal.url.MassifUrl;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.core.BaseConnection;
 
@@ -20,6 +22,9 @@ import org.postgresql.core.BaseConnection;
 final class PhysicalLink {
   /// A draining node ends this driver's sessions once they have been idle for 600 ms.
   private static final long RESTED_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
+
+  /// How long a repetition may take whose only use is to choose between 08006 and 08007.
+  private static final int PROBE_MILLIS = 2000;
 
   private final Cluster cluster;
   private final SessionState state;
@@ -35,6 +40,11 @@ final class PhysicalLink {
 
   /// Whether the loss of the physical connection has been reported, or needs no report.
   private boolean lossReported;
+
+  /// A commit whose answer was lost may have changed the session.
+  private volatile boolean changedUnseen;
+
+  private volatile Consumer<SQLException> onDeath = e -> {};
 
   PhysicalLink(Cluster cluster, MassifUrl url, SessionState state) throws SQLException {
     this.cluster = cluster;
@@ -64,7 +74,48 @@ final class PhysicalLink {
 
   /// The watch's thread calls this too, while the session is idle.
   private boolean isReplaceable() {
-    return failover && state.canBeRestored() && !state.unwrapped;
+    return obstacle() == null && !state.unwrapped;
+  }
+
+  /// Says why no other session may take the place of this one; null if one may.
+  private @Nullable String obstacle() {
+    if (!failover) {
+      return DriverOption.FAILOVER.key + " is false";
+    }
+    return changedUnseen
+        ? "its last commit may have changed the session"
+        : obstacleOf(ReportedSession.held(physical.connection()));
+  }
+
+  private static @Nullable String obstacleOf(@Nullable String held) {
+    return held == null ? null : "the session had " + held;
+  }
+
+  private void restore(BaseConnection fresh) throws SQLException {
+    state.restore(physical.connection(), fresh);
+  }
+
+  void adoptSettingsOf(PhysicalLink other) throws SQLException {
+    BaseConnection from = other.physical.connection();
+    if (ReportedSession.isReported(from) && ReportedSession.isReported(physical.connection())) {
+      ReportedSession.copySettings(from, physical.connection());
+    }
+  }
+
+  boolean hasLastingEffect() {
+    return ReportedSession.hasLastingEffect(physical.connection());
+  }
+
+  void onDeath(Consumer<SQLException> listener) {
+    onDeath = listener;
+  }
+
+  /// Passes on an error about a lost session, which is final unless another may replace it.
+  private SQLException ofLoss(SQLException e) {
+    if (obstacle() != null) {
+      onDeath.accept(e);
+    }
+    return e;
   }
 
   private void stopWatching() {
@@ -109,11 +160,6 @@ final class PhysicalLink {
     return transactionLost;
   }
 
-  /// Fails all calls until the next rollback.
-  void loseTransaction() {
-    transactionLost = true;
-  }
-
   boolean isClosed() {
     return closed;
   }
@@ -140,7 +186,7 @@ final class PhysicalLink {
   Connection physical() throws SQLException {
     requireOpen();
     if (transactionLost) {
-      throw lost(null);
+      throw lost(physical.host(), null);
     }
     Cluster.Physical current = physical;
     if (current.isOpen()) {
@@ -149,24 +195,31 @@ final class PhysicalLink {
     if (!lossReported && ServerTransaction.isOpen(current)) {
       transactionLost = true;
       lossReported = true;
-      throw lost(null);
+      throw lost(physical.host(), null);
     }
-    return reconnect().connection();
+    return reconnectOrDie().connection();
+  }
+
+  private Cluster.Physical reconnectOrDie() throws SQLException {
+    try {
+      return reconnect();
+    } catch (SQLException e) {
+      onDeath.accept(e);
+      throw e;
+    }
   }
 
   private Cluster.Physical reconnect() throws SQLException {
     cluster.failed(physical.host());
-    if (!failover || !state.canBeRestored()) {
+    String obstacle = obstacle();
+    if (obstacle != null) {
       throw new SQLException(
-          "connection to "
-              + physical.host()
-              + " was lost"
-              + (failover ? "; the session held state that another host does not have" : ""),
+          "connection to " + physical.host() + " was lost, and is not replaced: " + obstacle,
           SqlStates.CONNECTION_LOST);
     }
     Cluster.Physical fresh = cluster.connect();
     try {
-      state.restore(fresh.connection());
+      restore(fresh.connection());
     } catch (SQLException e) {
       fresh.abort();
       throw new SQLException(
@@ -203,7 +256,7 @@ final class PhysicalLink {
     if (!canMove()) {
       return;
     }
-    Cluster.Physical fresh = cluster.better(current, true, state::restore);
+    Cluster.Physical fresh = cluster.better(current, true, this::restore);
     if (fresh != null) {
       replacePhysical(fresh);
       current.discard();
@@ -216,14 +269,14 @@ final class PhysicalLink {
   /// Moves to a tenant's node, unless that takes no connections or one session too many. The caller
   /// has checked [#canMove].
   ///
-  /// @param reuses whether a spare session may take over, with what routines have left in it
+  /// @param reuses whether a spare session may take over
   /// @param keeps whether the present session becomes a spare one
   void moveTo(NodeName node, boolean reuses, boolean keeps) {
     HostAddress address = node.equals(physical.node()) ? null : cluster.addressOf(node);
     if (address == null) {
       return;
     }
-    var left = new SpareSessions.Spare(physical, watched, usedNanos, state.variables.version());
+    var left = new SpareSessions.Spare(physical, watched, usedNanos);
     SpareSessions.Spare spare = spares.take(node);
     if (spare != null && !(reuses && resume(spare))) {
       use(left);
@@ -245,10 +298,11 @@ final class PhysicalLink {
   }
 
   private boolean resume(SpareSessions.Spare spare) {
+    BaseConnection old = physical.connection();
     use(spare);
     try {
       return request(() -> {
-        state.resume(spare.physical().connection(), spare.settingsVersion());
+        state.restore(old, spare.physical().connection());
         return true;
       });
     } catch (SQLException e) {
@@ -257,7 +311,7 @@ final class PhysicalLink {
   }
 
   private boolean logIn(NodeName node, HostAddress address) {
-    Cluster.Physical fresh = cluster.at(node, address, physical, state::restore);
+    Cluster.Physical fresh = cluster.at(node, address, physical, this::restore);
     if (fresh != null) {
       physical = fresh;
       watched = cluster.watch(fresh, this::isReplaceable);
@@ -295,6 +349,7 @@ final class PhysicalLink {
     } catch (SQLException e) {
       if (isLoss(e)) {
         dropPhysical();
+        throw ofLoss(e);
       }
       throw e;
     }
@@ -343,112 +398,125 @@ final class PhysicalLink {
     if (transactionLost && traits.rollsBack()) {
       transactionLost = false;
     }
-    if (!isHarmless(traits)) {
+    boolean isHarmless = traits.isOwnRead() || traits.rollsBack();
+    if (!isHarmless && (state.autoCommit || traits.mayCommit())) {
       checkIfRested();
     }
     physical();
     boolean inTransaction = ServerTransaction.isOpen(physical);
-    for (boolean first = true; ; first = false) {
-      try {
-        return attempt(traits, call);
-      } catch (SQLException e) {
-        if (!isLoss(e)) {
-          throw e;
-        }
-        dropPhysical();
-        StatementTraits known = inTransaction ? traits : withFunctions(traits, e);
-        if (!first || !mayRepeat(known, inTransaction, e)) {
-          throw afterLoss(known, inTransaction, e);
-        }
-      }
-    }
-  }
-
-  /// A query in autocommit mode counts as a write unless another host says that it cannot be one.
-  private StatementTraits withFunctions(StatementTraits traits, SQLException failure) {
-    if (!state.autoCommit || !traits.readOnly() || didNotRun(traits, failure)) {
-      return traits;
-    }
-    CalledFunctions called = new CalledFunctions(traits.sql());
-    if (called.isEmpty()) {
-      return traits;
-    }
-    try (Connection other = cluster.connect().connection()) {
-      return called.mayWrite(other) ? traits.writing() : traits;
-    } catch (SQLException e) {
-      failure.addSuppressed(e);
-      return traits.writing();
-    }
-  }
-
-  /// A text that fails may still have committed a part of itself.
-  private <T> T attempt(StatementTraits traits, Call<T> call) throws SQLException {
-    state.variables.sent(traits.effects());
-    if (traits.mayCommit()) {
-      state.variables.mayHaveCommitted();
-      noteSessionState(traits);
-    }
-    T result;
     try {
-      result = request(call);
+      return attempt(call);
     } catch (SQLException e) {
-      if (!isLoss(e)) {
-        refreshVariables();
+      requireLoss(e);
+      if (inTransaction || !(isHarmless || didNotRun(traits, e))) {
+        return afterLoss(traits, inTransaction, call, e);
       }
-      throw e;
+      if (!reconnects(e)) {
+        throw rolledBack(traits, false, e);
+      }
     }
-    noteSessionState(traits);
+    try {
+      return attempt(call);
+    } catch (SQLException e) {
+      requireLoss(e);
+      if (isHarmless || didNotRun(traits, e)) {
+        throw rolledBack(traits, false, e);
+      }
+      return afterLoss(traits, false, call, e);
+    }
+  }
+
+  private <T> T attempt(Call<T> call) throws SQLException {
+    T result = request(call);
     usedNanos = System.nanoTime();
     cluster.heardFrom(physical);
-    refreshVariables();
     return result;
   }
 
-  private void noteSessionState(StatementTraits traits) {
-    if (traits.leavesSessionState()) {
-      state.unrestorable = true;
+  /// Throws the error unless it has ended the session.
+  private void requireLoss(SQLException e) throws SQLException {
+    if (!isLoss(e)) {
+      throw e;
     }
-  }
-
-  /// Between transactions, reads the settings that may have changed.
-  void refreshVariables() {
-    if (failover && !inTransaction()) {
-      state.variables.refresh(physical.connection());
-    }
-  }
-
-  /// Whether the first statement of a transaction may be sent again although it may have run.
-  private boolean isHarmless(StatementTraits traits) {
-    return state.autoCommit ? retryReads && traits.readOnly() : !traits.mayCommit();
+    dropPhysical();
   }
 
   private static boolean didNotRun(StatementTraits traits, SQLException failure) {
     return traits.oneRequest() && SqlStates.meansNothingRan(failure);
   }
 
-  private boolean mayRepeat(StatementTraits traits, boolean inTransaction, SQLException failure) {
-    boolean harmless = isHarmless(traits) || didNotRun(traits, failure);
-    if (inTransaction || !failover || !state.canBeRestored() || !harmless) {
-      return false;
-    }
+  private boolean reconnects(SQLException loss) {
     try {
       reconnect();
       return true;
     } catch (SQLException e) {
-      failure.addSuppressed(e);
+      loss.addSuppressed(e);
       return false;
     }
   }
 
-  private SQLException afterLoss(
-      StatementTraits traits, boolean inTransaction, SQLException failure) {
-    boolean commits =
-        traits.mayCommit() || (state.autoCommit && !inTransaction && !traits.readOnly());
-    if (commits && !didNotRun(traits, failure)) {
-      return unknownOutcome(failure);
+  /// Repeats a statement that may have run, if its server finds that harmless, and else throws.
+  private <T> T afterLoss(
+      StatementTraits traits, boolean inTransaction, Call<T> call, SQLException loss)
+      throws SQLException {
+    if (traits.mayCommit() && !didNotRun(traits, loss)) {
+      changedUnseen |= ReportedSession.changesAtCommit(physical.connection());
+      throw unknownOutcome(physical.host(), loss);
     }
+    if (inTransaction) {
+      throw rolledBack(traits, true, loss);
+    }
+    HostAddress host = physical.host();
+    boolean mayBeSent = retryReads || !state.autoCommit;
+    if (mayBeSent && reconnects(loss)) {
+      try {
+        return attempt(() -> GuardedRepeat.run(physical.connection(), call::call));
+      } catch (SQLException e) {
+        loss.addSuppressed(e);
+        if (isLoss(e) || !physical.isOpen()) {
+          dropPhysical();
+        }
+      }
+    } else if (mayBeSent && state.autoCommit && obstacle() != null && wasHarmless(call, loss)) {
+      throw lost(host, loss);
+    }
+    if (state.autoCommit) {
+      throw unknownOutcome(host, loss);
+    }
+    transactionLost = true;
+    throw lost(host, loss);
+  }
+
+  /// Asks another host whether a statement of a session that cannot go on may have had an effect.
+  /// Its result is of no use, since the session there is not the same.
+  private boolean wasHarmless(Call<?> call, SQLException loss) {
+    Cluster.Physical dead = physical;
+    if (!ReportedSession.isReported(dead.connection())) {
+      return false;
+    }
+    Cluster.Physical other = null;
+    try {
+      other = cluster.connect();
+      restore(other.connection());
+      other.connection().setNetworkTimeout(Runnable::run, PROBE_MILLIS);
+      physical = other;
+      GuardedRepeat.run(other.connection(), call::call);
+      return true;
+    } catch (SQLException e) {
+      loss.addSuppressed(e);
+      return false;
+    } finally {
+      physical = dead;
+      if (other != null) {
+        other.discard();
+      }
+    }
+  }
+
+  private SQLException rolledBack(
+      StatementTraits traits, boolean inTransaction, SQLException loss) {
     transactionLost = (inTransaction || !state.autoCommit) && !traits.rollsBack();
-    return lost(failure);
+    return lost(physical.host(), loss);
   }
 
   /// The server reports some errors of a statement as protocol violations, and goes on.
@@ -464,24 +532,29 @@ final class PhysicalLink {
     physical.abort();
   }
 
-  private SQLException lost(@Nullable SQLException cause) {
-    return new SQLException(
-        "connection to "
-            + physical.host()
-            + " was lost; the transaction was rolled back"
-            + (cause == null ? "" : ": " + cause.getMessage()),
-        SqlStates.CONNECTION_LOST,
-        cause);
+  private SQLException lost(HostAddress host, @Nullable SQLException cause) {
+    String obstacle = obstacle();
+    return ofLoss(
+        new SQLException(
+            "connection to "
+                + host
+                + " was lost"
+                + (obstacle == null ? "" : " for good, since " + obstacle)
+                + "; the transaction was rolled back"
+                + (cause == null ? "" : ": " + cause.getMessage()),
+            SqlStates.CONNECTION_LOST,
+            cause));
   }
 
-  private SQLException unknownOutcome(SQLException cause) {
-    return new SQLException(
-        "connection to "
-            + physical.host()
-            + " was lost while committing; it is not known whether the commit happened: "
-            + cause.getMessage(),
-        SqlStates.COMMIT_OUTCOME_UNKNOWN,
-        cause);
+  private SQLException unknownOutcome(HostAddress host, SQLException cause) {
+    return ofLoss(
+        new SQLException(
+            "connection to "
+                + host
+                + " was lost while committing; it is not known whether the commit happened: "
+                + cause.getMessage(),
+            SqlStates.COMMIT_OUTCOME_UNKNOWN,
+            cause));
   }
 
   void commit() throws SQLException {
@@ -496,23 +569,20 @@ final class PhysicalLink {
         usedNanos = System.nanoTime();
         cluster.heardFrom(physical);
       }
-      refreshVariables();
     } catch (SQLException e) {
       if (!isLoss(e)) {
-        refreshVariables();
         throw e;
       }
       String token = askFate ? CommitOutcome.token(physical) : null;
       dropPhysical();
       CommitOutcome outcome =
           token == null ? CommitOutcome.UNKNOWN : CommitOutcome.ask(cluster, token, e);
-      switch (outcome) {
-        case COMMITTED -> state.variables.mayHaveCommitted();
-        case ABORTED -> throw lost(e);
-        case UNKNOWN -> {
-          state.variables.mayHaveCommitted();
-          throw unknownOutcome(e);
-        }
+      if (outcome == CommitOutcome.ABORTED) {
+        throw lost(physical.host(), e);
+      }
+      changedUnseen |= ReportedSession.changesAtCommit(physical.connection());
+      if (outcome == CommitOutcome.UNKNOWN) {
+        throw unknownOutcome(physical.host(), e);
       }
     }
   }
@@ -521,9 +591,9 @@ final class PhysicalLink {
     requireOpen();
     if (transactionLost || !physical.isOpen()) {
       transactionLost = false; // A dead session has rolled back.
-      lossReported = true;
-      if (!state.canBeRestored() || !failover) {
-        throw lost(null);
+      lossReported = !physical.isOpen();
+      if (obstacle() != null) {
+        throw lost(physical.host(), null);
       }
       return;
     }
@@ -532,13 +602,12 @@ final class PhysicalLink {
         physical.connection().rollback();
         return true;
       });
-      refreshVariables();
     } catch (SQLException e) {
       if (!isLoss(e)) {
         throw e;
       }
       dropPhysical();
-      reconnect();
+      reconnectOrDie();
     }
   }
 
@@ -560,7 +629,7 @@ final class PhysicalLink {
     }
     dropPhysical();
     try {
-      return reconnect().connection().isValid(timeoutSeconds);
+      return reconnectOrDie().connection().isValid(timeoutSeconds);
     } catch (SQLException e) {
       return false;
     }

@@ -78,8 +78,6 @@ final class Replay {
       setRefusal("it was begun in autocommit mode");
     } else if (traits.mayCommit()) {
       setRefusal("one of its statements may commit");
-    } else if (traits.leavesSessionState()) {
-      setRefusal("it changed the session in a way that a rollback may not undo");
     } else if (execution.recipe.refusal() != null) {
       setRefusal(execution.recipe.refusal());
     }
@@ -194,6 +192,9 @@ final class Replay {
       setRefusal("the application has unwrapped PgJDBC's connection or one of its statements");
     }
     boolean begun = false;
+    if (link.hasLastingEffect()) {
+      setRefusal("it may have had an effect that a rollback does not undo");
+    }
     while (refusal == null) {
       if (attempts == attemptsMax) {
         setRefusal("it was replayed " + attempts + " times already");
@@ -254,7 +255,7 @@ final class Replay {
     }
     try {
       link.run(
-          StatementTraits.EMPTY,
+          StatementTraits.OWN_READ,
           () -> {
             try (Statement failing = link.physical().createStatement()) {
               return failing.execute("SELECT 1/0");

@@ -15,12 +15,7 @@ final class SpareSessions {
   private static final long IDLE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   /// @param usedNanos when its node last answered
-  /// @param settingsVersion the version of the connection's settings that it has
-  record Spare(
-      Cluster.Physical physical,
-      SilenceWatch.@Nullable Session watched,
-      long usedNanos,
-      long settingsVersion) {
+  record Spare(Cluster.Physical physical, SilenceWatch.@Nullable Session watched, long usedNanos) {
 
     void close() {
       if (watched != null) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
@@ -25,13 +26,27 @@ final class XaBranches implements XAResource {
   /// How often a decision or a recovery scan is sent, if hosts are lost meanwhile.
   private static final int ATTEMPTS = 3;
 
+  /// Only a superuser and the role that has prepared a transaction can end it.
+  private static final String OWN_BRANCHES =
+      """
+      SELECT gid FROM pg_catalog.pg_prepared_xacts
+      WHERE database = pg_catalog.current_database()
+        AND (owner = current_user
+             OR coalesce((SELECT rolsuper FROM pg_catalog.pg_roles WHERE rolname = current_user),
+                         pg_catalog.current_setting('is_superuser') = 'on'))
+      """;
+
   private final MassifConnection connection;
+  private final Consumer<SQLException> onDeath;
   private final Call<MassifConnection> opener;
   private final ReentrantLock lock = new ReentrantLock();
   private volatile @Nullable Branch branch;
 
   /// The last branch that was reported with `XA_HEURHAZ`, until the manager forgets it.
   private volatile @Nullable String hazard;
+
+  /// The last branch that this resource has prepared.
+  private volatile @Nullable String lastPrepared;
 
   /// The connection's transaction, from `start` until it is prepared or has ended.
   private static final class Branch {
@@ -49,7 +64,10 @@ final class XaBranches implements XAResource {
   }
 
   /// @param opener opens another connection, for when this one is busy or lost
-  XaBranches(MassifConnection connection, Call<MassifConnection> opener) {
+  /// @param onDeath is told if this class gives the connection up
+  XaBranches(
+      MassifConnection connection, Call<MassifConnection> opener, Consumer<SQLException> onDeath) {
+    this.onDeath = onDeath;
     this.connection = connection;
     this.opener = opener;
   }
@@ -121,7 +139,7 @@ final class XaBranches implements XAResource {
     if (onePhase) {
       complete(name(xid), false);
     } else {
-      decide("COMMIT", name(xid));
+      decide(name(xid), /* commits= */ true);
     }
   }
 
@@ -143,6 +161,7 @@ final class XaBranches implements XAResource {
         }
         if (prepares && isOpen) {
           connection.prepareTransaction("PREPARE TRANSACTION '" + name + "'");
+          lastPrepared = name;
           return XA_OK;
         }
         connection.commit();
@@ -194,6 +213,7 @@ final class XaBranches implements XAResource {
     } catch (SQLException e) {
       // The transaction has ended with its session, and nobody must go on in another mode.
       abandon();
+      onDeath.accept(e);
     }
   }
 
@@ -218,14 +238,14 @@ final class XaBranches implements XAResource {
           throw endedOutside(name, XAException.XA_HEURHAZ);
         }
       } else {
-        decide("ROLLBACK", name);
+        decide(name, /* commits= */ false);
       }
     } finally {
       lock.unlock();
     }
   }
 
-  private void decide(String verb, String name) throws XAException {
+  private void decide(String name, boolean commits) throws XAException {
     Branch own = branch;
     if (own != null && own.name.equals(name)) {
       throw error(XAException.XAER_PROTO, "the branch " + name + " is not prepared");
@@ -235,17 +255,19 @@ final class XaBranches implements XAResource {
       atAnyHost(session -> {
         try (Statement statement = session.createStatement()) {
           sent.incrementAndGet();
-          return statement.execute(verb + " PREPARED '" + name + "'");
+          return statement.execute((commits ? "COMMIT" : "ROLLBACK") + " PREPARED '" + name + "'");
         }
       });
     } catch (SQLException e) {
-      if (!SqlStates.UNDEFINED_OBJECT.equals(e.getSQLState())) {
-        throw error(XAException.XAER_RMFAIL, e);
+      if (SqlStates.UNDEFINED_OBJECT.equals(e.getSQLState())) {
+        // An attempt whose answer was lost may have committed the branch, but somebody else may
+        // have rolled it back. XAER_NOTA would tell the manager that the branch has vanished.
+        boolean isInDoubt = commits && sent.get() > 1 && name.equals(lastPrepared);
+        throw error(isInDoubt ? XAException.XAER_RMFAIL : XAException.XAER_NOTA, e);
       }
-      // Otherwise it is gone because an attempt whose answer was lost has ended it.
-      if (sent.get() == 1) {
-        throw error(XAException.XAER_NOTA, e);
-      }
+      // From a commit, XAER_RMERR would say that the branch is rolled back.
+      boolean isDenied = !commits && SqlStates.INSUFFICIENT_PRIVILEGE.equals(e.getSQLState());
+      throw error(isDenied ? XAException.XAER_RMERR : XAException.XAER_RMFAIL, e);
     }
   }
 
@@ -264,10 +286,7 @@ final class XaBranches implements XAResource {
   private static Xid[] prepared(Connection session) throws SQLException {
     List<Xid> found = new ArrayList<>();
     try (Statement statement = session.createStatement();
-        ResultSet rows =
-            statement.executeQuery(
-                "SELECT gid FROM pg_catalog.pg_prepared_xacts WHERE database ="
-                    + " pg_catalog.current_database()")) {
+        ResultSet rows = statement.executeQuery(OWN_BRANCHES)) {
       while (rows.next()) {
         Xid xid = GlobalId.parse(rows.getString(1));
         if (xid != null) {
@@ -289,6 +308,7 @@ final class XaBranches implements XAResource {
             return connection.aside(question);
           }
           try (MassifConnection other = opener.call()) {
+            other.adoptSettingsOf(connection);
             return other.aside(question);
           }
         } catch (SQLException e) {

@@ -8,50 +8,28 @@ package io.massifdb.kvapi;
 /// the newest version of this build.
 public enum FormatFeature {
   /// All that the previous release knows. It is always active while a node serves.
-  BASE(14),
+  BASE(15),
 
-  /// One entry holds many sorted intents of a transaction, and each replica resolves it from its
-  /// own copy.
-  INTENT_RUNS(15),
+  /// A node tells the others that its disk is scarce, so that their clean-ups wait for it.
+  DISK_PRESSURE(16),
 
-  /// An intent records that it stands for a FOR UPDATE lock.
-  EXCLUSIVE_INTENTS(15),
+  /// A sequence's descriptor carries a RESTART through the commit.
+  SEQUENCE_RESTARTS(16),
 
-  /// Each replica moves old versions to the history from its own copy, so Raft carries no values.
-  LOCAL_HISTORY_MOVES(15),
+  /// A composite type or a domain names the tables whose row types it uses.
+  ROW_TYPES_IN_TYPES(16),
 
-  /// A node passes on the messages between two others whose link has failed.
-  MESSAGE_RELAY(15),
+  /// A trigger says whether a role that did not own its table has created it.
+  TRIGGER_AUTHORS(16),
 
-  /// A node keeps the queue of an advisory lock in its memory, until another one asks for it.
-  KEPT_LOCKS(15),
+  /// A stored definition names a built-in collation with `pg_catalog` if a user's has its name.
+  QUALIFIED_COLLATIONS(16),
 
-  /// The timestamp oracle ends the catalog lease of a silent gateway early.
-  GATEWAY_EVICTION(15),
-  /// A gateway hands a commit over several ranges to the node that leads them all.
-  DELEGATED_COMMITS(15),
+  /// A row's stamp tells the statements of its transaction apart.
+  STATEMENT_STAMPS(16),
 
-  /// A leaseholder draws the snapshot of a transaction that already has an id.
-  RANGE_SNAPSHOTS(15),
-
-  /// The keys of a partition begin with the number of its tenant group.
-  TENANT_GROUPS(15),
-  /// Gateways read small tables from their own copies, which a writer must revoke.
-  LOCAL_READS(15),
-  /// A node draws timestamps from the oracle for other nodes.
-  COMBINED_DRAWS(15),
-
-  /// Definitions, values and privileges of the SQL that PostgreSQL 16 to 18 added.
-  POSTGRESQL_18(15),
-
-  /// The types, functions and indexes of the extension `vector`.
-  VECTORS(15),
-
-  /// A table names when its rows expire, and a job deletes them.
-  ROW_TTL(15),
-
-  /// A prepared transaction outlives its gateway, and any node may commit it.
-  PREPARED_TRANSACTIONS(15);
+  /// An index records the time zone rules that computed its entries.
+  INDEX_ZONE_RULES(16);
 
   private final int version;
 

@@ -131,12 +131,17 @@ public final class PgConnection {
   }
 
   /// Delivers notifications at once if the client is idle; otherwise they are delivered later.
-  public void onNotifications() {
+  public Next onNotifications() {
     SessionPort open = session;
     if (open != null && resting && open.transactionStatus() == 'I') {
       open.deliverNotifications();
+      SqlException loss = open.notificationLoss();
+      if (loss != null) {
+        return fatal(loss);
+      }
       writer.flush();
     }
+    return Next.CONTINUE;
   }
 
   private Next receive(FrontendMessage message) {
@@ -250,6 +255,11 @@ public final class PgConnection {
     SessionPort open = session;
     if (open == null) {
       throw unexpected(message);
+    }
+    // A client that sends without a pause must learn of a loss too.
+    SqlException loss = isBetweenTransactions() ? open.notificationLoss() : null;
+    if (loss != null) {
+      return fatal(loss);
     }
     resting = false;
     if (message instanceof FrontendMessage.Terminate) {

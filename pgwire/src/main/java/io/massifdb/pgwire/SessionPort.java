@@ -1,9 +1,11 @@
 package io.massifdb.pgwire;
 
+import io.massifdb.expression.SqlException;
 import io.massifdb.expression.ignored.IgnoredNotice;
 import io.massifdb.kvapi.admission.Work;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// The session that the protocol drives; the server implements it. The session writes results,
 /// notices and CommandComplete to the writer that it was opened with. It throws errors as
@@ -75,6 +77,9 @@ public interface SessionPort extends AutoCloseable {
 
   /// Writes notifications that have come; called while the client waits between statements.
   void deliverNotifications();
+
+  /// The error that ends an idle session whose client has missed notifications, or null.
+  @Nullable SqlException notificationLoss();
 
   /// Whether the error just thrown is fatal, so that the client is told and disconnected.
   default boolean mustEnd() {

@@ -107,9 +107,9 @@ public final class Planner {
         new QueryPlanner(catalog, Statistics.UNKNOWN, settings, cluster, trace).definitions());
   }
 
-  /// Throws 42P17 if a new generated column or index expression converts a constant by the
-  /// session's settings.
-  public void requireFixedConstants(
+  /// Throws 42P17 if a new generated column or index expression converts a constant, or the times
+  /// within a value, by the session's settings.
+  public void requireSessionFree(
       TableDescriptor table, ColumnDescriptor column, CatalogSnapshot catalog) {
     TableDefinitions definitions =
         new QueryPlanner(catalog, Statistics.UNKNOWN, settings, cluster, trace).definitions();
@@ -118,7 +118,7 @@ public final class Planner {
             .translate(
                 definitions.binder(table.databaseId()).generatedValue(table, column), it -> it)
             .getFirst();
-    Immutability.requireFixedConstants(value, column);
+    Immutability.requireSessionFree(value, column);
   }
 
   /// Returns a function that estimates the rows of any plan node.

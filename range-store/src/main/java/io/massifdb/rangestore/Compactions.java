@@ -13,13 +13,14 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Compacts the spans in which much was deleted, one at a time and in the background. The engine by
 /// itself would wait for more writes. Until then readers pass the tombstones, and the deleted data
 /// keeps its disk space. Thread-safe.
-public final class Compactions {
+final class Compactions {
   private static final Logger LOG = LoggerFactory.getLogger(Compactions.class);
 
   /// A compaction begins with a flush of all families, which fewer tombstones do not repay.
@@ -28,6 +29,9 @@ public final class Compactions {
   /// A stretch that holds more data is left to the engine. So a compaction costs about as much as
   /// the commands that wrote the tombstones.
   private static final long BYTES_PER_TOMBSTONE_MAX = 512;
+
+  /// On a scarce disk a compaction may cost this many times as much.
+  private static final long SCARCE_FACTOR = 20;
 
   private static final long CLEARED_BYTES_MIN = 4 << 20;
 
@@ -39,10 +43,12 @@ public final class Compactions {
   private final Clock clock;
   private final Queue<Job> jobs = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean running = new AtomicBoolean();
+  private final AtomicInteger awaited = new AtomicInteger();
   private volatile boolean scarce;
   private volatile boolean closed;
 
-  private record Job(Family family, byte[] lower, byte[] upper, long bytesMax) {}
+  /// @param isAwaited whether clean-ups wait for it
+  private record Job(Runnable compaction, boolean isAwaited) {}
 
   Compactions(Engine engine, Scheduler scheduler, Clock clock) {
     this.engine = engine;
@@ -50,18 +56,51 @@ public final class Compactions {
     this.clock = clock;
   }
 
-  /// While the disk is short of space, every deleted span is compacted, without rests.
-  public void setScarce(boolean now) {
+  /// While the disk is short of space, small stretches and spans are compacted too, without rests.
+  void setScarce(boolean now) {
     scarce = now;
   }
 
   void add(Stretch stretch) {
-    if (stretch.tombstones() >= TOMBSTONES_MIN) {
-      byte[] upper = Arrays.copyOf(stretch.last(), stretch.last().length + 1);
+    if (scarce) {
+      enqueue(() -> reclaim(stretch), false);
+    } else if (stretch.tombstones() >= TOMBSTONES_MIN) {
       long bytesMax = stretch.tombstones() * BYTES_PER_TOMBSTONE_MAX;
-      jobs.add(new Job(stretch.family(), stretch.first(), upper, bytesMax));
-      start();
+      enqueue(
+          () -> engine.compact(stretch.family(), stretch.first(), end(stretch), bytesMax), false);
     }
+  }
+
+  /// Compacts what a running clean-up has passed. The store [is behind][#isBehind] until then.
+  void catchUp(Stretch stretch) {
+    awaited.incrementAndGet();
+    enqueue(() -> reclaim(stretch), true);
+  }
+
+  boolean isBehind() {
+    return awaited.get() > 0;
+  }
+
+  boolean isIdle() {
+    return !running.get() && jobs.isEmpty();
+  }
+
+  private void reclaim(Stretch stretch) {
+    long worth = Math.max(stretch.bytes(), stretch.tombstones() * BYTES_PER_TOMBSTONE_MAX);
+    byte[] end = end(stretch);
+    if (engine.approximateBytes(stretch.family(), stretch.first(), end) <= SCARCE_FACTOR * worth) {
+      engine.reclaim(stretch.family(), stretch.first(), end, stretch.bytes());
+    }
+  }
+
+  private static byte[] end(Stretch stretch) {
+    return Arrays.copyOf(stretch.last(), stretch.last().length + 1);
+  }
+
+  /// Compacts a span of a family, of which about `deadBytes` were removed.
+  void reclaim(KeySpan span, Family family, long deadBytes) {
+    enqueue(
+        () -> engine.reclaim(family, span.start().bytes(), span.end().bytes(), deadBytes), false);
   }
 
   /// Called after all versions of a part of a range were deleted.
@@ -82,8 +121,12 @@ public final class Compactions {
 
   private void addVersionsOf(KeySpan span) {
     for (Family family : List.of(Family.DATA, Family.HISTORY)) {
-      jobs.add(new Job(family, span.start().bytes(), span.end().bytes(), Long.MAX_VALUE));
+      reclaim(span, family, Long.MAX_VALUE);
     }
+  }
+
+  private void enqueue(Runnable compaction, boolean isAwaited) {
+    jobs.add(new Job(compaction, isAwaited));
     start();
   }
 
@@ -124,10 +167,14 @@ public final class Compactions {
 
   private void compact(Job job) {
     try {
-      engine.compact(job.family, job.lower, job.upper, job.bytesMax);
+      job.compaction.run();
     } catch (RuntimeException e) {
       if (!closed) {
         LOG.warn("could not compact deleted data away; the engine will do so later", e);
+      }
+    } finally {
+      if (job.isAwaited) {
+        awaited.decrementAndGet();
       }
     }
   }

@@ -18,6 +18,7 @@ import io.massifdb.rangestore.check.ReplicaChecks;
 import io.massifdb.rangestore.engine.EngineFailure;
 import io.massifdb.rangestore.lease.TimestampCache;
 import io.massifdb.rangestore.log.RaftLogStore;
+import io.massifdb.rangestore.loop.DiskRoom;
 import io.massifdb.rangestore.loop.LoopSeams;
 import io.massifdb.rangestore.loop.RaftLoop;
 import io.massifdb.rangestore.loop.RaftStatus;
@@ -31,6 +32,7 @@ import io.massifdb.rangestore.replication.RangeStateMachine;
 import io.massifdb.rangestore.replication.ReplicaFactory;
 import io.massifdb.rangestore.replication.ReplicaGroup;
 import io.massifdb.rangestore.services.ClosingTarget;
+import io.massifdb.rangestore.services.DiskPressure;
 import io.massifdb.rangestore.services.StoreIntents;
 import io.massifdb.rangestore.services.StoreServices;
 import io.massifdb.rangestore.state.FirstState;
@@ -67,6 +69,7 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
   private final LocalRows localRows;
   private final ReplicaChecks checks;
   private final Compactions compactions;
+  private final SpaceReclaim reclaim;
   private volatile boolean closed;
 
   private Store(
@@ -98,10 +101,12 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
                 () -> configuration.settings().get(StoreSettings.GC_TTL),
                 seams.clock(),
                 configuration.settings()),
+            new DiskPressure(),
             configuration.settings());
     localRows = new LocalRows(ports.programs());
     checks = new ReplicaChecks(services, replicas::get);
     compactions = new Compactions(seams.engine(), seams.scheduler(), seams.clock());
+    reclaim = new SpaceReclaim(seams.engine(), seams.clock(), compactions, replicas::values);
     splits = new SplitQueue(services, replicas::values, configuration);
     directory = new DirectoryPublisher(ports.sender(), seams.clock());
     merges =
@@ -217,8 +222,20 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
     return checks;
   }
 
-  public Compactions compactions() {
-    return compactions;
+  public DiskPressure disks() {
+    return services.disks();
+  }
+
+  /// Fits the store's own writes to its disk. Call it several times a second, from one thread.
+  ///
+  /// @return whether clean-ups should wait for this store's compactions
+  public boolean fitTo(DiskRoom room) {
+    services.engine().fitCompactions(room.availableBytes(), room.reserveBytes());
+    loop.fitTo(room);
+    if (room.isScarce()) {
+      upkeep.followLowerTtl();
+    }
+    return reclaim.step(room.isScarce(), room.reserveBytes());
   }
 
   /// See [RaftLoop#pause].

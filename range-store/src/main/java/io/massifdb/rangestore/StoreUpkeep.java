@@ -36,6 +36,9 @@ final class StoreUpkeep {
   private final PeriodicTask collections;
   private final PeriodicTask agings;
 
+  /// The length of the present pause between two garbage collections.
+  private volatile Duration collectionPause = Duration.ZERO;
+
   StoreUpkeep(
       StoreServices services,
       GarbageHorizon horizon,
@@ -59,7 +62,7 @@ final class StoreUpkeep {
         new PeriodicTask(
             "garbage-collection",
             services.clock(),
-            this::collectionInterval,
+            this::nextCollectionPause,
             this::collection,
             e -> LOG.warn("garbage collection failed; the next round tries again", e));
     agings =
@@ -105,6 +108,20 @@ final class StoreUpkeep {
 
   private Duration gcTtl() {
     return services.settings().get(StoreSettings.GC_TTL);
+  }
+
+  /// Ends the pause of garbage collection if `gc.ttl` was lowered during it.
+  void followLowerTtl() {
+    if (collectionInterval().compareTo(collectionPause) < 0) {
+      collectionPause = Duration.ZERO;
+      collections.wake();
+    }
+  }
+
+  private Duration nextCollectionPause() {
+    Duration pause = collectionInterval();
+    collectionPause = pause;
+    return pause;
   }
 
   private Duration collectionInterval() {

@@ -78,6 +78,43 @@ class CompactionsTest {
 
   @Test
   void aLargeClearedSpanGivesItsSpaceBack() {
+    writeRandomRows();
+    WriteBatch clearing = new WriteBatch();
+    clearing.deleteRange(Family.DATA, TABLE.start().bytes(), TABLE.end().bytes());
+    engine.write(clearing);
+
+    compactions.cleared(TABLE);
+    assertThat(engine.approximateBytes(Family.DATA, TABLE.start().bytes(), TABLE.end().bytes()))
+        .isZero();
+  }
+
+  @Test
+  void onAScarceDiskAShortStretchGoesToo() {
+    compactions.setScarce(true);
+    delete(Family.INTENT, 0, COMMAND_KEYS);
+    round();
+    round();
+    assertThat(hasTombstones(Family.INTENT)).isFalse();
+  }
+
+  @Test
+  void aCompactionThatMightNotFitRunsOnlyIfItsInputIsKnownToBeDead() {
+    writeRandomRows();
+    engine.fitCompactions(2 << 20, 8 << 20);
+    delete(Family.DATA, 0, 6_000);
+
+    engine.compact(Family.DATA, TABLE.start().bytes(), TABLE.end().bytes(), Long.MAX_VALUE);
+    assertThat(storedBytes()).isGreaterThan(6_000_000);
+
+    compactions.reclaim(TABLE, Family.DATA, 6_000_000);
+    assertThat(storedBytes()).isZero();
+  }
+
+  private long storedBytes() {
+    return engine.approximateBytes(Family.DATA, TABLE.start().bytes(), TABLE.end().bytes());
+  }
+
+  private void writeRandomRows() {
     Random random = new Random(1);
     WriteBatch rows = new WriteBatch();
     for (int id = 0; id < 6_000; id++) {
@@ -87,13 +124,6 @@ class CompactionsTest {
     }
     engine.write(rows);
     engine.flush();
-    WriteBatch clearing = new WriteBatch();
-    clearing.deleteRange(Family.DATA, TABLE.start().bytes(), TABLE.end().bytes());
-    engine.write(clearing);
-
-    compactions.cleared(TABLE);
-    assertThat(engine.approximateBytes(Family.DATA, TABLE.start().bytes(), TABLE.end().bytes()))
-        .isZero();
   }
 
   private void round() {

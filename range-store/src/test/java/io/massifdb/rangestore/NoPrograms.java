@@ -11,7 +11,7 @@ public final class NoPrograms implements ScanEvaluator {
   }
 
   @Override
-  public RowChange change(byte[] program, byte[] key, byte @Nullable [] value) {
+  public RowChange change(byte[] program, byte[] key, byte @Nullable [] value, long writer) {
     throw new UnsupportedOperationException("no programs here");
   }
 }

@@ -46,7 +46,7 @@ class FinalizeTest {
                   .isInstanceOfSatisfying(
                       SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("57P03"))
                   .hasMessageContainingAll(
-                      "waits to migrate from format version 6 to 14",
+                      "waits to migrate from format version 6 to 15",
                       "a majority of nodes 1, 2, 3",
                       "no answer comes from nodes 2, 3"));
       alone.close();
@@ -55,7 +55,7 @@ class FinalizeTest {
       NodeProcess first = cluster.launch(1);
       var _ = cluster.start(3);
       first.ready().get(90, TimeUnit.SECONDS);
-      assertThat(formats()).containsExactly("14", "6", "14");
+      assertThat(formats()).containsExactly("15", "6", "15");
       try (Connection session = cluster.connect(1, "massif");
           Statement statement = session.createStatement()) {
         statement.execute("CREATE TABLE missed AS SELECT 42 AS n");
@@ -64,7 +64,7 @@ class FinalizeTest {
       }
 
       var _ = cluster.start(2);
-      assertThat(formats()).containsOnly("14");
+      assertThat(formats()).containsOnly("15");
       assertThat(Main.run("node", "finalize", "--rpc", first.rpcAddress())).isZero();
       first.close();
       try (Connection session = cluster.connect(2, "massif");
@@ -85,18 +85,18 @@ class FinalizeTest {
 
   @Test
   void anOfflineNodeLearnsOfTheFinalizingAfterwards() throws Exception {
-    Fixtures.unpack(Path.of("src/test/resources/fixtures/version-14.zip"), directory);
+    Fixtures.unpack(Path.of("src/test/resources/fixtures/version-15.zip"), directory);
     try (TestNodes cluster = Fixtures.start(directory);
         Connection session = cluster.connect(1, "massif");
         Statement statement = session.createStatement()) {
       assertThat(cluster.node(2).version().awaitsFinalizing()).isTrue();
-      assertThat(formats()).containsOnly("14");
+      assertThat(formats()).containsOnly("15");
 
       cluster.process(3).close();
       statement.execute(FINALIZE);
       statement.execute("SET CLUSTER SETTING drain.timeout = '9s'");
       // Node 2 has acknowledged that write, so it has marked its directory before.
-      assertThat(formats()).containsExactly(NEWEST, NEWEST, "14");
+      assertThat(formats()).containsExactly(NEWEST, NEWEST, "15");
 
       NodeProcess back = cluster.start(3);
       assertThat(formats()).containsOnly(NEWEST);

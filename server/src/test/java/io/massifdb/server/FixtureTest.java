@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.cluster.membership.ClusterMessageCodec;
 import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.cluster.version.StoreFormat;
@@ -93,6 +94,7 @@ class FixtureTest {
     List<String> recorded = corrected(Files.readAllLines(directory.resolve("answers")));
     assertThat(recorded).hasSizeGreaterThan(500);
     try (TestNodes cluster = Fixtures.start(directory)) {
+      assertAllDefinitionsAreConverted(cluster);
       // Node 3 was behind when the others were killed.
       try (Connection session = cluster.connect(3, "massif")) {
         assertThat(answers(session, recorded)).containsExactlyElementsOf(recorded);
@@ -100,8 +102,15 @@ class FixtureTest {
       try (Connection session = cluster.connect(2, "other")) {
         assertThat(rows(session, "TABLE elsewhere")).containsExactly("1|in another database");
       }
+      if (version(archive) >= 16) {
+        try (Connection session = cluster.connect(2, "german")) {
+          assertThat(rows(session, "SELECT word FROM words WHERE word < 'c' ORDER BY word"))
+              .containsExactly("Äpfel", "birne");
+        }
+      }
       if (version(archive) >= FIRST_WITH_BACKUPS) {
         restore(cluster, directory.resolve("backups"));
+        assertAllDefinitionsAreConverted(cluster);
       }
       try (Connection session = cluster.connect(1, "massif")) {
         if (version(archive) >= 15) {
@@ -133,6 +142,11 @@ class FixtureTest {
     byte[] identity = Files.readAllBytes(data.resolve("identity"));
     assertThatThrownBy(() -> ClusterMessageCodec.decodeReply(identity))
         .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  private static void assertAllDefinitionsAreConverted(TestNodes cluster) {
+    CatalogSnapshot catalog = cluster.node(1).services().catalog().loadNewest();
+    assertThat(catalog.databases()).flatMap(it -> catalog.unresolved(it.id())).isEmpty();
   }
 
   private static int storedVersion(NodeProcess process) {
@@ -327,6 +341,12 @@ class FixtureTest {
     }
     lines.removeIf(line -> line.matches("totals\\|(region\\|text|total\\|numeric)\\|YES\\|.*"));
     lines.replaceAll(line -> line.replace("|a_composite|record|", "|a_composite|USER-DEFINED|"));
+    // The ctid of format 15 showed the row's key. It is no stored data, and has another form now.
+    int places = lines.indexOf("1|(0,1)|3218082696|(4295081936,2952)");
+    if (places > 0) {
+      lines.set(places - 1, lines.get(places - 1).replace("address::text", "address IS NOT NULL"));
+      lines.subList(places, places + 2).replaceAll(line -> line.replaceFirst("[^|]+$", "t"));
+    }
     return lines;
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.changefeed.slot.ReplicationSettings;
 import io.massifdb.cluster.holds.Hold;
 import io.massifdb.cluster.holds.HoldBound;
@@ -122,9 +123,11 @@ class MigratedObjectsTest {
   void bodiesOfRoutinesStayWithTheirObjects() throws Exception {
     try (Connection office = cluster.connect(1, "office");
         Connection annex = cluster.connect(1, "annex")) {
-      assertThat(value(office, "SELECT prosqlbody FROM pg_proc WHERE proname = 'put'"))
-          .as("the text that 0.1.0 can run")
-          .startsWith("INSERT INTO inbox VALUES (k)");
+      CatalogSnapshot catalog = cluster.node(1).services().catalog().latest();
+      assertThat(catalog.unresolved(catalog.database("office").orElseThrow().id()))
+          .as("the bodies that the start has not converted")
+          .extracting(Relation::name)
+          .containsExactly("purge");
       assertFails(office, "CALL purge()", "55000");
       assertFails(office, "DROP EXTENSION pgcrypto", "2BP01");
       rename(office);

@@ -9,7 +9,10 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 
 /// A port of the loopback address that forwards to another, as a tunnel or load balancer does.
 public final class Relay implements AutoCloseable {
@@ -24,6 +27,8 @@ public final class Relay implements AutoCloseable {
   private final ByteArrayOutputStream received = new ByteArrayOutputStream();
   private volatile String target;
   private volatile boolean silent;
+  private volatile @Nullable String fatalText;
+  private final Set<Socket> doomed = ConcurrentHashMap.newKeySet();
 
   Relay(String target) throws IOException {
     this.target = target;
@@ -49,6 +54,11 @@ public final class Relay implements AutoCloseable {
   public void fallSilent() {
     target = SILENCE;
     silent = true;
+  }
+
+  /// Lets the next request with this text run, and breaks its connection in place of the answer.
+  public void loseAnswerTo(String text) {
+    fatalText = text;
   }
 
   /// What clients have sent since the last [#leadTo].
@@ -90,11 +100,25 @@ public final class Relay implements AutoCloseable {
       InputStream in = from.getInputStream();
       byte[] buffer = new byte[8192];
       for (int count = in.read(buffer); count > 0; count = in.read(buffer)) {
+        if (doomed.contains(to)) {
+          // A break after the driver's own BEGIN could cancel the request before it has run.
+          if (answersOnlyBegin(new String(buffer, 0, count, StandardCharsets.ISO_8859_1))) {
+            continue;
+          }
+          doomed.remove(to);
+          return;
+        }
         if (from.isClosed()) {
           return; // A read that was under way can outlast the close.
         }
         if (record) {
           received.write(buffer, 0, count);
+          String text = fatalText;
+          if (text != null
+              && new String(buffer, 0, count, StandardCharsets.ISO_8859_1).contains(text)) {
+            fatalText = null;
+            doomed.add(from);
+          }
         }
         if (!silent) {
           to.getOutputStream().write(buffer, 0, count);
@@ -107,6 +131,11 @@ public final class Relay implements AutoCloseable {
         closeQuietly(to);
       }
     }
+  }
+
+  private static boolean answersOnlyBegin(String answer) {
+    String ready = "Z\0\0\0\5T";
+    return answer.contains("BEGIN\0") && answer.indexOf(ready) == answer.length() - ready.length();
   }
 
   private static void closeQuietly(Socket socket) {

@@ -3,6 +3,7 @@ package io.massifdb.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.cluster.rpc.AddressBook;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.kvapi.Locality;
 import io.massifdb.rangestore.replication.LeaseSettings;
 import io.massifdb.server.configuration.Advertised;
@@ -105,7 +106,8 @@ public final class TestNodes implements AutoCloseable {
 
   public TestNodes found(String password) throws Exception {
     launchFounders();
-    process(1).initialise(password);
+    // Tests run the tools of PostgreSQL 15 against these nodes.
+    process(1).initialise(password, PostgresVersion.V15);
     return awaitReady();
   }
 

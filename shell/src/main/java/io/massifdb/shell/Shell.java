@@ -181,7 +181,9 @@ public final class Shell implements Callable<Integer> {
               target,
               input.variables(),
               format.settings(),
-              encoding == null ? TextEncoding.DEFAULT : TextEncoding.of(encoding, false));
+              encoding == null
+                  ? TextEncoding.DEFAULT
+                  : TextEncoding.of(encoding, TextEncoding.SHELL_OPTION));
     } catch (ShellException e) {
       return fail(e.getMessage(), CommandLine.ExitCode.USAGE);
     }

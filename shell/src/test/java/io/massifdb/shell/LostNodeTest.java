@@ -130,4 +130,29 @@ class LostNodeTest {
         .contains("Lost with the session: temporary objects.", "the rest of the input was not run");
     assertThat(ledger()).isEmpty();
   }
+
+  @Test
+  void whatARoutineHasSetIsRestored() throws IOException {
+    TestServer.Run run =
+        cut(
+            "show",
+            false,
+            """
+            do 'begin perform set_config(''app.tenant'', ''ann'', false); end';
+            show app.tenant;
+            """,
+            "-At");
+    assertThat(run.out()).endsWith("ann\n");
+    assertThat(run.exitCode()).isZero();
+  }
+
+  @Test
+  void aWriteThatAViewHidesIsNotRepeated() throws IOException {
+    sql(
+        "create function note() returns int language sql as 'insert into ledger values (7)"
+            + " returning i'; create view noted as select note()");
+    TestServer.Run run = cut("noted", true, "select * from noted;\n", "-A");
+    assertThat(run.errors()).contains("It is not known whether the statement took effect.");
+    assertThat(ledger()).isEqualTo("7");
+  }
 }

@@ -46,31 +46,39 @@ class SavedFilesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "UTF-8,false",
-    "UTF-8,true",
-    "UTF-16LE,true",
-    "UTF-16BE,true",
-    "UTF-16LE,false",
-    "UTF-16BE,false",
-    "UTF-32LE,true",
-    "UTF-32BE,true"
+    "UTF-8,false,UTF8",
+    "UTF-8,true,UTF8",
+    "UTF-16LE,true,UTF16",
+    "UTF-16BE,true,UTF16",
+    "UTF-16LE,false,UTF16",
+    "UTF-16LE,true,utf-16le",
+    "UTF-16BE,false,UTF16BE",
+    "UTF-32LE,true,UTF32",
+    "UTF-32BE,true,UTF32"
   })
-  void unicodeIsRecognisedWithAnyLineEnd(String encoding, boolean mark) throws IOException {
+  void unicodeIsReadByItsNameWithAnyLineEnd(String encoding, boolean mark, String name)
+      throws IOException {
     for (String end : List.of("\n", "\r\n", "\r")) {
       Function<String, byte[]> saved =
           text ->
               ((mark ? "\uFEFF" : "") + text.replace("\n", end))
                   .getBytes(Charset.forName(encoding));
-      byte[] script = saved.apply("-- note\n\\set v 1\nselect 'Müller 😀\nĊ', :v;\n");
+      byte[] script =
+          saved.apply("set client_encoding = 'UTF8';\n\\set v 1\nselect 'Müller 😀\nĊ', :v;\n");
       String file = file(script);
       String expected = "Müller 😀" + end + "Ċ|1\n";
-      assertThat(run("-At", "-f", file).out()).isEqualTo(expected);
-      assertThat(run("-At", "-c", "\\i " + file).out()).isEqualTo(expected);
-      assertThat(run(environment(), script, "-At").out()).isEqualTo(expected);
+      assertThat(run("-qAt", "--encoding", name, "-f", file).out()).isEqualTo(expected);
+      assertThat(run("-qAt", "--encoding", name, "-c", "\\i " + file).out()).isEqualTo(expected);
+      assertThat(run(environment("PGCLIENTENCODING", name), script, "-qAt").out())
+          .isEqualTo(expected);
 
       byte[] rows = saved.apply("name,city\n\"Müller 😀\nĊ\",1\n");
-      run("-c", "\\copy people from '" + file(rows) + "' csv header");
-      run(environment(), rows, "-c", "copy people from stdin (format csv, header)");
+      run("-c", "\\copy people from '" + file(rows) + "' csv header encoding '" + name + "'");
+      run(
+          environment(),
+          rows,
+          "-c",
+          "copy people from stdin (format csv, header, encoding '" + name + "')");
       assertThat(sql("delete from people returning *") + "\n").isEqualTo(expected + expected);
     }
   }
@@ -82,7 +90,7 @@ class SavedFilesTest {
     TestServer.Run refused = run(environment(), script, "-At");
     assertThat(refused.errors())
         .startsWith("<stdin>:2: error: byte 0xfc is not valid in UTF8")
-        .contains("--encoding WIN1252");
+        .contains("with --encoding, such as WIN1252");
     assertThat(refused.out()).isEqualTo("1\n");
     assertThat(refused.exitCode()).isEqualTo(1);
     assertThat(run("-f", file(script)).errors()).contains("saved:2: error: byte 0xfc");
@@ -99,14 +107,53 @@ class SavedFilesTest {
   }
 
   @Test
-  void aWrongOneByteEncodingIsNoticed() throws IOException {
-    assertThat(script("select 'Müller';", "--encoding", "LATIN1").errors())
-        .contains("<stdin>:1: error: the text is UTF-8");
+  void theStatedEncodingIsNotDoubted() {
+    // These bytes would also be valid in UTF-8.
+    byte[] script = "select 'Ã©', ascii('É”');".getBytes(WINDOWS);
+    assertThat(run(environment(), script, "--encoding", "WIN1252", "-At").bytes())
+        .isEqualTo("Ã©|201\n".getBytes(WINDOWS));
+  }
+
+  @Test
+  void aFileThatSaysItIsUtf8IsNotLoadedAsAnotherEncoding() throws IOException {
+    String file = file("\uFEFFMüller,1\n".getBytes(UTF_8));
+    assertThat(
+            run("-c", "\\copy people from " + file + " (format csv, encoding 'WIN1252')").errors())
+        .contains("saved:1: error: the file begins with a UTF-8 byte order mark", "ENCODING");
+    assertThat(sql("select count(*) from people")).isEqualTo("0");
+  }
+
+  @Test
+  void anErrorNamesTheOptionThatDecides() throws IOException {
+    byte[] dump = "set client_encoding = 'UTF8';\nselect 'ü';\n".getBytes(WINDOWS);
+    assertThat(run(environment(), dump, "--encoding", "WIN1252").errors())
+        .contains("<stdin>:2: error: byte 0xfc", "with SET client_encoding");
+    for (String charset : List.of("UTF-16", "UTF-16LE")) {
+      assertThat(run(environment(), "select 1;\n".getBytes(Charset.forName(charset))).errors())
+          .contains("<stdin>:1: error: ", "with --encoding", "UTF16");
+    }
+    assertThat(script("\\encoding UTF16\nselect 1;").errors())
+        .contains("<stdin>:2: error: a file cannot change to UTF16");
+    assertThat(run(environment(), new byte[] {'-', '-', (byte) 0xc3}).errors())
+        .contains("<stdin>:1: error: the last character is not valid in UTF8");
+  }
+
+  @Test
+  void charactersAndLineEndsMayLieAcrossReads() throws IOException {
+    String row = "😀é".repeat(5) + ",€\r\n";
+    for (String charset : List.of("UTF-8", "UTF-16")) {
+      String file = file(("a,b\r\n" + row.repeat(20_000)).getBytes(Charset.forName(charset)));
+      sql("\\copy people from " + file + " (format csv, header, encoding '" + charset + "')");
+    }
+    assertThat(sql("select *, count(*) from people group by 1, 2"))
+        .isEqualTo("😀é".repeat(5) + "|€|40000");
+  }
+
+  @Test
+  void aFileFromWindowsNeedsTheOptionOfCopy() throws IOException {
     String file = file("a,b\nMüller,5 €\n".getBytes(WINDOWS));
     assertThat(run("-c", "\\copy people from " + file + " csv").errors())
-        .contains("saved:2: error: byte 0xfc", "ENCODING 'WIN1252'");
-    assertThat(run("-c", "\\copy people from " + file + " csv encoding 'latin1'").errors())
-        .contains("saved:2: error: byte 0x80");
+        .contains("saved:2: error: byte 0xfc", "the COPY option ENCODING, such as WIN1252");
     sql("\\copy people from " + file + " (format csv, encoding 'WIN1252')");
     assertThat(sql("select * from people order by city")).isEqualTo("Müller|5 €\na|b");
   }

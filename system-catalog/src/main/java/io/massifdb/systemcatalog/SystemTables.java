@@ -54,6 +54,7 @@ import io.massifdb.systemcatalog.informationschema.InformationViews;
 import io.massifdb.systemcatalog.listing.ListedRelations;
 import io.massifdb.systemcatalog.partition.MassifTenantGroups;
 import io.massifdb.systemcatalog.partition.PartitionCatalog;
+import io.massifdb.systemcatalog.pgcatalog.MassifDisabledForeignKeys;
 import io.massifdb.systemcatalog.pgcatalog.PgAggregate;
 import io.massifdb.systemcatalog.pgcatalog.PgAmop;
 import io.massifdb.systemcatalog.pgcatalog.PgAttrdef;
@@ -278,6 +279,7 @@ public final class SystemTables implements SystemRelations {
         new MassifHotRanges(),
         new MassifZones(),
         new MassifTenantGroups(),
+        new MassifDisabledForeignKeys(),
         new MassifPlacementViolations(),
         new MassifClusterSettings(),
         new MassifMetrics(),

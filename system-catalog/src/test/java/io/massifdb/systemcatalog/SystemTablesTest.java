@@ -116,16 +116,6 @@ class SystemTablesTest {
     }
   }
 
-  /// Only those of the first releases come before the tables of users.
-  @Test
-  void addedTablesYield() {
-    assertThat(
-            tables()
-                .map(SystemTable::relation)
-                .filter(it -> it.schema().equals("pg_catalog") && !it.yields()))
-        .hasSize(89);
-  }
-
   @Test
   void everyListedTableHasRows() {
     assertThat(tables().map(SystemTable::relation))

@@ -143,8 +143,13 @@ public interface Transaction {
 
   /// Sets the error of a READ COMMITTED commit that misses one of these rows, which [#arePresent]
   /// has just found. It applies only to tables with copies, whose rows that check does not lock
-  /// (R14).
-  void failIfGone(List<Key> parents, Supplier<? extends RuntimeException> violation);
+  /// (R14). Returns whether the rows may thus be without a lock.
+  boolean failIfGone(List<Key> parents, Supplier<? extends RuntimeException> violation);
+
+  /// Returns which of the rows of [#failIfGone] still exist, without locking them. The commit no
+  /// longer needs the others, so the caller must check that nothing refers to them. It may begin a
+  /// statement.
+  List<Boolean> forgetGone(List<Key> parents);
 
   /// Locks the rows that exist at the read timestamp. At READ COMMITTED it returns their newest
   /// versions under their current keys, which the caller must test again, and the statement keeps
@@ -267,6 +272,9 @@ public interface Transaction {
 
   /// @param readAt the timestamp at which the row was read; null for a blind write
   void put(Key key, byte[] value, @Nullable Timestamp readAt);
+
+  /// Blindly writes an empty value that stands for a deletion. A full disk admits it like one.
+  void putRemoval(Key key);
 
   /// Writes a key that must be absent. That is checked against the buffer at once, and against the
   /// ranges at the commit ([ConditionFailedException]).

@@ -1,6 +1,7 @@
 package io.massifdb.backup.manifest;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.ddl.definition.DefinitionMigration;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.Timestamp;
@@ -51,8 +52,9 @@ public record BackupChain(List<Manifest> manifests) {
         "SHOW BACKUP lists the moments that can be restored.");
   }
 
+  /// The catalog of a moment, with its definitions in today's form.
   public CatalogSnapshot catalogAt(Timestamp moment) {
-    return upTo(moment).getLast().catalog().at(moment);
+    return DefinitionMigration.of(upTo(moment).getLast().catalog().at(moment));
   }
 
   private static Instant text(Timestamp moment) {

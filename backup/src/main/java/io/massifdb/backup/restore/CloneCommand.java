@@ -10,7 +10,9 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.ObjectComments;
 import io.massifdb.catalog.descriptor.Owner;
+import io.massifdb.catalog.descriptor.PredefinedRole;
 import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.cluster.job.JobKind;
 import io.massifdb.ddl.DdlContext;
@@ -64,7 +66,15 @@ public final class CloneCommand {
     requireRights(context.rights().in(id), original, past, source);
     String name = DdlContext.last(statement.name());
     DatabaseDescriptor declared =
-        Databases.create(statement, context).catalog().database(name).orElseThrow();
+        Databases.create(statement, original.locale(), context)
+            .catalog()
+            .database(name)
+            .orElseThrow();
+    if (!declared.locale().isAlike(original.locale())) {
+      throw SqlException.invalidParameter(
+              "new collation is incompatible with the collation of the template database")
+          .withHint("Use the same collation as in the template database, or use template0.");
+    }
     Relation rule = source.isPresent() ? null : past.formerAccessRule().orElse(null);
     if (rule != null) {
       declared = declared.withPrivileges(List.of());
@@ -117,10 +127,16 @@ public final class CloneCommand {
     }
     CatalogSnapshot catalog = past.catalog();
     for (Relation relation : catalog.relations()) {
-      if (!catalog.schema(relation.schemaId()).orElseThrow().isTemporary()
-          && !user.owns(relation.owner())
-          && !past.isGuardedByPrivileges(relation)) {
+      if (catalog.schema(relation.schemaId()).orElseThrow().isTemporary()
+          || user.owns(relation.owner())) {
+        continue;
+      }
+      if (!past.isGuardedByPrivileges(relation)) {
         throw pastDenied(template, Selection.describe(relation, catalog));
+      }
+      if (relation instanceof TableDescriptor && !user.has(PredefinedRole.READ_HISTORY)) {
+        throw pastDenied(template, Selection.describe(relation, catalog))
+            .withHint("Members of pg_read_history may copy the past of other roles' tables.");
       }
     }
     for (Change change :

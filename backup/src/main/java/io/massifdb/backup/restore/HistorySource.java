@@ -21,6 +21,7 @@ import io.massifdb.cluster.holds.HoldBound;
 import io.massifdb.cluster.job.JobKind;
 import io.massifdb.cluster.job.JobProgress;
 import io.massifdb.cluster.job.JobRun;
+import io.massifdb.ddl.definition.DefinitionMigration;
 import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.ddl.store.IdCounter;
 import io.massifdb.expression.codec.KeyCodec;
@@ -79,7 +80,7 @@ final class HistorySource {
     this.now = history.changes().now();
     this.moment = asOf == null ? now : arguments.moment(asOf, now.millis());
     this.today = history.catalogAt(now);
-    this.then = asOf == null ? today : history.catalogAt(moment);
+    this.then = asOf == null ? today : DefinitionMigration.of(history.catalogAt(moment));
   }
 
   Timestamp moment() {

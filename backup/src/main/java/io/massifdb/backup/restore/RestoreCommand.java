@@ -7,7 +7,6 @@ import io.massifdb.backup.archive.Seal;
 import io.massifdb.backup.export.BackupServices;
 import io.massifdb.backup.manifest.BackupChain;
 import io.massifdb.backup.manifest.BackupCollection;
-import io.massifdb.backup.manifest.BackupContents;
 import io.massifdb.backup.manifest.BackupNames;
 import io.massifdb.backup.manifest.BackupScope;
 import io.massifdb.backup.manifest.Coverage;
@@ -40,7 +39,6 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.archive.Destination;
 import io.massifdb.pgwire.ResultSink.Column;
@@ -212,7 +210,7 @@ public final class RestoreCommand {
               "a detached restore cannot validate foreign keys to existing tables")
           .withHint("Leave out detached, or use WITH skip_missing_foreign_keys.");
     }
-    requireFormatOfGroups(selection);
+
     long highestId = IdCounter.highest(chain.last().systemEntries());
     IdMap ids =
         RestoredGroups.assigned(
@@ -289,18 +287,6 @@ public final class RestoreCommand {
                     details,
                     cancelled,
                     publishing -> ending.run(run, publishing, List.of(), () -> {})));
-  }
-
-  /// An older node would accept the tasks, look for the rows under other keys and find none.
-  private void requireFormatOfGroups(Selection selection) {
-    if (Each.any(selection.storedTables(), BackupContents::isGrouped)
-        && !attended.transaction().context().values().isActive(FormatFeature.TENANT_GROUPS)) {
-      throw new SqlException(
-              SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-              "tables in tenant groups cannot be restored until the upgrade is finalized")
-          .withHint(
-              "When all nodes run this build, finalize the upgrade with: massif node finalize");
-    }
   }
 
   private @Nullable String table(BackupScope targets) {

@@ -23,7 +23,6 @@ import io.massifdb.kvapi.archive.ArchiveException;
 import io.massifdb.kvapi.archive.Destination;
 import io.massifdb.kvapi.archive.Destinations;
 import io.massifdb.sqlengine.state.peers.NodeQuestions;
-import io.massifdb.sqlengine.statement.telemetry.Quoted;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionException;
@@ -73,9 +72,10 @@ final class RestoreWorker {
     } catch (ArchiveException | SqlException | TransactionException e) {
       // The task is retried elsewhere. Only a failure on the job's own node fails the job.
       LOG.info(
-          "task of a restore failed: job={} cause={}",
+          "task of a restore failed: job={} sqlstate={}",
           task.jobId(),
-          new Quoted(JobErrors.toSql(e).message()));
+          JobErrors.toSql(e).state(),
+          JobErrors.forLog(e));
       return new byte[0];
     }
   }

@@ -44,7 +44,7 @@ public final class CompareCommand implements Callable<Integer> {
   private String user = "massif";
 
   @Option(
-      names = {"--postgres-pids", "--other-pids"},
+      names = "--postgres-pids",
       split = ",",
       paramLabel = "PID",
       description =

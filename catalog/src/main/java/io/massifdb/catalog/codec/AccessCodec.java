@@ -19,6 +19,7 @@ import io.massifdb.catalog.proto.CatalogProto.Role;
 import io.massifdb.catalog.proto.CatalogProto.Schema;
 import io.massifdb.catalog.proto.CatalogProto.Setting;
 import io.massifdb.catalog.proto.CatalogProto.Stored;
+import io.massifdb.expression.collation.DatabaseLocale;
 import io.massifdb.expression.datatype.Casts;
 import io.massifdb.expression.datatype.UserCasts;
 import io.massifdb.expression.datatype.UserCasts.UserCast;
@@ -54,6 +55,8 @@ final class AccessCodec {
         .setAllowConnections(database.limits().allowConnections())
         .setConnectionLimit(database.limits().connections())
         .setIsTemplate(database.limits().template())
+        .setLocale(database.locale().name())
+        .setIcuLocale(database.locale().icu())
         .addAllPublications(map(database.publications(), ReplicationCodec::encode))
         .build();
   }
@@ -81,7 +84,8 @@ final class AccessCodec {
         InstallationCodec.decode(database),
         ZoneCodec.decode(database.getZone()),
         languages,
-        DeclarationCodec.comments(stored.getCommentsList()));
+        DeclarationCodec.comments(stored.getCommentsList()),
+        new DatabaseLocale(database.getIcuLocale(), database.getLocale()));
   }
 
   private static Database.Defaults encodeDefaults(DefaultPrivileges defaults) {

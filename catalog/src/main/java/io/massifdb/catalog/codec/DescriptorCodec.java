@@ -9,6 +9,8 @@ import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.SequencePosition;
+import io.massifdb.catalog.descriptor.SequenceRestart;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.proto.CatalogProto.Cluster;
@@ -95,7 +97,7 @@ public final class DescriptorCodec {
     PostgresVersion version = cluster.postgresVersion();
     return Cluster.newBuilder()
         .setZone(ZoneCodec.encode(cluster.zone()))
-        .setPostgresqlVersion(version == PostgresVersion.V15 ? 0 : version.major())
+        .setPostgresqlVersion(version == PostgresVersion.UNSTATED ? 0 : version.major())
         .build();
   }
 
@@ -103,13 +105,22 @@ public final class DescriptorCodec {
     int major = stored.getCluster().getPostgresqlVersion();
     return new ClusterDescriptor(
         ZoneCodec.decode(stored.getCluster().getZone()),
-        major == 0 ? PostgresVersion.V15 : PostgresVersion.parse(Integer.toString(major)),
+        major == 0 ? PostgresVersion.UNSTATED : PostgresVersion.parse(Integer.toString(major)),
         stored.getVersion());
   }
 
   private static Sequence encodeSequence(SequenceDescriptor sequence) {
     SqlType type = sequence.declaredType();
-    return Sequence.newBuilder()
+    Sequence.Builder message = Sequence.newBuilder();
+    SequenceRestart restart = sequence.restart();
+    if (restart != null) {
+      message
+          .getRestartBuilder()
+          .setSets(restart.sets())
+          .setValue(restart.position().value())
+          .setCalled(restart.position().called());
+    }
+    return message
         .setType(type == null ? "" : type.kind().name())
         .setUnlogged(sequence.unlogged())
         .setDatabaseId(sequence.databaseId())
@@ -148,7 +159,13 @@ public final class DescriptorCodec {
         AccessCodec.decodeGrants(sequence.getPrivilegesList()),
         sequence.getType().isEmpty() ? null : SqlType.of(TypeKind.valueOf(sequence.getType())),
         sequence.getUnlogged(),
-        DeclarationCodec.comments(stored.getCommentsList()));
+        DeclarationCodec.comments(stored.getCommentsList()),
+        sequence.hasRestart() ? decodeRestart(sequence.getRestart()) : null);
+  }
+
+  private static SequenceRestart decodeRestart(Sequence.Restart restart) {
+    return new SequenceRestart(
+        restart.getSets(), new SequencePosition(restart.getValue(), restart.getCalled()));
   }
 
   static <A, B> List<B> map(List<A> values, Function<A, B> function) {

@@ -1,12 +1,9 @@
 package io.massifdb.catalog.codec;
 
-import static java.util.Objects.requireNonNull;
-
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Message;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.proto.CatalogProto;
-import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.kvapi.FormatFeature;
 import java.util.List;
@@ -26,10 +23,7 @@ public final class DescriptorFormatCodec {
     return switch (value) {
       case CatalogProto.Type.BuiltIn type ->
           FormatFeature.later(TypeKind.valueOf(type.getKind()).feature(), ofFields(type));
-      case CatalogProto.Collator collator -> TypeCodec.decodeCollation(collator).feature();
-      case CatalogProto.Database.Extension installed ->
-          FormatFeature.later(
-              requireNonNull(Extension.named(installed.getName())).feature(), ofFields(installed));
+
       case Message message -> ofFields(message);
       case List<?> values ->
           values.stream()
@@ -47,17 +41,8 @@ public final class DescriptorFormatCodec {
   }
 
   /// Each format version numbers its fields and enum constants in a block of its own. The previous
-  /// release knows all below 6000.
+  /// release knows all below 7000.
   private static FormatFeature ofNumber(int number) {
-    if (number == CatalogProto.Table.LOCAL_READS_FIELD_NUMBER) {
-      return FormatFeature.LOCAL_READS;
-    }
-    if (number == CatalogProto.Table.TTL_FIELD_NUMBER) {
-      return FormatFeature.ROW_TTL;
-    }
-    if (number >= 6100) {
-      return FormatFeature.POSTGRESQL_18;
-    }
-    return number >= 6000 ? FormatFeature.TENANT_GROUPS : FormatFeature.BASE;
+    return number >= 7000 ? FormatFeature.newest() : FormatFeature.BASE;
   }
 }

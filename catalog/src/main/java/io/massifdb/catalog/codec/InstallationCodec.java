@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The part of [DescriptorCodec] about extensions and text search.
@@ -37,6 +38,12 @@ final class InstallationCodec {
               .setSchemaId(it.schemaId())
               .setOwnerId(it.ownerId());
       Optional.ofNullable(it.comment()).ifPresent(message::setComment);
+      it.grants()
+          .forEach((signature, held) ->
+              message
+                  .addFunctionsBuilder()
+                  .setSignature(signature)
+                  .addAllPrivileges(AccessCodec.encodeGrants(held)));
     }
     for (var each : installations.searchObjects()) {
       SearchObject.Builder message =
@@ -93,7 +100,12 @@ final class InstallationCodec {
         requireNonNull(Extension.named(message.getName())),
         message.getSchemaId(),
         message.hasComment() ? message.getComment() : null,
-        message.getOwnerId());
+        message.getOwnerId(),
+        message.getFunctionsList().stream()
+            .collect(
+                Collectors.toMap(
+                    Database.ExtensionFunction::getSignature,
+                    it -> AccessCodec.decodeGrants(it.getPrivilegesList()))));
   }
 
   private static Header header(SearchObject message) {

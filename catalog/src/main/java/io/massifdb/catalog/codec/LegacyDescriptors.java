@@ -30,6 +30,7 @@ import io.massifdb.catalog.descriptor.ZoneConfiguration;
 import io.massifdb.catalog.grant.DefaultPrivileges;
 import io.massifdb.catalog.grant.Membership;
 import io.massifdb.catalog.grant.Privilege;
+import io.massifdb.expression.collation.DatabaseLocale;
 import io.massifdb.expression.datatype.Casts;
 import io.massifdb.expression.datatype.UserCasts;
 import io.massifdb.expression.datatype.UserCasts.UserCast;
@@ -115,7 +116,8 @@ final class LegacyDescriptors {
         Installations.NONE,
         ZoneConfiguration.INHERITED,
         LanguagePrivileges.INITIAL,
-        ObjectComments.NONE);
+        ObjectComments.NONE,
+        DatabaseLocale.CODE_POINTS);
   }
 
   private static TableProperties readProperties(DataInputStream in) throws IOException {

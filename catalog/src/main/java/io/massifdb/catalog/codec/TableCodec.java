@@ -202,6 +202,7 @@ final class TableCodec {
             .setTiming(Reference.Timing.valueOf(index.timing().name()))
             .setNullsNotDistinct(index.nullsNotDistinct())
             .setPredicateChanged(index.predicateChanged())
+            .setZoneRules(index.zoneRules())
             .addAllOriginalColumnNames(index.originalColumnNames());
     for (IndexColumn key : index.columns()) {
       message
@@ -249,7 +250,8 @@ final class TableCodec {
         index.getNullsNotDistinct(),
         index.hasAccess() ? decodeMethod(index.getAccess()) : null,
         index.getPredicateChanged(),
-        index.getOriginalColumnNamesList());
+        index.getOriginalColumnNamesList(),
+        index.getZoneRules());
   }
 
   private static IndexMethod decodeMethod(IndexAccess access) {

@@ -37,6 +37,7 @@ final class TriggerCodec {
             .addAllArguments(trigger.action().arguments())
             .setOldTable(trigger.oldTable())
             .setNewTable(trigger.newTable())
+            .setByGrantee(trigger.byGrantee())
             .setMode(CatalogProto.Trigger.Mode.valueOf(trigger.mode().name()));
     trigger
         .events()
@@ -77,6 +78,7 @@ final class TriggerCodec {
                 trigger.getConstraint().getReferencedTableId())
             : null,
         Trigger.Mode.valueOf(trigger.getMode().name()),
-        trigger.hasComment() ? trigger.getComment() : null);
+        trigger.hasComment() ? trigger.getComment() : null,
+        trigger.getByGrantee());
   }
 }

@@ -10,7 +10,7 @@ public record ClusterDescriptor(
     ZoneConfiguration zone, PostgresVersion postgresVersion, long version) implements Descriptor {
   public static final long ID = 3;
   public static final ClusterDescriptor UNSET =
-      new ClusterDescriptor(ZoneConfiguration.INHERITED, PostgresVersion.DEFAULT, 0);
+      new ClusterDescriptor(ZoneConfiguration.INHERITED, PostgresVersion.UNSTATED, 0);
 
   @Override
   public long id() {

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.grant.DefaultPrivileges;
 import io.massifdb.catalog.grant.Privilege;
+import io.massifdb.expression.collation.DatabaseLocale;
 import io.massifdb.expression.datatype.UserCasts;
 import java.util.List;
 import java.util.function.Consumer;
@@ -29,7 +30,8 @@ public record DatabaseDescriptor(
     Installations installations,
     ZoneConfiguration zone,
     LanguagePrivileges languages,
-    ObjectComments comments)
+    ObjectComments comments,
+    DatabaseLocale locale)
     implements Descriptor, Commented {
   private static final UserCasts NO_CASTS = new UserCasts(List.of());
 
@@ -58,7 +60,13 @@ public record DatabaseDescriptor(
         Installations.NONE,
         ZoneConfiguration.INHERITED,
         LanguagePrivileges.INITIAL,
-        ObjectComments.NONE);
+        ObjectComments.NONE,
+        DatabaseLocale.CODE_POINTS);
+  }
+
+  /// Only for a database that has no objects yet.
+  public DatabaseDescriptor withLocale(DatabaseLocale chosen) {
+    return edit(copy -> copy.locale = chosen);
   }
 
   public DatabaseDescriptor withOwner(Owner newOwner) {
@@ -140,6 +148,7 @@ public record DatabaseDescriptor(
     ZoneConfiguration zone = zone();
     LanguagePrivileges languages = languages();
     ObjectComments comments = comments();
+    DatabaseLocale locale = locale();
 
     DatabaseDescriptor build() {
       return new DatabaseDescriptor(
@@ -156,7 +165,8 @@ public record DatabaseDescriptor(
           installations,
           zone,
           languages,
-          comments);
+          comments,
+          locale);
     }
   }
 }

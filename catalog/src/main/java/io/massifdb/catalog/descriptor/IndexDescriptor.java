@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 ///   built, so that a row outside the predicate may have an entry
 /// @param originalColumnNames what its keys and included columns were called before a column of the
 ///   table was renamed; empty if none was renamed
+/// @param zoneRules the fingerprint of the time zone rules under which its entries were computed;
+///   empty if they depend on none, or it is not recorded
 public record IndexDescriptor(
     int id,
     long oid,
@@ -42,7 +44,8 @@ public record IndexDescriptor(
     boolean nullsNotDistinct,
     @Nullable IndexMethod method,
     boolean predicateChanged,
-    List<String> originalColumnNames) {
+    List<String> originalColumnNames,
+    String zoneRules) {
 
   /// The placeholder, without columns, that a view has as its primary index.
   public static final IndexDescriptor NONE =
@@ -76,6 +79,44 @@ public record IndexDescriptor(
         null,
         false,
         List.of());
+  }
+
+  /// Without a record of time zone rules.
+  public IndexDescriptor(
+      int id,
+      long oid,
+      String name,
+      boolean unique,
+      List<IndexColumn> columns,
+      List<Integer> storedColumnIds,
+      SchemaState state,
+      boolean constraint,
+      @Nullable String predicateSql,
+      int conditionColumnId,
+      boolean primaryKey,
+      ForeignKey.Timing timing,
+      boolean nullsNotDistinct,
+      @Nullable IndexMethod method,
+      boolean predicateChanged,
+      List<String> originalColumnNames) {
+    this(
+        id,
+        oid,
+        name,
+        unique,
+        columns,
+        storedColumnIds,
+        state,
+        constraint,
+        predicateSql,
+        conditionColumnId,
+        primaryKey,
+        timing,
+        nullsNotDistinct,
+        method,
+        predicateChanged,
+        originalColumnNames,
+        "");
   }
 
   public IndexDescriptor {
@@ -155,6 +196,10 @@ public record IndexDescriptor(
     return edit(copy -> copy.predicateChanged = changed);
   }
 
+  public IndexDescriptor withZoneRules(String fingerprint) {
+    return edit(copy -> copy.zoneRules = fingerprint);
+  }
+
   public IndexDescriptor withOriginalColumnNames(List<String> names) {
     return edit(copy -> copy.originalColumnNames = names);
   }
@@ -208,6 +253,7 @@ public record IndexDescriptor(
     @Nullable IndexMethod method = method();
     boolean predicateChanged = predicateChanged();
     List<String> originalColumnNames = originalColumnNames();
+    String zoneRules = zoneRules();
 
     IndexDescriptor build() {
       return new IndexDescriptor(
@@ -226,7 +272,8 @@ public record IndexDescriptor(
           nullsNotDistinct,
           method,
           predicateChanged,
-          originalColumnNames);
+          originalColumnNames,
+          zoneRules);
     }
   }
 

@@ -1,6 +1,8 @@
 package io.massifdb.catalog.descriptor;
 
+import io.massifdb.catalog.grant.Privilege;
 import io.massifdb.expression.call.Extension;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.search.Dictionary;
 import java.util.ArrayList;
@@ -65,6 +67,26 @@ public record Installations(List<InstalledExtension> extensions, List<SearchObje
   public Installations withOwners(UnaryOperator<Owner> change) {
     return new Installations(
         extensions, Each.map(searchObjects, it -> it.withOwner(change.apply(it.owner()))));
+  }
+
+  /// The privileges on a function of the library. Everybody may call those of no installed
+  /// extension.
+  public List<Privilege> privileges(Function function) {
+    Extension owner = Extension.of(function);
+    InstalledExtension installed = owner == null ? null : find(owner);
+    return installed == null ? RoutineDescriptor.OF_EVERYBODY : installed.privileges(function);
+  }
+
+  /// The privileges on all functions that have other than the usual ones.
+  public List<Privilege> grants() {
+    return extensions.stream()
+        .flatMap(it -> it.grants().values().stream())
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  public Installations withGrants(UnaryOperator<List<Privilege>> change) {
+    return new Installations(Each.map(extensions, it -> it.withGrants(change)), searchObjects);
   }
 
   /// Changes the owners of the extensions that have one of their own.

@@ -5,9 +5,7 @@ package io.massifdb.catalog.descriptor;
 /// @param name empty for the default, which [NotNullNames] derives
 /// @param noInherit NO INHERIT, which keeps the table out of a tree of partitions that requires the
 ///   constraint
-/// @param standalone whether a statement that PostgreSQL 15 lacks has declared or renamed it. That
-///   version accepts a name in a column's definition but forgets it, so its programs are free to
-///   use that name again
+/// @param standalone whether a statement has declared or renamed it apart from its column
 public record NotNullConstraint(String name, boolean noInherit, boolean standalone) {
   public static final NotNullConstraint UNNAMED = new NotNullConstraint("", false, false);
 

@@ -17,7 +17,10 @@ public enum PredefinedRole {
   USE_RESERVED_CONNECTIONS(4550, "pg_use_reserved_connections"),
   CREATE_SUBSCRIPTION(6304, "pg_create_subscription"),
   MAINTAIN(6337, "pg_maintain"),
-  SIGNAL_AUTOVACUUM_WORKER(6392, "pg_signal_autovacuum_worker");
+  SIGNAL_AUTOVACUUM_WORKER(6392, "pg_signal_autovacuum_worker"),
+  /// PostgreSQL lacks this role, and releases no oid from 8000 to 9999. The prefix keeps
+  /// `pg_dumpall` from creating it.
+  READ_HISTORY(9000, "pg_read_history");
 
   private final long id;
   private final String roleName;
@@ -44,7 +47,11 @@ public enum PredefinedRole {
   /// reserves its name, only once a statement has used it.
   public static boolean isNewer(long roleId) {
     return Stream.of(
-            USE_RESERVED_CONNECTIONS, CREATE_SUBSCRIPTION, MAINTAIN, SIGNAL_AUTOVACUUM_WORKER)
+            USE_RESERVED_CONNECTIONS,
+            CREATE_SUBSCRIPTION,
+            MAINTAIN,
+            SIGNAL_AUTOVACUUM_WORKER,
+            READ_HISTORY)
         .anyMatch(it -> it.id == roleId);
   }
 

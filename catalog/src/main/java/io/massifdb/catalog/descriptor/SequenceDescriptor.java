@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// @param ownerColumnId the owning column, 0 for none
 /// @param declaredType that of AS; null for a sequence that was created before format 13
 /// @param unlogged only shown
+/// @param restart null if none was recorded
 public record SequenceDescriptor(
     long id,
     long databaseId,
@@ -33,7 +34,8 @@ public record SequenceDescriptor(
     List<Privilege> privileges,
     @Nullable SqlType declaredType,
     boolean unlogged,
-    ObjectComments comments)
+    ObjectComments comments,
+    @Nullable SequenceRestart restart)
     implements Relation, Commented {
 
   public SequenceDescriptor {
@@ -43,6 +45,52 @@ public record SequenceDescriptor(
     if (increment == 0) {
       throw new IllegalArgumentException("increment must not be zero: " + name);
     }
+  }
+
+  /// A sequence that has never been restarted.
+  public SequenceDescriptor(
+      long id,
+      long databaseId,
+      long schemaId,
+      String name,
+      long start,
+      long increment,
+      long minimum,
+      long maximum,
+      long cache,
+      boolean cycle,
+      long ownerTableId,
+      int ownerColumnId,
+      long version,
+      Owner owner,
+      List<Privilege> privileges,
+      @Nullable SqlType declaredType,
+      boolean unlogged,
+      ObjectComments comments) {
+    this(
+        id,
+        databaseId,
+        schemaId,
+        name,
+        start,
+        increment,
+        minimum,
+        maximum,
+        cache,
+        cycle,
+        ownerTableId,
+        ownerColumnId,
+        version,
+        owner,
+        privileges,
+        declaredType,
+        unlogged,
+        comments,
+        null);
+  }
+
+  public SequenceDescriptor withRestart(@Nullable SequenceRestart last) {
+    return edit(copy -> copy.restart = last);
   }
 
   public SequenceDescriptor withPrivileges(List<Privilege> newPrivileges) {
@@ -75,7 +123,7 @@ public record SequenceDescriptor(
 
   /// A new id restarts the sequence, because its state is stored under the id.
   public SequenceDescriptor withId(long newId) {
-    return edit(copy -> copy.id = newId);
+    return edit(copy -> copy.id = newId).withRestart(null);
   }
 
   public SequenceDescriptor ownedBy(long tableId, int columnId) {
@@ -144,6 +192,7 @@ public record SequenceDescriptor(
     List<Privilege> privileges = privileges();
     boolean unlogged = unlogged();
     ObjectComments comments = comments();
+    @Nullable SequenceRestart restart = restart();
 
     SequenceDescriptor build() {
       return new SequenceDescriptor(
@@ -164,7 +213,8 @@ public record SequenceDescriptor(
           privileges,
           declaredType,
           unlogged,
-          comments);
+          comments,
+          restart);
     }
   }
 }

@@ -15,7 +15,7 @@ public final class StampColumn {
   public static TableDescriptor addTo(TableDescriptor table) {
     List<ColumnDescriptor> columns = new ArrayList<>(table.columns());
     columns.add(
-        ColumnDescriptor.of(RowStamps.COLUMN_ID, NAME, SqlType.XID, false).withHidden(true));
+        ColumnDescriptor.of(RowStamps.COLUMN_ID, NAME, SqlType.INT8, false).withHidden(true));
     return table.withColumns(columns);
   }
 

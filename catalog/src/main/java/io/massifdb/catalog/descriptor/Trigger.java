@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param conditionSql WHEN, as the query that [#conditionQuery] makes
 /// @param oldTable the name of REFERENCING OLD TABLE; empty for none, and so `newTable`
 /// @param constraint null unless it is a constraint trigger
+/// @param byGrantee whether a role that did not own the table has created it
 public record Trigger(
     long oid,
     String name,
@@ -30,7 +31,8 @@ public record Trigger(
     String newTable,
     @Nullable Constraint constraint,
     Mode mode,
-    @Nullable String comment) {
+    @Nullable String comment,
+    boolean byGrantee) {
 
   /// Up to the first WHERE that is not in a quoted name.
   private static final Pattern CONDITION_HEAD =
@@ -165,6 +167,7 @@ public record Trigger(
         newTable,
         constraint,
         newMode,
-        newComment);
+        newComment,
+        byGrantee);
   }
 }

@@ -3,11 +3,11 @@ package io.massifdb.catalog.descriptor;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What was declared of a type and matters only to the system catalogs, and so to dumps. Unlike the
-/// type's definition, it is not copied into the tables that use the type.
+/// What was declared of a type and is not copied into the tables that use the type, as its
+/// definition is.
 ///
 /// @param unvalidatedChecks the names of a domain's own checks that are NOT VALID
-/// @param codePointCollation of a range type's subtype, as in [ColumnDescriptor]
+/// @param codePointCollation of a domain or of a range type's subtype, as in [ColumnDescriptor]
 public record TypeDeclaration(List<String> unvalidatedChecks, String codePointCollation) {
   public static final TypeDeclaration NONE = new TypeDeclaration(List.of(), "");
 

@@ -39,8 +39,4 @@ public record Membership(
         newSet == null ? set : newSet,
         tiedToGrantor);
   }
-
-  public Membership withGrantor(long id) {
-    return new Membership(roleId, admin, id, inherit, set, tiedToGrantor);
-  }
 }

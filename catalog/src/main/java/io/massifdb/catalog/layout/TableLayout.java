@@ -111,7 +111,7 @@ public record TableLayout(
   /// expression.
   static String shownName(TableDescriptor table, ColumnDescriptor column) {
     if (column.name().equals(StampColumn.NAME)) {
-      return "xmin";
+      return "stamp";
     }
     String expression = column.defaultSql();
     return column.isExpression() && expression != null

@@ -1,6 +1,7 @@
 package io.massifdb.catalog.name;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.DefinedCollation;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
@@ -13,10 +14,11 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
-/// Looks up collations. Collations of the same name in different schemas have the same rules, so a
-/// stored definition needs no schema to identify one.
+/// Looks up collations. Users' collations of the same name in different schemas have the same
+/// rules, so only the name of a built-in one needs a schema to tell what it means.
 public record CatalogCollations(CatalogSnapshot catalog, long databaseId) {
   /// A user-defined collation and its schema.
   public record Found(SchemaDescriptor schema, DefinedCollation defined) {
@@ -78,20 +80,58 @@ public record CatalogCollations(CatalogSnapshot catalog, long databaseId) {
     }
   }
 
-  /// 42704 when there is none.
-  public Collation resolve(String name) {
-    Collation found =
+  /// The collation that a written name means under a search path; 42704 when there is none.
+  public Collation resolve(Collation written, List<String> searchPath) {
+    String name = written.name();
+    Optional<Found> own = defined(name);
+    if (own.isEmpty() || BuiltInCollations.find(name) == null) {
+      return resolveStored(written);
+    }
+    List<String> parts =
+        written.qualifier().isEmpty() ? List.of(name) : List.of(written.qualifier(), name);
+    boolean ownComesFirst =
+        new SearchOrder(catalog, databaseId, searchPath)
+            .schemasWithoutTemporary(parts).stream()
+                .takeWhile(schema -> !schema.equals(SystemSchemas.PG_CATALOG))
+                .anyMatch(
+                    schema -> Each.any(namesakes(name), it -> it.schema().name().equals(schema)));
+    return ownComesFirst
+        ? own.get().defined().collation()
+        : Objects.requireNonNull(BuiltInCollations.find(name));
+  }
+
+  /// As [#resolve], for a stored definition. Its name means a user's collation if there is one,
+  /// unless it has the schema `pg_catalog`.
+  public Collation resolveStored(Collation written) {
+    String name = written.name();
+    boolean ofSystem =
         BuiltInCollations.isByCodePoints(name)
-            ? Collation.named(name)
-            : defined(name)
-                .map(it -> it.defined().collation())
-                .orElseGet(() -> BuiltInCollations.find(name));
+            || (written.qualifier().equals(SystemSchemas.PG_CATALOG)
+                && BuiltInCollations.find(name) != null);
+    Collation found =
+        defined(name)
+            .filter(_ -> !ofSystem)
+            .map(it -> it.defined().collation())
+            .orElseGet(() -> BuiltInCollations.find(name));
     if (found == null) {
       throw new SqlException(
           SqlState.UNDEFINED_OBJECT,
           "collation \"" + name + "\" for encoding \"UTF8\" does not exist");
     }
     return found;
+  }
+
+  /// Whether it is a built-in collation whose name a user's collation with other rules has too.
+  public boolean isHiddenBuiltIn(Collation collation) {
+    return defined(collation.name())
+        .filter(it -> !haveSameRules(it.defined().collation(), collation))
+        .isPresent();
+  }
+
+  /// Whether both order and equate strings alike under one version of ICU.
+  public static boolean haveSameRules(Collation first, Collation second) {
+    return first.locale().equals(second.locale())
+        && first.deterministic() == second.deterministic();
   }
 
   /// Returns the `pg_collation.oid` of the type's ICU collation, or else `otherwise`.
@@ -107,13 +147,14 @@ public record CatalogCollations(CatalogSnapshot catalog, long databaseId) {
     }
     BuiltInCollations.Entry builtIn = BuiltInCollations.icu(collation.name());
     return defined(collation.name(), schemaId)
+        .filter(_ -> !isHiddenBuiltIn(collation))
         .map(it -> it.defined().id())
         .orElse(builtIn == null ? otherwise : builtIn.oid());
   }
 
   /// The type of a column, a field or a domain that is declared with COLLATE.
-  SqlType declared(SqlType type, String name) {
-    Collation collation = resolve(name);
+  SqlType declared(SqlType type, Collation written, List<String> searchPath) {
+    Collation collation = resolve(written, searchPath);
     if (collation.isByCodePoints() && type.collation() == null) {
       return type;
     }

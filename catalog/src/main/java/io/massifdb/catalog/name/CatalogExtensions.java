@@ -10,7 +10,6 @@ import io.massifdb.catalog.descriptor.InstalledExtension;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SearchObject;
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Extension;
@@ -114,9 +113,8 @@ public record CatalogExtensions(CatalogSnapshot catalog, long databaseId) {
             .orElse(null);
   }
 
-  private boolean meansNewer(List<String> name, long oid, String builtIn) {
+  private static boolean meansNewer(List<String> name, long oid, String builtIn) {
     return Configurations.isNewer(oid)
-        && catalog.postgresVersion().isAtLeast(PostgresVersion.V18)
         && (name.equals(List.of(builtIn))
             || name.equals(List.of(SystemSchemas.PG_CATALOG, builtIn)));
   }

@@ -8,6 +8,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.routine.RoutineParameter;
 import io.massifdb.expression.call.Extension;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.text.Quoting;
@@ -84,16 +85,20 @@ public final class CatalogRoutines {
       RoutineDescriptor routine, CatalogSnapshot catalog, List<String> searchPath) {
     List<RoutineParameter> inputs = routine.inputs();
     boolean hidden =
-        IntStream.range(0, inputs.size())
-            .anyMatch(count ->
-                inputs.get(count).defaultSql() != null
-                    && isHiddenByBuiltIn(routine, count, catalog, searchPath));
-    return visibleName(routine, catalog, hidden ? List.of() : searchPath);
+        IntStream.rangeClosed(0, inputs.size())
+            .filter(count -> count == inputs.size() || inputs.get(count).defaultSql() != null)
+            .anyMatch(count -> !hiding(routine, count, catalog, searchPath).isEmpty());
+    return visibleName(
+        routine, catalog, hidden || Quoting.isBareKeyWord(routine.name()) ? List.of() : searchPath);
   }
 
+  /// Whether the catalogs find the routine by its name and types. They may not list a built-in
+  /// function that takes its calls.
   public static boolean isVisible(
       RoutineDescriptor routine, CatalogSnapshot catalog, List<String> searchPath) {
-    return !isHiddenByBuiltIn(routine, routine.inputs().size(), catalog, searchPath)
+    return Each.all(
+            hiding(routine, routine.inputs().size(), catalog, searchPath),
+            it -> it.isNewerThan15() && !catalog.postgresVersion().listsLaterObjects())
         && visible(List.of(routine.name()), catalog, routine.databaseId(), searchPath).stream()
             .filter(it -> areSame(it.inputTypes(), routine.inputTypes()))
             .findFirst()
@@ -101,15 +106,16 @@ public final class CatalogRoutines {
             .isPresent();
   }
 
+  /// The built-in functions that take a call in the routine's place.
+  ///
   /// @param count how many arguments the call has
-  private static boolean isHiddenByBuiltIn(
+  private static List<Function> hiding(
       RoutineDescriptor routine, int count, CatalogSnapshot catalog, List<String> searchPath) {
     SearchOrder order = new SearchOrder(catalog, routine.databaseId(), searchPath);
-    return Each.any(
+    return Each.filter(
         FunctionLibrary.functions(routine.name()),
         it ->
-            !order.yields(it)
-                && areSame(it.arguments(), routine.inputTypes().subList(0, count))
+            areSame(it.arguments(), routine.inputTypes().subList(0, count))
                 && !order.hides(routine.schemaId(), Extension.of(it)));
   }
 

@@ -48,7 +48,7 @@ public final class CatalogTypes {
     Collation stated = type.statedCollation();
     if (stated != null && stated.isByCodePoints()) {
       SqlType plain = resolve(type.withCollation(null), order, system, usage);
-      return new CatalogCollations(catalog, databaseId).declared(plain, stated.name());
+      return new CatalogCollations(catalog, databaseId).declared(plain, stated, order.path());
     }
     SqlType element = type.element();
     if (element != null && element.kind() == TypeKind.NAMED) {
@@ -267,5 +267,16 @@ public final class CatalogTypes {
             && catalog.relation(type.baseDomainId()).orElse(null) instanceof TypeDescriptor base
             && NotNullNames.of(base).isPresent();
     return isCopy ? Optional.empty() : NotNullNames.of(type);
+  }
+
+  /// Returns "C" or its like for a domain that has such a collation, or an array of one; else
+  /// empty.
+  public static String codePointCollation(SqlType type, CatalogSnapshot catalog) {
+    DomainType domain =
+        (type.isArray() && type.domain() == null ? type.elementWithDomain() : type).domain();
+    return domain != null
+            && catalog.relation(domain.oid()).orElse(null) instanceof TypeDescriptor it
+        ? it.declaration().codePointCollation()
+        : "";
   }
 }

@@ -9,7 +9,6 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.privilege.Rights;
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.collect.Each;
 import java.util.ArrayList;
@@ -38,10 +37,10 @@ public record SearchOrder(CatalogSnapshot catalog, long databaseId, List<String>
     return Each.filter(schemas(name), it -> name.size() > 1 || !CatalogNames.isTemporary(it));
   }
 
-  /// Returns the schemas to search for a system relation that was added after users could already
-  /// have taken its name. An implicit `pg_catalog` then comes after their permanent schemas, unless
-  /// the user's relation has an owner whom other roles need not trust.
-  public List<String> schemasForAddedRelation(List<String> name) {
+  /// Returns the schemas to search for a view that PostgreSQL has only with an extension, so that
+  /// its name is free for users there. An implicit `pg_catalog` comes after their permanent
+  /// schemas, unless the user's relation has an owner whom other roles need not trust.
+  public List<String> schemasForExtensionView(List<String> name) {
     if (name.size() > 1
         || relation(name).filter(it -> !mayHideBuiltIn(it)).isPresent()
         || path.contains(SystemSchemas.PG_CATALOG)) {
@@ -117,12 +116,6 @@ public record SearchOrder(CatalogSnapshot catalog, long databaseId, List<String>
             ? SystemSchemas.PG_CATALOG
             : new CatalogExtensions(catalog, databaseId).schema(owner);
     return home == null || precedes(schemaId, home, CatalogNames.withImplicit(path));
-  }
-
-  /// Whether users' routines take every call that they can before the built-in function does. At
-  /// version 18 none does, and the order of the schemas decides as in PostgreSQL.
-  public boolean yields(io.massifdb.expression.call.Function builtIn) {
-    return builtIn.yieldsToRoutines() && !catalog.postgresVersion().isAtLeast(PostgresVersion.V18);
   }
 
   private boolean precedes(long schemaId, String other, List<String> schemas) {

@@ -2,18 +2,25 @@ package io.massifdb.catalog.privilege;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.Definition;
+import io.massifdb.catalog.descriptor.PredefinedRole;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.collect.Each;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 
 /// Applies current privileges to the objects that a historical read sees.
 ///
 /// Nobody can revoke a privilege on a dropped object, or narrow the former definition of a view or
 /// a routine. So only its last owner may access such an object.
+///
+/// A privilege does not reach back to values that were erased before it was granted. Former rows
+/// are for the table's owner and for `pg_read_history`. Other roles get only the recent past, and
+/// of that only what they could read at the time.
 ///
 /// @param reader the current rights of the role that chose the time. A view or a SECURITY DEFINER
 ///   routine does not replace them, because its owner has not chosen to read the past
@@ -23,6 +30,9 @@ public record PastRead(Rights reader, Source source) {
   public interface Source {
     /// The catalog that the transaction sees.
     CatalogSnapshot then();
+
+    /// Whether the time was at most a follower read's few seconds old when it was chosen.
+    boolean isRecent();
 
     /// A catalog that holds the last version of a relation which was dropped since.
     CatalogSnapshot beforeDropOf(Relation relation);
@@ -126,6 +136,77 @@ public record PastRead(Rights reader, Source source) {
       }
     }
     return true;
+  }
+
+  /// Whether the reader may see any former state of the relation that today's privileges cover.
+  boolean isHistoryOpen(Relation relation) {
+    return reader.has(PredefinedRole.READ_HISTORY)
+        || reader.in(relation.databaseId()).owns(newest(relation).owner());
+  }
+
+  /// Whether the past of a table or view shows the reader nothing that it must not see.
+  ///
+  /// @param user the role whose privilege is used: the reader, or the owner of a view or routine
+  /// @param held asks for that privilege under the rights and the table of that time
+  boolean shows(TableDescriptor table, Rights user, BiPredicate<Rights, TableDescriptor> held) {
+    if (isHistoryOpen(table)) {
+      return true;
+    }
+    // A view has no rows, and the tables that it reads are asked in their turn.
+    if (!table.isView() && !source.isRecent()) {
+      return false;
+    }
+    if (!hasCatalogChanged()) {
+      return true;
+    }
+    TableDescriptor old = source.then().table(table.id()).orElse(table);
+    Rights then = user.under(source.then());
+    if (!held.test(then, old) || hasGainedWayTo(old, user, then)) {
+      return false;
+    }
+    if (!old.isView() && !then.isSubjectToPolicies(old)) {
+      return true;
+    }
+    // Today's rules choose the rows, so they must be those of that time.
+    TableDescriptor now = (TableDescriptor) newest(table);
+    return old.properties().security().equals(now.properties().security())
+        && hasSameOwner(old)
+        && (old.isView() || user.isSubjectToPolicies(table))
+        && !hasGainedRoles(user, then)
+        && !hasGainedRoles(reader, readerThen());
+  }
+
+  /// Whether the routine lends the reader no rights that it did not lend at that time.
+  boolean lendsAsThen(RoutineDescriptor routine, Rights user) {
+    if (!routine.options().securityDefiner() || !hasCatalogChanged() || isHistoryOpen(routine)) {
+      return true;
+    }
+    RoutineDescriptor old = source.then().routine(routine.id()).orElse(routine);
+    Rights then = user.under(source.then());
+    return then.may("execute", old) && !hasGainedWayTo(old, user, then) && hasSameOwner(old);
+  }
+
+  /// Every role can read the body of a routine, but one that was replaced may have held a secret.
+  boolean showsBody(RoutineDescriptor routine) {
+    return isOpen(routine)
+        || isHistoryOpen(routine)
+        || (source.isRecent() && source.then().role(reader.id()).isPresent());
+  }
+
+  /// A role that did not exist had no use of the privileges of PUBLIC either.
+  private boolean hasGainedWayTo(Relation old, Rights user, Rights then) {
+    SchemaDescriptor schema = source.then().schema(old.schemaId()).orElseThrow();
+    return source.then().role(reader.id()).isEmpty()
+        || (user.mayUse(schema) && !then.mayUse(schema));
+  }
+
+  private boolean hasSameOwner(Relation old) {
+    return old.owner().byId(source.then()).equals(newest(old).owner().byId(reader.catalog()));
+  }
+
+  private static boolean hasGainedRoles(Rights now, Rights then) {
+    return !then.roleIds().containsAll(now.roleIds())
+        || now.roles(Reach.MEMBER).anyMatch(it -> !then.isMember(it));
   }
 
   private Rights readerThen() {

@@ -16,7 +16,6 @@ import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.grant.Privilege;
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.RangeDefinition;
@@ -24,12 +23,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A user's rights according to one catalog. A superuser may do everything. A name without a role
-/// has only the privileges of PUBLIC and the objects created under it, unless it is the login of a
-/// session on a server that trusts every user.
+/// has only the privileges of PUBLIC and the objects created under it, unless the server itself
+/// works under that name.
 ///
 /// A role has the privileges of PUBLIC and, transitively, of the roles that it is a member of, as
 /// long as each membership on the way inherits. An owner has all privileges on its objects. Within
@@ -147,6 +147,22 @@ public final class Rights {
     return past == null || past.isOpen(relation);
   }
 
+  /// False in a read of the past, unless its reader owns the relation or has `pg_read_history`.
+  public boolean isHistoryOpen(Relation relation) {
+    return past == null || past.isHistoryOpen(relation);
+  }
+
+  public boolean maySeeBody(RoutineDescriptor routine) {
+    return past == null || past.showsBody(routine);
+  }
+
+  /// Adds to a refusal what opens the past.
+  public static SqlException withHistoryHint(SqlException denied) {
+    return denied.withHint(
+        "The past needs ownership, or the role pg_read_history beside today's privileges. Other"
+            + " roles can read the last 5 seconds, with the rights that they already had then.");
+  }
+
   public boolean ownsRelation(Relation relation) {
     return unrestricted || in(relation.databaseId()).owns(governing(relation).owner());
   }
@@ -238,12 +254,8 @@ public final class Rights {
 
   public void requireToBecome(RoleDescriptor other) {
     if (!mayBecome(other)) {
-      boolean saysMember = catalog.postgresVersion() == PostgresVersion.V15 && !isMember(other);
       throw new SqlException(
-          SqlState.INSUFFICIENT_PRIVILEGE,
-          (saysMember ? "must be member of role \"" : "must be able to SET ROLE \"")
-              + other.name()
-              + "\"");
+          SqlState.INSUFFICIENT_PRIVILEGE, "must be able to SET ROLE \"" + other.name() + "\"");
     }
   }
 
@@ -297,6 +309,17 @@ public final class Rights {
   }
 
   public boolean may(String privilege, TableDescriptor table) {
+    return holds(privilege, table)
+        && reachesBack(privilege, table, (then, old) -> then.may(privilege, old));
+  }
+
+  /// Whether a privilege of today covers the time that is read; see [PastRead#shows].
+  private boolean reachesBack(
+      String privilege, TableDescriptor table, BiPredicate<Rights, TableDescriptor> held) {
+    return past == null || !privilege.equals("select") || past.shows(table, this, held);
+  }
+
+  private boolean holds(String privilege, TableDescriptor table) {
     TableDescriptor now = governing(table);
     return isOpen(table)
         && (in(table.databaseId()).may(privilege, now.owner(), now.properties().privileges())
@@ -322,14 +345,20 @@ public final class Rights {
   /// Whether the user has the privilege on the table or on this column of it.
   public boolean mayOnColumn(String privilege, TableDescriptor table, int columnId) {
     return (past == null || past.isOpen(table, columnId))
-        && (may(privilege, table)
-            || granted(privilege, table).anyMatch(it -> it.columnId() == columnId));
+        && (holds(privilege, table)
+            || granted(privilege, table).anyMatch(it -> it.columnId() == columnId))
+        && reachesBack(privilege, table, (then, old) -> then.mayOnColumn(privilege, old, columnId));
   }
 
   /// Whether the user has the privilege on the table or on any column of it.
   public boolean mayOnAnyColumn(String privilege, TableDescriptor table) {
+    return holdsOnAnyColumn(privilege, table)
+        && reachesBack(privilege, table, (then, old) -> then.mayOnAnyColumn(privilege, old));
+  }
+
+  private boolean holdsOnAnyColumn(String privilege, TableDescriptor table) {
     // A grant outlives the column that was dropped, and must not count then.
-    return may(privilege, table)
+    return holds(privilege, table)
         || granted(privilege, table)
             .anyMatch(it ->
                 governing(table)
@@ -352,14 +381,15 @@ public final class Rights {
 
   public boolean may(String privilege, RoutineDescriptor routine) {
     RoutineDescriptor now = governing(routine);
-    return isOpen(routine) && may(privilege, now.owner(), now.privileges());
+    return isOpen(routine)
+        && may(privilege, now.owner(), now.privileges())
+        && (past == null || past.lendsAsThen(routine, this));
   }
 
   /// Whether the user may name the type in a definition.
   public boolean mayUse(TypeDescriptor type) {
-    // From PostgreSQL 17 on, a multirange type has the privileges of its range type.
-    if (catalog().postgresVersion() != PostgresVersion.V15
-        && type.type().user() instanceof RangeDefinition half
+    // A multirange type has the privileges of its range type.
+    if (type.type().user() instanceof RangeDefinition half
         && half.isMultirange()
         && catalog().relation(half.range().oid()).orElse(null) instanceof TypeDescriptor range) {
       return mayUse(range);

@@ -73,7 +73,10 @@ public record PublishedTable(
   /// As in PostgreSQL, a table's filter does not apply while its whole schema is published.
   private static Optional<PublishedTable> of(
       Publication publication, TableDescriptor table, CatalogSnapshot catalog) {
-    if (!isPublishable(table, catalog)) {
+    // A table that a publication names cannot become unlogged, but an older catalog may have one.
+    if (!isPublishable(table, catalog)
+        || (table.declarations().unlogged()
+            && table.properties().replication().membership(publication.id()).isEmpty())) {
       return Optional.empty();
     }
     List<PublishedTable> listed =

@@ -8,7 +8,6 @@ import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Publication;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableReplication;
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -86,7 +85,7 @@ public final class ReplicaIdentity {
               .withDetail(
                   "Column list used by the publication does not cover the replica identity."));
     }
-    if (catalog.postgresVersion().isAtLeast(PostgresVersion.V18)
+    if (catalog.postgresVersion().publishesGeneratedColumns()
         && Each.any(sending, it -> !Each.all(identity, id -> it.sends(table.column(id))))) {
       return Optional.of(() ->
           new SqlException(SqlState.INVALID_COLUMN_REFERENCE, refusal)

@@ -34,9 +34,7 @@ public final class ZoneSpans {
   /// A table, or a database with its large objects.
   private record Owner(long databaseId, Placement own, Placement database) {}
 
-  /// @param joins whether the keys between two tables may take their placement. Release 0.2.0 sees
-  ///   boundaries there, and would keep splitting what this one merges
-  public static SpanPlacements of(CatalogSnapshot catalog, boolean joins) {
+  public static SpanPlacements of(CatalogSnapshot catalog) {
     Placement usual = Zones.ofCluster(catalog);
     NavigableMap<StorageId, Owner> owners = owners(catalog);
     Map<Key, Placement> starts = new HashMap<>(Map.of(Keys.TABLES_START, usual));
@@ -56,7 +54,7 @@ public final class ZoneSpans {
           next == null || (group == GroupKeys.NONE && next.getKey().group() != GroupKeys.NONE)
               ? null
               : next.getValue();
-      Placement gap = gap(owner, right, group, usual, joins);
+      Placement gap = gap(owner, right, group, usual);
       starts.put(keys.end(), group == GroupKeys.NONE ? gap : betweenGroups(gap, usual));
       replicas = Math.max(replicas, owner.own.replicas());
       lastGroup = group;
@@ -65,16 +63,13 @@ public final class ZoneSpans {
   }
 
   /// Returns the placement of the keys after a table, or after the group that it ends.
-  private static Placement gap(
-      Owner left, @Nullable Owner right, long group, Placement usual, boolean joins) {
+  private static Placement gap(Owner left, @Nullable Owner right, long group, Placement usual) {
     boolean grouped = group != GroupKeys.NONE;
     boolean sameDatabase = right == null ? grouped : right.databaseId == left.databaseId;
     // Indexes take their numbers from the tables' counter and groups theirs from a hash, so such
     // keys follow nearly every table. Equal neighbours could otherwise never share a range, and
     // each group with a placement of its own would bring an empty range.
-    if (sameDatabase
-        && (grouped || (joins && left.equals(right)))
-        && keeps(left.own, left.database)) {
+    if (sameDatabase && (grouped || left.equals(right)) && keeps(left.own, left.database)) {
       return left.own;
     }
     return sameDatabase || keeps(left.database, usual) ? left.database : usual;

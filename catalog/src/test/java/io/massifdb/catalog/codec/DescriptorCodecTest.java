@@ -52,7 +52,7 @@ final class DescriptorCodecTest {
         List.of(new TypeDeclaration(List.of("c"), ""), new TypeDeclaration(List.of(), "C"))) {
       TypeDescriptor type = plain.withDeclaration(declared);
       assertThat(DescriptorCodec.decode(DescriptorCodec.encode(type))).isEqualTo(type);
-      assertThat(DescriptorFormatCodec.featureOf(type)).isEqualTo(FormatFeature.POSTGRESQL_18);
+      assertThat(DescriptorFormatCodec.featureOf(type)).isEqualTo(FormatFeature.BASE);
     }
   }
 

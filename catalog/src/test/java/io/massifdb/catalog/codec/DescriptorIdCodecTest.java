@@ -24,6 +24,7 @@ class DescriptorIdCodecTest {
             "Sequence.minimum",
             "Sequence.maximum",
             "Sequence.cache",
+            "Restart.value",
             "Table.truncations",
             "Label.place");
   }

@@ -3,7 +3,6 @@ package io.massifdb.catalog.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.catalog.codec.DescriptorCodec;
-import io.massifdb.catalog.codec.DescriptorFormatCodec;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Owner;
@@ -12,7 +11,6 @@ import io.massifdb.catalog.descriptor.Partitioning;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Tenancy;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.GroupKeys;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -45,7 +43,7 @@ class TenantGroupsTest {
   }
 
   @Test
-  void eachFieldIsStoredAndNeedsItsFormatVersion() {
+  void eachFieldIsStored() {
     for (Tenancy tenancy :
         List.of(
             Tenancy.NONE.withGroupName("shop"),
@@ -54,11 +52,6 @@ class TenantGroupsTest {
             Tenancy.NONE.withLocalReads(Tenancy.LocalReads.OFF))) {
       TableDescriptor table = ROOT.withTenancy(tenancy);
       assertThat(DescriptorCodec.decode(DescriptorCodec.encode(table))).isEqualTo(table);
-      assertThat(DescriptorFormatCodec.featureOf(table))
-          .isEqualTo(
-              tenancy.localReads() == Tenancy.NONE.localReads()
-                  ? FormatFeature.TENANT_GROUPS
-                  : FormatFeature.LOCAL_READS);
     }
   }
 }

@@ -35,7 +35,7 @@ class ZoneSpansTest {
   }
 
   private static SpanPlacements spans(CatalogSnapshot catalog) {
-    return ZoneSpans.of(catalog, true);
+    return ZoneSpans.of(catalog);
   }
 
   private static ZoneConfiguration replicas(int count) {
@@ -65,8 +65,7 @@ class ZoneSpansTest {
         EMPTY.with(table(0, 300, replicas(5))).with(table(0, 310, replicas(5)));
     KeySpan both = StorageId.ungrouped(300).span().hull(StorageId.ungrouped(310).span());
 
-    assertThat(ZoneSpans.of(catalog, true).boundariesIn(both)).isEmpty();
-    assertThat(ZoneSpans.of(catalog, false).boundariesIn(both)).hasSize(2);
+    assertThat(ZoneSpans.of(catalog).boundariesIn(both)).isEmpty();
   }
 
   @Test

@@ -13,15 +13,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Turns the journal of one transaction into messages, in the same order.
-final class JournalReplay implements AutoCloseable {
+final class JournalReplay {
   private final IntermediateShapes shapes;
   private final MessageList out;
-  private final Supplier<NetChanges> unordered;
-  private final Runnable tend;
   private final JournalReader reader = new JournalReader();
   private final Set<Long> covered = new HashSet<>();
 
@@ -35,15 +32,11 @@ final class JournalReplay implements AutoCloseable {
   private final List<TableShape> truncated = new ArrayList<>();
 
   private JournalEntry.TruncateOptions options = JournalEntry.TruncateOptions.NONE;
-  private @Nullable NetChanges rewritten;
   private int step;
 
-  JournalReplay(
-      IntermediateShapes shapes, MessageList out, Supplier<NetChanges> unordered, Runnable tend) {
+  JournalReplay(IntermediateShapes shapes, MessageList out) {
     this.shapes = shapes;
     this.out = out;
-    this.unordered = unordered;
-    this.tend = tend;
   }
 
   /// Whether the journal has all of the transaction's changes to the table.
@@ -90,7 +83,8 @@ final class JournalReplay implements AutoCloseable {
           out.truncate(List.of(shape), entry.options());
         }
       }
-      case REWRITE -> addRewritten(shapes.of(tableId, entry.earlierDescriptors()), shape, entry);
+      // As in PostgreSQL, a subscriber converts its rows by running the statement itself.
+      case REWRITE -> {}
     }
   }
 
@@ -108,44 +102,9 @@ final class JournalReplay implements AutoCloseable {
     }
   }
 
-  /// A transaction of 0.2.0 sends what that release sent, whichever node serves the stream.
-  private void addRewritten(@Nullable TableShape older, TableShape shape, JournalEntry entry) {
-    if (older == null) {
-      return;
-    }
-    if (rewritten == null) {
-      rewritten = unordered.get();
-    }
-    for (RowChange change : entry.changes()) {
-      rewritten.add(
-          Publication.Action.UPDATE,
-          older,
-          older.decode(change.before()),
-          shape,
-          shape.decode(change.after()));
-    }
-  }
-
   /// Finishes the current step. Must also be called after the last part.
   void endStep() {
     out.truncate(truncated, options);
     truncated.clear();
-    if (rewritten != null) {
-      for (MessageList list : List.of(rewritten.deletes, rewritten.updates, rewritten.inserts)) {
-        list.forEach((tables, message) -> {
-          tend.run();
-          out.add(tables, message);
-        });
-      }
-      close();
-    }
-  }
-
-  @Override
-  public void close() {
-    if (rewritten != null) {
-      rewritten.close();
-      rewritten = null;
-    }
   }
 }

@@ -12,9 +12,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Orders changes whose real order is unknown, at most one per row: those of a table without a
-/// journal, and those that 0.2.0 recorded for a rewrite. A consumer's constraints hold at every
-/// step if it gets the deletes, then the updates, then the inserts. An update that frees a unique
-/// value which an earlier update may have taken is split into a delete and an insert.
+/// journal. A consumer's constraints hold at every step if it gets the deletes, then the updates,
+/// then the inserts. An update that frees a unique value which an earlier update may have taken is
+/// split into a delete and an insert.
 final class NetChanges implements AutoCloseable {
   /// Once this many taken values are tracked, every further update of a unique value is split.
   private static final int TAKEN_VALUES_MAX = 100_000;

@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Decodes one commit. A table's changes come from its journal if the transaction kept one, and
@@ -59,11 +58,8 @@ final class TransactionDecoder implements AutoCloseable {
     Messages messages = after.source().messages();
     this.truncations = new MessageList(messages, services.feeds().spill());
     this.ordered = new MessageList(messages, services.feeds().spill());
-    Supplier<NetChanges> unordered = () -> new NetChanges(messages, services.feeds().spill());
-    this.net = unordered.get();
-    this.journal =
-        new JournalReplay(
-            new IntermediateShapes(before, after), ordered, unordered, listener::tend);
+    this.net = new NetChanges(messages, services.feeds().spill());
+    this.journal = new JournalReplay(new IntermediateShapes(before, after), ordered);
     if (begin.triggered()) {
       after.tables().forEach((id, shape) -> moves.put(id, before.moveTo(shape)));
     }
@@ -173,7 +169,6 @@ final class TransactionDecoder implements AutoCloseable {
 
   @Override
   public void close() {
-    journal.close();
     truncations.close();
     ordered.close();
     net.close();

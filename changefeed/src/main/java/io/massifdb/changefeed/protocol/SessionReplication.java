@@ -230,6 +230,11 @@ public final class SessionReplication implements ChangeStreams.Replication {
     Work.step();
   }
 
+  @Override
+  public boolean hasTemporarySlot() {
+    return !temporary.isEmpty();
+  }
+
   /// Drops the temporary slots.
   @Override
   public void close() {
@@ -239,6 +244,8 @@ public final class SessionReplication implements ChangeStreams.Replication {
   }
 
   private void authorize() {
+    // Even a look at a slot may show the work of a statement's first run.
+    status.repetition().refuse();
     Authorizer.checkReplication(
         session.user().rights(), session.user().current(), "use replication slots");
   }

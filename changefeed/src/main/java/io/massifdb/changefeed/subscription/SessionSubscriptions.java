@@ -16,12 +16,10 @@ import io.massifdb.changefeed.subscription.worker.SubscriptionJob;
 import io.massifdb.changefeed.subscription.worker.SubscriptionServices;
 import io.massifdb.cluster.job.JobStatus;
 import io.massifdb.ddl.DdlContext;
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.value.Lsns;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.statement.subscription.SubscriptionStatements;
 import io.massifdb.sqlengine.transaction.BlockStatus;
@@ -165,8 +163,7 @@ final class SessionSubscriptions implements SubscriptionStatements.OfSession {
       DdlContext context) {
     SubscriptionOptions given =
         new SubscriptionOptions(create.options(), SubscriptionOptions.OF_CREATE);
-    SubscriptionStatus.Options options =
-        storable(given.over(defaults(create.name(), context)), context);
+    SubscriptionStatus.Options options = given.over(defaults(create.name(), context));
     given.requireConsistent(options.slot() != null);
     boolean connects = given.flag("connect", true);
     boolean createsSlot = given.flag("create_slot", connects);
@@ -214,8 +211,7 @@ final class SessionSubscriptions implements SubscriptionStatements.OfSession {
   }
 
   private static SubscriptionStatus.Options defaults(String name, DdlContext context) {
-    // Version 18 shows another default for streaming.
-    boolean parallel = context.catalog().postgresVersion().isAtLeast(PostgresVersion.V18);
+    boolean parallel = context.catalog().postgresVersion().showsParallelStreaming();
     return new SubscriptionStatus.Options(
         name,
         false,
@@ -223,17 +219,6 @@ final class SessionSubscriptions implements SubscriptionStatements.OfSession {
         "off",
         false,
         new SubscriptionStatus.Additions(parallel, false, true, false));
-  }
-
-  /// An older node would ignore the newer options, and lose them when it writes the subscription.
-  private static SubscriptionStatus.Options storable(
-      SubscriptionStatus.Options options, DdlContext context) {
-    if (!options.additions().equals(SubscriptionStatus.Additions.DEFAULT)
-        && !context.values().isActive(FormatFeature.POSTGRESQL_18)) {
-      throw notNow(
-          "these options of a subscription are not available until the upgrade is finalized");
-    }
-    return options;
   }
 
   private void alter(
@@ -307,7 +292,7 @@ final class SessionSubscriptions implements SubscriptionStatements.OfSession {
   private Subscription withOptions(
       SubscriptionChange.SetOptions change, Subscription old, boolean alone, DdlContext context) {
     var given = new SubscriptionOptions(change.options(), SubscriptionOptions.OF_SET);
-    SubscriptionStatus.Options options = storable(given.over(old.options()), context);
+    SubscriptionStatus.Options options = given.over(old.options());
     if (options.slot() == null && old.isEnabled()) {
       throw notNow("cannot set slot_name = NONE for enabled subscription");
     }

@@ -189,7 +189,11 @@ final class JobDriver {
         } catch (JobStoppedException _) {
           // The next iteration reads the job's new status.
         } catch (RuntimeException e) {
-          LOG.info("job will try again: id={}, reason={}", id, JobErrors.toSql(e).message());
+          LOG.info(
+              "job will try again: id={}, sqlstate={}",
+              id,
+              JobErrors.toSql(e).state(),
+              JobErrors.forLog(e));
           Duration pause = PAUSE_MIN.multipliedBy(1L << Math.min(failures++, 10));
           var _ = Pauses.await(clock, ended, pause.compareTo(PAUSE_MAX) < 0 ? pause : PAUSE_MAX);
         }
@@ -240,7 +244,7 @@ final class JobDriver {
       throw failure;
     }
     SqlException error = JobErrors.toFinal(failure);
-    LOG.warn("job failed: id={}, sqlstate={}", id, error.state(), failure);
+    LOG.warn("job failed: id={}, sqlstate={}", id, error.state(), JobErrors.forLog(failure));
     var _ =
         store.update(
             id, job -> run.owned(job).with(JobStatus.REVERTING, Job.Outcome.failure(error)));
@@ -257,7 +261,11 @@ final class JobDriver {
         throw e;
       }
       if (!JobErrors.toSql(e).state().equals(SqlState.QUERY_CANCELED)) {
-        LOG.warn("job could not clean up: id={}", id, e);
+        LOG.warn(
+            "job could not clean up: id={}, sqlstate={}",
+            id,
+            JobErrors.toSql(e).state(),
+            JobErrors.forLog(e));
       }
     }
   }

@@ -7,6 +7,7 @@ import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.txnlayer.LockNotAvailableException;
 import io.massifdb.txnlayer.TransactionException;
 import io.massifdb.txnlayer.routing.RoutingUnavailableException;
+import org.jspecify.annotations.Nullable;
 
 /// Decides which errors a job retries, and converts the others into SQL errors.
 public final class JobErrors {
@@ -44,6 +45,23 @@ public final class JobErrors {
   public static SqlException toFinal(RuntimeException failure) {
     SqlException error = toSql(failure);
     return isTransient(error) ? new SqlException(UNAVAILABLE, error.message()) : error;
+  }
+
+  /// Returns what the log may say of a failure beside its SQLSTATE, or null. Any message but that
+  /// of a backup's storage can hold a row's values, so a bug shows only its classes and its stack.
+  public static @Nullable Throwable forLog(RuntimeException failure) {
+    if (failure instanceof ArchiveException) {
+      return failure;
+    }
+    return toSql(failure).state().equals(SqlState.INTERNAL_ERROR) ? withoutText(failure) : null;
+  }
+
+  private static Throwable withoutText(Throwable failure) {
+    Throwable cause = failure.getCause();
+    Throwable bare =
+        new Throwable(failure.getClass().getName(), cause == null ? null : withoutText(cause));
+    bare.setStackTrace(failure.getStackTrace());
+    return bare;
   }
 
   public static SqlException toSql(RuntimeException failure) {

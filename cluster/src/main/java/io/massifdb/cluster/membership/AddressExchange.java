@@ -23,13 +23,15 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Lets members find each other without a quorum. Each node trades its [AddressList] with every
 /// member, and also with the addresses of its join list while a member does not answer. It keeps
-/// the list in the file `addresses`.
+/// the list in the file `addresses`. The lists also carry the [ages][DirectoryAges] by which an
+/// outdated copy of a data directory is recognized.
 ///
 /// A starting node calls [#prepare], [#claim] and [#start] in this order. Thread-safe.
 public final class AddressExchange implements AutoCloseable {
@@ -66,6 +68,7 @@ public final class AddressExchange implements AutoCloseable {
   private final NodeAddresses addresses;
   private final Disk disk;
   private final ReplyFile file;
+  private final OwnAge age;
   private final Clock clock;
   private final List<String> join;
   private final PeriodicTask rounds;
@@ -92,6 +95,7 @@ public final class AddressExchange implements AutoCloseable {
     this.addresses = addresses;
     this.disk = disk;
     this.file = new ReplyFile(disk, "addresses");
+    this.age = new OwnAge(disk, addresses.ages());
     this.clock = clock;
     this.join = List.copyOf(join);
     this.rounds =
@@ -117,6 +121,7 @@ public final class AddressExchange implements AutoCloseable {
       known.add(list.node());
     }
     addresses.learn(known);
+    age.read(identity.self());
     AddressClaim prepared = AddressClaim.of(identity.clusterId(), self, known);
     own = self;
     claim = prepared;
@@ -135,21 +140,34 @@ public final class AddressExchange implements AutoCloseable {
   private void requireNoObjection(AddressClaim prepared) throws InterruptedException {
     Set<String> places = new TreeSet<>(join);
     addresses.all().forEach(member -> places.add(member.rpcAddress()));
-    byte[] question = ClusterMessageCodec.encode(new ClusterRequest.Exchange(list()));
+    byte[] question = ClusterMessageCodec.encode(new ClusterRequest.Exchange(listWithAges()));
     List<CompletableFuture<byte[]>> calls =
         places.stream()
             .filter(this::isElsewhere)
             .map(it -> prober.probe(it, 0, question, CHECK))
             .toList();
     var _ = clock.await(CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new)), CHECK);
-    for (CompletableFuture<byte[]> call : calls) {
-      if (call.isDone() && !call.isCompletedExceptionally()) {
-        Optional<String> objection = prepared.objection(decode(call.resultNow()));
-        if (objection.isPresent()) {
-          throw new IllegalStateException(objection.get());
-        }
-      }
+    List<ClusterReply> replies =
+        calls.stream()
+            .filter(call -> call.isDone() && !call.isCompletedExceptionally())
+            .map(call -> decode(call.resultNow()))
+            .toList();
+    // A running original is the more useful news, so the ages come second.
+    Optional<String> objection =
+        Stream.concat(
+                replies.stream().map(prepared::objection),
+                replies.stream().map(this::objectionToAge))
+            .flatMap(Optional::stream)
+            .findFirst();
+    if (objection.isPresent()) {
+      throw new IllegalStateException(objection.get());
     }
+  }
+
+  private Optional<String> objectionToAge(ClusterReply reply) {
+    return reply instanceof ClusterReply.Exchanged(var list) && isOfThisCluster(list.clusterId())
+        ? age.objection(list)
+        : Optional.empty();
   }
 
   /// Returns this node's descriptor with its generation, which is durable before anybody hears it.
@@ -162,6 +180,7 @@ public final class AddressExchange implements AutoCloseable {
     if (!numbered.equals(stored.node())) {
       store(new AddressList(prepared.clusterId(), numbered, list().others()));
     }
+    addresses.setAgeAtStart(age.claim(random));
     addresses.setOwn(numbered);
     own = numbered;
     return numbered;
@@ -190,7 +209,7 @@ public final class AddressExchange implements AutoCloseable {
         rounds.wake();
       }
     }
-    return new ClusterReply.Exchanged(list());
+    return new ClusterReply.Exchanged(listWithAges());
   }
 
   private boolean isOfThisCluster(String clusterId) {
@@ -213,11 +232,25 @@ public final class AddressExchange implements AutoCloseable {
             .toList());
   }
 
+  private AddressList listWithAges() {
+    AddressList list = list();
+    return new AddressList(list.clusterId(), list.node(), list.others(), age.all());
+  }
+
   /// Returns whether the sender runs, and is the newest generation of its node.
   private boolean hear(AddressList list) {
-    AddressClaim.superseded(own, list).ifPresent(reason -> superseded = reason);
-    addresses.learnSecondHand(list.others());
     NodeDescriptor sender = list.node();
+    // A copy must not take its original's place by a later generation.
+    if (addresses.ages().isBehind(list)) {
+      return false;
+    }
+    AddressClaim.superseded(own, list)
+        .or(() -> age.objection(list))
+        .ifPresent(reason -> superseded = reason);
+    if (superseded == null) {
+      age.hear(list);
+    }
+    addresses.learnSecondHand(list.others());
     if (sender.generation() == 0) {
       return false;
     }
@@ -239,6 +272,20 @@ public final class AddressExchange implements AutoCloseable {
     AddressList now = list();
     if (!now.equals(stored)) {
       store(now);
+    }
+    if (raiseAge()) {
+      // The members hear at once that a copy from before this start is outdated.
+      contacts.values().forEach(contact -> contact.askedNanos -= Duration.ofHours(1).toNanos());
+      rounds.wake();
+    }
+  }
+
+  private boolean raiseAge() throws IOException {
+    storing.lock();
+    try {
+      return !rounds.isClosed() && age.raise();
+    } finally {
+      storing.unlock();
     }
   }
 
@@ -320,7 +367,7 @@ public final class AddressExchange implements AutoCloseable {
   private void ask(String address, Contact contact, int turn) {
     contact.calls++;
     contact.askedNanos = clock.monotonicNanos();
-    byte[] question = ClusterMessageCodec.encode(new ClusterRequest.Exchange(list()));
+    byte[] question = ClusterMessageCodec.encode(new ClusterRequest.Exchange(listWithAges()));
     NodeId member = contact.answeredAs;
     // A member that has answered is asked on the connection that is open anyway.
     CompletableFuture<byte[]> call =

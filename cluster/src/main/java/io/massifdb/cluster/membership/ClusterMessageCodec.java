@@ -272,7 +272,10 @@ public final class ClusterMessageCodec {
   }
 
   private static VersionsReply versions(ClusterReply.Versions versions) {
-    VersionsReply.Builder reply = VersionsReply.newBuilder().setActive(versions.active());
+    VersionsReply.Builder reply =
+        VersionsReply.newBuilder()
+            .setActive(versions.active())
+            .addAllLeftovers(versions.leftovers());
     versions
         .spoken()
         .forEach((node, range) ->
@@ -289,7 +292,8 @@ public final class ClusterMessageCodec {
     for (VersionsReply.Spoken each : reply.getSpokenList()) {
       spoken.put(new NodeId(each.getNode()), new VersionRange(each.getOldest(), each.getNewest()));
     }
-    return new ClusterReply.Versions(reply.getActive(), spoken);
+    return new ClusterReply.Versions(
+        reply.getActive(), spoken, List.copyOf(reply.getLeftoversList()));
   }
 
   private static SetStanding standing(NodeId node, NodeStanding standing) {
@@ -487,7 +491,9 @@ public final class ClusterMessageCodec {
   }
 
   private static Addresses addresses(AddressList list) {
-    return Addresses.newBuilder()
+    Addresses.Builder message = Addresses.newBuilder();
+    list.ages().forEach((node, age) -> message.putAges(node.value(), age));
+    return message
         .setClusterId(list.clusterId())
         .setNode(member(list.node()))
         .addAllOthers(list.others().stream().map(ClusterMessageCodec::member).toList())
@@ -495,8 +501,10 @@ public final class ClusterMessageCodec {
   }
 
   private static AddressList addresses(Addresses list) {
+    Map<NodeId, Long> ages = new TreeMap<>();
+    list.getAgesMap().forEach((node, age) -> ages.put(new NodeId(node), age));
     return new AddressList(
-        list.getClusterId(), member(list.getNode()), members(list.getOthersList()));
+        list.getClusterId(), member(list.getNode()), members(list.getOthersList()), ages);
   }
 
   private static NodeDescriptor candidate(Join join) {

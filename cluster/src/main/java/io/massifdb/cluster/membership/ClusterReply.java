@@ -63,7 +63,14 @@ public sealed interface ClusterReply {
   }
 
   /// The active format version, and the versions that each node supports.
-  record Versions(int active, Map<NodeId, VersionRange> spoken) implements ClusterReply {}
+  ///
+  /// @param leftovers after finalizing, the stored objects that the operator must look at
+  record Versions(int active, Map<NodeId, VersionRange> spoken, List<String> leftovers)
+      implements ClusterReply {
+    public Versions(int active, Map<NodeId, VersionRange> spoken) {
+      this(active, spoken, List.of());
+    }
+  }
 
   /// File contents by file name.
   record Diagnostics(Map<String, String> files) implements ClusterReply {}

@@ -281,9 +281,9 @@ public final class Membership {
   }
 
   /// As `massif init` at this node. Blocks.
-  public void initialiseHere(String password) {
+  public void initialiseHere(String password, String postgresVersion) {
     try {
-      if (initialise(new ClusterRequest.Initialise(password, "", ""))
+      if (initialise(new ClusterRequest.Initialise(password, "", postgresVersion))
           instanceof ClusterReply.Refused(String message)) {
         throw new IllegalStateException(message);
       }
@@ -467,7 +467,7 @@ public final class Membership {
     }
     // As a member, this node would make its oldest version active beside nodes that lack it.
     ClusterReply versions = caller.call(address, new ClusterRequest.Versions(), CALL);
-    if (versions instanceof ClusterReply.Versions(int active, _)) {
+    if (versions instanceof ClusterReply.Versions(int active, _, _)) {
       if (active < VersionRange.THIS_BUILD.oldest()) {
         return new ClusterReply.Refused(
             "the cluster of %s must migrate first. %s".formatted(address, EarlierRelease.STOP_ALL));

@@ -223,7 +223,7 @@ public final class MigrationGate {
 
   private static Finding ofAnswer(byte[] answer) {
     if (!(ClusterMessageCodec.decodeReply(answer)
-        instanceof ClusterReply.Versions(int active, _))) {
+        instanceof ClusterReply.Versions(int active, _, _))) {
       return Finding.SILENT;
     }
     if (active >= SPOKEN.oldest()) {

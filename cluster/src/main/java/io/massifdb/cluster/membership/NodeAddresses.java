@@ -29,6 +29,8 @@ public final class NodeAddresses implements AddressBook {
   private final ReentrantLock learning = new ReentrantLock();
   private @Nullable NodeId self;
   private volatile int hosts;
+  private final DirectoryAges ages = new DirectoryAges();
+  private volatile long ageAtStart;
 
   /// Precomputed, because every message needs it.
   private volatile Map<NodeId, String> rpcAddresses = Map.of();
@@ -42,6 +44,24 @@ public final class NodeAddresses implements AddressBook {
   public long generation(NodeId node) {
     NodeDescriptor member = members.get(node);
     return member == null ? 0 : member.generation();
+  }
+
+  @Override
+  public long ageAtStart() {
+    return ageAtStart;
+  }
+
+  void setAgeAtStart(long age) {
+    ageAtStart = age;
+  }
+
+  @Override
+  public boolean isOutdated(NodeId node, long ageAtStart) {
+    return ageAtStart != 0 && DirectoryAges.outdates(ages.of(node), ageAtStart);
+  }
+
+  DirectoryAges ages() {
+    return ages;
   }
 
   public Locality locality(NodeId node) {

@@ -9,6 +9,7 @@ import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.MetaCounter;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.port.KvSender;
+import io.massifdb.kvapi.seam.RandomSource;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -31,6 +32,17 @@ public final class MetaEntries {
       return value;
     }
     throw unavailable(answer);
+  }
+
+  /// Reads a secret of 32 random bytes. The first node that needs it makes it.
+  public byte[] secret(Key key, RandomSource random) {
+    byte[] stored = get(key);
+    while (stored == null) {
+      byte[] fresh = new byte[32];
+      random.nextBytes(fresh);
+      stored = compareAndSet(key, null, fresh) ? fresh : get(key);
+    }
+    return stored;
   }
 
   public List<KeyValue> scan(Key prefix) {

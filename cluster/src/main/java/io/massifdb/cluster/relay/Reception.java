@@ -25,11 +25,6 @@ final class Reception {
     this.doubted = doubted;
   }
 
-  /// Whether a member has probed this node through another, and so knows the feature to be active.
-  boolean hasAdmittedAny() {
-    return !origins.isEmpty();
-  }
-
   void register(Channel channel, Handler handler) {
     node.direct()
         .register(

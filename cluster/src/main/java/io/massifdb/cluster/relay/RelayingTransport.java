@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /// A transport that reaches a member through a third node while the direct link is cut or slow. It
@@ -20,7 +19,7 @@ import java.util.function.Supplier;
 /// more lookup at each end. Thread-safe.
 public final class RelayingTransport implements Transport {
   private final Transport direct;
-  private final BooleanSupplier isActive;
+
   private final RelayParts node;
   private final Forwarding forwarding;
   private final Reception reception;
@@ -28,15 +27,10 @@ public final class RelayingTransport implements Transport {
   private volatile boolean stopped;
 
   /// @param members returns the nodes that are not retired, in a fixed order
-  /// @param isActive whether all members know the relay's channels
   public RelayingTransport(
-      Transport direct,
-      Clock clock,
-      RandomSource random,
-      Supplier<List<NodeId>> members,
-      BooleanSupplier isActive) {
+      Transport direct, Clock clock, RandomSource random, Supplier<List<NodeId>> members) {
     this.direct = direct;
-    this.isActive = isActive;
+
     this.node =
         new RelayParts(
             direct,
@@ -44,14 +38,9 @@ public final class RelayingTransport implements Transport {
             clock,
             random.nextLong(),
             members,
-            this::mayProbe);
+            () -> !stopped);
     this.forwarding = new Forwarding(node);
     this.reception = new Reception(node, origin -> watch(origin).doubt(false));
-  }
-
-  /// A node that starts behind a cut link may need a detour in order to read the active version.
-  private boolean mayProbe() {
-    return !stopped && (isActive.getAsBoolean() || reception.hasAdmittedAny());
   }
 
   /// Answers probes and passes messages on from now on.

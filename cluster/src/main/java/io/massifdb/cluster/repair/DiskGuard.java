@@ -1,6 +1,8 @@
 package io.massifdb.cluster.repair;
 
 import io.massifdb.cluster.membership.ClusterReply.StatusReport;
+import io.massifdb.cluster.repair.RepairMessage.Pressure;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
@@ -8,6 +10,7 @@ import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.seam.Disk;
 import io.massifdb.kvapi.seam.Transport.Channel;
+import io.massifdb.rangestore.loop.DiskRoom;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -16,10 +19,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Watches the disk of its node and acts on its [DiskLevel]. While the disk is full it follows a
+/// Watches the disk of its node and acts on its [DiskLevel]. It fits the store's own writes to the
+/// disk, and tells all leaseholders of its [Pressure]. While the disk is full it follows a
 /// [FullDiskPlan] and tells all gateways which spans are closed. Nothing is sent while every disk
 /// has room. The steps belong to one thread; the rest is thread-safe.
 final class DiskGuard {
@@ -32,16 +37,23 @@ final class DiskGuard {
 
   private record Notice(List<KeySpan> closed, long heardNanos) {}
 
+  private record Heard(Pressure pressure, long heardNanos) {}
+
   private final RepairParts node;
 
   /// The notices of nodes with a full disk, including this one.
   private final Map<NodeId, Notice> notices = new ConcurrentSkipListMap<>();
+
+  /// The pressures of nodes with a scarce disk, including this one.
+  private final Map<NodeId, Heard> pressures = new ConcurrentSkipListMap<>();
 
   private final AtomicBoolean transferring = new AtomicBoolean();
   private volatile DiskLevel level = DiskLevel.ROOM;
   private volatile int paused;
   private Set<NodeId> plannedFor = Set.of();
   private long plannedNanos;
+  private Pressure told = Pressure.NONE;
+  private long toldNanos;
 
   DiskGuard(RepairParts node) {
     this.node = node;
@@ -71,23 +83,61 @@ final class DiskGuard {
     notices.remove(from);
   }
 
+  void heard(NodeId from, Pressure pressure) {
+    if (pressure.scarce()) {
+      pressures.put(from, new Heard(pressure, node.clock().monotonicNanos()));
+    } else {
+      pressures.remove(from);
+    }
+  }
+
   void step() throws IOException {
     node.disk().space().ifPresent(this::measured);
     long now = node.clock().monotonicNanos();
     notices.values().removeIf(notice -> now - notice.heardNanos() > NOTICE_VALID.toNanos());
-    if (level == DiskLevel.FULL
+    pressures.values().removeIf(heard -> now - heard.heardNanos() > NOTICE_VALID.toNanos());
+    slowCleanUps();
+    if (level.isAtLeast(DiskLevel.FULL)
         && (now - plannedNanos >= PLAN.toNanos() || !plannedFor.equals(fullNodes()))) {
       plannedNanos = now;
       plan();
     }
-    List<KeySpan> closed = notices.values().stream().flatMap(it -> it.closed().stream()).toList();
+    closeSpans();
+  }
+
+  private void slowCleanUps() {
+    Set<NodeId> scarce = nodesWith(Pressure::scarce);
+    scarce.addAll(notices.keySet());
+    node.store().disks().set(scarce, nodesWith(Pressure::behind));
+  }
+
+  private void closeSpans() {
+    List<KeySpan> closed = closedBy(_ -> true);
     node.sender()
         .writeGate()
         .close(
             closed,
+            closedBy(nodesWith(Pressure::exhausted)::contains),
             closed.isEmpty()
                 ? ""
                 : "could not write: the disk is full on nodes " + notices.keySet());
+  }
+
+  private List<KeySpan> closedBy(Predicate<NodeId> nodes) {
+    return notices.entrySet().stream()
+        .filter(it -> nodes.test(it.getKey()))
+        .flatMap(it -> it.getValue().closed().stream())
+        .toList();
+  }
+
+  private Set<NodeId> nodesWith(Predicate<Pressure> flag) {
+    Set<NodeId> nodes = new TreeSet<>();
+    pressures.forEach((from, heard) -> {
+      if (flag.test(heard.pressure())) {
+        nodes.add(from);
+      }
+    });
+    return nodes;
   }
 
   private Set<NodeId> fullNodes() {
@@ -98,22 +148,45 @@ final class DiskGuard {
 
   private void measured(Disk.Space space) {
     DiskLevel before = level;
-    DiskLevel now = before.next(space, node.settings());
-    if (now == before) {
-      return;
+    level = before.next(space, node.settings());
+    if (level != before) {
+      changed(before, level, space.availableBytes() >> 20);
     }
-    level = now;
-    node.condition().setFull(now != DiskLevel.ROOM);
-    node.store().compactions().setScarce(now != DiskLevel.ROOM);
-    long mebibytes = space.availableBytes() >> 20;
+    boolean scarce = level.isAtLeast(DiskLevel.SCARCE);
+    long reserve = RepairSettings.reserveBytes(space.capacityBytes(), node.settings());
+    boolean behind = node.store().fitTo(new DiskRoom(space.availableBytes(), reserve, scarce));
+    announce(new Pressure(scarce, behind, level == DiskLevel.EXHAUSTED));
+  }
+
+  private void announce(Pressure pressure) {
+    heard(node.self(), pressure);
+    long now = node.clock().monotonicNanos();
+    boolean isDue = pressure.scarce() && now - toldNanos >= PLAN.toNanos();
+    if ((isDue || !pressure.equals(told))
+        && node.settings().isActive(FormatFeature.DISK_PRESSURE)) {
+      told = pressure;
+      toldNanos = now;
+      tell(pressure);
+    }
+  }
+
+  private void changed(DiskLevel before, DiskLevel now, long mebibytes) {
+    node.condition().setFull(now.isAtLeast(DiskLevel.LOW));
     switch (now) {
-      case ROOM -> LOG.info("this node takes replicas again: available_mib={}", mebibytes);
+      case ROOM, SCARCE -> {
+        if (before.isAtLeast(DiskLevel.LOW)) {
+          LOG.info("this node takes replicas again: available_mib={}", mebibytes);
+        }
+      }
       case LOW ->
           LOG.warn("the disk is low, so this node sheds replicas: available_mib={}", mebibytes);
       case FULL ->
           LOG.error("the disk is full, so tables cannot grow on it: available_mib={}", mebibytes);
+      case EXHAUSTED ->
+          LOG.error(
+              "the disk is full, and has room for few deletions: available_mib={}", mebibytes);
     }
-    if (before == DiskLevel.FULL) {
+    if (before.isAtLeast(DiskLevel.FULL) && !now.isAtLeast(DiskLevel.FULL)) {
       plannedFor = Set.of();
       pause(Set.of());
       relieved(node.self());

@@ -23,6 +23,23 @@ sealed interface RepairMessage {
   /// The sender's disk is not full any more.
   record Relieved() implements RepairMessage {}
 
+  /// What the sender's disk allows the clean-ups and deletions of its ranges.
+  ///
+  /// @param scarce false once the disk has room again
+  /// @param behind the sender has yet to compact away what clean-ups have removed
+  /// @param exhausted its closed spans take only few deletions
+  record Pressure(boolean scarce, boolean behind, boolean exhausted) implements RepairMessage {
+    static final Pressure NONE = new Pressure(false, false, false);
+
+    private static Pressure of(int flags) {
+      return new Pressure((flags & 1) != 0, (flags & 2) != 0, (flags & 4) != 0);
+    }
+
+    private int flags() {
+      return (scarce ? 1 : 0) | (behind ? 2 : 0) | (exhausted ? 4 : 0);
+    }
+  }
+
   record Yes() implements RepairMessage {}
 
   record No() implements RepairMessage {}
@@ -44,6 +61,7 @@ sealed interface RepairMessage {
         it.closed().forEach(out::span);
       }
       case Relieved _ -> out.u8(5);
+      case Pressure it -> out.u8(10).u8(it.flags());
       case Yes _ -> out.u8(6);
       case No _ -> out.u8(7);
       case Pending _ -> out.u8(8);
@@ -67,6 +85,7 @@ sealed interface RepairMessage {
         case 8 -> new Pending();
         case 9 ->
             new Computed(new Checksum(in.i64(), HexFormat.of().formatHex(in.bytes()), in.i64()));
+        case 10 -> Pressure.of(in.u8());
         default -> new No();
       };
     } catch (AssertionError | IllegalArgumentException _) {

@@ -1,6 +1,7 @@
 package io.massifdb.cluster.repair;
 
 import io.massifdb.kvapi.settings.ClusterSetting;
+import io.massifdb.kvapi.settings.ClusterSettings;
 import java.time.Duration;
 import java.util.List;
 
@@ -41,5 +42,16 @@ public final class RepairSettings {
   public static final List<ClusterSetting<?>> ALL =
       List.of(CHECK_INTERVAL, CHECK_RATE, RESERVE_PERCENT, RESERVE_MAX);
 
+  /// Flushes, compactions and the Raft log need this much, however small the disk.
+  private static final long WORKING_BYTES = 256L << 20;
+
   private RepairSettings() {}
+
+  /// Returns the part of a disk that tables may not take.
+  public static long reserveBytes(long capacityBytes, ClusterSettings settings) {
+    long percent = settings.get(RESERVE_PERCENT);
+    long wanted =
+        Math.max(capacityBytes / 100 * percent, Math.min(WORKING_BYTES, capacityBytes / 4));
+    return percent == 0 ? 0 : Math.min(wanted, settings.get(RESERVE_MAX));
+  }
 }

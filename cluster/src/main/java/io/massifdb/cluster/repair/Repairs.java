@@ -34,6 +34,8 @@ public final class Repairs implements MetricSource, AutoCloseable {
   private final CheckRounds rounds;
   private final DiskGuard guard;
   private final List<PeriodicTask> tasks;
+  private final List<PeriodicTask> diskTasks;
+  private final PeriodicTask ballast;
   private volatile boolean damaged;
   private volatile int rebuilding;
 
@@ -44,15 +46,31 @@ public final class Repairs implements MetricSource, AutoCloseable {
     this.tasks =
         List.of(
             task("replica-checks", rounds::pause, rounds::step),
+            task("system-range", () -> COLLECT, this::followSystemRange));
+    this.diskTasks =
+        List.of(
             task("disk-guard", () -> DiskGuard.STEP, guard::step),
-            task("system-range", () -> COLLECT, this::followSystemRange),
             task("disk-relief", () -> RECLAIM, this::reclaim));
+    this.ballast =
+        task("disk-ballast", () -> COLLECT, () -> Ballast.keep(node.disk(), node.settings()));
     node.transport().register(Channel.REPAIR, this::receive);
   }
 
   /// Starts the background work. Without it, the node only answers other nodes' checks.
   public void start() {
     tasks.forEach(task -> task.start(node.scheduler()));
+    guardDisk();
+    keepBallast();
+  }
+
+  /// Starts only the upkeep of the [Ballast].
+  public void keepBallast() {
+    ballast.start(node.scheduler());
+  }
+
+  /// Starts only the work that keeps the disk from filling up.
+  public void guardDisk() {
+    diskTasks.forEach(task -> task.start(node.scheduler()));
   }
 
   private PeriodicTask task(String name, Supplier<Duration> interval, PeriodicTask.Step step) {
@@ -103,6 +121,7 @@ public final class Repairs implements MetricSource, AutoCloseable {
       case RepairMessage.Collect it -> later(reply, () -> collect(checks.result(it.marker())));
       case RepairMessage.Full it -> guard.full(from, it.closed());
       case RepairMessage.Relieved _ -> guard.relieved(from);
+      case RepairMessage.Pressure it -> guard.heard(from, it);
       case RepairMessage.Yes _,
           RepairMessage.No _,
           RepairMessage.Pending _,
@@ -174,9 +193,8 @@ public final class Repairs implements MetricSource, AutoCloseable {
     if (rebuilding > 0) {
       warnings.add(rebuilding + " replicas of this node are being rebuilt");
     }
-    if (guard.level() != DiskLevel.ROOM) {
-      warnings.add(
-          "the disk of this node is " + (guard.level() == DiskLevel.FULL ? "full" : "low"));
+    if (guard.level().isAtLeast(DiskLevel.LOW)) {
+      warnings.add("the disk of this node is " + (guard.level() == DiskLevel.LOW ? "low" : "full"));
     }
     if (guard.refusesWrites()) {
       warnings.add("writes are refused because disks are full");
@@ -203,7 +221,7 @@ public final class Repairs implements MetricSource, AutoCloseable {
     scrape.flag(
         "massif_disk_full",
         "1 while less than the disk's reserve is available",
-        guard.level() == DiskLevel.FULL);
+        guard.level().isAtLeast(DiskLevel.FULL));
     scrape.gauge(
         "massif_replicas_paused",
         "Replicas that take no entries because the disk is full",
@@ -217,5 +235,7 @@ public final class Repairs implements MetricSource, AutoCloseable {
   @Override
   public void close() {
     tasks.forEach(PeriodicTask::close);
+    diskTasks.forEach(PeriodicTask::close);
+    ballast.close();
   }
 }

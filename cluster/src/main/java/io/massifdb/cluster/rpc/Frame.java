@@ -10,16 +10,18 @@ sealed interface Frame {
   ///
   /// @param called the member that the caller means to reach; 0 for whoever listens
   /// @param generation of the caller's descriptor; 0 if it does not tell
+  /// @param ageAtStart of the caller's data directory; 0 if it does not tell
   record Greeting(
       String clusterId,
       int node,
       VersionRange versions,
       int activeVersion,
       int called,
-      long generation)
+      long generation,
+      long ageAtStart)
       implements Frame {
     Greeting(String clusterId, int node, VersionRange versions, int activeVersion) {
-      this(clusterId, node, versions, activeVersion, 0, 0);
+      this(clusterId, node, versions, activeVersion, 0, 0, 0);
     }
   }
 

@@ -33,7 +33,8 @@ final class FrameCodec {
               VersionRange versions,
               int active,
               int called,
-              long generation) ->
+              long generation,
+              long ageAtStart) ->
           envelope
               .setKind(Envelope.Kind.HELLO)
               .setPayload(
@@ -46,6 +47,7 @@ final class FrameCodec {
                       .setActiveVersion(active)
                       .setCalledNode(called)
                       .setGeneration(generation)
+                      .setAgeAtStart(ageAtStart)
                       .build()
                       .toByteString());
       case Frame.Call(long id, Channel channel, byte[] payload) ->
@@ -125,7 +127,8 @@ final class FrameCodec {
         new VersionRange(hello.getOldestVersion(), hello.getNewestVersion()),
         hello.getActiveVersion(),
         hello.getCalledNode(),
-        hello.getGeneration());
+        hello.getGeneration(),
+        hello.getAgeAtStart());
   }
 
   private static int number(Channel channel) {

@@ -71,13 +71,19 @@ final class Handshake {
     return greeting(0);
   }
 
-  /// Greets one member. A call to whoever listens (0) tells no generation, so that an outdated copy
-  /// of a node can still learn that it is one.
+  /// Greets one member. A call to whoever listens (0) tells no generation and no age, so that an
+  /// outdated copy of a node can still learn that it is one.
   Frame.Greeting greeting(int called) {
     Member member = self;
     long generation = called == 0 ? 0 : members.generation(new NodeId(member.node()));
     return new Frame.Greeting(
-        member.clusterId(), member.node(), spoken, active.getAsInt(), called, generation);
+        member.clusterId(),
+        member.node(),
+        spoken,
+        active.getAsInt(),
+        called,
+        generation,
+        called == 0 ? 0 : members.ageAtStart());
   }
 
   /// Why the caller is refused, in words that are clear in the logs of both; null to accept it.
@@ -96,8 +102,9 @@ final class Handshake {
       return "%s listens at the address at which %s expects node %d"
           .formatted(ownName, callerName, caller.called());
     }
-    if (caller.generation() != 0
-        && caller.generation() < members.generation(new NodeId(caller.node()))) {
+    NodeId node = new NodeId(caller.node());
+    if ((caller.generation() != 0 && caller.generation() < members.generation(node))
+        || members.isOutdated(node, caller.ageAtStart())) {
       return callerName + " runs on an outdated copy of its data directory";
     }
     return versionRefusal(caller, callerName, own, ownName);

@@ -30,7 +30,8 @@ record Introduction(
             greeting.versions(),
             greeting.activeVersion(),
             0,
-            greeting.generation());
+            greeting.generation(),
+            greeting.ageAtStart());
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (DataOutputStream out = new DataOutputStream(bytes)) {
       out.write(FrameCodec.encode(open).array());

@@ -2,17 +2,10 @@ package io.massifdb.cluster.schedule;
 
 import static io.massifdb.expression.SqlException.invalidParameter;
 
-import com.cronutils.model.CronType;
-import com.cronutils.model.definition.CronDefinitionBuilder;
-import com.cronutils.model.time.ExecutionTime;
-import com.cronutils.parser.CronParser;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.settings.SettingText;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Map;
 
@@ -61,17 +54,6 @@ public interface Recurrence {
                 "@yearly", "0 0 1 1 *",
                 "@annually", "0 0 1 1 *")
             .getOrDefault(text, text);
-    if (!fields.matches("[0-9a-z*,/ \t-]{9,400}") || fields.split("\\s+").length != 5) {
-      throw invalidParameter("it does not have five fields");
-    }
-    CronParser parser = new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.UNIX));
-    ExecutionTime times = ExecutionTime.forCron(parser.parse(fields).validate());
-    return millis ->
-        times
-            .nextExecution(
-                Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS).atZone(ZoneOffset.UTC))
-            .orElseThrow(() -> invalidParameter("it matches no existing date"))
-            .toInstant()
-            .toEpochMilli();
+    return CronFields.parse(fields);
   }
 }

@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -73,6 +74,12 @@ public final class ClusterVersion {
   private volatile boolean finalizesItself;
   private volatile boolean pending;
 
+  /// The stored version that this node has raised without an operator; 0 if it has not.
+  private volatile int raisedFrom;
+
+  private volatile IntFunction<List<String>> leftovers = _ -> List.of();
+  private volatile Runnable afterFinalizing = () -> {};
+
   /// @param unfit receives the reason if this node does not support the active version
   public ClusterVersion(
       NodeId self,
@@ -99,6 +106,23 @@ public final class ClusterVersion {
   public void keepIn(StoreFormat format) throws IOException {
     active.accumulateAndGet(format.check(), Math::max);
     directory = format;
+  }
+
+  /// @param finder names the stored objects that an upgrade from the given version concerns
+  public void findLeftoversWith(IntFunction<List<String>> finder) {
+    leftovers = finder;
+  }
+
+  /// Names the stored objects that the operator must look at, each with its repair. It is empty
+  /// unless an upgrade awaits finalizing, or this run of the node finalizes one by itself.
+  public List<String> leftovers() {
+    int from = raisedFrom > 0 ? raisedFrom : active();
+    return from < spoken.newest() ? leftovers.apply(from) : List.of();
+  }
+
+  /// @param work runs on this node each time that an operator has finalized through it
+  public void afterFinalizing(Runnable work) {
+    afterFinalizing = work;
   }
 
   /// For a cluster that has no operator.
@@ -139,6 +163,7 @@ public final class ClusterVersion {
         var _ = entries.compareAndSet(Keys.ACTIVE_VERSION, stored, encode(target));
       }
     }
+    afterFinalizing.run();
   }
 
   private List<String> olderMembers(Map<NodeId, VersionRange> ranges, int target) {
@@ -274,6 +299,9 @@ public final class ClusterVersion {
       // A member that was last started with an earlier release does not hold a migration up.
       int raised = Math.max(common, spoken.oldest());
       if (raised > version) {
+        if (finalizesItself && stored != null) {
+          raisedFrom = version;
+        }
         if (!entries.compareAndSet(Keys.ACTIVE_VERSION, stored, encode(raised))) {
           return false;
         }

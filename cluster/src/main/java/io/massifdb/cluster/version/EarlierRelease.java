@@ -5,7 +5,7 @@ package io.massifdb.cluster.version;
 public final class EarlierRelease {
   public static final String STOP_ALL =
       ("A cluster below format version %d cannot be upgraded node by node: stop all its nodes and"
-           + " start them with the newer release, or first upgrade it to 0.2.0 and finalize that")
+           + " start them with the newer release, or first upgrade it to 0.3.0 and finalize that")
           .formatted(VersionRange.THIS_BUILD.oldest());
 
   /// A node of version 1 gives no reason for its refusal. This describes how its connection ends.

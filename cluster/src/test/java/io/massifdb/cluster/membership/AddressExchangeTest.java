@@ -102,7 +102,11 @@ class AddressExchangeTest {
 
     Machine copy() throws IOException {
       Machine copy = new Machine(identity);
-      new ReplyFile(copy.disk, "addresses").write(new ReplyFile(disk, "addresses").read());
+      for (String name : List.of("addresses", "ages")) {
+        if (disk.exists(name)) {
+          new ReplyFile(copy.disk, name).write(new ReplyFile(disk, name).read());
+        }
+      }
       return copy;
     }
   }
@@ -239,6 +243,70 @@ class AddressExchangeTest {
       assertThat(copy.stopped).contains("node 2 of this cluster already runs at old2");
       copy.stop();
     }
+  }
+
+  @Test
+  void aCopyOfARunningNodeStopsAlthoughItsOriginalIsGone() throws IOException {
+    Machine copy = node(2).copy();
+    settle();
+    node(2).stop();
+    for (String address : List.of("old2", "elsewhere")) {
+      copy.start(address);
+      settle();
+      assertThat(copy.stopped).contains("outdated copy", "node 2 has run on");
+      assertThat(node(1).addresses.isOutdated(new NodeId(2), copy.addresses.ageAtStart()))
+          .isEqualTo(address.equals("old2"));
+      copy.stop();
+    }
+    node(2).start("old2");
+    assertAllKnow("old1", "old2", "old3", "old4", "old5");
+    assertThat(node(1).addresses.isOutdated(new NodeId(2), node(2).addresses.ageAtStart()))
+        .isFalse();
+  }
+
+  @Test
+  void oneShortRunOutdatesACopyOfAStoppedNode() throws IOException {
+    node(2).stop();
+    Machine copy = node(2).copy();
+    node(2).start("old2");
+    timeline.runFor(Duration.ofMillis(500));
+    node(2).stop();
+    copy.start("old2");
+    settle();
+    assertThat(copy.stopped).contains("node 2 has run on");
+  }
+
+  @Test
+  void aCopyThatStartsFirstNeitherCatchesUpNorOustsItsOriginal() throws IOException {
+    Machine copy = node(2).copy();
+    settle();
+    settle();
+    stopAll();
+    for (int start = 0; start < 3; start++) {
+      copy.stop();
+      copy.start("copy", "old1");
+      timeline.runFor(Duration.ofMinutes(1));
+      assertThat(copy.stopped).isEmpty();
+    }
+    node(1).start("old1");
+    settle();
+    assertThat(copy.stopped).contains("node 2 has run on");
+    copy.stop();
+    IntStream.rangeClosed(2, 5).forEach(it -> node(it).start("old" + it));
+    assertAllKnow("old1", "old2", "old3", "old4", "old5");
+  }
+
+  @Test
+  void copiesOfAllNodesFromOneMomentRun() throws IOException {
+    List<Machine> copies = new ArrayList<>();
+    for (int number = 1; number <= 5; number++) {
+      copies.add(node(number).copy());
+    }
+    settle();
+    stopAll();
+    copies.forEach(it -> it.start("old" + it.identity.self().value()));
+    settle();
+    copies.forEach(it -> assertKnows(it, "old1", "old2", "old3", "old4", "old5"));
   }
 
   @Test

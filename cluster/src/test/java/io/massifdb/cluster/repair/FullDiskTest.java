@@ -38,6 +38,10 @@ class FullDiskTest {
   @Test
   void theReserveSuitsSmallAndHugeDisks() {
     assertThat(level(DiskLevel.ROOM, 500 * GIB, 10 * GIB)).isEqualTo(DiskLevel.ROOM);
+    assertThat(level(DiskLevel.ROOM, 500 * GIB, 2500 * MIB)).isEqualTo(DiskLevel.SCARCE);
+    assertThat(level(DiskLevel.LOW, 500 * GIB, 2500 * MIB)).isEqualTo(DiskLevel.SCARCE);
+    assertThat(level(DiskLevel.ROOM, 500 * GIB, 200 * MIB)).isEqualTo(DiskLevel.EXHAUSTED);
+    assertThat(level(DiskLevel.EXHAUSTED, 400 * MIB, 105 * MIB)).isEqualTo(DiskLevel.FULL);
     assertThat(level(DiskLevel.ROOM, 500 * GIB, 1500 * MIB)).isEqualTo(DiskLevel.LOW);
     assertThat(level(DiskLevel.ROOM, 500 * GIB, 1000 * MIB)).isEqualTo(DiskLevel.FULL);
     assertThat(level(DiskLevel.ROOM, 400 * MIB, 300 * MIB)).isEqualTo(DiskLevel.ROOM);
@@ -94,11 +98,32 @@ class FullDiskTest {
   void theGateRefusesExactlyTheClosedSpans() {
     WriteGate gate = new WriteGate();
     gate.close(
-        List.of(new KeySpan(Key.of(5), Key.of(9)), new KeySpan(Key.of(6), Key.of(7))), "full");
+        List.of(new KeySpan(Key.of(5), Key.of(9)), new KeySpan(Key.of(6), Key.of(7))),
+        List.of(),
+        "full");
     assertThat(IntStream.range(4, 11).filter(it -> !gate.isOpen(Key.of(it))))
         .containsExactly(5, 6, 7, 8);
     assertThatThrownBy(() -> gate.requireOpen(Key.of(8))).isInstanceOf(DiskFullException.class);
-    gate.close(List.of(), "");
+    gate.close(List.of(), List.of(), "");
     assertThat(gate.isOpen(Key.of(8))).isTrue();
+  }
+
+  @Test
+  void anExhaustedSpanTakesOnlyFewDeletions() {
+    WriteGate gate = new WriteGate();
+    List<KeySpan> exhausted = List.of(KeySpan.prefix(Key.of(5)));
+    gate.close(List.of(TABLES), exhausted, "full");
+    for (int i = 0; i < MIB; i++) {
+      gate.requireRoomToDelete(Key.of(5));
+      gate.requireRoomToDelete(Key.of(6));
+    }
+    gate.close(List.of(TABLES), exhausted, "full");
+    assertThatThrownBy(() -> gate.requireRoomToDelete(Key.of(5)))
+        .isInstanceOf(DiskFullException.class);
+    gate.requireRoomToDelete(Key.of(6));
+
+    gate.close(List.of(TABLES), List.of(), "full");
+    gate.close(List.of(TABLES), exhausted, "full");
+    gate.requireRoomToDelete(Key.of(5));
   }
 }

@@ -181,10 +181,13 @@ public final class TypeDrops {
         .orElse(null);
   }
 
-  /// Drops the columns of the table's row type.
+  /// Drops the types and columns that use the table's row type.
   public static CatalogSnapshot withoutColumnsOf(
       TableDescriptor table, Set<Long> leaving, DdlContext context) {
     CatalogSnapshot catalog = context.catalog();
+    for (TypeDescriptor type : catalog.typesOfRowType(table.id())) {
+      catalog = withoutType(type, true, context.with(catalog)).catalog();
+    }
     for (TableDescriptor user : catalog.usersOfRowType(table.id())) {
       if (!leaving.contains(user.id())) {
         catalog =

@@ -1,13 +1,20 @@
 package io.massifdb.ddl.column;
 
+import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.name.CatalogNames;
+import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.collation.Collation;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
 import io.massifdb.sqlfrontend.tree.Ddl.ColumnDefinition;
@@ -47,16 +54,20 @@ public final class ColumnTypes {
 
   /// The type carries COLLATE "C" and similar collations until the column's descriptor stores them.
   private static SqlType declared(SqlType written, DdlContext context) {
-    return collatedAs(written, context.resolveForColumn(written));
+    return collatedAs(written, context.resolveForColumn(written), context);
   }
 
-  public static SqlType collatedAs(SqlType written, SqlType type) {
+  public static SqlType collatedAs(SqlType written, SqlType type, DdlContext context) {
     Collation stated = written.statedCollation();
+    String ofDomain = CatalogTypes.codePointCollation(type, context.catalog());
+    if (stated == null && !ofDomain.isEmpty()) {
+      return type.withCollation(Collation.named(ofDomain));
+    }
     return stated != null
             && type.isCollatable()
             && !BuiltInCollations.listedName(stated.name()).isEmpty()
         ? type.withCollation(stated)
-        : type;
+        : DefaultCollations.applied(written, type, context);
   }
 
   private static ColumnDefinition resolved(ColumnDefinition column, DdlContext context) {
@@ -70,6 +81,39 @@ public final class ColumnTypes {
         column.defaultValue(),
         column.constraints(),
         column.storage());
+  }
+
+  /// Refuses a new column of type `record` in a table that dumps hold, since no dump of its rows
+  /// would load.
+  public static void requireNamedRows(CatalogSnapshot before, CatalogSnapshot after) {
+    for (TableDescriptor table : after.tablesChangedSince(before)) {
+      if (table.isView()
+          || after
+              .schema(table.schemaId())
+              .filter(it -> CatalogNames.isTemporary(it.name()))
+              .isPresent()) {
+        continue;
+      }
+      List<ColumnDescriptor> old =
+          before.table(table.id()).map(TableDescriptor::columns).orElse(List.of());
+      for (ColumnDescriptor column : table.columns()) {
+        // An existing column is a record for a moment while it follows the table of its type.
+        if (isRecord(column)
+            && !Each.any(old, it -> it.id() == column.id() || it.name().equals(column.name()))) {
+          throw new SqlException(
+                  SqlState.INVALID_TABLE_DEFINITION,
+                  "column \"%s\" has pseudo-type %s"
+                      .formatted(column.name(), column.type().displayName()))
+              .withHint("Cast the value to a composite type.");
+        }
+      }
+    }
+  }
+
+  private static boolean isRecord(ColumnDescriptor column) {
+    SqlType type = column.type().isArray() ? column.type().elementType() : column.type();
+    RowType row = type.row();
+    return !column.hidden() && type.kind() == TypeKind.RECORD && (row == null || !row.isNamed());
   }
 
   public static void requireKeyType(ColumnDescriptor column) {

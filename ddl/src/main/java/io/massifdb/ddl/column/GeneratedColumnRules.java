@@ -2,10 +2,8 @@ package io.massifdb.ddl.column;
 
 import static io.massifdb.ddl.DdlContext.column;
 
-import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Function;
@@ -55,14 +53,6 @@ public final class GeneratedColumnRules {
             FunctionLibrary.functions(function.toLowerCase(Locale.ROOT)),
             it -> !it.isNewerThan15());
     return !found.isEmpty() && Each.all(found, it -> it.isVolatile() || it.isStable());
-  }
-
-  /// Whether the column must be generated in all tables of a partition tree. At version 15 a
-  /// partition may differ from its parent in a stored one.
-  public static boolean bindsPartitions(ColumnDescriptor column, CatalogSnapshot catalog) {
-    return catalog.postgresVersion() == PostgresVersion.V15
-        ? column.isComputedOnRead()
-        : column.isGenerated();
   }
 
   /// The error for a partition's column that is stored while its parent's is virtual, or the

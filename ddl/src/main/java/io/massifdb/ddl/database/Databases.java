@@ -17,6 +17,7 @@ import io.massifdb.ddl.role.Roles;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collation.BuiltinLocale;
+import io.massifdb.expression.collation.DatabaseLocale;
 import io.massifdb.expression.ignored.PostgresSetting;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
@@ -53,6 +54,12 @@ public final class Databases {
   private Databases() {}
 
   public static SchemaChange create(Ddl.CreateDatabase statement, DdlContext context) {
+    return create(statement, DatabaseLocale.CODE_POINTS, context);
+  }
+
+  /// @param inherited the locale of the template
+  public static SchemaChange create(
+      Ddl.CreateDatabase statement, DatabaseLocale inherited, DdlContext context) {
     String name = last(statement.name());
     if (context.catalog().database(name).isPresent()) {
       throw new SqlException(
@@ -61,11 +68,15 @@ public final class Databases {
     String owner = databaseOwner(statement.options(), context);
     checkLocale(statement.options());
     DatabaseLimits limits = LoginOptions.limits(statement.options(), DatabaseLimits.NONE);
+    DatabaseLocale locale = DatabaseLocale.of(statement.options(), inherited);
     long id = context.newId().getAsLong();
     return SchemaChange.of(
         context
             .catalog()
-            .with(new DatabaseDescriptor(id, name, Owner.named(owner), 0).withLimits(limits))
+            .with(
+                new DatabaseDescriptor(id, name, Owner.named(owner), 0)
+                    .withLimits(limits)
+                    .withLocale(locale))
             .with(
                 new SchemaDescriptor(
                     context.newId().getAsLong(),
@@ -114,7 +125,7 @@ public final class Databases {
         yield SchemaChange.of(context.catalog().with(database.withName(last(newName))));
       }
       case AlterAction.SetOwner(var owner) -> {
-        Owner newOwner = context.newOwner(owner);
+        Owner newOwner = context.newOwner(owner, database.owner());
         yield SchemaChange.of(context.catalog().with(database.withOwner(newOwner)));
       }
       case AlterAction.SetLimits(var options) -> {

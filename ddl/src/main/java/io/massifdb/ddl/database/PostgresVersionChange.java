@@ -5,13 +5,14 @@ import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.definition.StoredResults;
 import io.massifdb.ddl.definition.VersionMisfits;
+import io.massifdb.ddl.publication.Publications;
 import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import org.jspecify.annotations.Nullable;
 
-/// Moves the cluster up to a later version of PostgreSQL.
+/// Changes the version of PostgreSQL that the cluster reports.
 public final class PostgresVersionChange {
   private static final String SETTING = PostgresVersion.SETTING.name();
   private static final String HINT = "Drop them, change the setting, and create them again.";
@@ -25,14 +26,8 @@ public final class PostgresVersionChange {
     if (wanted == present) {
       return SchemaChange.of(catalog);
     }
-    if (present.isAtLeast(wanted)) {
-      throw new SqlException(
-          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-          "cluster setting \"%s\" cannot go back from %s to %s".formatted(SETTING, present, wanted),
-          "Every role with CREATEROLE would gain control of the other roles.",
-          null);
-    }
     CatalogSnapshot moved = VersionMisfits.settled(catalog.relations(), catalog.at(wanted), HINT);
+    Publications.requireGeneratedCopied(moved);
     SchemaChange change = SchemaChange.of(moved);
     for (String warning : StoredResults.check(moved.relations(), moved, HINT)) {
       change = change.with(new SchemaChange.Notice(SqlState.WARNING.code(), warning));

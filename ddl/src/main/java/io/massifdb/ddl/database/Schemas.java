@@ -83,7 +83,8 @@ public final class Schemas {
             }
             yield schema.withName(last(newName));
           }
-          case AlterAction.SetOwner(var owner) -> schema.withOwner(context.newOwner(owner));
+          case AlterAction.SetOwner(var owner) ->
+              schema.withOwner(context.newOwner(owner, schema.owner()));
           default -> throw DdlContext.unsupported(action);
         };
     return SchemaChange.of(context.catalog().with(changed));

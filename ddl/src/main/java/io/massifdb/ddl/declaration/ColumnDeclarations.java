@@ -1,11 +1,15 @@
 package io.massifdb.ddl.declaration;
 
-import static io.massifdb.ddl.DdlContext.last;
+import static io.massifdb.expression.SqlException.invalidParameter;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Declarations;
 import io.massifdb.catalog.descriptor.StatisticsObject;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.ignored.StorageParameter;
 import io.massifdb.expression.type.SqlType;
@@ -28,35 +32,26 @@ public final class ColumnDeclarations {
 
   private ColumnDeclarations() {}
 
-  static TableDescriptor alter(
-      TableDescriptor table, Declaration.OfColumn declared, Warnings warnings) {
-    String name = last(declared.column());
-    ColumnDescriptor column = table.column(name).filter(it -> !it.hidden()).orElse(null);
-    if (column == null) {
-      warnings.add("column \"%s\" of relation \"%s\" does not exist".formatted(name, table.name()));
-      return table;
-    }
+  static TableDescriptor alter(TableDescriptor table, Declaration.OfColumn declared) {
+    ColumnDescriptor column = DdlContext.column(table, declared.column());
     Declarations.OfColumn old = table.declarations().column(column.id());
     Declarations.OfColumn changed =
         switch (declared.option()) {
-          case Declaration.Storage(String kind) -> storage(old, kind, column.type(), warnings);
-          case Declaration.Compression(String method) ->
-              compression(old, method, column.type(), warnings);
-          case Declaration.Statistics(String target) ->
-              old.withStatisticsTarget(target(target, old.statisticsTarget(), warnings));
+          case Declaration.Storage(String kind) -> storage(old, kind, column.type());
+          case Declaration.Compression(String method) -> compression(old, method, column.type());
+          case Declaration.Statistics(String target) -> old.withStatisticsTarget(target(target));
           case Declaration.Options(var options, boolean reset) ->
               old.withOptions(
-                  warnings.changed(old.options(), StorageParameter.COLUMN, options, reset));
+                  StorageOptions.changed(old.options(), StorageParameter.COLUMN, options, reset));
         };
     return table.declaring(it -> it.withColumn(column.id(), _ -> changed));
   }
 
   /// Keeps the STORAGE and the COMPRESSION of a column that the table has just got.
-  public static TableDescriptor ofNew(
-      TableDescriptor table, Ddl.ColumnDefinition column, Warnings warnings) {
+  public static TableDescriptor ofNew(TableDescriptor table, Ddl.ColumnDefinition column) {
     TableDescriptor declared = table;
     for (Declaration.ColumnOption option : column.storage()) {
-      declared = alter(declared, new Declaration.OfColumn(column.name(), option), warnings);
+      declared = alter(declared, new Declaration.OfColumn(column.name(), option));
     }
     return declared;
   }
@@ -95,57 +90,65 @@ public final class ColumnDeclarations {
   }
 
   private static Declarations.OfColumn storage(
-      Declarations.OfColumn old, String kind, SqlType type, Warnings warnings) {
+      Declarations.OfColumn old, String kind, SqlType type) {
     String usual = TypeCatalog.of(type).storage();
     String letter =
         kind.equalsIgnoreCase("default") ? usual : STORAGE.get(kind.toLowerCase(Locale.ROOT));
     if (letter == null) {
-      warnings.add("invalid storage type \"" + kind + "\"");
-      return old;
+      throw invalidParameter("invalid storage type \"" + kind + "\"");
     }
     if (usual.equals(PLAIN) && !letter.equals(PLAIN)) {
-      warnings.add(
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
           "column data type "
               + type.withoutModifiers().displayName()
               + " can only have storage PLAIN");
-      return old;
     }
     return old.withStorage(letter.equals(usual) ? "" : letter);
   }
 
   private static Declarations.OfColumn compression(
-      Declarations.OfColumn old, String method, SqlType type, Warnings warnings) {
+      Declarations.OfColumn old, String method, SqlType type) {
     String letter = COMPRESSION.get(method);
     if (letter == null) {
-      warnings.add("invalid compression method \"" + method + "\"");
-      return old;
+      throw invalidParameter("invalid compression method \"" + method + "\"");
     }
     if (!letter.isEmpty() && TypeCatalog.of(type).storage().equals(PLAIN)) {
-      warnings.add(
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
           "column data type "
               + type.withoutModifiers().displayName()
               + " does not support compression");
-      return old;
     }
     return old.withCompression(letter);
   }
 
-  /// Returns the written statistics target, or the old one if that is not valid.
-  static int target(String written, int old, Warnings warnings) {
+  /// Adds PostgreSQL's warning if the declaration sets a target that is too high.
+  static SchemaChange warned(SchemaChange change, Declaration declaration) {
+    return declaration instanceof Declaration.OfColumn(_, Declaration.Statistics(String target))
+        ? warned(change, target)
+        : change;
+  }
+
+  static SchemaChange warned(SchemaChange change, String target) {
+    return !target.equals("default") && Integer.parseInt(target) > TARGET_MAX
+        ? change.with(
+            new SchemaChange.Notice(
+                SqlState.WARNING.code(), "lowering statistics target to " + TARGET_MAX))
+        : change;
+  }
+
+  static int target(String written) {
     if (written.equals("default")) {
       return Declarations.DEFAULT_TARGET;
     }
     if (!written.matches("-?[0-9]{1,9}")) {
-      warnings.add("statistics target " + written + " is not an integer");
-      return old;
+      throw new SqlException(
+          SqlState.SYNTAX_ERROR, "statistics target " + written + " is not an integer");
     }
     int target = Integer.parseInt(written);
     if (target < Declarations.DEFAULT_TARGET) {
-      warnings.add("statistics target " + target + " is too low");
-      return old;
-    }
-    if (target > TARGET_MAX) {
-      warnings.add("lowering statistics target to " + TARGET_MAX);
+      throw invalidParameter("statistics target " + target + " is too low");
     }
     return Math.min(target, TARGET_MAX);
   }

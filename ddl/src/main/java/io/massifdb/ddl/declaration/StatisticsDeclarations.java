@@ -32,22 +32,12 @@ public final class StatisticsDeclarations {
   private StatisticsDeclarations() {}
 
   public static SchemaChange define(StatisticsChange statement, DdlContext context) {
-    try {
-      return switch (statement) {
-        case StatisticsChange.Create it -> create(it, context);
-        case StatisticsChange.Rename it -> rename(it, context);
-        case StatisticsChange.SetTarget it -> setTarget(it, context);
-        case StatisticsChange.Drop it -> drop(it, context);
-      };
-    } catch (SqlException e) {
-      // Only a fault of the statement becomes a warning, and not a cancellation or the like.
-      if (!e.state().code().matches("(42|0A|3F)...|54011")) {
-        throw e;
-      }
-      Warnings warnings = new Warnings();
-      warnings.add(String.valueOf(e.getMessage()));
-      return warnings.on(SchemaChange.of(context.catalog()));
-    }
+    return switch (statement) {
+      case StatisticsChange.Create it -> create(it, context);
+      case StatisticsChange.Rename it -> rename(it, context);
+      case StatisticsChange.SetTarget it -> setTarget(it, context);
+      case StatisticsChange.Drop it -> drop(it, context);
+    };
   }
 
   private static SchemaChange create(StatisticsChange.Create create, DdlContext context) {
@@ -130,6 +120,9 @@ public final class StatisticsDeclarations {
 
   private static SchemaChange rename(StatisticsChange.Rename rename, DdlContext context) {
     Found found = owned(rename.name(), context);
+    if (found == null) {
+      return skipped(rename.name(), context);
+    }
     requireFree(found.table(), rename.newName(), context);
     return context.store(
         replaced(found, found.object().withName(rename.newName()))
@@ -138,24 +131,20 @@ public final class StatisticsDeclarations {
   }
 
   private static SchemaChange setTarget(StatisticsChange.SetTarget set, DdlContext context) {
-    if (set.ifExists() && find(set.name(), context).isEmpty()) {
-      return skipped(set.name(), context);
-    }
+    int target = ColumnDeclarations.target(set.target());
     Found found = owned(set.name(), context);
-    Warnings warnings = new Warnings();
-    int target = ColumnDeclarations.target(set.target(), found.object().target(), warnings);
-    return warnings.on(context.store(replaced(found, found.object().withTarget(target))));
+    return found == null
+        ? skipped(set.name(), context)
+        : ColumnDeclarations.warned(
+            context.store(replaced(found, found.object().withTarget(target))), set.target());
   }
 
   private static SchemaChange drop(StatisticsChange.Drop drop, DdlContext context) {
     SchemaChange change = SchemaChange.of(context.catalog());
     for (SqlIdentifier name : drop.names()) {
       DdlContext next = context.with(change.catalog());
-      change =
-          change.then(
-              drop.ifExists() && find(name, next).isEmpty()
-                  ? skipped(name, next)
-                  : next.store(replaced(owned(name, next), null)));
+      Found found = owned(name, next);
+      change = change.then(found == null ? skipped(name, next) : next.store(replaced(found, null)));
     }
     return change;
   }
@@ -192,11 +181,11 @@ public final class StatisticsDeclarations {
     return Optional.empty();
   }
 
-  private static Found owned(SqlIdentifier name, DdlContext context) {
-    Found found =
-        find(name, context)
-            .orElseThrow(() -> new SqlException(SqlState.UNDEFINED_OBJECT, missing(name)));
-    context.requireOwner(found.table());
+  private static @Nullable Found owned(SqlIdentifier name, DdlContext context) {
+    Found found = find(name, context).orElse(null);
+    if (found != null) {
+      context.requireOwner(found.table());
+    }
     return found;
   }
 
@@ -206,7 +195,9 @@ public final class StatisticsDeclarations {
     }
   }
 
-  private static SchemaChange skipped(SqlIdentifier name, DdlContext context) {
+  /// The catalog does not keep statistics on expressions. A name that is not found may be one of
+  /// those, so it is no error.
+  public static SchemaChange skipped(SqlIdentifier name, DdlContext context) {
     return SchemaChange.nothing(context.catalog(), "00000", missing(name) + ", skipping");
   }
 

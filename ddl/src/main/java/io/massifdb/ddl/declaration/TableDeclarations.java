@@ -7,6 +7,8 @@ import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.ignored.StorageParameter;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Declaration;
@@ -17,21 +19,18 @@ import org.jspecify.annotations.Nullable;
 /// UNLOGGED, storage parameters and CLUSTER ON of tables, materialized views and sequences.
 public final class TableDeclarations {
 
-  /// PostgreSQL 15 has no storage parameters for a partitioned table.
-  private static final String PARTITIONED = "partitioned";
-
   private TableDeclarations() {}
 
   /// Keeps the options of a table that the change creates, with the sequences of its columns.
   public static SchemaChange ofNew(
       SchemaChange change, long tableId, Ddl.TableOptions options, boolean partitioned) {
-    Warnings warnings = new Warnings();
     OptionList parameters =
         OptionList.NONE.with(
-            warnings.valid(
-                partitioned ? PARTITIONED : StorageParameter.TABLE, options.parameters()));
+            StorageOptions.checked(
+                partitioned ? StorageOptions.PARTITIONED : StorageParameter.TABLE,
+                options.parameters()));
     if (parameters.isEmpty() && !options.unlogged()) {
-      return warnings.on(change);
+      return change;
     }
     TableDescriptor table =
         change
@@ -39,8 +38,7 @@ public final class TableDeclarations {
             .table(tableId)
             .orElseThrow()
             .declaring(it -> it.withParameters(parameters).withUnlogged(options.unlogged()));
-    return warnings.on(
-        change.then(SchemaChange.of(withSequences(table, change.catalog().with(table)))));
+    return change.then(SchemaChange.of(withSequences(table, change.catalog().with(table))));
   }
 
   /// Applies the parameters that have an effect to a table that the change creates, once it has its
@@ -55,48 +53,43 @@ public final class TableDeclarations {
 
   public static SchemaChange alter(
       TableDescriptor table, Declaration declaration, DdlContext context) {
-    Warnings warnings = new Warnings();
     TableDescriptor changed =
         switch (declaration) {
           case Declaration.Parameters(var options, boolean reset) -> {
-            String holder = table.isPartitioned() ? PARTITIONED : StorageParameter.TABLE;
+            String holder =
+                table.isPartitioned() ? StorageOptions.PARTITIONED : StorageParameter.TABLE;
             OptionList parameters =
-                warnings.changed(table.declarations().parameters(), holder, options, reset);
+                StorageOptions.changed(table.declarations().parameters(), holder, options, reset);
             yield table.declaring(it -> it.withParameters(parameters));
           }
           case Declaration.Persistence(boolean unlogged) -> {
-            if (table.isMaterializedView() && unlogged) {
-              warnings.add("materialized views cannot be unlogged");
-            }
-            // PostgreSQL accepts this for a partitioned table, and changes nothing.
-            yield table.isMaterializedView() || table.isPartitioned()
-                ? table
-                : table.declaring(it -> it.withUnlogged(unlogged));
+            Persistence.requireChangeable(table, unlogged, context.catalog());
+            // PostgreSQL 15 accepts this for a partitioned table, and changes nothing.
+            yield table.isPartitioned() ? table : table.declaring(it -> it.withUnlogged(unlogged));
           }
-          case Declaration.ClusterOn(String index) -> clustered(table, index, warnings);
-          case Declaration.OfColumn column -> ColumnDeclarations.alter(table, column, warnings);
+          case Declaration.ClusterOn(String index) -> clustered(table, index);
+          case Declaration.OfColumn column -> ColumnDeclarations.alter(table, column);
         };
     SchemaChange change = stored(table, changed, context);
     if (declaration instanceof Declaration.Parameters(var options, boolean reset)) {
       change = TenancyOptions.alter(change, table.id(), options, reset, context);
       change = TtlOptions.alter(change, table.id(), options, reset, context);
     }
-    return warnings.on(
-        changed.declarations().unlogged() == table.declarations().unlogged()
-            ? change
-            : SchemaChange.of(withSequences(changed, change.catalog())));
+    return changed.declarations().unlogged() == table.declarations().unlogged()
+        ? ColumnDeclarations.warned(change, declaration)
+        : SchemaChange.of(withSequences(changed, change.catalog()));
   }
 
   public static SchemaChange alter(
       SequenceDescriptor sequence, Declaration declaration, DdlContext context) {
-    Warnings warnings = new Warnings();
-    CatalogSnapshot catalog = context.catalog();
     if (!(declaration instanceof Declaration.Persistence(boolean unlogged))) {
-      warnings.add("this ALTER action cannot be performed on sequence \"" + sequence.name() + "\"");
-    } else if (unlogged != sequence.unlogged()) {
-      catalog = catalog.with(sequence.withUnlogged(unlogged));
+      throw new SqlException(
+          SqlState.WRONG_OBJECT_TYPE,
+          "this ALTER action cannot be performed on sequence \"" + sequence.name() + "\"");
     }
-    return warnings.on(SchemaChange.of(catalog));
+    CatalogSnapshot catalog = context.catalog();
+    return SchemaChange.of(
+        unlogged == sequence.unlogged() ? catalog : catalog.with(sequence.withUnlogged(unlogged)));
   }
 
   /// A declaration that changes nothing makes no new version.
@@ -116,12 +109,9 @@ public final class TableDeclarations {
   }
 
   /// @param name null for none
-  private static TableDescriptor clustered(
-      TableDescriptor table, @Nullable String name, Warnings warnings) {
-    String refusal = name == null ? null : refusal(table, name);
-    if (refusal != null) {
-      warnings.add(refusal);
-      return table;
+  private static TableDescriptor clustered(TableDescriptor table, @Nullable String name) {
+    if (name != null) {
+      requireClusterable(table, name);
     }
     TableDescriptor result = table;
     for (IndexDescriptor index : table.allIndexes()) {
@@ -132,19 +122,27 @@ public final class TableDeclarations {
     return result;
   }
 
-  /// Returns why PostgreSQL would not cluster the table on the index, or null.
-  private static @Nullable String refusal(TableDescriptor table, String name) {
-    IndexDescriptor index = table.index(name).orElse(null);
-    if (index == null) {
-      return "index \"%s\" for table \"%s\" does not exist".formatted(name, table.name());
-    }
+  private static void requireClusterable(TableDescriptor table, String name) {
+    IndexDescriptor index =
+        table
+            .index(name)
+            .orElseThrow(() ->
+                new SqlException(
+                    SqlState.UNDEFINED_OBJECT,
+                    "index \"%s\" for table \"%s\" does not exist".formatted(name, table.name())));
     if (!List.of("btree", "gist").contains(AccessMethods.of(table, index))) {
-      return "cannot cluster on index \"%s\" because access method does not support clustering"
-          .formatted(name);
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "cannot cluster on index \"%s\" because access method does not support clustering"
+              .formatted(name));
     }
     if (index.predicateSql() != null) {
-      return "cannot cluster on partial index \"" + name + "\"";
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "cannot cluster on partial index \"" + name + "\"");
     }
-    return table.isPartitioned() ? "cannot mark index clustered in partitioned table" : null;
+    if (table.isPartitioned()) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "cannot mark index clustered in partitioned table");
+    }
   }
 }

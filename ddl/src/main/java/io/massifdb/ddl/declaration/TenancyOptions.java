@@ -11,9 +11,7 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.ignored.StorageParameter;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import java.util.List;
 import java.util.Map;
@@ -90,9 +88,6 @@ final class TenancyOptions {
   }
 
   private static SchemaChange setGroup(long tableId, String name, DdlContext context) {
-    if (!context.values().isActive(FormatFeature.TENANT_GROUPS)) {
-      return notKept(StorageParameter.TENANT_GROUP, context);
-    }
     TableDescriptor old = context.catalog().table(tableId).orElseThrow();
     if (!mayJoinSet(old, context)) {
       throw refusedGroup("set", old, context);
@@ -108,7 +103,7 @@ final class TenancyOptions {
   /// Also takes a detached table out of its former group.
   private static SchemaChange resetGroup(long tableId, DdlContext context) {
     TableDescriptor old = context.catalog().table(tableId).orElseThrow();
-    if (old.isPartition() && context.values().isActive(FormatFeature.TENANT_GROUPS)) {
+    if (old.isPartition()) {
       throw refusedGroup("reset", old, context);
     }
     return regrouped(old, old.withTenancy(old.tenancy().withGroupName("")), context);
@@ -171,11 +166,6 @@ final class TenancyOptions {
       return SchemaChange.of(context.catalog());
     }
     TableDescriptor table = context.catalog().table(tableId).orElseThrow();
-    if (!context.values().isActive(FormatFeature.LOCAL_READS)) {
-      return reset
-          ? SchemaChange.of(context.catalog())
-          : notKept(StorageParameter.LOCAL_READS, context);
-    }
     // Turning it off is refused too, since that would not reach the partitions.
     if (table.isPartitioned() || isTemporary(table, context)) {
       SqlException error =
@@ -203,16 +193,5 @@ final class TenancyOptions {
     return new SqlException(
         SqlState.INVALID_PARAMETER_VALUE,
         "cannot %s parameter \"%s\" for \"%s\"".formatted(verb, parameter, table.name()));
-  }
-
-  /// The previous release accepts any parameter with a warning, so the statement must not fail
-  /// during an upgrade.
-  private static SchemaChange notKept(String parameter, DdlContext context) {
-    return SchemaChange.of(context.catalog())
-        .with(
-            new SchemaChange.Notice(
-                SqlState.WARNING.code(),
-                "storage parameter \"" + parameter + "\" is not kept",
-                Ignored.NOT_FINALIZED.reason()));
   }
 }

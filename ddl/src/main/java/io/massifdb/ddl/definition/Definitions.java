@@ -5,7 +5,6 @@ import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
-import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.ddl.DdlContext;
@@ -85,30 +84,6 @@ public final class Definitions {
   /// other columns.
   public static String byName(Definition definition, DdlContext context) {
     return context.deparser().shown(definition, Style.PLAIN);
-  }
-
-  /// Resolves the definitions that an earlier release stored unresolved in the context's database.
-  public static CatalogSnapshot migrated(DdlContext context) {
-    CatalogSnapshot catalog = context.catalog();
-    for (Relation found : context.catalog().unresolved(context.databaseId())) {
-      Relation owner = catalog.relation(found.id()).orElseThrow();
-      if (owner instanceof RoutineDescriptor routine) {
-        catalog = withResolvedBody(routine, context.with(catalog));
-      } else {
-        catalog = rewritten(owner, context.deparser()::migrated, catalog);
-      }
-    }
-    return catalog;
-  }
-
-  private static CatalogSnapshot withResolvedBody(RoutineDescriptor routine, DdlContext context) {
-    String text = context.deparser().migrated(Definition.bodyOf(routine));
-    return StoredText.isResolved(text)
-        ? context
-            .catalog()
-            .with(
-                routine.withBody(routine.body().resolved(text)).withVersion(routine.version() + 1))
-        : context.catalog();
   }
 
   /// Updates the definitions that refer to a sequence whose id has changed.

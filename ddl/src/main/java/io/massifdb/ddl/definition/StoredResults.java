@@ -23,79 +23,92 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/// Finds the tables whose contents follow from [VersionedFunctions], called directly or through
-/// routines. It goes by names, so it also finds a power of floats, which no version changes.
+/// Finds the parts of tables whose contents follow from certain functions, called directly or
+/// through routines. It goes by names, so it finds all overloads.
 public final class StoredResults {
-  private static final String QUOTING = "quote_ident";
+  /// @param searched whether it is an index or a partition key, whose searches would miss rows
+  /// @param repair what brings it in line with the function's present results
+  record Use(String object, boolean searched, String repair) {}
 
   /// Literals and comments. A pattern for a search often has `^`, and a comment an apostrophe.
   private static final Pattern WITHOUT_CALLS = Pattern.compile("(?s)'[^']*'|--[^\\n]*|/\\*.*?\\*/");
 
   private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}_$]+|\\^");
 
+  private final Set<String> functions;
   private final CatalogSnapshot catalog;
+  private final List<Use> uses = new ArrayList<>();
 
   /// The routines that call such a function, by their ids and by their names in lower case.
   private final Set<Long> callerIds = new HashSet<>();
 
   private final Set<String> callerNames = new HashSet<>();
 
-  private StoredResults(CatalogSnapshot catalog) {
+  private StoredResults(Set<String> functions, CatalogSnapshot catalog) {
+    this.functions = functions;
     this.catalog = catalog;
     findCallers();
   }
 
-  /// Checks relations that were filled at another version than the catalog's.
+  static List<Use> of(
+      Set<String> functions, Collection<Relation> relations, CatalogSnapshot catalog) {
+    StoredResults results = new StoredResults(functions, catalog);
+    for (Relation relation : relations) {
+      if (relation instanceof TableDescriptor table) {
+        results.search(table);
+      }
+    }
+    return results.uses.stream().distinct().toList();
+  }
+
+  /// Checks relations that were filled at another version than the catalog's, whose key words
+  /// `quote_ident` follows ([VersionedFunctions]).
   ///
   /// @return a warning for each stored column and check that may not hold for its rows any more
   /// @throws SqlException 55000 for an index or a partition key, whose searches would miss rows
   public static List<String> check(
       Collection<Relation> relations, CatalogSnapshot catalog, String hint) {
-    StoredResults results = new StoredResults(catalog);
-    List<String> searched = new ArrayList<>();
-    List<String> warnings = new ArrayList<>();
-    for (Relation relation : relations) {
-      if (relation instanceof TableDescriptor table) {
-        results.sort(table, searched, warnings);
-      }
-    }
+    List<Use> uses = of(Set.of("quote_ident"), relations, catalog);
+    List<String> searched = Each.map(Each.filter(uses, Use::searched), Use::object);
     if (!searched.isEmpty()) {
       throw new SqlException(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-          "some indexes or partition keys hold results of quote_ident or of a power, which the"
-              + " version changes",
-          VersionMisfits.listed(searched.stream().distinct().toList()),
+          "some indexes or partition keys hold results of quote_ident, which the version changes",
+          VersionMisfits.listed(searched),
           hint);
     }
-    return warnings;
+    return Each.map(
+        uses, it -> it.object() + " uses quote_ident, which the version changes; " + it.repair());
   }
 
-  private void sort(TableDescriptor table, List<String> searched, List<String> warnings) {
+  private void search(TableDescriptor table) {
     String of = " of " + VersionMisfits.describe(table, catalog);
-    String why = of + " uses quote_ident or a power, which the version changes; ";
     for (Definition definition : Definition.of(table)) {
       int number = definition.number();
       switch (definition.kind()) {
         case INDEXED -> {
-          if (isVersioned(definition)) {
+          if (callsOne(definition)) {
             List<IndexDescriptor> indexes = Each.filter(table.indexes(), it -> it.uses(number));
-            indexes.forEach(it -> searched.add("index " + it.name() + of));
+            indexes.forEach(
+                it -> uses.add(new Use("index " + it.name() + of, true, "run REINDEX")));
             // The only other user of a hidden column is a partition key.
             if (indexes.isEmpty()) {
-              searched.add("the partition key" + of);
+              uses.add(new Use("the partition key" + of, true, "copy its rows into a new table"));
             }
           }
         }
         case GENERATED -> {
           ColumnDescriptor column = table.column(number);
-          if (column.isStored() && isVersioned(definition)) {
-            warnings.add("column " + column.name() + why + "compute it again with SET EXPRESSION");
+          if (column.isStored() && callsOne(definition)) {
+            uses.add(
+                new Use(
+                    "column " + column.name() + of, false, "compute it again with SET EXPRESSION"));
           }
         }
         case CHECK -> {
-          if (isVersioned(definition)) {
+          if (callsOne(definition)) {
             String name = table.checks().get(number).name();
-            warnings.add("constraint " + name + why + "run CHECK TABLE");
+            uses.add(new Use("constraint " + name + of, false, "run CHECK TABLE"));
           }
         }
         default -> {}
@@ -103,20 +116,16 @@ public final class StoredResults {
     }
   }
 
-  private boolean isVersioned(Definition definition) {
+  private boolean callsOne(Definition definition) {
     return refersToCaller(definition.text())
         || DefinitionTree.any(
             definition,
             it ->
                 switch (it) {
-                  case Expr.Call call -> isVersioned(call.simpleName());
-                  case Expr.Operator operator -> isVersioned(operator.symbol());
+                  case Expr.Call call -> functions.contains(call.simpleName());
+                  case Expr.Operator operator -> functions.contains(operator.symbol());
                   default -> false;
                 });
-  }
-
-  private static boolean isVersioned(String name) {
-    return name.equals(QUOTING) || VersionedFunctions.POWERS.contains(name);
   }
 
   private boolean refersToCaller(String text) {
@@ -132,7 +141,8 @@ public final class StoredResults {
         if (relation instanceof RoutineDescriptor routine
             && !callerIds.contains(routine.id())
             && (refersToCaller(routine.body().source())
-                || Each.any(words(routine), it -> isVersioned(it) || callerNames.contains(it)))) {
+                || Each.any(
+                    words(routine), it -> functions.contains(it) || callerNames.contains(it)))) {
           callerIds.add(routine.id());
           callerNames.add(routine.name().toLowerCase(Locale.ROOT));
         }
@@ -141,7 +151,14 @@ public final class StoredResults {
   }
 
   private static List<String> words(RoutineDescriptor routine) {
-    String code = WITHOUT_CALLS.matcher(routine.body().source()).replaceAll(" ");
-    return WORD.matcher(code.toLowerCase(Locale.ROOT)).results().map(MatchResult::group).toList();
+    return WORD.matcher(code(routine).toLowerCase(Locale.ROOT))
+        .results()
+        .map(MatchResult::group)
+        .toList();
+  }
+
+  /// The body without its literals and comments.
+  static String code(RoutineDescriptor routine) {
+    return WITHOUT_CALLS.matcher(routine.body().source()).replaceAll(" ");
   }
 }

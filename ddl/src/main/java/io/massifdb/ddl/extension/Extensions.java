@@ -89,7 +89,8 @@ public final class Extensions {
     InstalledExtension installed =
         new InstalledExtension(
             extension, schemaId(schema, extension, context), extension.comment(), context.userId());
-    return DefaultGrants.forExtension(context).then(install(installed, context));
+    return DefaultGrants.forExtension(context)
+        .then(install(DefaultGrants.applied(installed, context), context));
   }
 
   /// Lists an extension whose objects every database has. Releases that did not list it accepted
@@ -212,13 +213,7 @@ public final class Extensions {
     if (!mayCreate) {
       throw Rights.denied("schema", move.schema());
     }
-    return install(
-        new InstalledExtension(
-            found.extension(),
-            schemaId(move.schema(), found.extension(), context),
-            found.comment(),
-            found.ownerId()),
-        context);
+    return install(found.withSchema(schemaId(move.schema(), found.extension(), context)), context);
   }
 
   /// An unchanged comment needs no privilege, because dumps repeat it and any role may restore
@@ -229,9 +224,7 @@ public final class Extensions {
       return SchemaChange.of(context.catalog());
     }
     requireOwner(name, context);
-    return install(
-        new InstalledExtension(found.extension(), found.schemaId(), text, found.ownerId()),
-        context);
+    return install(found.withComment(text), context);
   }
 
   private static SchemaChange drop(ExtensionChange.Drop drop, DdlContext context) {

@@ -5,6 +5,7 @@ import static io.massifdb.ddl.DdlContext.last;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.DescriptorChange;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.InstalledExtension;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
@@ -20,6 +21,7 @@ import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import java.util.ArrayList;
@@ -182,8 +184,26 @@ public final class DefaultGrants {
     return granted;
   }
 
-  /// Warns if the user's defaults would withhold a new extension's objects from other roles, which
-  /// is not enforced.
+  /// Gives the functions of a new extension the default privileges of the superuser who creates it.
+  /// For any other role, PostgreSQL runs the extension's script as the first superuser.
+  public static InstalledExtension applied(InstalledExtension extension, DdlContext context) {
+    long creator =
+        context.rights().isUnrestricted() ? context.userId() : RoleDescriptor.BOOTSTRAP_ID;
+    List<Privilege> held =
+        context
+            .catalog()
+            .role(creator)
+            .map(it -> granted(context.database(), it, extension.schemaId(), Kind.FUNCTION))
+            .orElse(Kind.FUNCTION.usual());
+    InstalledExtension result = extension;
+    for (Function function : extension.functions()) {
+      result = result.withPrivileges(function, held);
+    }
+    return result;
+  }
+
+  /// Warns if the user's defaults would withhold a new extension's types from other roles, which is
+  /// not enforced.
   public static SchemaChange forExtension(DdlContext context) {
     long roleId = context.userId();
     boolean withheld =
@@ -192,9 +212,10 @@ public final class DefaultGrants {
             it ->
                 it.roleId() == roleId
                     && it.schemaId() == 0
+                    && it.kind() == Kind.TYPE
                     && !it.privileges().containsAll(it.kind().usual()));
     return withheld
-        ? UnenforcedGrants.warning("the functions and types of extensions", context)
+        ? UnenforcedGrants.warning("the types of extensions", context)
         : SchemaChange.of(context.catalog());
   }
 

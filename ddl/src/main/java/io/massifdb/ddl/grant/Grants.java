@@ -1,9 +1,11 @@
 package io.massifdb.ddl.grant;
 
 import static io.massifdb.ddl.DdlContext.last;
+import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.InstalledExtension;
 import io.massifdb.catalog.descriptor.LanguagePrivileges;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Relation;
@@ -20,10 +22,10 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.grant.GrantAuthority.Permit;
 import io.massifdb.ddl.grant.GrantAuthority.Target;
 import io.massifdb.ddl.grant.GrantAuthority.Wanted;
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.call.Extension;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Ddl.GrantedPrivilege;
@@ -90,7 +92,7 @@ public final class Grants {
                 everywhere ? Owner.named(owner) : Owner.NOBODY,
                 held,
                 List.of()),
-            grants.wanted(known, null, held))
+            grants.wanted(known, null))
         .privileges();
   }
 
@@ -108,6 +110,14 @@ public final class Grants {
         : grants.routine(routine, context.catalog());
   }
 
+  /// Applies the statement to a function of an installed extension.
+  public static SchemaChange onFunction(
+      Ddl.Grant statement, Function function, DdlContext context, GrantAuthority authority) {
+    Grants grants = new Grants(statement, context, authority);
+    grants.requireRecognized();
+    return grants.function(function, context.catalog());
+  }
+
   private SchemaChange run() {
     requireRecognized();
     SchemaChange change = SchemaChange.of(context.catalog());
@@ -118,6 +128,10 @@ public final class Grants {
   }
 
   private void requireRecognized() {
+    SqlIdentifier grantor = statement.grantor();
+    if (grantor != null && context.role(context.roleName(grantor)).id() != context.rights().id()) {
+      throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "grantor must be current user");
+    }
     for (GrantedPrivilege privilege : statement.privileges()) {
       if (!ALL.contains(privilege.name())) {
         throw new SqlException(
@@ -171,9 +185,7 @@ public final class Grants {
     if (statement.objectKind().equals("domain") && !type.isDomain()) {
       throw new SqlException(SqlState.WRONG_OBJECT_TYPE, "\"" + type.name() + "\" is not a domain");
     }
-    if (now.catalog().postgresVersion() != PostgresVersion.V15
-        && type.type().user() instanceof RangeDefinition half
-        && half.isMultirange()) {
+    if (type.type().user() instanceof RangeDefinition half && half.isMultirange()) {
       throw new SqlException(
               SqlState.INVALID_GRANT_OPERATION, "cannot set privileges of multirange types")
           .withHint("Set the privileges of the range type instead.");
@@ -229,7 +241,35 @@ public final class Grants {
         change = change.then(routine(routine, change.catalog()));
       }
     }
+    for (InstalledExtension extension : context.database().installations().extensions()) {
+      if (schemaId != 0
+          && extension.schemaId() == schemaId
+          && !statement.objectKind().equals("all procedures")) {
+        for (Function function : extension.functions()) {
+          change = change.then(function(function, change.catalog()));
+        }
+      }
+    }
     return change;
+  }
+
+  private SchemaChange function(Function function, CatalogSnapshot catalog) {
+    DatabaseDescriptor database = context.with(catalog).database();
+    InstalledExtension old =
+        requireNonNull(database.installations().find(requireNonNull(Extension.of(function))));
+    Held held =
+        held(
+            new Held(
+                "function",
+                function.name(),
+                InstalledExtension.FUNCTION_OWNER,
+                old.privileges(function)),
+            wanted(List.of("execute")));
+    InstalledExtension changed = old.withPrivileges(function, held.privileges());
+    return held.change(
+        changed.equals(old)
+            ? catalog
+            : catalog.with(database.withInstallations(database.installations().with(changed))));
   }
 
   private SchemaChange routine(RoutineDescriptor routine, CatalogSnapshot catalog) {
@@ -251,7 +291,7 @@ public final class Grants {
         held(
             new Held(
                 table.kindName(), table.name(), table.owner(), table.properties().privileges()),
-            wanted(OF_TABLES, table, table.properties().privileges()));
+            wanted(OF_TABLES, table));
     return held.change(
         catalog.with(
             table
@@ -315,11 +355,10 @@ public final class Grants {
   }
 
   private Set<Wanted> wanted(List<String> known) {
-    return wanted(known, null, List.of());
+    return wanted(known, null);
   }
 
-  private Set<Wanted> wanted(
-      List<String> known, @Nullable TableDescriptor table, List<Privilege> held) {
+  private Set<Wanted> wanted(List<String> known, @Nullable TableDescriptor table) {
     Set<Wanted> wanted = new LinkedHashSet<>();
     for (GrantedPrivilege privilege : statement.privileges()) {
       String name = privilege.name().equals("temp") ? "temporary" : privilege.name();
@@ -329,9 +368,7 @@ public final class Grants {
       }
       if (privilege.columns().isEmpty()) {
         if (name.equals("all")) {
-          known.stream()
-              .filter(each -> !each.equals(Privilege.MAINTAIN) || allIncludesMaintain(held))
-              .forEach(each -> wanted.add(new Wanted(each, 0)));
+          known.forEach(each -> wanted.add(new Wanted(each, 0)));
         } else {
           requireKnown(name, known, statement.objectKind());
           wanted.add(new Wanted(name, 0));
@@ -348,19 +385,6 @@ public final class Grants {
       }
     }
     return wanted;
-  }
-
-  /// At version 15 ALL keeps its meaning, except that REVOKE ALL must leave a role nothing.
-  private boolean allIncludesMaintain(List<Privilege> held) {
-    if (context.catalog().postgresVersion() != PostgresVersion.V15) {
-      return true;
-    }
-    return statement.revoke()
-        && Each.any(
-            held,
-            it ->
-                it.name().equals(Privilege.MAINTAIN)
-                    && Each.any(statement.grantees(), name -> grantee(name) == it.roleId()));
   }
 
   private static void requireKnown(String name, List<String> known, String kind) {

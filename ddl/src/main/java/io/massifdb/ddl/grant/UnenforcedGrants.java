@@ -7,10 +7,10 @@ import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.systemcatalog.builtin.FunctionCatalog;
 import io.massifdb.systemcatalog.builtin.TypeCatalog;
+import java.util.List;
 import java.util.Locale;
 import org.apache.calcite.sql.SqlIdentifier;
 
@@ -31,15 +31,9 @@ final class UnenforcedGrants {
         if (SystemSchemas.isSystem(last(name))) {
           yield builtInFunctions(statement, context);
         }
-        // The caller handles user-defined routines.
-        long schemaId = context.schemaNamed(last(name)).id();
-        yield revokesFromAll(statement)
-                && !kind.equals("all procedures")
-                && Each.any(
-                    context.database().installations().extensions(),
-                    it -> it.schemaId() == schemaId)
-            ? warning("the functions of extensions", context)
-            : SchemaChange.of(context.catalog());
+        // The caller handles the routines of users and extensions.
+        var _ = context.schemaNamed(last(name));
+        yield SchemaChange.of(context.catalog());
       }
       case "type", "domain" -> {
         requirePrivilege(statement, "usage", kind);
@@ -59,10 +53,16 @@ final class UnenforcedGrants {
       }
       case "language" -> {
         requirePrivilege(statement, "usage", kind);
+        if (!List.of("c", "internal").contains(last(name))) {
+          throw missing(kind, name);
+        }
         yield warning("languages", context);
       }
       case "tablespace" -> {
         requirePrivilege(statement, "create", kind);
+        if (!List.of("pg_default", "pg_global").contains(last(name))) {
+          throw missing(kind, name);
+        }
         yield warning("tablespaces", context);
       }
       default ->
@@ -71,16 +71,20 @@ final class UnenforcedGrants {
     };
   }
 
+  private static SqlException missing(String kind, SqlIdentifier name) {
+    return new SqlException(
+        SqlState.UNDEFINED_OBJECT, kind + " \"" + last(name) + "\" does not exist");
+  }
+
   private static SchemaChange function(
       Ddl.Grant statement, SqlIdentifier name, DdlContext context) {
     requirePrivilege(statement, "execute", "function");
     if (!FunctionCatalog.namedInAnyVersion(last(name)).isEmpty()) {
       return builtInFunctions(statement, context);
     }
-    return SchemaChange.nothing(
-        context.catalog(),
-        "01000",
-        "function " + String.join(".", name.names) + " does not exist, skipping");
+    throw new SqlException(
+        SqlState.UNDEFINED_FUNCTION,
+        "function " + String.join(".", name.names) + " does not exist");
   }
 
   private static SchemaChange builtInFunctions(Ddl.Grant statement, DdlContext context) {

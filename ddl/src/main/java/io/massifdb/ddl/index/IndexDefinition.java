@@ -20,7 +20,6 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.column.ColumnTypes;
 import io.massifdb.ddl.column.ExpressionColumns;
 import io.massifdb.ddl.declaration.IndexDeclarations;
-import io.massifdb.ddl.declaration.Warnings;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collation.BuiltInCollations;
@@ -240,10 +239,9 @@ public final class IndexDefinition {
       IndexDescriptor index,
       List<IndexElement> elements,
       Map<String, String> parameters) {
-    Warnings warnings = new Warnings();
     TableDescriptor declared =
-        IndexDeclarations.ofNew(table.withIndex(index), index, elements, parameters, warnings);
-    return warnings.on(add(context, declared, declared.findIndex(index.id()).orElseThrow()));
+        IndexDeclarations.ofNew(table.withIndex(index), index, elements, parameters);
+    return add(context, declared, declared.findIndex(index.id()).orElseThrow());
   }
 
   public static SchemaChange add(DdlContext context, TableDescriptor table, IndexDescriptor index) {

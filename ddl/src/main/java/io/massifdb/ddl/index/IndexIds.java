@@ -5,6 +5,7 @@ import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.systemcatalog.dependency.IndexZoneRules;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -14,17 +15,20 @@ import java.util.function.LongSupplier;
 /// counter would repeat an id after a rollback, and entries that were ingested under it would then
 /// appear in the later index.
 public final class IndexIds {
+  private final CatalogSnapshot catalog;
   private final LongSupplier newId;
   private final List<SchemaChange.NewIndex> newIndexes;
 
-  private IndexIds(LongSupplier newId, List<SchemaChange.NewIndex> newIndexes) {
+  private IndexIds(
+      CatalogSnapshot catalog, LongSupplier newId, List<SchemaChange.NewIndex> newIndexes) {
+    this.catalog = catalog;
     this.newId = newId;
     this.newIndexes = new ArrayList<>(newIndexes);
   }
 
   public static SchemaChange madeUnique(
       CatalogSnapshot before, SchemaChange change, LongSupplier newId) {
-    IndexIds ids = new IndexIds(newId, change.newIndexes());
+    IndexIds ids = new IndexIds(change.catalog(), newId, change.newIndexes());
     CatalogSnapshot after = change.catalog();
     for (TableDescriptor table : change.catalog().tablesChangedSince(before)) {
       TableDescriptor old = before.table(table.id()).orElse(null);
@@ -59,6 +63,9 @@ public final class IndexIds {
         newIndexes,
         new SchemaChange.NewIndex(table.id(), index.id()),
         new SchemaChange.NewIndex(table.id(), renumbered.id()));
-    return renumbered;
+    // Under its new id the index is built again, by this node's rules.
+    return index.zoneRules().isEmpty()
+        ? renumbered
+        : IndexZoneRules.recorded(table, renumbered, catalog);
   }
 }

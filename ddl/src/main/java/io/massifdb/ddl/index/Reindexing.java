@@ -36,8 +36,29 @@ public final class Reindexing {
     this.change = SchemaChange.of(context.catalog());
   }
 
-  public static SchemaChange reindex(Ddl.Reindex statement, DdlContext context) {
+  /// @param inBlock whether a transaction block is open, where PostgreSQL rebuilds only one table
+  public static SchemaChange reindex(Ddl.Reindex statement, boolean inBlock, DdlContext context) {
+    if (inBlock && isOfSeveralTables(statement, context)) {
+      throw new SqlException(
+          SqlState.ACTIVE_SQL_TRANSACTION,
+          "REINDEX " + statement.scope() + " cannot run inside a transaction block");
+    }
     return new Reindexing(statement.verbose(), context).compute(statement);
+  }
+
+  private static boolean isOfSeveralTables(Ddl.Reindex statement, DdlContext context) {
+    return switch (statement.scope()) {
+      case INDEX ->
+          context
+              .findIndex(requireNonNull(statement.name()))
+              .filter(it -> it.table().isPartitioned())
+              .isPresent();
+      case TABLE ->
+          context.findRelation(requireNonNull(statement.name())).orElse(null)
+                  instanceof TableDescriptor table
+              && table.isPartitioned();
+      case SCHEMA, DATABASE, SYSTEM -> true;
+    };
   }
 
   private SchemaChange compute(Ddl.Reindex statement) {

@@ -1,9 +1,7 @@
 package io.massifdb.ddl.lease;
 
 import io.massifdb.cluster.meta.MetaEntries;
-import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.kvapi.Evictions;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.seam.Scheduler;
@@ -14,7 +12,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,22 +28,18 @@ public final class Evictor {
   private final NodeId self;
   private final EvictionService oracle;
   private final NodeLeases leases;
-  private final Supplier<ClusterVersion> formats;
+
   private final Waits waits;
   private final Scheduler scheduler;
   private final Set<NodeId> asking = ConcurrentHashMap.newKeySet();
 
   public Evictor(
-      NodeId self,
-      EvictionService oracle,
-      MetaEntries entries,
-      Supplier<ClusterVersion> formats,
-      Waits waits,
-      Scheduler scheduler) {
+      NodeId self, EvictionService oracle, MetaEntries entries, Waits waits, Scheduler scheduler) {
+
     this.self = self;
     this.oracle = oracle;
     this.leases = new NodeLeases(entries);
-    this.formats = formats;
+
     this.waits = waits;
     this.scheduler = scheduler;
   }
@@ -65,9 +58,8 @@ public final class Evictor {
   /// Has the gateway evicted if it is silent. Does not block, so the request outlives a caller with
   /// NOWAIT or a short `lock_timeout`. A caller that goes on waiting must repeat it.
   public void suspect(NodeId gateway) {
-    if (!gateway.equals(self)
-        && formats.get().isActive(FormatFeature.GATEWAY_EVICTION)
-        && asking.add(gateway)) {
+    if (!gateway.equals(self) && asking.add(gateway)) {
+
       scheduler.spawn("eviction", () -> ask(gateway));
     }
   }
@@ -106,16 +98,11 @@ public final class Evictor {
     return null;
   }
 
-  /// Ends the lease that this node's former process held. Returns false if the cluster's format
-  /// version does not allow that. Blocks.
-  public boolean evictFormerSelf(Timestamp expiry) {
-    if (!formats.get().confirmActive(FormatFeature.GATEWAY_EVICTION)) {
-      return false;
-    }
+  /// Ends the lease that this node's former process held. Blocks.
+  public void evictFormerSelf(Timestamp expiry) {
     if (!oracle.evict(self, expiry, Waits.CALL)) {
       throw new TransactionUnavailableException(
           "the timestamp oracle has not ended the lease of this node's former process");
     }
-    return true;
   }
 }

@@ -28,9 +28,9 @@ final class Acquisition {
 
   /// Whether a claim goes ahead of the waiters that its owner blocks anyway. It always does if the
   /// owner has its mode already.
-  private final boolean passes;
 
   private final NodeLease lease;
+
   private final long sinceNanos;
   private Retreat retreat;
 
@@ -47,9 +47,7 @@ final class Acquisition {
     IMPOSSIBLE
   }
 
-  Acquisition(
-      LockManager manager, OwnerLocks holder, NodeLease lease, boolean waits, boolean passes) {
-    this.passes = passes;
+  Acquisition(LockManager manager, OwnerLocks holder, NodeLease lease, boolean waits) {
     this.retreat = waits ? Retreat.POSSIBLE : Retreat.IMPOSSIBLE;
     this.services = manager.services;
     this.manager = manager;
@@ -136,8 +134,7 @@ final class Acquisition {
   }
 
   private QueueWriter.Change entry(LocalClaim localClaim, boolean waits) {
-    Set<LockMode> modes = holder.modes(localClaim.name());
-    Set<LockMode> held = passes || modes.contains(localClaim.claim.mode()) ? modes : Set.of();
+    Set<LockMode> held = holder.modes(localClaim.name());
     return new QueueWriter.Change(
         localClaim.name(),
         queue ->

@@ -191,8 +191,7 @@ final class KeptQueues {
   private boolean mayKeep(LocalClaim claim) {
     return claim.name().isAdvisory()
         && requests >= BUSY_REQUESTS
-        && claim.lease.isUsable(services.nanos())
-        && services.keepsQueues().getAsBoolean();
+        && claim.lease.isUsable(services.nanos());
   }
 
   /// An attempt in vain would keep the next changes of a contended lock from sharing a command.

@@ -37,10 +37,10 @@ final class LocalLocks {
   }
 
   /// Returns false if the request must go through the queue.
-  boolean tryFastPath(OwnerLocks holder, GrantedLock hold, boolean passes) {
+  boolean tryFastPath(OwnerLocks holder, GrantedLock hold) {
     mutex.lock();
     try {
-      if (!barriers.isEmpty() && isBarred(holder, hold.request(), passes)) {
+      if (!barriers.isEmpty() && isBarred(holder, hold.request())) {
         return false;
       }
       add(holder, hold, false);
@@ -50,13 +50,13 @@ final class LocalLocks {
     }
   }
 
-  /// @param passes whether the owner may pass a barrier whose claim already waits for it
-  private boolean isBarred(OwnerLocks holder, LockRequest request, boolean passes) {
+  /// The owner may pass a barrier whose claim already waits for it.
+  private boolean isBarred(OwnerLocks holder, LockRequest request) {
     return barriers.getOrDefault(request.name(), Map.of()).values().stream()
         .anyMatch(it ->
             it.mode().conflictsWith(request.mode())
                 && !owns(holder, it.node(), it.owner())
-                && !(passes && holder.blocks(request.name(), it)));
+                && !holder.blocks(request.name(), it));
   }
 
   private boolean owns(OwnerLocks holder, NodeId node, int owner) {

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import io.massifdb.ddl.lease.CatalogLease;
 import io.massifdb.ddl.lease.NodeLease;
 import io.massifdb.ddl.prepared.PreparedEntry;
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -79,8 +78,7 @@ public final class LockOwner implements AutoCloseable {
     for (int next = 0; next < order.size(); ) {
       LockRequest request = order.get(next);
       if (holds(request)
-          || (request.mode().isWeak()
-              && local.tryFastPath(holder, hold(request, lease, null), passes(lease, waits)))) {
+          || (request.mode().isWeak() && local.tryFastPath(holder, hold(request, lease, null)))) {
         next++;
         continue;
       }
@@ -111,11 +109,6 @@ public final class LockOwner implements AutoCloseable {
     return null;
   }
 
-  /// An owner may pass the waiters that it blocks anyway. PostgreSQL 15 denies that to NOWAIT.
-  private static boolean passes(CatalogLease lease, boolean waits) {
-    return waits || lease.snapshot().postgresVersion().isAtLeast(PostgresVersion.V18);
-  }
-
   /// Takes a session-level lock that the session does not hold yet. It lasts until
   /// [#unlockForSession].
   public boolean lockForSession(LockRequest request, CatalogLease lease, boolean waits) {
@@ -129,7 +122,7 @@ public final class LockOwner implements AutoCloseable {
     manager.requireRoom(batch.getFirst());
     local.register(holder);
     NodeLease node = batch.getFirst().name().isAdvisory() ? lease.node().full() : lease.node();
-    Acquisition acquisition = new Acquisition(manager, holder, node, waits, passes(lease, waits));
+    Acquisition acquisition = new Acquisition(manager, holder, node, waits);
     LockRequest refused = claim(batch, acquisition, lease, ofSession, waits, start);
     if (refused != null && acquisition.mustRetreat()) {
       acquisition.noteRetreat();

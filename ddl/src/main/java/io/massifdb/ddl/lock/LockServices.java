@@ -9,12 +9,9 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.port.KvSender;
 import io.massifdb.kvapi.port.WaitsForSink;
 import io.massifdb.kvapi.seam.Scheduler;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /// The node's services that the lock manager uses.
-///
-/// @param keepsQueues whether all nodes know of [KeptQueues]
 public record LockServices(
     NodeId self,
     KvSender sender,
@@ -24,8 +21,7 @@ public record LockServices(
     CatalogPeers peers,
     WaitsForSink deadlocks,
     LockServices.Catalog catalog,
-    Evictor evictor,
-    BooleanSupplier keepsQueues) {
+    Evictor evictor) {
   /// The node's copy of the catalog. An owner that gets a lock must see what the previous holder
   /// committed.
   public interface Catalog {

@@ -24,7 +24,6 @@ import io.massifdb.ddl.column.GeneratedColumnRules;
 import io.massifdb.ddl.definition.Definitions;
 import io.massifdb.ddl.table.ForeignKeyDefinition;
 import io.massifdb.ddl.table.NotNullConstraints;
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -49,7 +48,7 @@ final class Attachments {
 
   static SchemaChange attach(
       TableDescriptor parent, AlterAction.AttachPartition action, DdlContext context) {
-    requirePartitioned(parent, context.catalog());
+    requirePartitioned(parent);
     PartitionClauses.Bound bound = action.bound();
     if (bound == null) {
       throw new SqlException(SqlState.SYNTAX_ERROR, "syntax error at end of input");
@@ -68,8 +67,8 @@ final class Attachments {
       throw new SqlException(SqlState.DUPLICATE_TABLE, "circular inheritance not allowed");
     }
     requireSameLifetime(parent, table, "attach", context.catalog());
-    PartitionIdentities.requireAttachable(table, context.catalog());
-    requireSameColumns(parent, table, context.catalog());
+    PartitionIdentities.requireAttachable(table);
+    requireSameColumns(parent, table);
     requireChecks(parent, table, context);
     SchemaChange change = Regrouping.ofAttached(linked(parent, table, bound, context), table.id());
     String condition =
@@ -199,7 +198,7 @@ final class Attachments {
 
   static SchemaChange detach(
       TableDescriptor parent, AlterAction.DetachPartition action, DdlContext context) {
-    requirePartitioned(parent, context.catalog());
+    requirePartitioned(parent);
     TableDescriptor table = context.table(action.name());
     if (table.partitioning().leavesId() == parent.id()) {
       if (action.finalizes()) {
@@ -265,13 +264,10 @@ final class Attachments {
     return change;
   }
 
-  private static void requirePartitioned(TableDescriptor table, CatalogSnapshot catalog) {
+  private static void requirePartitioned(TableDescriptor table) {
     if (!table.isPartitioned()) {
       throw new SqlException(
-          catalog.postgresVersion() == PostgresVersion.V15
-              ? SqlState.INVALID_OBJECT_DEFINITION
-              : SqlState.WRONG_OBJECT_TYPE,
-          "table \"" + table.name() + "\" is not partitioned");
+          SqlState.WRONG_OBJECT_TYPE, "table \"" + table.name() + "\" is not partitioned");
     }
   }
 
@@ -292,8 +288,7 @@ final class Attachments {
         : "permanent";
   }
 
-  private static void requireSameColumns(
-      TableDescriptor parent, TableDescriptor table, CatalogSnapshot catalog) {
+  private static void requireSameColumns(TableDescriptor parent, TableDescriptor table) {
     for (ColumnDescriptor column : table.visibleColumns()) {
       if (parent.column(column.name()).filter(it -> !it.hidden()).isEmpty()) {
         throw mismatch(
@@ -319,8 +314,7 @@ final class Attachments {
         throw mismatch(
             "column \"" + column.name() + "\" in child table must be a generated column");
       }
-      if (GeneratedColumnRules.bindsPartitions(wanted, catalog)
-              != GeneratedColumnRules.bindsPartitions(column, catalog)
+      if (wanted.isGenerated() != column.isGenerated()
           || wanted.isComputedOnRead() != column.isComputedOnRead()) {
         throw wanted.isGenerated()
             ? GeneratedColumnRules.otherKind(SqlState.DATATYPE_MISMATCH, wanted)

@@ -201,7 +201,7 @@ public final class PartitionAlterations {
   private static Ddl.ColumnDefinition inherited(
       Ddl.ColumnDefinition column, TableDescriptor table, DdlContext after) {
     if (column.filling().isIdentity() && !table.partitioning().partitions().isEmpty()) {
-      return PartitionIdentities.plain(column, after.catalog());
+      return PartitionIdentities.plain(column);
     }
     ColumnDescriptor added =
         after.catalog().table(table.id()).orElseThrow().column(last(column.name())).orElseThrow();

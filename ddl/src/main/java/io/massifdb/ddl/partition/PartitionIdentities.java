@@ -9,7 +9,6 @@ import io.massifdb.catalog.partition.InheritedIdentities;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.tree.Ddl;
@@ -24,17 +23,16 @@ final class PartitionIdentities {
   /// Refuses to change an identity for only a part of a tree.
   static void requireWhole(
       TableDescriptor table, AlterAction action, boolean only, CatalogSnapshot catalog) {
-    if (!InheritedIdentities.apply(catalog)
-        || !(table.isPartition() || (only && table.isPartitioned()))) {
+    if (!(table.isPartition() || (only && table.isPartitioned()))) {
       return;
     }
     String subject = table.isPartition() ? "a partition" : "only the partitioned table";
     switch (action) {
       case AlterAction.AddIdentity _ ->
           throw invalid("cannot add identity to a column of " + subject);
-      case AlterAction.SetIdentity set when !isLeftFrom15(table, set.column()) ->
+      case AlterAction.SetIdentity set when !hasOwnIdentity(table, set.column()) ->
           throw invalid("cannot change identity column of " + subject);
-      case AlterAction.DropIdentity drop when !isLeftFrom15(table, drop.column()) ->
+      case AlterAction.DropIdentity drop when !hasOwnIdentity(table, drop.column()) ->
           throw invalid("cannot drop identity from a column of " + subject);
       case AlterAction.SetDefault set
           when isIdentity(InheritedIdentities.of(catalog, table), set.column()) ->
@@ -46,8 +44,8 @@ final class PartitionIdentities {
     }
   }
 
-  /// At version 15 a partition can get an identity of its own.
-  private static boolean isLeftFrom15(TableDescriptor table, SqlIdentifier column) {
+  /// No statement gives a partition an identity of its own, but a stored one may have it.
+  private static boolean hasOwnIdentity(TableDescriptor table, SqlIdentifier column) {
     return table.isPartition() && isIdentity(table, column);
   }
 
@@ -55,9 +53,9 @@ final class PartitionIdentities {
     return DdlContext.column(table, column).filling().isIdentity();
   }
 
-  static void requireAttachable(TableDescriptor table, CatalogSnapshot catalog) {
+  static void requireAttachable(TableDescriptor table) {
     for (ColumnDescriptor column : table.visibleColumns()) {
-      if (column.filling().isIdentity() && InheritedIdentities.apply(catalog)) {
+      if (column.filling().isIdentity()) {
         throw new SqlException(
                 SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
                 "table \"%s\" being attached contains an identity column \"%s\""
@@ -68,11 +66,7 @@ final class PartitionIdentities {
   }
 
   /// Returns a new identity column as the partitions store it.
-  static Ddl.ColumnDefinition plain(Ddl.ColumnDefinition column, CatalogSnapshot catalog) {
-    if (!InheritedIdentities.apply(catalog)) {
-      throw invalid("cannot recursively add identity column to table that has child tables")
-          .withHint("Partitions share identities after " + PostgresVersion.V18.statement() + ".");
-    }
+  static Ddl.ColumnDefinition plain(Ddl.ColumnDefinition column) {
     return new Ddl.ColumnDefinition(
         column.name(),
         column.type(),

@@ -101,7 +101,8 @@ final class PartitionTriggers {
         "",
         trigger.constraint(),
         trigger.mode(),
-        null);
+        null,
+        trigger.byGrantee());
   }
 
   private static boolean doesTheSame(Trigger one, Trigger other) {

@@ -3,7 +3,6 @@ package io.massifdb.ddl.partition;
 import static io.massifdb.ddl.DdlContext.last;
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Partitioning;
@@ -11,11 +10,11 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.column.ColumnTypes;
+import io.massifdb.ddl.column.DefaultCollations;
 import io.massifdb.ddl.column.ExpressionColumns;
 import io.massifdb.ddl.column.GeneratedColumnRules;
 import io.massifdb.ddl.declaration.IndexDeclarations;
 import io.massifdb.ddl.declaration.TableDeclarations;
-import io.massifdb.ddl.declaration.Warnings;
 import io.massifdb.ddl.index.OrderedClasses;
 import io.massifdb.ddl.table.TableDefinition;
 import io.massifdb.expression.SqlException;
@@ -57,12 +56,10 @@ public final class PartitionedTables {
     }
     PartitionClauses.By by = written.partitions().by();
     if (by != null) {
-      Warnings warnings = new Warnings();
-      table = withClasses(partitioned(table, by, context.with(change.catalog())), by, warnings);
-      change = warnings.on(change);
+      table = withClasses(partitioned(table, by, context.with(change.catalog())), by);
     }
     if (of != null) {
-      table = withOptions(table, written.columns(), context.catalog());
+      table = withOptions(table, written.columns());
     }
     change = change.then(SchemaChange.of(change.catalog().with(table)));
     if (of != null && parent != null) {
@@ -109,11 +106,11 @@ public final class PartitionedTables {
   }
 
   private static TableDescriptor withOptions(
-      TableDescriptor table, List<Ddl.ColumnDefinition> options, CatalogSnapshot catalog) {
+      TableDescriptor table, List<Ddl.ColumnDefinition> options) {
     TableDescriptor result = table;
     for (Ddl.ColumnDefinition option : options) {
       int id = column(table, option.name(), "").id();
-      requireInheritable(table.column(id), option, catalog);
+      requireInheritable(table.column(id), option);
       Statement.Expression value = option.defaultValue();
       result =
           result.withColumn(
@@ -127,11 +124,10 @@ public final class PartitionedTables {
   }
 
   /// A partition may have an expression of its own for a column that its parent generates.
-  private static void requireInheritable(
-      ColumnDescriptor inherited, Ddl.ColumnDefinition option, CatalogSnapshot catalog) {
+  private static void requireInheritable(ColumnDescriptor inherited, Ddl.ColumnDefinition option) {
     ColumnDescriptor.Filling filling = option.filling();
     String column = "column \"" + inherited.name() + "\"";
-    if (GeneratedColumnRules.bindsPartitions(inherited, catalog)
+    if (inherited.isGenerated()
         && filling == ColumnDescriptor.Filling.DEFAULT
         && option.defaultValue() != null) {
       throw new SqlException(
@@ -193,6 +189,9 @@ public final class PartitionedTables {
       requireUsable(table, table.column(key.getLast()), by.strategy());
       boolean ordered = by.strategy() == Partitioning.Strategy.RANGE;
       OrderedClasses.requireNoEffect(element, table.column(key.getLast()).type(), ordered);
+      if (ordered) {
+        DefaultCollations.requireStoredOrder(element, table.column(key.getLast()), context);
+      }
     }
     List<ColumnDescriptor> columns = new ArrayList<>(table.columns());
     columns.add(
@@ -206,15 +205,14 @@ public final class PartitionedTables {
         .withPartitioning(table.partitioning().withKey(by.strategy(), key));
   }
 
-  private static TableDescriptor withClasses(
-      TableDescriptor table, PartitionClauses.By by, Warnings warnings) {
+  private static TableDescriptor withClasses(TableDescriptor table, PartitionClauses.By by) {
     TableDescriptor result = table;
     for (int i = 0; i < by.keys().size(); i++) {
       int place = i;
       SqlType type = table.column(table.partitioning().keyColumnIds().get(place)).type();
       String name =
           IndexDeclarations.orderedClass(
-              AccessMethods.of(by.strategy()), by.keys().get(place), type, warnings);
+              AccessMethods.of(by.strategy()), by.keys().get(place), type);
       result = result.declaring(it -> it.withPartitionClass(place, name));
     }
     return result;

@@ -14,7 +14,6 @@ import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.sqlfrontend.bind.dml.SimpleView;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.PolicyStatement;
@@ -77,7 +76,10 @@ public final class Policies {
         view.withProperties(
             properties.withViewOptions(
                 set.written().reset() ? old.without(written.keySet()) : old.with(written)));
-    return warnedOfCheckOption(context.store(changed), changed);
+    if (set.checkOption() != null) {
+      requireCheckable(changed, context.catalog());
+    }
+    return context.store(changed);
   }
 
   /// Removes the policy and its comment from the table.
@@ -215,16 +217,13 @@ public final class Policies {
         : names.stream().map(it -> context.role(context.roleName(it)).id()).distinct().toList();
   }
 
-  /// Tells the author of a view that its WITH CHECK OPTION checks nothing. PostgreSQL refuses such
-  /// a view, but released versions took it.
-  public static SchemaChange warnedOfCheckOption(SchemaChange change, TableDescriptor view) {
-    if (view.properties().checkOption() == TableProperties.CheckOption.NONE
-        || SimpleView.isUpdatable(view, change.catalog())) {
-      return change;
+  /// Refuses a WITH CHECK OPTION that would check nothing.
+  public static void requireCheckable(TableDescriptor view, CatalogSnapshot catalog) {
+    if (view.properties().checkOption() != TableProperties.CheckOption.NONE
+        && !SimpleView.isUpdatable(view, catalog)) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "WITH CHECK OPTION is supported only on automatically updatable views");
     }
-    Ignored ignored = Ignored.CHECK_OPTION;
-    return change.with(
-        new SchemaChange.Notice(
-            SqlState.WARNING.code(), "WITH CHECK OPTION " + ignored.predicate(), ignored.reason()));
   }
 }

@@ -123,6 +123,12 @@ final class PublicationMembers {
           "relation \"%s\" is already member of publication \"%s\""
               .formatted(table.name(), publication.name()));
     }
+    if (table.declarations().unlogged()) {
+      throw new SqlException(
+              SqlState.INVALID_PARAMETER_VALUE,
+              "cannot add relation \"" + table.name() + "\" to publication")
+          .withDetail("This operation is not supported for unlogged tables.");
+    }
     Statement.Expression filter = item.filter();
     var added =
         new TableReplication.Membership(

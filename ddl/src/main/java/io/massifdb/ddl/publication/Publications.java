@@ -1,6 +1,7 @@
 package io.massifdb.ddl.publication;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Publication;
@@ -13,6 +14,7 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.tree.PublicationChange;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -148,10 +150,31 @@ public final class Publications {
   /// A subscriber leaves generated columns out of its first copy if the publisher reports a version
   /// before 18. The rows that it copied would then lack the values that later rows have.
   static void requireGeneratedCopied(SqlState state, String refusal, DdlContext context) {
-    if (!context.catalog().postgresVersion().isAtLeast(PostgresVersion.V18)) {
+    if (!context.catalog().postgresVersion().publishesGeneratedColumns()) {
       throw new SqlException(state, refusal)
           .withHint(
               "Generated columns can be published after " + PostgresVersion.V18.statement() + ".");
+    }
+  }
+
+  /// Refuses a catalog whose new version would hide published generated columns from subscribers.
+  public static void requireGeneratedCopied(CatalogSnapshot catalog) {
+    if (catalog.postgresVersion().publishesGeneratedColumns()) {
+      return;
+    }
+    for (DatabaseDescriptor database : catalog.databases()) {
+      for (Publication publication : database.publications()) {
+        if (publication.generatedColumns()
+            || Each.any(
+                PublishedTable.in(publication, database.id(), catalog),
+                it -> Each.any(it.columns(), ColumnDescriptor::isGenerated))) {
+          throw new SqlException(
+                  SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+                  "publication %s of database %s sends generated columns, which PostgreSQL %s cannot"
+                      .formatted(publication.name(), database.name(), catalog.postgresVersion()))
+              .withHint("Take them out of the publication first.");
+        }
+      }
     }
   }
 

@@ -7,48 +7,32 @@ import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.DdlContext;
-import io.massifdb.ddl.SchemaChange;
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.RoleKeyword;
 import org.apache.calcite.sql.SqlIdentifier;
 
-/// The role in whose name a statement grants or revokes a membership.
-///
-/// @param tied whether the statement concerns only this grantor's grants, and they depend on its
-///   admin option. That holds at version 18. At 15 it holds only if the statement has both GRANTED
-///   BY and INHERIT or SET, as a dump of a later version writes it.
-record Grantor(long id, boolean tied) {
+/// The role in whose name a statement grants or revokes a membership. The statement concerns only
+/// this grantor's grants, and they depend on its admin option.
+record Grantor(long id) {
   /// The grants of the bootstrap role depend on no other.
-  static final Grantor BOOTSTRAP = new Grantor(BOOTSTRAP_ID, true);
+  static final Grantor BOOTSTRAP = new Grantor(BOOTSTRAP_ID);
 
   static Grantor of(Ddl.GrantRole statement, RoleDescriptor role, DdlContext context) {
     SqlIdentifier named = statement.grantor();
-    return named == null || !isTied(statement, context)
-        ? current(role, context)
-        : named(named, statement.revoke(), role, context);
-  }
-
-  private static boolean isTied(Ddl.GrantRole statement, DdlContext context) {
-    return context.catalog().postgresVersion() != PostgresVersion.V15
-        || statement.options().namesInheritOrSet();
+    return named == null ? current(role, context) : named(named, statement.revoke(), role, context);
   }
 
   /// The grantor of a statement without GRANTED BY.
   static Grantor current(RoleDescriptor role, DdlContext context) {
     Rights rights = context.rights();
-    if (context.catalog().postgresVersion() == PostgresVersion.V15) {
-      return new Grantor(rights.id(), false);
-    }
     if (rights.isUnrestricted()) {
       return BOOTSTRAP;
     }
     return rights
         .administrator(role)
-        .map(it -> new Grantor(it.id(), true))
+        .map(it -> new Grantor(it.id()))
         .orElseThrow(() ->
             new SqlException(SqlState.INSUFFICIENT_PRIVILEGE, "no possible grantors")
                 .withDetail(
@@ -80,14 +64,14 @@ record Grantor(long id, boolean tied) {
                   .formatted(written));
     }
     if (named.hasAdminOption(role.id())) {
-      return new Grantor(named.id(), true);
+      return new Grantor(named.id());
     }
     // A dump names the bootstrap role of its source, which here is a superuser like any other.
     if (named.superuser() || named.isBootstrap()) {
       return BOOTSTRAP;
     }
     if (revoke) {
-      return new Grantor(named.id(), true);
+      return new Grantor(named.id());
     }
     throw denied(
         "grant privileges as",
@@ -100,18 +84,6 @@ record Grantor(long id, boolean tied) {
             SqlState.INSUFFICIENT_PRIVILEGE,
             "permission denied to " + action + " role \"" + grantor.name() + "\"")
         .withDetail(detail);
-  }
-
-  /// Adds a warning if the statement's GRANTED BY had no effect.
-  static SchemaChange withWarning(
-      SchemaChange change, Ddl.GrantRole statement, DdlContext context) {
-    return statement.grantor() == null || isTied(statement, context)
-        ? change
-        : change.with(
-            new SchemaChange.Notice(
-                SqlState.WARNING.code(),
-                "GRANTED BY " + Ignored.GRANTOR.predicate(),
-                Ignored.GRANTOR.reason()));
   }
 
   String name(CatalogSnapshot catalog) {

@@ -9,7 +9,6 @@ import io.massifdb.catalog.grant.Membership;
 import io.massifdb.catalog.privilege.Reach;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -48,22 +47,20 @@ public final class Memberships {
               SchemaChange.of(
                   AdminChains.settled(role, now.catalog(), change.catalog(), statement.cascade())));
     }
-    return Grantor.withWarning(change, statement, context);
+    return change;
   }
 
   SchemaChange grant(RoleDescriptor member, MembershipOptions options, CatalogSnapshot catalog) {
     requireGrantable(member, catalog);
-    if (Boolean.TRUE.equals(options.admin()) && grantor.tied()) {
+    if (Boolean.TRUE.equals(options.admin())) {
       AdminChains.requireNoCircle(role, grantor.id(), member, catalog);
     }
     List<Membership> held = new ArrayList<>(member.memberOf());
     if (!Each.any(held, this::isMeant)) {
-      Boolean inherit =
-          catalog.postgresVersion() == PostgresVersion.V15 ? null : (Boolean) member.inherit();
-      held.add(new Membership(role.id(), false, grantor.id(), inherit, true, grantor.tied()));
+      held.add(new Membership(role.id(), false, grantor.id(), member.inherit(), true, true));
     }
-    held.replaceAll(it -> isMeant(it) ? changed(it, options) : it);
-    if (grantor.tied() && held.equals(member.memberOf())) {
+    held.replaceAll(it -> changed(it, options));
+    if (held.equals(member.memberOf())) {
       return SchemaChange.nothing(
           catalog, "00000", described(member, "has already been granted", catalog));
     }
@@ -71,35 +68,31 @@ public final class Memberships {
   }
 
   private Membership changed(Membership held, MembershipOptions options) {
-    Membership changed = held.withOptions(options.admin(), options.inherit(), options.set());
-    return held.tiedToGrantor() || grantor.tied() ? changed : changed.withGrantor(grantor.id());
+    return isMeant(held)
+        ? held.withOptions(options.admin(), options.inherit(), options.set())
+        : held;
   }
 
   private SchemaChange revoke(
       RoleDescriptor member, MembershipOptions options, CatalogSnapshot catalog) {
     if (!Each.any(member.memberOf(), this::isMeant)) {
       return SchemaChange.nothing(
-          catalog,
-          "01000",
-          grantor.tied()
-              ? described(member, "has not been granted", catalog)
-              : "role \"" + member.name() + "\" is not a member of role \"" + role.name() + "\"");
+          catalog, "01000", described(member, "has not been granted", catalog));
     }
     List<Membership> held = new ArrayList<>(member.memberOf());
     if (options.equals(MembershipOptions.NONE)) {
       held.removeIf(this::isMeant);
     } else {
-      held.replaceAll(it ->
-          isMeant(it) ? it.withOptions(options.admin(), options.inherit(), options.set()) : it);
+      held.replaceAll(it -> changed(it, options));
     }
     return SchemaChange.of(catalog.with(member.withMemberOf(held)));
   }
 
-  /// A membership that is tied to no grantor answers to every administrator. Otherwise REVOKE would
-  /// miss those that were granted before the cluster moved to version 18.
+  /// A stored membership may be tied to no grantor. It answers to every administrator, or REVOKE
+  /// would miss it.
   private boolean isMeant(Membership held) {
     return held.roleId() == role.id()
-        && (!grantor.tied() || !held.tiedToGrantor() || held.grantorId() == grantor.id());
+        && (!held.tiedToGrantor() || held.grantorId() == grantor.id());
   }
 
   private String described(RoleDescriptor member, String verb, CatalogSnapshot catalog) {
@@ -110,10 +103,10 @@ public final class Memberships {
   private void requireGrantable(RoleDescriptor member, CatalogSnapshot catalog) {
     // A membership holds in all databases, but pg_database_owner stands for the owner of one.
     if (role.id() == RoleDescriptor.DATABASE_OWNER_ID) {
-      throw ofDatabaseOwner("cannot have explicit members", catalog);
+      throw ofDatabaseOwner("cannot have explicit members");
     }
     if (member.id() == RoleDescriptor.DATABASE_OWNER_ID) {
-      throw ofDatabaseOwner("cannot be a member of any role", catalog);
+      throw ofDatabaseOwner("cannot be a member of any role");
     }
     if (role.id() == PredefinedRole.CREATE_SUBSCRIPTION.id()) {
       throw new SqlException(
@@ -128,11 +121,9 @@ public final class Memberships {
     }
   }
 
-  private static SqlException ofDatabaseOwner(String predicate, CatalogSnapshot catalog) {
+  private static SqlException ofDatabaseOwner(String predicate) {
     return new SqlException(
-        catalog.postgresVersion() == PostgresVersion.V15
-            ? SqlState.INVALID_GRANT_OPERATION
-            : SqlState.FEATURE_NOT_SUPPORTED,
+        SqlState.FEATURE_NOT_SUPPORTED,
         "role \"" + RoleDescriptor.DATABASE_OWNER + "\" " + predicate);
   }
 }

@@ -2,6 +2,7 @@ package io.massifdb.ddl.role;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.Installations;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Publication;
@@ -25,6 +26,7 @@ import io.massifdb.expression.collect.Each;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /// Implements REASSIGN OWNED and DROP OWNED, and checks whether a role's objects and privileges
 /// allow dropping it.
@@ -55,7 +57,17 @@ public final class Owners {
         catalog = catalog.with(database.withOwner(Owner.named(newOwner)));
       }
     }
+    // As in PostgreSQL, only relations and types go to a role that the user cannot become. A
+    // superuser lends more than its privileges to what it owns, so it gets nothing that way.
+    if (context.role(newOwner).superuser()
+        || !Each.all(catalog.changesSince(context.catalog()), it -> isRelationOrType(it.after()))) {
+      context.requireMember(newOwner);
+    }
     return catalog;
+  }
+
+  private static boolean isRelationOrType(@Nullable Descriptor object) {
+    return object instanceof Relation && !(object instanceof RoutineDescriptor);
   }
 
   private static boolean hasCollationOf(RoleDescriptor role, SchemaDescriptor schema) {
@@ -105,6 +117,11 @@ public final class Owners {
       }
       if (mentions(rest.languages().all(), role)) {
         rest = rest.withLanguages(rest.languages().map(held -> without(held, role, chains)));
+      }
+      if (mentions(rest.installations().grants(), role)) {
+        rest =
+            rest.withInstallations(
+                rest.installations().withGrants(held -> without(held, role, chains)));
       }
       if (!rest.equals(database)) {
         result = result.with(rest);
@@ -161,6 +178,7 @@ public final class Owners {
                         || DefaultGrants.mentions(it, role)
                         || Each.any(
                             it.installations().extensions(), each -> each.ownerId() == role.id())
+                        || mentions(it.installations().grants(), role)
                         || mentions(it.languages().all(), role))
             || catalog.schemas().stream()
                 // A temporary schema belongs to its session, whichever role made it.

@@ -8,7 +8,6 @@ import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.grant.Membership;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -37,20 +36,17 @@ public final class Roles {
     return withPasswordNotice(withMemberships(name, options, context.with(catalog)), options, name);
   }
 
-  /// At version 18 a role manages only the roles that it administers, so it gets that option on
-  /// those that it creates. Only a superuser can revoke it.
+  /// A role manages only the roles that it administers, so it gets that option on those that it
+  /// creates. Only a superuser can revoke it.
   private static CatalogSnapshot withCreator(RoleDescriptor role, DdlContext context) {
     CatalogSnapshot catalog = context.catalog();
     if (context.rights().isUnrestricted()) {
       return catalog;
     }
-    if (catalog.postgresVersion() != PostgresVersion.V15) {
-      catalog =
-          new Memberships(role, Grantor.BOOTSTRAP)
-              .grant(
-                  context.role(context.user()), new MembershipOptions(true, false, false), catalog)
-              .catalog();
-    }
+    catalog =
+        new Memberships(role, Grantor.BOOTSTRAP)
+            .grant(context.role(context.user()), new MembershipOptions(true, false, false), catalog)
+            .catalog();
     List<String> words = context.values().selfGrant();
     if (words.isEmpty()) {
       return catalog;
@@ -209,8 +205,8 @@ public final class Roles {
               : verifier.apply(password);
     }
     List<Membership> memberOf = role.memberOf();
-    if (options.inherit() != null && context.catalog().postgresVersion() != PostgresVersion.V15) {
-      // The attribute is now only a default, also for the memberships from before the move to 18.
+    if (options.inherit() != null) {
+      // The attribute is only a default, also for stored memberships that have no option INHERIT.
       memberOf = Each.map(memberOf, it -> it.withOptions(null, it.inherits(role.inherit()), null));
     }
     Integer limit = options.connectionLimit();

@@ -75,7 +75,7 @@ public final class Routines {
             : moved(routine.withName(schemaId, routine.name()), context);
       }
       case RoutineChange.SetOwner it -> {
-        Owner owner = context.newOwner(it.owner());
+        Owner owner = context.newOwner(it.owner(), routine.owner());
         if (!context.rights().isUnrestricted()) {
           requireCreate(context.rights().ofRole(owner.name(context.catalog())), routine);
         }
@@ -178,9 +178,14 @@ public final class Routines {
     SchemaChange change = SchemaChange.of(context.catalog());
     for (RoutineChange.Name name : grant.routines()) {
       DdlContext next = context.with(change.catalog());
+      RoutineDescriptor routine = find(name, next);
+      SchemaChange ofExtension =
+          routine == null ? ExtensionFunctions.grant(grant.grant(), name, authority, next) : null;
       change =
           change.then(
-              Grants.onRoutine(grant.grant(), name.name(), find(name, next), next, authority));
+              ofExtension != null
+                  ? ofExtension
+                  : Grants.onRoutine(grant.grant(), name.name(), routine, next, authority));
     }
     return change;
   }

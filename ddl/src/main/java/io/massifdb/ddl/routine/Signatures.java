@@ -124,7 +124,7 @@ public final class Signatures {
             : "%s %s does not exist".formatted(word, text(name, inputTypes(given, context))));
   }
 
-  private static List<SqlType> inputTypes(List<Parameter> given, DdlContext context) {
+  static List<SqlType> inputTypes(List<Parameter> given, DdlContext context) {
     return parameters(given, context).stream()
         .filter(it -> it.mode().isInput())
         .map(RoutineParameter::type)

@@ -267,7 +267,8 @@ public final class Sequences {
         from.privileges(),
         declared,
         from.unlogged(),
-        from.comments());
+        from.comments(),
+        from.restart());
   }
 
   private static boolean fits(@Nullable SqlType type, long minimum, long maximum) {

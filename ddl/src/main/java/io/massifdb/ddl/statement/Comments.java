@@ -19,7 +19,6 @@ import io.massifdb.catalog.publication.PublishedTable;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.declaration.StatisticsDeclarations;
-import io.massifdb.ddl.declaration.Warnings;
 import io.massifdb.ddl.extension.Extensions;
 import io.massifdb.ddl.extension.SearchObjects;
 import io.massifdb.ddl.policy.Policies;
@@ -41,8 +40,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.apache.calcite.sql.SqlIdentifier;
 
-/// Implements COMMENT. Earlier releases accepted a comment on many kinds of objects without looking
-/// for the object, so one that is missing gives a warning there, not an error.
+/// Implements COMMENT.
 public final class Comments {
 
   private final Ddl.Comment statement;
@@ -86,16 +84,18 @@ public final class Comments {
           SearchObjects.comment(SearchObject.Kind.DICTIONARY, name, text, context);
       case "schema" -> schema();
       case "sequence" ->
-          context.findRelation(name).orElse(null) instanceof SequenceDescriptor sequence
+          context.existing(name) instanceof SequenceDescriptor sequence
               ? store(sequence, Target.WHOLE)
-              : missing();
+              : refuse(SqlState.WRONG_OBJECT_TYPE, "\"" + last(name) + "\" is not a sequence");
       case "type", "domain" -> type();
       case "database" ->
           context
               .catalog()
               .database(last(name))
               .map(it -> store(it, Target.WHOLE))
-              .orElseGet(this::missing);
+              // As in PostgreSQL, so that a dump loads into a database of another name.
+              .orElseGet(() ->
+                  SchemaChange.nothing(context.catalog(), SqlState.WARNING.code(), absence()));
       case "role" ->
           context
               .catalog()
@@ -184,7 +184,7 @@ public final class Comments {
   private SchemaChange statistics() {
     StatisticsDeclarations.Found found = StatisticsDeclarations.find(name, context).orElse(null);
     if (found == null) {
-      return missing();
+      return StatisticsDeclarations.skipped(name, context);
     }
     context.requireOwner("statistics object", last(name), found.table().owner());
     return store(found.table(), Target.named(StatisticsObject.COMMENT_KIND, last(name)));
@@ -207,7 +207,10 @@ public final class Comments {
       case TypeDescriptor type when type.isDomain() || !domain -> store(type, Target.WHOLE);
       case TableDescriptor table when !domain && context.rights().owns(table.owner()) ->
           store(table, Target.named("type", ""));
-      case TableDescriptor table when !domain -> warning("must be owner of type " + table.name());
+      case TableDescriptor table when !domain ->
+          refuse(SqlState.INSUFFICIENT_PRIVILEGE, "must be owner of type " + table.name());
+      case TypeDescriptor type ->
+          refuse(SqlState.WRONG_OBJECT_TYPE, "\"" + type.name() + "\" is not a domain");
       case null, default -> !domain && SqlType.fromName(last(name)) != null ? notKept() : missing();
     };
   }
@@ -264,12 +267,14 @@ public final class Comments {
   }
 
   private SchemaChange missing() {
-    return warning("%s \"%s\" does not exist".formatted(statement.objectKind(), name));
+    return refuse(SqlState.UNDEFINED_OBJECT, absence());
   }
 
-  private SchemaChange warning(String message) {
-    Warnings warnings = new Warnings();
-    warnings.add(message);
-    return warnings.on(SchemaChange.of(context.catalog()));
+  private String absence() {
+    return "%s \"%s\" does not exist".formatted(statement.objectKind(), name);
+  }
+
+  private static SchemaChange refuse(SqlState state, String message) {
+    throw new SqlException(state, message);
   }
 }

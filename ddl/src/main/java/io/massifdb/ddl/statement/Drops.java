@@ -28,7 +28,6 @@ import io.massifdb.ddl.role.Owners;
 import io.massifdb.ddl.role.Roles;
 import io.massifdb.ddl.table.ConstraintChanges;
 import io.massifdb.ddl.type.CollationDefinitions;
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -58,9 +57,7 @@ public final class Drops {
     SchemaChange change = SchemaChange.of(withSchemasEmptied(statement, context));
     Set<String> roles = new HashSet<>();
     for (SqlIdentifier name : statement.names()) {
-      // PostgreSQL 15 misses a role that is named for the second time.
       if (statement.kind() == ObjectKind.ROLE
-          && context.catalog().postgresVersion().isAtLeast(PostgresVersion.V18)
           && context.catalog().role(last(name)).isPresent()
           && !roles.add(last(name))) {
         continue;

@@ -43,6 +43,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
+import io.massifdb.sqlfrontend.tree.Declaration;
 import io.massifdb.sqlfrontend.tree.Only;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +57,7 @@ public final class TableAlterations {
   public static SchemaChange alter(Ddl.Alter statement, DdlContext context) {
     SchemaChange change = SchemaChange.of(context.catalog());
     SqlIdentifier name = statement.name();
-    for (AlterAction action : statement.actions()) {
+    for (AlterAction action : ActionOrder.of(statement.actions())) {
       DdlContext next = context.with(change.catalog());
       SchemaChange step = Definitions.resolveChanged(alter(statement, name, action, next), next);
       change =
@@ -167,7 +168,10 @@ public final class TableAlterations {
         yield SchemaChange.of(context.catalog().with(Sequences.renamed(sequence, last(newName))));
       }
       case AlterAction.SetOwner(var owner) ->
-          SchemaChange.of(context.catalog().with(sequence.withOwner(context.newOwner(owner))));
+          SchemaChange.of(
+              context
+                  .catalog()
+                  .with(sequence.withOwner(context.newOwner(owner, sequence.owner()))));
       case AlterAction.SetSchema(var schema) -> {
         long target = context.destination(sequence, last(schema)).id();
         context.requireFree(target, sequence.name());
@@ -218,7 +222,8 @@ public final class TableAlterations {
         context.requireFree(table.schemaId(), last(newName));
         yield context.store(table.withName(last(newName)));
       }
-      case AlterAction.SetOwner(var owner) -> withOwner(table, context.newOwner(owner), context);
+      case AlterAction.SetOwner(var owner) ->
+          withOwner(table, context.newOwner(owner, table.owner()), context);
       case AlterAction.SetSchema(var schema) -> {
         long target = context.destination(table, last(schema)).id();
         if (target == table.schemaId()) {
@@ -277,6 +282,9 @@ public final class TableAlterations {
           AlterAction.SetDefault _,
           AlterAction.SetOwner _,
           AlterAction.SetSchema _ -> {}
+      case AlterAction.Declare(Declaration.Parameters(var options, boolean reset)) when !reset ->
+          throw SqlException.invalidParameter(
+              "unrecognized parameter \"" + options.keySet().iterator().next() + "\"");
       // A view's options restrict what may be read or written, so none may be ignored.
       case AlterAction.Declare _, AlterAction.Ignored _ ->
           throw new SqlException(

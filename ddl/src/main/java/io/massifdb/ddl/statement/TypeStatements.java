@@ -54,7 +54,7 @@ public final class TypeStatements {
       case TypeChange.SetOwner(var name, boolean domain, var owner) -> {
         TypeDescriptor type = TypeDefinitions.type(name, domain, context);
         yield TypeDefinitions.store(
-            type, type.name(), type.schemaId(), context.newOwner(owner), context);
+            type, type.name(), type.schemaId(), context.newOwner(owner, type.owner()), context);
       }
       case TypeChange.SetDomainDefault set -> Domains.setDefault(set, context);
       case TypeChange.SetDomainNotNull set -> Domains.setNotNull(set, context);

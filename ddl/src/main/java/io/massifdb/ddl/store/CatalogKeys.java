@@ -14,10 +14,11 @@ import java.nio.ByteBuffer;
 /// Where the catalog lies. Versioned (area `Keys.CATALOG_START`): `01` version, `02` + begin
 /// timestamp: only ever deleted, as a DDL transaction's first write, `03` + slot: [CatalogLog],
 /// `10..14` + id: databases, schemas, relations, roles, the cluster, `20` + prefix: rows that were
-/// dropped but still take space (`DroppedData`). Unversioned (system area): `70` + node: descriptor
-/// leases, `71` row id blocks, `72` + sequence id: last value of a sequence, `74`: unused, though
-/// formats before 9 may have left entries, `75` blocks of ids, `76` + id: jobs (`LegacyIndexJobs`),
-/// `7A` + storage id + index id: `PendingLoads`, `7B` + lock: its queue.
+/// dropped but still take space (`DroppedData`). Unversioned (system area): `44` the secret of
+/// `ctid`, `70` + node: descriptor leases, `71` row id blocks, `72` + sequence id: last value of a
+/// sequence, `74`: unused, though formats before 9 may have left entries, `75` blocks of ids, `76`
+/// + id: jobs (`LegacyIndexJobs`), `7A` + storage id + index id: `PendingLoads`, `7B` + lock: its
+///   queue.
 public final class CatalogKeys {
   public static final Key VERSION = Key.of(0x03, 0x01);
   static final Key ANCHORS = Key.of(0x03, 0x02);
@@ -30,6 +31,7 @@ public final class CatalogKeys {
   public static final KeySpan OBJECTS = new KeySpan(DATABASES, Key.of(0x03, 0x15));
   public static final Key DROPPED = Key.of(0x03, 0x20);
   public static final Key ROW_IDS = Key.of(0x01, 0x71);
+  public static final Key ROW_ADDRESS_SECRET = Key.of(0x01, 0x44);
   static final Key SEQUENCES = Key.of(0x01, 0x72);
   public static final Key LOADS = Key.of(0x01, 0x7A);
   public static final Key LAST_ID = Key.of(0x01, 0x75);

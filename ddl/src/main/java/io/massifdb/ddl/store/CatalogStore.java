@@ -12,7 +12,6 @@ import io.massifdb.ddl.lease.Waits;
 import io.massifdb.ddl.lock.LockManager;
 import io.massifdb.ddl.lock.LockServices;
 import io.massifdb.kvapi.Evictions.Eviction;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.NodeId;
@@ -89,7 +88,7 @@ public final class CatalogStore implements AutoCloseable {
     this.formats = formats;
     this.book = new CatalogLeaseRegistry(clock);
     this.cache = new CatalogCache(transactions, book);
-    Evictor evictor = new Evictor(self, oracle, entries, formats, waits, scheduler);
+    Evictor evictor = new Evictor(self, oracle, entries, waits, scheduler);
     this.locks =
         new LockManager(
             new LockServices(
@@ -101,8 +100,7 @@ public final class CatalogStore implements AutoCloseable {
                 peers,
                 deadlocks,
                 cache,
-                evictor,
-                () -> formats.get().isActive(FormatFeature.KEPT_LOCKS)));
+                evictor));
     this.renewal =
         new LeaseRenewal(
             self,

@@ -5,17 +5,14 @@ import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.DescriptorChange;
 import io.massifdb.catalog.codec.DescriptorFormatCodec;
 import io.massifdb.catalog.descriptor.Descriptor;
-import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
-import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.name.CatalogRoutines;
 import io.massifdb.catalog.routine.AggregateParts;
 import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.call.Function;
-import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.OperatorFunctions;
 import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.type.SqlType;
@@ -54,12 +51,7 @@ final class FormatCheck {
   }
 
   private static FormatFeature featureOf(Descriptor descriptor) {
-    if (descriptor instanceof TableDescriptor table
-        && table.isPartitioned()
-        && Each.any(table.indexes(), IndexDescriptor::excludes)) {
-      // The previous release can read such a table, but refuses to alter it.
-      return FormatFeature.POSTGRESQL_18;
-    }
+
     return FormatFeature.later(
         DescriptorFormatCodec.featureOf(descriptor),
         descriptor instanceof RoutineDescriptor routine

@@ -210,7 +210,10 @@ final class LeaseRenewal {
     NodeLeases.Entry earlier = all.get(self);
     Timestamp end = earlier == null ? Timestamp.ZERO : earlier.expiry();
     Timestamp now = transactions.now();
-    if (all.keySet().equals(Set.of(self)) || (now.isBefore(end) && evictor.evictFormerSelf(end))) {
+    if (all.keySet().equals(Set.of(self))) {
+      locks.ruleOutEarlierCommits();
+    } else if (now.isBefore(end)) {
+      evictor.evictFormerSelf(end);
       locks.ruleOutEarlierCommits();
     }
     locks.start(now, end);

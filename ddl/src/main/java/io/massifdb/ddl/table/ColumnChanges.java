@@ -16,7 +16,6 @@ import io.massifdb.ddl.column.ConstantDefaults;
 import io.massifdb.ddl.column.GeneratedColumnRules;
 import io.massifdb.ddl.column.RowConstants;
 import io.massifdb.ddl.declaration.ColumnDeclarations;
-import io.massifdb.ddl.declaration.Warnings;
 import io.massifdb.ddl.definition.Dependents;
 import io.massifdb.ddl.sequence.Sequences;
 import io.massifdb.ddl.type.Domains;
@@ -68,9 +67,8 @@ public final class ColumnChanges {
     List<ColumnDescriptor> columns = new ArrayList<>(table.columns());
     columns.add(column);
     GeneratedColumnRules.check(column, columns);
-    Warnings warnings = new Warnings();
     TableDescriptor changed =
-        ColumnDeclarations.ofNew(table.withColumns(columns), definition, warnings)
+        ColumnDeclarations.ofNew(table.withColumns(columns), definition)
             .withVersion(table.version() + 1);
     SchemaChange change =
         SchemaChange.of(RowConstants.widened(changed, catalog.with(changed), context));
@@ -89,7 +87,7 @@ public final class ColumnChanges {
               ConstraintChanges.add(
                   next.catalog().table(table.id()).orElseThrow(), constraint, false, next));
     }
-    return warnings.on(change);
+    return change;
   }
 
   /// Gives existing rows their value in a new column. A default that is the same for all rows is

@@ -18,7 +18,6 @@ import io.massifdb.ddl.column.ExpressionColumns;
 import io.massifdb.ddl.column.GeneratedColumnRules;
 import io.massifdb.ddl.declaration.ColumnDeclarations;
 import io.massifdb.ddl.declaration.IndexDeclarations;
-import io.massifdb.ddl.declaration.Warnings;
 import io.massifdb.ddl.definition.Definitions;
 import io.massifdb.ddl.definition.Dependents;
 import io.massifdb.ddl.index.IndexDefinition;
@@ -54,19 +53,16 @@ public final class ColumnTypeChange {
     TableDescriptor changed = change.catalog().table(table.id()).orElseThrow();
     ColumnDescriptor column = column(changed, set.column());
     ColumnDescriptor declared = column.withDeclaredType(set.type());
-    Warnings warnings = new Warnings();
     TableDescriptor settled =
         IndexDeclarations.retyped(
             ColumnDeclarations.retyped(changed, column(table, set.column()).id(), column.id()),
-            table,
-            warnings);
+            table);
     if (!declared.codePointCollation().equals(column.codePointCollation())) {
       settled = settled.withColumn(column.id(), _ -> declared);
     }
-    return warnings.on(
-        settled.equals(changed)
-            ? change
-            : change.then(context.with(change.catalog()).store(settled)));
+    return settled.equals(changed)
+        ? change
+        : change.then(context.with(change.catalog()).store(settled));
   }
 
   /// USING reads the row as it was before the statement, and the columns that the statement adds.

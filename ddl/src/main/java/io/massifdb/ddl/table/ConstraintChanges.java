@@ -4,6 +4,7 @@ import static io.massifdb.ddl.DdlContext.column;
 import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Declarations;
@@ -25,6 +26,9 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
 import io.massifdb.sqlfrontend.tree.Ddl.TableConstraint;
+import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.Node;
+import io.massifdb.sqlfrontend.tree.Trees;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +96,25 @@ public final class ConstraintChanges {
     List<CheckConstraint> checks = new ArrayList<>(table.checks());
     checks.add(check);
     SchemaChange stored = context.store(table.withChecks(checks));
-    return check.validated() ? stored.with(violations(table, check)) : stored;
+    if (!check.validated()) {
+      return stored;
+    }
+    String condition = check.expressionSql();
+    // The query for violations has its own name for the table, which only the stored form knows.
+    if (Trees.any(definition.condition().node(), it -> mentions(it, table.name()))) {
+      condition =
+          context
+              .deparser()
+              .stored(new Definition(table, Definition.Kind.CHECK, checks.size() - 1, condition));
+    }
+    return stored.with(
+        violations(table, new CheckConstraint(check.name(), condition, check.columnIds())));
+  }
+
+  private static boolean mentions(Node node, String name) {
+    return node instanceof Expr.ColumnRef column
+        ? column.parts().contains(name)
+        : node instanceof Expr.Star star && star.qualifier().contains(name);
   }
 
   public static SchemaChange.NewCheck violations(TableDescriptor table, CheckConstraint check) {

@@ -8,13 +8,12 @@ import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.GeneratedNames;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.name.KeyComparison;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.expression.PostgresVersion;
+import io.massifdb.ddl.declaration.Persistence;
 import io.massifdb.expression.ShownValues;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -59,12 +58,7 @@ public final class ForeignKeyDefinition {
   private SchemaChange add(boolean notValid) {
     List<ColumnDescriptor> columns = columns(table, definition.columns());
     TableDescriptor parent = parent();
-    if (CatalogNames.isTemporary(parent.id(), context.catalog())
-        && !CatalogNames.isTemporary(table.id(), context.catalog())) {
-      throw new SqlException(
-          SqlState.INVALID_TABLE_DEFINITION,
-          "constraints on permanent tables may reference only permanent tables");
-    }
+    Persistence.requireReferable(table, parent, context.catalog());
     List<ColumnDescriptor> referenced = referenced(parent);
     Rights rights = context.rights();
     if (!referenced.stream().allMatch(it -> rights.mayOnColumn("references", parent, it.id()))) {
@@ -92,7 +86,7 @@ public final class ForeignKeyDefinition {
             definition.enforced(),
             definition.period());
     requireKey(parent, key);
-    requireComparable(key, table, parent, context.catalog());
+    requireComparable(key, table, parent);
     requireNoAction(key);
     TableDescriptor changed = table.withForeignKey(key).withVersion(table.version() + 1);
     CatalogSnapshot catalog = context.catalog().with(changed);
@@ -208,7 +202,7 @@ public final class ForeignKeyDefinition {
   }
 
   private static void requireComparable(
-      ForeignKey key, TableDescriptor table, TableDescriptor target, CatalogSnapshot catalog) {
+      ForeignKey key, TableDescriptor table, TableDescriptor target) {
     List<ColumnDescriptor> columns = Each.map(key.columnIds(), table::column);
     List<ColumnDescriptor> referenced = Each.map(key.referencedColumnIds(), target::column);
     for (int i = 0; i < columns.size(); i++) {
@@ -226,8 +220,7 @@ public final class ForeignKeyDefinition {
                     parent.sqlName()),
             null);
       }
-      if (catalog.postgresVersion() != PostgresVersion.V15
-          && !equalityOf(child).equals(equalityOf(parent))) {
+      if (!equalityOf(child).equals(equalityOf(parent))) {
         throw new SqlException(
                 SqlState.COLLATION_MISMATCH,
                 "foreign key constraint \"" + key.name() + "\" cannot be implemented")
@@ -244,10 +237,25 @@ public final class ForeignKeyDefinition {
     return collation == null || collation.deterministic() ? "" : collation.name();
   }
 
+  /// As in PostgreSQL, the key is compared in its own type, so a fraction cannot refer to an
+  /// integer, and a float cannot refer to a numeric.
   private static boolean comparable(SqlType child, SqlType parent) {
+    if (numberRank(child) > numberRank(parent) && numberRank(parent) > 0) {
+      return false;
+    }
     return FunctionLibrary.resolve(
             "=", List.of(parent.withCollation(null), child.withCollation(null)))
         != null;
+  }
+
+  /// Numbers convert implicitly only to a higher rank. Other types have 0.
+  private static int numberRank(SqlType type) {
+    return switch (type.kind()) {
+      case INT2, INT4, INT8 -> 1;
+      case NUMERIC -> 2;
+      case FLOAT4, FLOAT8 -> 3;
+      default -> 0;
+    };
   }
 
   private String name(List<ColumnDescriptor> columns) {
@@ -292,7 +300,7 @@ public final class ForeignKeyDefinition {
     for (TableDescriptor child : withChildren(table, catalog)) {
       for (ForeignKey key : keysWith(table, columnId, child)) {
         TableDescriptor parent = catalog.table(key.referencedTableId()).orElseThrow();
-        requireComparable(key, child, parent, catalog);
+        requireComparable(key, child, parent);
         if (key.validated()) {
           change = change.then(checked(catalog, child, key));
         }

@@ -12,7 +12,6 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.declaration.NotNullNaming;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -30,8 +29,7 @@ public final class NotNullConstraints {
   private NotNullConstraints() {}
 
   /// Applies a declaration of the statement that creates the column.
-  static ColumnDescriptor declared(
-      ColumnDescriptor column, TableConstraint.NotNull given, DdlContext context) {
+  static ColumnDescriptor declared(ColumnDescriptor column, TableConstraint.NotNull given) {
     NotNullConstraint wanted = of(given);
     NotNullConstraint present = column.notNull();
     if (present != null
@@ -42,9 +40,7 @@ public final class NotNullConstraints {
     if (present == null || !present.isNamed()) {
       return column.withNotNull(wanted, true);
     }
-    if (wanted.isNamed()
-        && !wanted.name().equals(present.name())
-        && NotNullNaming.ownsName(wanted, context)) {
+    if (wanted.isNamed() && !wanted.name().equals(present.name())) {
       throw new SqlException(
           SqlState.SYNTAX_ERROR,
           "conflicting not-null constraint names \"%s\" and \"%s\""
@@ -74,7 +70,7 @@ public final class NotNullConstraints {
     }
     if (!given.standalone()) {
       // ADD COLUMN has already arranged for the check of the rows.
-      return context.store(table.withColumn(column.id(), it -> declared(it, given, context)));
+      return context.store(table.withColumn(column.id(), it -> declared(it, given)));
     }
     NotNullConstraint wanted = of(given);
     if (column.rejectsNull()) {
@@ -150,12 +146,8 @@ public final class NotNullConstraints {
         switch (action) {
           case AlterAction.ValidateConstraint(var name) ->
               NotNullNames.column(table, last(name)).map(it -> setNotNull(it, true));
-          case AlterAction.DropConstraint(var name, boolean ifExists, _) ->
-              NotNullNames.column(table, last(name))
-                  // At version 15 the statement has always left such a column alone.
-                  .filter(it ->
-                      !ifExists || NotNullNaming.ownsName(requireNonNull(it.notNull()), context))
-                  .map(it -> dropFrom(table, it));
+          case AlterAction.DropConstraint(var name, _, _) ->
+              NotNullNames.column(table, last(name)).map(it -> dropFrom(table, it));
           default -> Optional.empty();
         };
     return onColumn.orElse(action);
@@ -219,7 +211,7 @@ public final class NotNullConstraints {
       ColumnDescriptor copy = table.column(original.name()).orElseThrow();
       NotNullConstraint own = requireNonNull(copy.notNull());
       if (!own.isNamed()) {
-        NotNullConstraint copied = copied(original, each.getValue(), result, context);
+        NotNullConstraint copied = copied(original, each.getValue(), result);
         result =
             result.withColumn(
                 copy.id(),
@@ -233,13 +225,12 @@ public final class NotNullConstraints {
 
   /// The copy gets a default name if its table already uses that of the original.
   private static NotNullConstraint copied(
-      ColumnDescriptor original, String name, TableDescriptor table, DdlContext context) {
+      ColumnDescriptor original, String name, TableDescriptor table) {
     boolean isTaken =
         table.hasConstraint(name)
             || Each.any(
                 table.columns(), it -> it.notNull() != null && it.notNull().name().equals(name));
-    return requireNonNull(original.notNull())
-        .withName(isTaken || !NotNullNaming.storesNames(context) ? "" : name);
+    return requireNonNull(original.notNull()).withName(isTaken ? "" : name);
   }
 
   /// Passes the constraints that an ancestor has gained, validated or renamed on to a partition.
@@ -258,7 +249,7 @@ public final class NotNullConstraints {
       NotNullConstraint present = own.notNull();
       if (present == null
           || (!present.isNamed() && old.column(above.name()).isEmpty() && oldName == null)) {
-        NotNullConstraint copied = copied(above, name, result, context);
+        NotNullConstraint copied = copied(above, name, result);
         result = result.withColumn(own.id(), it -> it.withNotNull(copied, !above.nullable()));
         continue;
       }

@@ -8,7 +8,6 @@ import io.massifdb.catalog.descriptor.NotNullNames;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.declaration.NotNullNaming;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -22,25 +21,18 @@ public final class NotNullUpkeep {
   public static SchemaChange settle(SchemaChange given, DdlContext context) {
     SchemaChange change = given;
     for (TableDescriptor table : given.catalog().tablesChangedSince(context.catalog())) {
-      TableDescriptor settled = table;
       Set<String> seen = new HashSet<>();
       for (ColumnDescriptor column : table.visibleColumns()) {
         NotNullConstraint constraint = column.notNull();
         if (constraint == null || !constraint.isNamed()) {
           continue;
         }
-        if (!constraint.standalone() && !NotNullNaming.storesNames(context)) {
-          change = change.with(NotNullNaming.notKept(constraint.name()));
-          settled = named(settled, column, "");
-        } else if (table.hasConstraint(constraint.name()) || !seen.add(constraint.name())) {
-          requireYielding(table, constraint, constraint.name(), context);
-          settled = named(settled, column, "");
+        if (table.hasConstraint(constraint.name()) || !seen.add(constraint.name())) {
+          throw ConstraintChanges.duplicate(table, constraint.name());
         }
       }
       TableDescriptor old = context.catalog().table(table.id()).orElse(null);
-      if (old != null) {
-        settled = withDefaultNamesKept(old, settled, seen, context);
-      }
+      TableDescriptor settled = old == null ? table : withDefaultNamesKept(old, table, seen);
       if (!settled.equals(table)) {
         change = change.then(SchemaChange.of(change.catalog().with(settled)));
       }
@@ -50,7 +42,7 @@ public final class NotNullUpkeep {
 
   /// @param stored the names that the table's NOT NULL constraints have stored
   private static TableDescriptor withDefaultNamesKept(
-      TableDescriptor old, TableDescriptor table, Set<String> stored, DdlContext context) {
+      TableDescriptor old, TableDescriptor table, Set<String> stored) {
     Map<Integer, String> oldNames = NotNullNames.of(old);
     TableDescriptor result = table;
     for (Map.Entry<Integer, String> each : NotNullNames.of(table).entrySet()) {
@@ -64,19 +56,11 @@ public final class NotNullUpkeep {
         continue;
       }
       if (table.hasConstraint(name) || stored.contains(name)) {
-        requireYielding(table, constraint, name, context);
-      } else if (NotNullNaming.storesNames(context)) {
-        result = named(result, column, name);
+        throw ConstraintChanges.duplicate(table, name);
       }
+      result = named(result, column, name);
     }
     return result;
-  }
-
-  private static void requireYielding(
-      TableDescriptor table, NotNullConstraint constraint, String name, DdlContext context) {
-    if (NotNullNaming.ownsName(constraint, context)) {
-      throw ConstraintChanges.duplicate(table, name);
-    }
   }
 
   private static TableDescriptor named(

@@ -21,14 +21,12 @@ import io.massifdb.ddl.column.GeneratedColumnRules;
 import io.massifdb.ddl.declaration.ColumnDeclarations;
 import io.massifdb.ddl.declaration.IndexDeclarations;
 import io.massifdb.ddl.declaration.TableDeclarations;
-import io.massifdb.ddl.declaration.Warnings;
 import io.massifdb.ddl.definition.Definitions;
 import io.massifdb.ddl.index.IndexDefinition;
 import io.massifdb.ddl.sequence.Sequences;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.tree.Ddl;
@@ -102,7 +100,6 @@ public final class TableDefinition {
     statement.constraints().forEach(definition::addConstraint);
     definition.requireAgreeingNotNulls(statement);
     definition.columns.forEach(column -> GeneratedColumnRules.check(column, definition.columns));
-    Warnings warnings = new Warnings();
     SchemaChange change =
         created(
             statement.onCommit(),
@@ -110,8 +107,7 @@ public final class TableDefinition {
             definition.finish(table ->
                 definition.declared(
                     table.withProperties(table.properties().withOnCommit(statement.onCommit())),
-                    statement,
-                    warnings)));
+                    statement)));
     for (TableConstraint constraint : statement.constraints()) {
       if (constraint instanceof TableConstraint.TemporalKey key) {
         TableDescriptor table = change.catalog().table(definition.tableId).orElseThrow();
@@ -139,19 +135,18 @@ public final class TableDefinition {
       }
     }
     change = TableDeclarations.ofNew(change, definition.tableId, statement.options(), partitioned);
-    return warnings.on(copies.finish(definition.tableId, change));
+    return copies.finish(definition.tableId, change);
   }
 
-  /// Keeps the compression of the columns and the storage parameters of the keys.
-  private TableDescriptor declared(
-      TableDescriptor table, Ddl.CreateTable statement, Warnings warnings) {
-    TableDescriptor result = table;
+  /// Keeps UNLOGGED, the compression of the columns and the storage parameters of the keys.
+  private TableDescriptor declared(TableDescriptor table, Ddl.CreateTable statement) {
+    TableDescriptor result = table.declaring(it -> it.withUnlogged(statement.options().unlogged()));
     for (ColumnDefinition column : statement.columns()) {
-      result = ColumnDeclarations.ofNew(result, column, warnings);
+      result = ColumnDeclarations.ofNew(result, column);
     }
     for (IndexDescriptor index : table.allIndexes()) {
       Map<String, String> parameters = keyParameters.getOrDefault(index.oid(), Map.of());
-      result = IndexDeclarations.ofNew(result, index, List.of(), parameters, warnings);
+      result = IndexDeclarations.ofNew(result, index, List.of(), parameters);
     }
     return result;
   }
@@ -178,7 +173,7 @@ public final class TableDefinition {
       SqlType type = storable(types.get(i).plain());
       definition.columns.add(
           ColumnDescriptor.of(definition.columns.size() + 1, columnNames.get(i), type, true)
-              .withDeclaredType(ColumnTypes.collatedAs(types.get(i), type)));
+              .withDeclaredType(ColumnTypes.collatedAs(types.get(i), type, context)));
     }
     SchemaChange change =
         created(
@@ -311,7 +306,7 @@ public final class TableDefinition {
                   .withEnforced(enforced));
       case TableConstraint.NotNull notNull -> {
         int place = columnId(notNull.column()) - 1;
-        columns.set(place, NotNullConstraints.declared(columns.get(place), notNull, context));
+        columns.set(place, NotNullConstraints.declared(columns.get(place), notNull));
       }
       case TableConstraint.Reference _,
           TableConstraint.Exclusion _,
@@ -453,11 +448,10 @@ public final class TableDefinition {
 
   private static SchemaChange created(
       TableProperties.OnCommit onCommit, DdlContext context, CatalogSnapshot catalog) {
-    SchemaChange change = SchemaChange.of(catalog);
-    return onCommit == TableProperties.OnCommit.KEEP || context.temporary()
-        ? change
-        : change.with(
-            new SchemaChange.Notice(
-                "01000", "ON COMMIT has no effect", Ignored.ON_COMMIT.reason()));
+    if (onCommit != TableProperties.OnCommit.KEEP && !context.temporary()) {
+      throw new SqlException(
+          SqlState.INVALID_TABLE_DEFINITION, "ON COMMIT can only be used on temporary tables");
+    }
+    return SchemaChange.of(catalog);
   }
 }

@@ -13,6 +13,7 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Trees;
@@ -55,7 +56,9 @@ record TriggerDefinition(TriggerChange.Create create, TableDescriptor table, Ddl
             newTable,
             constraint(),
             Trigger.Mode.ORIGIN,
-            replaced == null ? null : replaced.comment()),
+            replaced == null ? null : replaced.comment(),
+            !context.rights().ownsRelation(table)
+                && context.values().isActive(FormatFeature.TRIGGER_AUTHORS)),
         context);
   }
 

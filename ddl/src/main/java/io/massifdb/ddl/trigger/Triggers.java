@@ -75,40 +75,34 @@ public final class Triggers {
     return store(table, trigger.withComment(text), context);
   }
 
-  /// Implements ENABLE and DISABLE TRIGGER. Some of PostgreSQL's errors are only warnings here,
-  /// because earlier releases without triggers accepted those statements.
+  /// Implements ENABLE and DISABLE TRIGGER.
   public static SchemaChange setMode(
       TableDescriptor table, AlterAction.SetTriggerMode set, DdlContext context) {
     TableTriggers before = table.triggers();
     String name = set.name();
     if (name != null) {
-      return before.list().isEmpty()
-          ? SchemaChange.nothing(context.catalog(), "01000", undefined(table, name) + ", skipping")
-          : store(table, existing(table, name).withMode(set.mode()), context);
+      return store(table, existing(table, name).withMode(set.mode()), context);
     }
     boolean disables = set.mode() == Trigger.Mode.DISABLED;
     boolean hasKeys =
         Each.any(
             PartitionTree.lineage(context.catalog(), table),
             it -> !it.foreignKeys().isEmpty() || !context.catalog().referencing(it.id()).isEmpty());
-    boolean switches =
-        set.foreignKeys() && (hasKeys || !disables) && disables != before.foreignKeysDisabled();
-    boolean refused = switches && !context.rights().isUnrestricted();
+    if (set.foreignKeys() && hasKeys && !context.rights().isUnrestricted()) {
+      throw new SqlException(
+              SqlState.INSUFFICIENT_PRIVILEGE,
+              "permission denied: only a superuser can turn the foreign keys of \"%s\" on or off"
+                  .formatted(table.name()))
+          .withHint("TRIGGER USER leaves the foreign keys as they are.");
+    }
+    boolean switches = set.foreignKeys() && (hasKeys || !disables);
     TableTriggers after =
         new TableTriggers(
             Each.map(before.list(), it -> it.withMode(set.mode())),
-            (switches && !refused) ? disables : before.foreignKeysDisabled());
-    SchemaChange change =
-        after.equals(before)
-            ? SchemaChange.of(context.catalog())
-            : context.store(table.withTriggers(after));
-    return refused
-        ? change.with(
-            new SchemaChange.Notice(
-                "01000",
-                "only a superuser can turn the foreign keys of \"%s\" on or off"
-                    .formatted(table.name())))
-        : change;
+            switches ? disables : before.foreignKeysDisabled());
+    return after.equals(before)
+        ? SchemaChange.of(context.catalog())
+        : context.store(table.withTriggers(after));
   }
 
   static TableDescriptor table(SqlIdentifier name, DdlContext context) {

@@ -18,10 +18,10 @@ import io.massifdb.expression.collation.BuiltinLocale;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.TextParser;
+import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.tree.TypeChange;
 import io.massifdb.systemcatalog.dependency.DependencyGraph;
-import io.massifdb.systemcatalog.dependency.RecordedVersions;
 import io.massifdb.systemcatalog.dependency.Referenced;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +57,7 @@ public final class CollationDefinitions {
     boolean elsewhere = namesake != null && namesake.schema().id() != schema.id();
     boolean copy =
         namesake != null && elsewhere && namesake.defined().collation().equals(collation);
-    if (!copy && (namesake != null || isReserved(name, context))) {
+    if (!copy && (namesake != null || BuiltInCollations.isByCodePoints(name))) {
       String text = "collation \"" + name + "\" already exists";
       // Skipping would leave the name with different rules, where PostgreSQL creates a second
       // collation.
@@ -65,33 +66,36 @@ public final class CollationDefinitions {
         return SchemaChange.nothing(
             context.catalog(), SqlState.DUPLICATE_OBJECT.code(), text + ", skipping");
       }
-      // The name may be a built-in one that the user's PostgreSQL lacked, such as de_DE. The new
-      // collation replaces it for all roles, so only the database's owner may change its rules.
-      boolean takesOver =
-          !collation.equals(BuiltInCollations.find(name))
-              && !context.rights().owns(context.database().owner());
-      if (namesake != null
-          || create.ifNotExists()
-          || takesOver
-          || BuiltInCollations.isByCodePoints(name)) {
-        throw new SqlException(
-            SqlState.DUPLICATE_OBJECT,
-            text,
-            null,
-            elsewhere ? "Collations of one name must have the same rules in all schemas." : null);
-      }
+      throw new SqlException(
+          SqlState.DUPLICATE_OBJECT,
+          text,
+          null,
+          elsewhere ? "Collations of one name must have the same rules in all schemas." : null);
+    }
+    if (namesake == null) {
+      requireBuiltInUnused(collation, context);
     }
     DefinedCollation defined =
         new DefinedCollation(TypeDefinitions.newOid(context), collation, context.userId());
     return SchemaChange.of(with(defined, schema, context.catalog()));
   }
 
-  /// Programs for PostgreSQL 15 may define the names that came later, unless those are in use.
-  private static boolean isReserved(String name, DdlContext context) {
-    if (!BuiltInCollations.isRecent(name)) {
-      return BuiltInCollations.find(name) != null;
+  /// While no user's collation has its name, definitions name a built-in one without a schema. They
+  /// would come to mean the new one.
+  private static void requireBuiltInUnused(Collation created, DdlContext context) {
+    Collation builtIn = BuiltInCollations.find(created.name());
+    Relation user =
+        builtIn == null || CatalogCollations.haveSameRules(builtIn, created)
+            ? null
+            : user(
+                created.name(), it -> it.databaseId() == context.databaseId(), context.catalog());
+    if (user != null) {
+      throw new SqlException(
+          SqlState.DUPLICATE_OBJECT,
+          "collation \"" + created.name() + "\" already exists",
+          "An object of the database uses the built-in collation of this name.",
+          "Choose another name.");
     }
-    return RecordedVersions.of(context.catalog(), context.databaseId()).byName().containsKey(name);
   }
 
   private static Collation collation(String name, Map<String, String> options, DdlContext context) {
@@ -103,7 +107,9 @@ public final class CollationDefinitions {
     }
     String from = options.get("from");
     if (from != null) {
-      Collation copied = known(context).resolve(from);
+      Collation copied =
+          known(context)
+              .resolve(Collation.named(Quoting.parseIdentifier(from)), context.order().path());
       return new Collation(name, copied.locale(), copied.deterministic(), copied.version(), false);
     }
     String provider = options.getOrDefault("provider", "libc").toLowerCase(Locale.ROOT);
@@ -154,7 +160,13 @@ public final class CollationDefinitions {
   public static SchemaChange setOwner(TypeChange.SetCollationOwner set, DdlContext context) {
     Found found = find(set.name(), context).orElseThrow(() -> missing(set.name()));
     DefinedCollation defined = found.defined();
-    long owner = context.role(context.newOwner(set.owner()).name(context.catalog())).id();
+    long owner =
+        context
+            .role(
+                context
+                    .newOwner(set.owner(), found.owner(context.catalog()))
+                    .name(context.catalog()))
+            .id();
     List<DefinedCollation> all =
         Each.map(found.schema().collations(), it -> it.equals(defined) ? it.withOwner(owner) : it);
     return SchemaChange.of(context.catalog().with(found.schema().withCollations(all)));
@@ -180,7 +192,7 @@ public final class CollationDefinitions {
   }
 
   private static SchemaChange renamed(Found found, String name, DdlContext context) {
-    if (known(context).defined(name).isPresent() || isReserved(name, context)) {
+    if (known(context).defined(name).isPresent() || BuiltInCollations.find(name) != null) {
       throw new SqlException(
           SqlState.DUPLICATE_OBJECT, "collation \"" + name + "\" already exists");
     }
@@ -288,11 +300,19 @@ public final class CollationDefinitions {
     boolean only =
         new CatalogCollations(catalog, home.databaseId()).namesakes(found.defined().name()).size()
             == 1;
+    return user(
+        found.defined().name(),
+        it -> only ? it.databaseId() == home.databaseId() : it.schemaId() == home.id(),
+        catalog);
+  }
+
+  private static @Nullable Relation user(
+      String collation, Predicate<Relation> among, CatalogSnapshot catalog) {
     return catalog.relations().stream()
-        .filter(it -> only ? it.databaseId() == home.databaseId() : it.schemaId() == home.id())
+        .filter(among)
         .filter(it ->
             !new DependencyGraph(catalog)
-                .dependents(it, new Referenced.OfCollation(found.defined().name())::equals)
+                .dependents(it, new Referenced.OfCollation(collation)::equals)
                 .isEmpty())
         .findFirst()
         .orElse(null);

@@ -13,9 +13,9 @@ import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A domain or composite type holds a copy of a table's row type, which neither names the table nor
-/// follows its changes. This class refuses a change of the table after which a field of such a copy
-/// would mean another column, or round its values.
+/// A domain or composite type from before format 16 holds a copy of a table's row type, which
+/// neither names the table nor follows its changes. This class refuses a change of the table after
+/// which a field of such a copy would mean another column, or round its values.
 ///
 /// A copy is recognized by its fields. If another table has exactly those fields, the copy may be
 /// that table's, and only the binder's check of each assignment protects it.
@@ -34,15 +34,19 @@ final class CopiedRowTypes {
         if (isCopyOf(copy, old)
             && misleads(copy, before.visibleColumns(), now)
             && !hasOtherSource(copy, after, catalog)) {
-          throw new SqlException(
-              SqlState.FEATURE_NOT_SUPPORTED,
-              "cannot alter table \"%s\" because type %s uses its row type"
-                  .formatted(before.name(), type.name()),
-              null,
-              "Drop the type first, and create it again afterwards.");
+          throw inUse(before, type);
         }
       }
     }
+  }
+
+  static SqlException inUse(TableDescriptor table, TypeDescriptor type) {
+    return new SqlException(
+        SqlState.FEATURE_NOT_SUPPORTED,
+        "cannot alter table \"%s\" because type %s uses its row type"
+            .formatted(table.name(), type.name()),
+        null,
+        "Drop the type first, and create it again afterwards.");
   }
 
   private static List<RowType> copiesIn(TypeDescriptor holder) {

@@ -7,7 +7,6 @@ import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.declaration.NotNullNaming;
 import java.util.Optional;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
@@ -20,22 +19,15 @@ public final class DomainNotNulls {
   ///
   /// @param standalone false for a name in CREATE DOMAIN
   static SchemaChange named(
-      SchemaChange change,
-      long domainId,
-      @Nullable SqlIdentifier given,
-      boolean standalone,
-      DdlContext context) {
+      SchemaChange change, long domainId, @Nullable SqlIdentifier given, boolean standalone) {
     if (given == null) {
       return change;
     }
-    if (!standalone && !NotNullNaming.storesNames(context)) {
-      return change.with(NotNullNaming.notKept(last(given)));
-    }
+
     TypeDescriptor type = (TypeDescriptor) change.catalog().relation(domainId).orElseThrow();
     NotNullConstraint constraint = new NotNullConstraint(last(given), false, standalone);
     if (Domains.hasCheck(type, constraint.name())) {
-      requireYielding(type, constraint, constraint.name(), context);
-      return change;
+      throw Domains.duplicate(type.name(), constraint.name());
     }
     return change.then(SchemaChange.of(change.catalog().with(type.withNotNull(constraint))));
   }
@@ -44,18 +36,9 @@ public final class DomainNotNulls {
     return CatalogTypes.ownNotNull(type, context.catalog()).equals(Optional.of(name));
   }
 
-  /// Frees the name for a check, if the NOT NULL has it and may give it up.
-  static TypeDescriptor yielding(TypeDescriptor type, String name, DdlContext context) {
-    if (!isNamed(type, name, context)) {
-      return type;
-    }
-    requireYielding(type, type.notNull(), name, context);
-    return type.withNotNull(NotNullConstraint.UNNAMED);
-  }
-
-  private static void requireYielding(
-      TypeDescriptor type, NotNullConstraint constraint, String name, DdlContext context) {
-    if (NotNullNaming.ownsName(constraint, context)) {
+  /// Refuses a check that would have the name of the NOT NULL.
+  static void requireFree(TypeDescriptor type, String name, DdlContext context) {
+    if (isNamed(type, name, context)) {
       throw Domains.duplicate(type.name(), name);
     }
   }
@@ -63,7 +46,6 @@ public final class DomainNotNulls {
   /// Stores a default name, which is derived from the domain's, before the domain is renamed.
   public static TypeDescriptor beforeRename(TypeDescriptor type, DdlContext context) {
     return CatalogTypes.ownNotNull(type, context.catalog())
-        .filter(_ -> NotNullNaming.storesNames(context))
         .map(name -> type.withNotNull(type.notNull().withName(name)))
         .orElse(type);
   }

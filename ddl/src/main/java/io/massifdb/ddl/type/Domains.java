@@ -16,18 +16,17 @@ import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.declaration.NotNullNaming;
 import io.massifdb.ddl.definition.TypeUses;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.AsciiFunctions;
 import io.massifdb.expression.collation.BuiltInCollations;
+import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.tree.Ddl.TableConstraint;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -51,7 +50,7 @@ public final class Domains {
     SchemaDescriptor schema = context.targetSchema(create.name());
     String name = last(create.name());
     TypeDefinitions.requireFree(schema.id(), name, context);
-    SqlType given = context.resolve(create.base());
+    SqlType given = TableRowTypes.resolvePart(create.base(), context);
     // The descriptor of a domain over a domain stores only the underlying base type.
     if (context.catalog().relation(given.catalogOid()).orElse(null) instanceof TypeDescriptor below
         && !context.rights().mayUse(below)) {
@@ -83,21 +82,30 @@ public final class Domains {
     for (TableConstraint.Check check : create.checks()) {
       domain = with(domain, name, check, context);
     }
+    Collation stated = create.base().statedCollation();
+    String codePoints =
+        stated == null
+            ? CatalogTypes.codePointCollation(given, context.catalog())
+            : BuiltInCollations.listedName(stated.name());
     SchemaChange added =
         warned(
-            TypeDefinitions.added(schema, name, SqlType.domain(domain), context), create.checks());
-    added = DomainNotNulls.named(added, domain.oid(), create.notNullName(), false, context);
-    if (below == null) {
-      return added;
-    }
-    TypeDescriptor type = (TypeDescriptor) added.catalog().relation(domain.oid()).orElseThrow();
-    return added.then(SchemaChange.of(added.catalog().with(type.withBaseDomain(below.oid()))));
+            TypeDefinitions.added(schema, name, SqlType.domain(domain), context),
+            create.checks(),
+            codePoints);
+    added = DomainNotNulls.named(added, domain.oid(), create.notNullName(), false);
+    TypeDescriptor type =
+        ((TypeDescriptor) added.catalog().relation(domain.oid()).orElseThrow())
+            .withDeclaration(new TypeDeclaration(List.of(), codePoints));
+    return added.then(
+        SchemaChange.of(
+            added.catalog().with(below == null ? type : type.withBaseDomain(below.oid()))));
   }
 
   /// A domain stores its checks compiled, in a form that has no place for COLLATE "C".
-  private static SchemaChange warned(SchemaChange change, List<TableConstraint.Check> checks) {
+  private static SchemaChange warned(
+      SchemaChange change, List<TableConstraint.Check> checks, String ofDomain) {
     Ignored ignored = Ignored.CODE_POINT_COLLATION;
-    return Each.any(checks, it -> asksForAsciiLetters(it.condition().node()))
+    return Each.any(checks, it -> asksForAsciiLetters(it.condition().node(), ofDomain))
         ? change.with(
             new SchemaChange.Notice(
                 SqlState.WARNING.code(),
@@ -106,12 +114,13 @@ public final class Domains {
         : change;
   }
 
-  private static boolean asksForAsciiLetters(Expr condition) {
-    return Trees.any(
-            condition,
-            it ->
-                it instanceof Expr.Collate clause
-                    && !BuiltInCollations.listedName(clause.collation()).isEmpty())
+  private static boolean asksForAsciiLetters(Expr condition, String ofDomain) {
+    return (!ofDomain.isEmpty()
+            || Trees.any(
+                condition,
+                it ->
+                    it instanceof Expr.Collate clause
+                        && !BuiltInCollations.listedName(clause.collation()).isEmpty()))
         && Trees.any(
             condition,
             it ->
@@ -259,7 +268,7 @@ public final class Domains {
     SchemaChange change = setNotNull(type, set.notNull(), context);
     return CatalogTypes.ownNotNull(type, context.catalog()).isPresent()
         ? change
-        : DomainNotNulls.named(change, type.id(), set.constraint(), true, context);
+        : DomainNotNulls.named(change, type.id(), set.constraint(), true);
   }
 
   private static SchemaChange setNotNull(TypeDescriptor type, boolean wanted, DdlContext context) {
@@ -287,11 +296,11 @@ public final class Domains {
     TypeDescriptor type = TypeDefinitions.type(add.name(), true, context);
     DomainType.Check check =
         with(definition(type), type.name(), add.check(), context).checks().getLast();
-    boolean marks = add.notValid() && context.values().isActive(FormatFeature.POSTGRESQL_18);
+
+    DomainNotNulls.requireFree(type, check.name(), context);
     SchemaChange added =
         tightened(
-            DomainNotNulls.yielding(type, check.name(), context)
-                .withDeclaration(type.declaration().withValidated(check.name(), !marks)),
+            type.withDeclaration(type.declaration().withValidated(check.name(), !add.notValid())),
             context,
             (each, current) -> {
               SchemaChange change = change(each, domain -> withCopy(domain, check), current);
@@ -299,15 +308,8 @@ public final class Domains {
                   ? change
                   : verified(change, each, type, add.check().condition().sql());
             });
-    if (add.notValid() && !marks) {
-      added =
-          added.with(
-              new SchemaChange.Notice(
-                  SqlState.WARNING.code(),
-                  "constraint \"" + check.name() + "\" will show as validated",
-                  Ignored.NOT_FINALIZED.reason()));
-    }
-    return warned(added, List.of(add.check()));
+
+    return warned(added, List.of(add.check()), type.declaration().codePointCollation());
   }
 
   public static SchemaChange validateCheck(
@@ -337,14 +339,13 @@ public final class Domains {
           change(commented, UnaryOperator.identity(), context),
           type.id(),
           new SqlIdentifier(rename.newName(), SqlParserPos.ZERO),
-          true,
-          context);
+          true);
     }
     DomainType.Check old = existing(type, rename.constraint());
     DomainType.Check renamed = new DomainType.Check(rename.newName(), old.sql(), old.condition());
+    DomainNotNulls.requireFree(type, renamed.name(), context);
     return change(
-        DomainNotNulls.yielding(type, renamed.name(), context)
-            .withDeclaration(type.declaration().withCheckRenamed(old.name(), renamed.name()))
+        type.withDeclaration(type.declaration().withCheckRenamed(old.name(), renamed.name()))
             .withComments(type.comments().renamed("constraint", old.name(), renamed.name())),
         domain -> {
           requireFree(domain, type.name(), rename.newName());
@@ -436,8 +437,7 @@ public final class Domains {
   public static SchemaChange dropCheck(TypeChange.DropDomainCheck drop, DdlContext context) {
     TypeDescriptor type = TypeDefinitions.type(drop.name(), true, context);
     DomainType domain = Objects.requireNonNull(type.type().domain());
-    if (DomainNotNulls.isNamed(type, drop.constraint(), context)
-        && (!drop.ifExists() || NotNullNaming.ownsName(type.notNull(), context))) {
+    if (DomainNotNulls.isNamed(type, drop.constraint(), context)) {
       return setNotNull(type, false, context);
     }
     if (drop.ifExists() && find(domain, drop.constraint()) == null) {

@@ -5,13 +5,10 @@ import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Names;
-import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.definition.Dependents;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.sqlfrontend.tree.Ddl;
-import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,13 +17,11 @@ import java.util.List;
 ///
 /// @param conversions the statements to run after the change, in which [TableRowTypes] gives the
 ///   columns the type `record`
-/// @param warnings one for each column that cannot be converted, and so keeps its fields
-public record DroppedFields(List<String> conversions, List<SchemaChange.Notice> warnings) {
+public record DroppedFields(List<String> conversions) {
   /// @param context the context before the statement
-  public static DroppedFields of(Statement statement, CatalogSnapshot after, DdlContext context) {
+  public static DroppedFields of(CatalogSnapshot after, DdlContext context) {
     CatalogSnapshot before = context.catalog();
     List<String> statements = new ArrayList<>();
-    List<SchemaChange.Notice> warnings = new ArrayList<>();
     for (TableDescriptor table : after.tablesChangedSince(before)) {
       TableDescriptor old = before.table(table.id()).orElse(table);
       if (!hasLostColumn(old, table)) {
@@ -41,23 +36,15 @@ public record DroppedFields(List<String> conversions, List<SchemaChange.Notice> 
           boolean convertible =
               column.type().catalogOid() == table.id()
                   && mayRetype(user, column, context.with(after));
-          // A cascade drops the field's type too, so the column cannot keep the field.
-          if (hasRetypedColumn(old, table) || !(convertible || statement instanceof Ddl.Alter)) {
+          // A column that kept the field would have the type record, which no dump restores.
+          if (hasRetypedColumn(old, table) || !convertible) {
             throw refusal(user, column, table);
           }
-          if (convertible) {
-            statements.add(conversion(user, column, old, table, after));
-          } else {
-            warnings.add(
-                new SchemaChange.Notice(
-                    "01000",
-                    "column \"%s.%s\" keeps the former fields of \"%s\", and is now of type record"
-                        .formatted(user.name(), column.name(), table.name())));
-          }
+          statements.add(conversion(user, column, old, table, after));
         }
       }
     }
-    return new DroppedFields(statements, warnings);
+    return new DroppedFields(statements);
   }
 
   /// A retyped column is replaced by another of the same name, and does not count as lost.

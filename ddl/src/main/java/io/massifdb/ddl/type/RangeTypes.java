@@ -8,6 +8,7 @@ import io.massifdb.catalog.descriptor.TypeDeclaration;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.column.DefaultCollations;
 import io.massifdb.ddl.definition.TypeUses;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -18,11 +19,9 @@ import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.expression.type.RangeDefinition.Identity;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.tree.TypeChange;
 import io.massifdb.systemcatalog.builtin.OrderedClass;
 import java.util.List;
-import java.util.Objects;
 import org.apache.calcite.sql.SqlIdentifier;
 
 /// CREATE TYPE ... AS RANGE, which makes a range type and its multirange type.
@@ -44,10 +43,10 @@ public final class RangeTypes {
             identity(twinSchema, twinName, context),
             false);
     CatalogSnapshot catalog = TypeDefinitions.added(schema, name, range.type(), context).catalog();
+    SqlIdentifier collation = create.collation();
     String codePoints =
-        BuiltInCollations.listedName(Objects.requireNonNullElse(create.collation(), ""));
-    // Before the upgrade is finalized, the type has the default collation, whose order is the same.
-    if (!codePoints.isEmpty() && context.values().isActive(FormatFeature.POSTGRESQL_18)) {
+        collation == null ? "" : BuiltInCollations.listedName(collation.names.getLast());
+    if (!codePoints.isEmpty()) {
       TypeDescriptor added = (TypeDescriptor) catalog.relation(range.range().oid()).orElseThrow();
       catalog = catalog.with(added.withDeclaration(new TypeDeclaration(List.of(), codePoints)));
     }
@@ -110,16 +109,16 @@ public final class RangeTypes {
           SqlState.FEATURE_NOT_SUPPORTED,
           "an operator class other than the subtype's default is not supported");
     }
-    String collation = create.collation();
+    SqlIdentifier collation = create.collation();
     if (collation == null) {
-      return subtype;
+      return DefaultCollations.applied(subtype, subtype, context);
     }
     if (!subtype.isCollatable()) {
       throw new SqlException(
           SqlState.WRONG_OBJECT_TYPE,
           "range collation specified but subtype does not support collation");
     }
-    return context.resolve(subtype.withCollation(Collation.named(collation)));
+    return context.resolve(subtype.withCollation(Collation.named(collation.names)));
   }
 
   /// Updates the twin of a renamed range or multirange type.

@@ -2,26 +2,46 @@ package io.massifdb.ddl.type;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.column.DefaultCollations;
 import io.massifdb.ddl.definition.TypeUses;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.FormatFeature;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/// Maintains the columns whose type is the row type of a table or view. Stored values have
-/// positional fields, so such a column can follow a rename of the table, and a renamed or added
-/// column.
+/// Maintains the columns, composite types and domains that are made of the row type of a table or
+/// view. Stored values have positional fields, so these can follow a rename of the table, and a
+/// renamed or added column.
 public final class TableRowTypes {
   private TableRowTypes() {}
+
+  /// Resolves the fields of a composite type, or the base of a domain.
+  static SqlType resolvePart(SqlType written, DdlContext context) {
+    SqlType type = context.resolveForColumn(written);
+    List<Long> tables = type.rowTypeTables();
+    if (Each.any(tables, id -> CatalogNames.isTemporary(id, context.catalog()))) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "a type cannot use the row type of a temporary table");
+    }
+    if (!tables.isEmpty() && !context.values().isActive(FormatFeature.ROW_TYPES_IN_TYPES)) {
+      throw SqlException.notFinalized("a type that uses the row type of a table");
+    }
+    return DefaultCollations.applied(written, type, context);
+  }
 
   /// Extends the change to the columns whose row types it changes.
   public static SchemaChange followChanges(SchemaChange change, DdlContext context) {
@@ -41,7 +61,8 @@ public final class TableRowTypes {
         throw new SqlException(
             SqlState.INVALID_TABLE_DEFINITION,
             "composite type " + table.name() + " cannot be made a member of itself");
-      } else if (!result.catalog().usersOfRowType(table.id()).isEmpty()) {
+      } else if (!result.catalog().usersOfRowType(table.id()).isEmpty()
+          || !result.catalog().typesOfRowType(table.id()).isEmpty()) {
         TableDescriptor before = context.catalog().table(table.id()).orElse(table);
         result = result.then(followed(before, table, result.catalog(), context));
       }
@@ -55,10 +76,14 @@ public final class TableRowTypes {
     List<ColumnDescriptor> old = before.visibleColumns();
     List<ColumnDescriptor> now = after.visibleColumns();
     List<TableDescriptor> users = catalog.usersOfRowType(after.id());
+    List<TypeDescriptor> types = catalog.typesOfRowType(after.id());
     for (int i = 0; i < old.size(); i++) {
       ColumnDescriptor column = old.get(i);
       int number = before.columnNumber(column.id());
       boolean stays = i < now.size() && after.columnNumber(now.get(i).id()) == number;
+      if (!types.isEmpty() && !(stays && isSame(column.type(), now.get(i).type()))) {
+        throw CopiedRowTypes.inUse(before, types.getFirst());
+      }
       // A retyped column is replaced by another of the same name.
       if (!stays && !Each.any(now, it -> it.name().equals(column.name()))) {
         return detached(after, users, catalog);
@@ -74,12 +99,14 @@ public final class TableRowTypes {
     boolean same =
         before.name().equals(after.name())
             && Each.map(old, ColumnDescriptor::name).equals(Each.map(now, ColumnDescriptor::name));
+    List<Relation> holders = new ArrayList<>(context.catalog().usersOfRowType(after.id()));
+    holders.addAll(context.catalog().typesOfRowType(after.id()));
     return same
         ? SchemaChange.of(catalog)
         : TypeUses.respelled(
             rowType(before),
             rowType(after),
-            context.catalog().usersOfRowType(after.id()),
+            holders,
             TypeUses.replaced(catalog, rowType(before), rowType(after)),
             context);
   }
@@ -103,14 +130,19 @@ public final class TableRowTypes {
     return change;
   }
 
-  /// Lists the columns of the table's row type, for the error of a DROP without CASCADE.
+  /// Lists the columns and types that use the table's row type, for the error of a DROP without
+  /// CASCADE.
   public static List<String> dependents(
       TableDescriptor table, Set<Long> leaving, CatalogSnapshot catalog) {
-    return catalog.usersOfRowType(table.id()).stream()
-        .filter(user -> !leaving.contains(user.id()))
-        .map(user ->
-            "column %s of table %s depends on type %s"
-                .formatted(column(user, table).name(), user.name(), table.name()))
+    return Stream.concat(
+            catalog.typesOfRowType(table.id()).stream()
+                .filter(user -> !leaving.contains(user.id()))
+                .map(user -> "type %s depends on type %s".formatted(user.name(), table.name())),
+            catalog.usersOfRowType(table.id()).stream()
+                .filter(user -> !leaving.contains(user.id()))
+                .map(user ->
+                    "column %s of table %s depends on type %s"
+                        .formatted(column(user, table).name(), user.name(), table.name())))
         .toList();
   }
 

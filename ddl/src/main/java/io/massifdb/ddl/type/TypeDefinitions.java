@@ -57,7 +57,8 @@ public final class TypeDefinitions {
     String name = last(create.name());
     requireFree(schema.id(), name, context);
     RowType fields =
-        java.util.Objects.requireNonNull(context.resolve(SqlType.row(create.fields())).row());
+        java.util.Objects.requireNonNull(
+            TableRowTypes.resolvePart(SqlType.row(create.fields()), context).row());
     Set<String> seen = new HashSet<>();
     for (RowType.Field field : fields.fields()) {
       if (!seen.add(field.name())) {

@@ -104,7 +104,8 @@ public final class Views {
         return SchemaChange.of(context.catalog());
       }
     }
-    return Policies.warnedOfCheckOption(SchemaChange.of(context.catalog().with(view)), view);
+    Policies.requireCheckable(view, context.catalog());
+    return SchemaChange.of(context.catalog().with(view));
   }
 
   private static TableProperties withOptions(TableProperties view, Ddl.CreateView statement) {

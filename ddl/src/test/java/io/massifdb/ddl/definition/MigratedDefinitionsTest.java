@@ -8,14 +8,16 @@ import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Owner;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.RoutineOptions;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.catalog.routine.RoutineBody;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.sqlfrontend.bind.context.BindContext;
-import io.massifdb.sqlfrontend.deparse.Deparser;
-import io.massifdb.systemcatalog.SystemTables;
+import io.massifdb.sqlfrontend.bind.context.SqlBodies;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -47,11 +49,56 @@ class MigratedDefinitionsTest {
           """)
   void aTextIsResolvedAsFarAsItsMeaningIsKnown(String written, String stored) {
     TableDescriptor view = view(20, 3, "v", written);
-    Deparser deparser =
-        new Deparser(
-            BindContext.of(CATALOG.with(view), 1, SystemTables.standard()), EvaluationContext.NONE);
-    assertThat(deparser.migrated(Definition.queryOf(view)).replace(StoredText.MARK, '~'))
-        .isEqualTo(stored);
+    TableDescriptor migrated = DefinitionMigration.of(CATALOG.with(view)).table(20).orElseThrow();
+    assertThat(Definition.queryOf(migrated).text().replace(StoredText.MARK, '~')).isEqualTo(stored);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"uuidv7(),true", "public.uuidv7(),false"})
+  void aBodyIsNotResolvedToABuiltInFunctionInPlaceOfItsRoutine(String call, boolean hidden) {
+    RoutineDescriptor own =
+        routine(30, "uuidv7", RoutineBody.of("sql", "SELECT gen_random_uuid()"));
+    RoutineBody body =
+        new RoutineBody(
+            "sql",
+            "SELECT 1; SELECT " + call,
+            RoutineBody.Form.ATOMIC,
+            List.of("public"),
+            List.of(own.id()),
+            null);
+    RoutineDescriptor caller = routine(31, "caller", body);
+    CatalogSnapshot catalog = CATALOG.with(own).with(caller);
+
+    assertThat(SqlBodies.hiddenRoutine(caller, SqlBodies.statements(body), catalog))
+        .isEqualTo(hidden ? own : null);
+    assertThat(DefinitionMigration.of(catalog).routine(31).orElseThrow().body().source())
+        .contains(hidden ? call : StoredText.relation(own.id()));
+  }
+
+  @Test
+  void aSecondMigrationFindsNothing() {
+    CatalogSnapshot once =
+        DefinitionMigration.of(CATALOG.with(view(20, 3, "v", "SELECT 1::missing AS a")));
+    assertThat(once.unresolved(1)).extracting(Relation::name).containsExactly("v");
+    assertThat(DefinitionMigration.of(once)).isSameAs(once);
+  }
+
+  private static RoutineDescriptor routine(long id, String name, RoutineBody body) {
+    return new RoutineDescriptor(
+        id,
+        1,
+        2,
+        name,
+        1,
+        Owner.named("postgres"),
+        RoutineDescriptor.OF_EVERYBODY,
+        RoutineDescriptor.Kind.FUNCTION,
+        List.of(),
+        SqlType.UUID,
+        false,
+        body,
+        RoutineOptions.initial(false),
+        null);
   }
 
   private static TableDescriptor view(long id, long schema, String name, String query) {

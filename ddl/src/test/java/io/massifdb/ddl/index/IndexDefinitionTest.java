@@ -1,6 +1,7 @@
 package io.massifdb.ddl.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
@@ -49,8 +50,9 @@ class IndexDefinitionTest {
   }
 
   @Test
-  void anIndexThatItsOwnStatementDropsIsNotFilled() {
-    SchemaChange change = catalog.run("ALTER TABLE t ADD CONSTRAINT u UNIQUE (a), DROP COLUMN a");
-    assertThat(change.newIndexes()).isEmpty();
+  void aKeyCannotHaveAColumnThatItsOwnStatementDrops() {
+    assertThatThrownBy(
+            () -> catalog.run("ALTER TABLE t ADD CONSTRAINT u UNIQUE (a), DROP COLUMN a"))
+        .hasMessageContaining("column \"a\" of relation \"t\" does not exist");
   }
 }

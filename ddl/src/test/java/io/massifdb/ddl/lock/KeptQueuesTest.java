@@ -44,8 +44,7 @@ class KeptQueuesTest {
           null,
           null,
           null,
-          null,
-          () -> true);
+          null);
   private final QueueWriter writer =
       new QueueWriter(services.sender(), scheduler, waits, this::newId, _ -> {});
   private final KeptQueues kept =

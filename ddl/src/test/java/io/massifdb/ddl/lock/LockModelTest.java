@@ -276,8 +276,7 @@ class LockModelTest {
                 mode.isWeak()
                         && local.tryFastPath(
                             local.numbered(index).getFirst(),
-                            new GrantedLock(TABLE.in(mode), LEASE, 0, null),
-                            true)
+                            new GrantedLock(TABLE.in(mode), LEASE, 0, null))
                     ? granted(owner, true)
                     : new Owner(Phase.ENTERING, readsEarly ? live : Set.of(), owner.fast())));
       }

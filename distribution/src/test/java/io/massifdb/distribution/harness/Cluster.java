@@ -204,23 +204,24 @@ public final class Cluster implements AutoCloseable {
 
   // ---- starting and stopping
 
-  /// Starts the founders that do not run yet and initialises them.
+  /// Starts the founders that do not run yet and initialises them. The cluster reports PostgreSQL
+  /// 15, because the `pg_dump` that tests run refuses a newer server.
   public void found(String... initOptions) throws Exception {
-    found(thisBuild, initOptions);
+    found(concat(thisBuild, "init", "--postgresql-version=15"), initOptions);
   }
 
   /// As [#found], but with the command `init` of another launcher.
   public void foundThrough(String script, String... initOptions) throws Exception {
-    found(List.of(script), initOptions);
+    found(List.of(script, "init"), initOptions);
   }
 
-  private void found(List<String> launcher, String... initOptions) throws Exception {
+  private void found(List<String> command, String... initOptions) throws Exception {
     for (int node : founders) {
       if (!node(node).isMeantToRun()) {
         launch(node);
       }
     }
-    List<String> init = concat(concat(launcher, "init", "--rpc", rpc(1)), initOptions);
+    List<String> init = concat(concat(command, "--rpc", rpc(1)), initOptions);
     // A node that was just started may not listen yet.
     await("init", Duration.ofSeconds(60), () -> commands().run(init).status() == 0);
     founders.forEach(this::awaitReady);

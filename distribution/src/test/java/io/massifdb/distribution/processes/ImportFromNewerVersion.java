@@ -6,8 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/// What must also hold from PostgreSQL 16 on, whose memberships have options and grantors, and
-/// whose CREATEROLE only a target at version 18 can express.
+/// What must also hold from PostgreSQL 16 on, whose memberships have options and grantors.
 abstract class ImportFromNewerVersion extends ImportFromVersion {
   private static final String ROLES = "vault, open, no_set, mixed, hired, hr, known, upkeep";
 
@@ -35,9 +34,8 @@ abstract class ImportFromNewerVersion extends ImportFromVersion {
     try {
       String report = String.join("\n", blockers(run("bank")));
       assertThat(report)
-          .contains("\"hr\" has CREATEROLE", "SET CLUSTER SETTING sql.postgresql_version = '18'")
           .contains("\"pg_create_subscription\", a predefined role", "SET ON PARAMETER")
-          .doesNotContain("vault", "hired", "MAINTAIN");
+          .doesNotContain("vault", "hired", "MAINTAIN", "CREATEROLE");
       assertThat(blockers(run("bank", "--allow-fewer-rights")))
           .singleElement()
           .asString()
@@ -59,7 +57,7 @@ abstract class ImportFromNewerVersion extends ImportFromVersion {
     Map<String, String> before = abilities.at(source.port());
     List<String> differences = RoleAbilities.differences(before, abilities.at(cluster.sqlPort(0)));
     assertThat(differences)
-        .contains("hr: CREATE ROLE attempt: allowed -> denied")
+        .doesNotContain("hr: CREATE ROLE attempt: allowed -> denied")
         .allMatch(it -> it.endsWith("-> " + RoleAbilities.DENIED));
   }
 
@@ -70,13 +68,15 @@ abstract class ImportFromNewerVersion extends ImportFromVersion {
     source.sql("moving", "DROP SCHEMA public");
     try {
       run("moving").succeeded();
-      source.sql("massif", "ALTER ROLE joiner CREATEROLE");
-      assertThat(run("moving", "--cut-over").failed(1)).contains("cannot go on", "CREATEROLE");
+      source.sql("massif", "GRANT pg_create_subscription TO joiner");
+      assertThat(run("moving", "--cut-over").failed(1))
+          .contains("cannot go on", "pg_create_subscription");
       assertThat(source.isOpen("moving")).isTrue();
 
       source.sql(
           "massif",
-          "ALTER ROLE joiner NOCREATEROLE; GRANT team TO joiner WITH SET FALSE, INHERIT FALSE");
+          "REVOKE pg_create_subscription FROM joiner;"
+              + " GRANT team TO joiner WITH SET FALSE, INHERIT FALSE");
       run("moving", "--cut-over").succeeded();
       assertThat(
               target(

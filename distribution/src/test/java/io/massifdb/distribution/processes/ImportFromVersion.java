@@ -215,7 +215,7 @@ abstract class ImportFromVersion {
     });
   }
 
-  /// Runs part of a test with a target of its own, since the version of a cluster never falls.
+  /// Runs part of a test with a target of its own, which reports version 18.
   void atVersion18(ThrowableAssert.ThrowingCallable test) throws SQLException {
     EmbeddedCluster usual = cluster;
     try (EmbeddedCluster newer = EmbeddedCluster.start(1, 0, 0, null)) {

@@ -13,6 +13,7 @@ import io.massifdb.shell.system.Host;
 import io.massifdb.shell.system.Prompter;
 import java.io.ByteArrayOutputStream;
 import java.net.URLEncoder;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -177,13 +178,13 @@ class ImportTest {
     String[] report = run("odd").failed(1).split("Blocks the import:", -1);
 
     assertThat(report[0])
-        .contains("locale de", "LATIN1", "unlogged table public.cache", "large objects")
+        .contains("LATIN1", "unlogged table public.cache", "large objects")
         .contains("view public.summary", "publication downstream", "subscription upstream")
         .contains("pg_read_server_files");
     assertThat(report[1])
         .contains("extension \"cube\"", "CREATE RULE keep", "INHERITS", "FOREIGN TABLE public.far")
         .contains("public.in_c()", "EVENT TRIGGER watch", "\"No Key\" has no replica identity")
-        .contains("public.computed has a generated column", "public.names is partitioned")
+        .contains("public.computed has a generated column", "ICU_LOCALE 'de', and the target")
         .contains("is not empty (public.mine)", "nothing was changed")
         .doesNotContain("CREATE INDEX");
     assertThat(source.slots("odd")).isEmpty();
@@ -191,6 +192,57 @@ class ImportTest {
     assertThat(run("odd?user=reader", "--check", "--pg-dump", "false").failed(1))
         .contains("lacks REPLICATION", "does not own table public.parent", "false failed")
         .contains("row security hides rows of table public.secrets", "no superuser");
+  }
+
+  @Test
+  void theTargetSortsTextAsTheSourceDoes() throws Exception {
+    source.sql(
+        "massif", "CREATE DATABASE sorted TEMPLATE template0 LOCALE_PROVIDER icu ICU_LOCALE 'de'");
+    source.sql(
+        "sorted",
+        """
+        CREATE TABLE words (w text PRIMARY KEY) PARTITION BY RANGE (w);
+        CREATE TABLE early PARTITION OF words FOR VALUES FROM ('a') TO ('M');
+        CREATE TABLE late PARTITION OF words DEFAULT;
+        INSERT INTO words VALUES ('Zebra'), ('Banane'), ('apfel'), ('Äther')\
+        """);
+    run("sorted", "--cut-over").succeeded();
+    assertThat(target("sorted", "SELECT w, tableoid::regclass FROM words ORDER BY w"))
+        .isEqualTo("apfel|early\nÄther|early\nBanane|early\nZebra|late");
+  }
+
+  @Test
+  void theReportNamesTheRolesThatHostRulesConfine() throws Exception {
+    createLedger("fenced");
+    source.sql(
+        "massif",
+        """
+        CREATE ROLE roams LOGIN; CREATE ROLE barred; CREATE ROLE indoors LOGIN IN ROLE barred;
+        CREATE ROLE narrow LOGIN\
+        """);
+    // The view reads the file, so the server need not load these rules.
+    Path file = Path.of(source.sql("massif", "SHOW hba_file"));
+    String rules = Files.readString(file);
+    try {
+      Files.writeString(
+          file,
+          rules
+              + """
+              host all +barred 0.0.0.0/0 reject
+              host fenced narrow 0.0.0.0/0 scram-sha-256
+              host all roams,indoors all scram-sha-256
+              """);
+      List<String> findings =
+          run("fenced", "--check").succeeded().lines().filter(it -> it.contains("pg_hba")).toList();
+      assertThat(findings)
+          .anyMatch(it -> it.contains("role indoors (") && it.contains("line 3: host all 0.0.0.0/"))
+          .anyMatch(it -> it.contains("role narrow (") && it.contains("line 4: host fenced"))
+          .anyMatch(it -> it.contains("role mover (line 1: host all 127.0.0.1/"))
+          .noneMatch(it -> it.contains("roams"));
+    } finally {
+      Files.writeString(file, rules);
+      source.sql("massif", "DROP ROLE roams, indoors, barred, narrow");
+    }
   }
 
   @Test

@@ -138,9 +138,8 @@ class InstallIT {
   private static void hasTheManual(Path folder) throws IOException {
     assertThat(folder.resolve("deploy/massif.service")).isRegularFile();
     assertThat(folder.resolve("deploy/haproxy.cfg")).isRegularFile();
-    for (String file : List.of("kubernetes/create-secrets.sh", "monitoring/alerts.yml")) {
-      assertThat(folder.resolve(file)).hasSameBinaryContentAs(folder.resolve("deploy", file));
-    }
+    assertThat(folder.resolve("deploy/kubernetes/create-secrets.sh")).isExecutable();
+    assertThat(folder.resolve("deploy/monitoring/alerts.yml")).isRegularFile();
     try (Stream<Path> files = Files.walk(folder)) {
       assertThat(files.filter(file -> file.toString().endsWith(".md")))
           .contains(folder.resolve("docs/guide/install.md"))

@@ -73,7 +73,8 @@ class MigrationIT {
     assertPairs(1);
     cluster.useLauncher(OLDER);
     cluster.launch(3);
-    String told = "active version is 14: upgrade it to the release of node";
+    String told =
+        "active version is " + StoreFormat.LEAST_WRITTEN + ": upgrade it to the release of node";
     awaitLog(3, told);
     awaitLog(1, told);
     cluster.kill(3);
@@ -95,7 +96,7 @@ class MigrationIT {
   }
 
   private void restartOneNodeByMistake() throws Exception {
-    assertFirstNodeWaits();
+    assertFirstNodeWaits(OLDER_FORMAT);
     awaitWrites();
     cluster.stop(List.of(1));
     cluster.useLauncher(OLDER);
@@ -107,7 +108,7 @@ class MigrationIT {
     awaitWrites();
   }
 
-  private void assertFirstNodeWaits() throws Exception {
+  private void assertFirstNodeWaits(int format) throws Exception {
     cluster.stop(List.of(1));
     cluster.useLauncher(null);
     cluster.launch(1);
@@ -119,7 +120,7 @@ class MigrationIT {
     assertThat(cluster.client(1).psql("SELECT 1").failed(2)).contains(reason);
     assertThat(cluster.admin(1, "status").failed(1)).contains(reason);
     for (int node : Cluster.FOUNDERS) {
-      assertThat(cluster.format(node)).isEqualTo(OLDER_FORMAT);
+      assertThat(cluster.format(node)).isEqualTo(format);
     }
   }
 
@@ -132,12 +133,13 @@ class MigrationIT {
     cluster.useLauncher(System.getProperty("massif.previous"));
     cluster.start(Cluster.FOUNDERS);
 
-    assertFirstNodeWaits();
+    assertFirstNodeWaits(StoreFormat.LEAST_WRITTEN - 1);
     cluster.launch(4);
     awaitLog(4, "must migrate first");
     assertThat(cluster.data(4).resolve("identity")).doesNotExist();
 
-    assertThat(cluster.admin(2, "finalize").succeeded()).startsWith("format version 14 is active");
+    assertThat(cluster.admin(2, "finalize").succeeded())
+        .startsWith("format version " + StoreFormat.LEAST_WRITTEN + " is active");
     for (int node : List.of(1, 4)) {
       cluster.awaitReady(node);
       assertThat(cluster.query(node, "UPDATE t SET n = n RETURNING n")).isEqualTo("42");

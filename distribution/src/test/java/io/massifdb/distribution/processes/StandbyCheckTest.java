@@ -62,12 +62,14 @@ class StandbyCheckTest {
       COMMENT ON TABLE accounts IS 'x' => table public.accounts: comment
       DROP INDEX by_owner; CREATE INDEX by_owner ON accounts (owner DESC) => index public.by_owner: definition
       DROP STATISTICS together => statistics together on public.accounts: missing
-      ALTER TABLE secrets DROP CONSTRAINT of_account => constraint of_account on public.secrets: missing
       ALTER TABLE secrets NO FORCE ROW LEVEL SECURITY => table public.secrets: forced row security
       ALTER POLICY hides ON secrets TO clerk USING (true) => policy hides on public.secrets: roles => policy hides on public.secrets: using
       UPDATE secrets SET word = 'WORD' => rows of public.secrets: 1 row on both sides
       ALTER TABLE log ALTER what TYPE varchar(99) => column public.log.what: type
       ALTER TABLE log DISABLE TRIGGER kept => trigger kept on public.log: enabled
+      ALTER TABLE accounts DISABLE TRIGGER ALL => foreign keys of public.accounts: enabled: t on the primary, f on the standby
+      REVOKE USAGE ON LANGUAGE plpgsql FROM PUBLIC => language plpgsql: grants
+      ALTER TABLE secrets DROP CONSTRAINT of_account => constraint of_account on public.secrets: missing
       ALTER TABLE log REPLICA IDENTITY FULL => table public.log: replica identity
       ALTER TABLE reordered DROP a; ALTER TABLE reordered ADD a int => table public.reordered: columns: a, b on the primary, b, a on
       ALTER TABLE bare DROP CONSTRAINT grouped; ALTER TABLE bare ADD CONSTRAINT grouped CHECK (a OR b AND c) => constraint grouped on public.bare: definition
@@ -248,6 +250,18 @@ class StandbyCheckTest {
             "position of public.down",
             "position of public.round",
             "position of public.up");
+  }
+
+  @Test
+  void aPreparedTransactionHoldsUpTheSwitchover() throws Exception {
+    create("doubt", "CREATE TABLE t (id int PRIMARY KEY)");
+    subscribe("doubt", EVERYTHING);
+    pair.run(PRIMARY, "doubt", "BEGIN; INSERT INTO t VALUES (1); PREPARE TRANSACTION 'payment'");
+    assertThat(differences(compare("doubt", "--switchover").failed(1)))
+        .containsExactly(
+            "prepared transaction 'payment': open on the primary; commit or roll it back");
+    pair.run(PRIMARY, "doubt", "COMMIT PREPARED 'payment'");
+    compare("doubt", "--switchover").succeeded();
   }
 
   @Test

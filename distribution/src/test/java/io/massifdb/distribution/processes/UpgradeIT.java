@@ -82,7 +82,7 @@ class UpgradeIT {
     writeMuch("mixed");
     if (releaseFormat < StoreFormat.CURRENT) {
       assertThat(cluster.massif("node", "finalize", "--rpc", cluster.rpc(1)).failed(1))
-          .contains("node 3 speaks 2-" + releaseFormat);
+          .contains("node 3 speaks " + (releaseFormat - 1) + "-" + releaseFormat);
     }
     assertThat(cluster.format(1)).isEqualTo(releaseFormat);
     underLoad(

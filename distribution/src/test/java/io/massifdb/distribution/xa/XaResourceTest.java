@@ -12,10 +12,13 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.sql.ConnectionEvent;
+import javax.sql.ConnectionEventListener;
 import javax.sql.XAConnection;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
@@ -237,7 +240,6 @@ class XaResourceTest {
     assertThatThrownBy(() -> run(session, "SELECT 1")).isInstanceOf(SQLException.class);
     assertCode(XAException.XA_RBCOMMFAIL, () -> resource.prepare(lost));
 
-    // The driver takes this text for one that may commit.
     Id lostInText = insert(resource, session);
     terminate(session);
     assertThatThrownBy(() -> run(session, "SELECT 1; SELECT 'end'"))
@@ -279,6 +281,81 @@ class XaResourceTest {
     terminate(session);
     pooled.getXAResource().commit(id, false);
     assertThat(exists(id)).isTrue();
+    pooled.close();
+  }
+
+  @Test
+  void aBranchThatIsGoneIsNeverReportedAsCommitted() throws Exception {
+    XAConnection pooled = open("massif", 0, 1, 2);
+    XAResource resource = pooled.getXAResource();
+    Connection session = pooled.getConnection();
+    terminate(session);
+    assertCode(XAException.XAER_NOTA, () -> resource.commit(new Id(++lastId), false));
+
+    Id id = insert(resource, session);
+    assertThat(resource.prepare(id)).isEqualTo(XAResource.XA_OK);
+    XAConnection other = open("postgresql", 0);
+    other.getXAResource().rollback(id);
+    other.close();
+    terminate(session);
+    assertCode(XAException.XAER_RMFAIL, () -> resource.commit(id, false));
+    assertThat(exists(id)).isFalse();
+    pooled.close();
+  }
+
+  @Test
+  void aRoleRecoversOnlyTheBranchesThatItCanEnd() throws Exception {
+    XAConnection superuser = open("massif", 0);
+    run(superuser.getConnection(), "CREATE ROLE ann; CREATE ROLE bob; GRANT ALL ON t TO ann");
+    XAConnection ann = open("massif", 0);
+    XAConnection bob = open("massif", 0);
+    Connection session = ann.getConnection();
+    run(session, "SET ROLE ann");
+    run(bob.getConnection(), "SET ROLE bob");
+    Id id = insert(ann.getXAResource(), session);
+    assertThat(ann.getXAResource().prepare(id)).isEqualTo(XAResource.XA_OK);
+    assertThat(superuser.getXAResource().recover(XAResource.TMSTARTRSCAN)).hasSize(1);
+    assertThat(ann.getXAResource().recover(XAResource.TMSTARTRSCAN)).hasSize(1);
+    assertThat(bob.getXAResource().recover(XAResource.TMSTARTRSCAN)).isEmpty();
+    // A busy connection asks through a new session, which must have its role.
+    run(bob.getConnection(), "BEGIN");
+    assertThat(bob.getXAResource().recover(XAResource.TMSTARTRSCAN)).isEmpty();
+    assertCode(XAException.XAER_RMERR, () -> bob.getXAResource().rollback(id));
+    ann.getXAResource().rollback(id);
+    for (XAConnection pooled : List.of(superuser, ann, bob)) {
+      pooled.close();
+    }
+  }
+
+  @Test
+  void thePoolHearsOfAConnectionThatCannotGoOn() throws Exception {
+    XAConnection pooled = open("massif", 0, 1, 2);
+    List<String> events = new ArrayList<>();
+    pooled.addConnectionEventListener(
+        new ConnectionEventListener() {
+          @Override
+          public void connectionClosed(ConnectionEvent event) {
+            events.add("closed");
+          }
+
+          @Override
+          public void connectionErrorOccurred(ConnectionEvent event) {
+            events.add(String.valueOf(event.getSQLException().getSQLState()));
+          }
+        });
+    Connection first = pooled.getConnection();
+    assertThat(first.getMetaData().getConnection()).isSameAs(first);
+    first.createStatement().getConnection().close();
+    Connection session = pooled.getConnection();
+    terminate(session);
+    run(session, "SELECT 1");
+    assertThat(events).containsExactly("closed");
+
+    run(session, "SELECT pg_advisory_lock(1)");
+    terminate(session);
+    assertThatThrownBy(() -> run(session, "SELECT 1")).isInstanceOf(SQLException.class);
+    assertThat(events).containsExactly("closed", "08006");
+    assertThatThrownBy(pooled::getConnection).hasFieldOrPropertyWithValue("SQLState", "08003");
     pooled.close();
   }
 

@@ -83,6 +83,12 @@ class UrlOptionsTest {
   }
 
   @Test
+  void aNewDatabaseReportsPostgresql18UnlessItsUrlAsksFor15() throws SQLException {
+    assertThat(query(MEM + "newest", "SHOW server_version")).startsWith("18.");
+    assertThat(query(MEM + "older?postgresqlVersion=15", "SHOW server_version")).startsWith("15.");
+  }
+
+  @Test
   @Tag("slow")
   void aNewFolderTakesTheVersionOfPostgresqlAndKeepsIt(@TempDir Path folder) throws SQLException {
     String url = "jdbc:massif:embedded:file:" + folder;

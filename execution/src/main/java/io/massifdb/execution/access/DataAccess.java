@@ -231,6 +231,12 @@ public interface DataAccess {
     }
   }
 
+  /// Writes an empty index entry that tells of a deleted row. A full disk admits it like a
+  /// deletion.
+  default void writeRemoval(Key key) {
+    writeEntry(key, new byte[0]);
+  }
+
   /// Deletes a key that never has a value, so that the transactions which rely on its span conflict
   /// with this one. See [#readInPlaceOf].
   default void touch(Key key) {

@@ -331,6 +331,11 @@ public record TransactionAccess(
   }
 
   @Override
+  public void writeRemoval(Key key) {
+    transaction.putRemoval(key);
+  }
+
+  @Override
   public void writeEntry(Key key, byte @Nullable [] value) {
     if (value == null) {
       transaction.delete(key, null);

@@ -75,7 +75,7 @@ public final class RowMove {
           @Nullable Object[] row = decode(pair);
           if (hasKey(row)) {
             // Under its old stamp, the row could get the ctid that another had under the old key.
-            long stamp = RowStamps.after(stamps.stamp(requireNonNull(pair.value())), new byte[0]);
+            long stamp = RowStamps.after(stamps.stamp(requireNonNull(pair.value())), 0);
             byte[] value = RowStamps.stamped(target.primary().value(row), stamp);
             var _ = load.insert(List.of(new KeyValue(target.primary().key(row), value)));
           }

@@ -34,7 +34,6 @@ final class JournalCodec {
       entry.addChanges(stored);
     }
     source.descriptors().forEach(it -> entry.addDescriptors(encode(it)));
-    source.earlierDescriptors().forEach(it -> entry.addEarlierDescriptors(encode(it)));
     return entry.build().toByteArray();
   }
 
@@ -62,7 +61,6 @@ final class JournalCodec {
                       it.hasAfter() ? decode(it.getAfter()) : null,
                       it.getUpdate())),
           decode(entry.getDescriptorsList()),
-          decode(entry.getEarlierDescriptorsList()),
           new JournalEntry.TruncateOptions(entry.getCascade(), entry.getRestartIdentity()),
           entry.getWithheldFromList());
     } catch (InvalidProtocolBufferException e) {

@@ -8,14 +8,12 @@ import java.util.List;
 ///
 /// @param descriptors the descriptors that decide how the table is published, if the transaction
 ///   had changed them by then; no committed catalog version shows such intermediate states
-/// @param earlierDescriptors the same descriptors before a [Kind#REWRITE]
 /// @param withheldFrom the ancestors of a restored partition under whose names its rows are not
 ///   sent
 public record JournalEntry(
     Kind kind,
     List<RowChange> changes,
     List<Descriptor> descriptors,
-    List<Descriptor> earlierDescriptors,
     TruncateOptions options,
     List<Long> withheldFrom) {
 
@@ -29,7 +27,7 @@ public record JournalEntry(
     ROWS,
     /// The table was emptied, together with the other tables of the step.
     TRUNCATE,
-    /// The rows whose values an ALTER TABLE changed, in no particular order. Only 0.2.0 wrote it.
+    /// The rows whose values an ALTER TABLE changed, which no stream sends. Only 0.2.0 wrote it.
     REWRITE,
     /// An ALTER TABLE changed a table without a replica identity, and all its rows follow. Only
     /// 0.2.0 wrote it.
@@ -39,19 +37,18 @@ public record JournalEntry(
   }
 
   public static JournalEntry of(Kind kind, List<Descriptor> descriptors) {
-    return new JournalEntry(
-        kind, List.of(), descriptors, List.of(), TruncateOptions.NONE, List.of());
+    return new JournalEntry(kind, List.of(), descriptors, TruncateOptions.NONE, List.of());
   }
 
   public JournalEntry with(TruncateOptions others) {
-    return new JournalEntry(kind, changes, descriptors, earlierDescriptors, others, withheldFrom);
+    return new JournalEntry(kind, changes, descriptors, others, withheldFrom);
   }
 
   public JournalEntry withholdingFrom(List<Long> ancestors) {
-    return new JournalEntry(kind, changes, descriptors, earlierDescriptors, options, ancestors);
+    return new JournalEntry(kind, changes, descriptors, options, ancestors);
   }
 
   JournalEntry with(List<RowChange> rows) {
-    return new JournalEntry(kind, rows, descriptors, earlierDescriptors, options, withheldFrom);
+    return new JournalEntry(kind, rows, descriptors, options, withheldFrom);
   }
 }

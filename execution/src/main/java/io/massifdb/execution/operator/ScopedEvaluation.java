@@ -14,6 +14,7 @@ import io.massifdb.expression.call.RoutinePort;
 import io.massifdb.expression.call.SequenceAccess;
 import io.massifdb.expression.call.SlotAccess;
 import io.massifdb.expression.call.TextStyle;
+import io.massifdb.expression.value.AddressCipher;
 import io.massifdb.expression.zone.Zone;
 import io.massifdb.kvapi.FormatFeature;
 import java.util.List;
@@ -296,6 +297,11 @@ public class ScopedEvaluation implements EvaluationContext {
   @Override
   public long rowStamp() {
     return session.rowStamp();
+  }
+
+  @Override
+  public AddressCipher addressCipher() {
+    return session.addressCipher();
   }
 
   @Override

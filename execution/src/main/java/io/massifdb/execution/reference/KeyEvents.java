@@ -1,6 +1,5 @@
 package io.massifdb.execution.reference;
 
-import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.execution.spill.Workspace;
@@ -13,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
@@ -105,15 +105,14 @@ public final class KeyEvents implements AutoCloseable {
     other.recent.forEach(this::add);
   }
 
-  /// Locks the parents of these references, and returns the references that have none.
+  /// Returns the references that have no parent.
   ///
   /// @param check over the values of an event
-  /// @param checked gets the keys of each batch of parents after their lookup
+  /// @param lookUp gets each batch of parents, and reports the positions of the missing ones
   public KeyEvents withoutParent(
       ReferenceCheck check,
-      DataAccess data,
       EvaluationContext evaluation,
-      Consumer<List<Key>> checked) {
+      BiConsumer<List<Key>, IntConsumer> lookUp) {
     KeyEvents orphans = new KeyEvents(keyOid, kind, types, workspace);
     Consumer<Batch> search =
         rows -> {
@@ -121,8 +120,7 @@ public final class KeyEvents implements AutoCloseable {
           Map<Key, Integer> wanted = ParentKeys.of(check, rows, _ -> false, evaluation, keep);
           List<Integer> firstRows = List.copyOf(wanted.values());
           List<Key> parents = List.copyOf(wanted.keySet());
-          data.requirePresent(parents, i -> keep.accept(firstRows.get(i)));
-          checked.accept(parents);
+          lookUp.accept(parents, i -> keep.accept(firstRows.get(i)));
         };
     try {
       forEach(search);

@@ -7,6 +7,7 @@ import io.massifdb.kvapi.seam.Disk;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongUnaryOperator;
 
 /// The directory in which a node's queries put rows that do not fit in memory. Files live no longer
 /// than their query and are never synced; any left by a crash are removed at the next start.
@@ -18,6 +19,7 @@ public final class SpillSpace {
 
   private final Disk disk;
   private final long limitBytes;
+  private final LongUnaryOperator reserves;
   private final AtomicLong names;
   private final AtomicLong usedBytes;
   private final Listener listener;
@@ -28,7 +30,13 @@ public final class SpillSpace {
   }
 
   private SpillSpace(
-      Disk disk, long limitBytes, AtomicLong names, AtomicLong usedBytes, Listener listener) {
+      Disk disk,
+      long limitBytes,
+      LongUnaryOperator reserves,
+      AtomicLong names,
+      AtomicLong usedBytes,
+      Listener listener) {
+    this.reserves = reserves;
     this.names = names;
     this.usedBytes = usedBytes;
     this.listener = listener;
@@ -44,12 +52,20 @@ public final class SpillSpace {
     for (String left : disk.list(DIRECTORY)) {
       disk.delete(DIRECTORY + "/" + left);
     }
-    return new SpillSpace(disk, limitBytes, new AtomicLong(), new AtomicLong(), (_, _) -> {});
+    return new SpillSpace(
+        disk, limitBytes, _ -> 0, new AtomicLong(), new AtomicLong(), (_, _) -> {});
+  }
+
+  /// Returns a view of the same space that leaves the disk's reserve alone.
+  ///
+  /// @param ofCapacity gives the reserve of a disk of some size
+  public SpillSpace withReserve(LongUnaryOperator ofCapacity) {
+    return new SpillSpace(disk, limitBytes, ofCapacity, names, usedBytes, listener);
   }
 
   /// Returns a view of the same space that reports its use to another listener.
   public SpillSpace withListener(Listener other) {
-    return new SpillSpace(disk, limitBytes, names, usedBytes, other);
+    return new SpillSpace(disk, limitBytes, reserves, names, usedBytes, other);
   }
 
   /// @throws SqlException 58030 if the file cannot be created
@@ -68,6 +84,7 @@ public final class SpillSpace {
   }
 
   void reserve(long bytes) {
+    requireRoom(bytes);
     if (usedBytes.addAndGet(bytes) > limitBytes) {
       usedBytes.addAndGet(-bytes);
       throw new SqlException(
@@ -77,6 +94,33 @@ public final class SpillSpace {
           null);
     }
     listener.spilled(0, bytes);
+  }
+
+  /// Files stop before they make the disk full, which would refuse everybody's writes. They always
+  /// get a part of the free space, since queries and DELETE must work on a full disk too.
+  private void requireRoom(long bytes) {
+    Disk.Space space;
+    try {
+      space = disk.space().orElse(null);
+    } catch (IOException e) {
+      throw failed(e);
+    }
+    if (space == null) {
+      return;
+    }
+    long reserve = reserves.applyAsLong(space.capacityBytes());
+    long withoutFiles = space.availableBytes() + usedBytes.get();
+    long kept =
+        withoutFiles < reserve
+            ? withoutFiles / 2
+            : Math.min(reserve + reserve / 4, withoutFiles / 4 * 3);
+    if (space.availableBytes() - bytes < kept) {
+      throw new SqlException(
+          SqlState.DISK_FULL,
+          "could not write to a temporary file: the disk of this node is too full",
+          "Temporary files take " + usedBytes.get() + " bytes.",
+          null);
+    }
   }
 
   void remove(String name, long bytes) {

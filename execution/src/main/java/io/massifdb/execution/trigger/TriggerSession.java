@@ -2,7 +2,9 @@ package io.massifdb.execution.trigger;
 
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.Owner;
+import io.massifdb.execution.spill.Workspace;
 import io.massifdb.expression.SqlException;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.RecordValue;
 import io.massifdb.kvapi.Key;
 import java.util.List;
@@ -19,8 +21,8 @@ public interface TriggerSession {
 
   @Nullable RecordValue call(TriggerCall call);
 
-  /// The role as which the AFTER triggers run that are queued now. It is null at version 15, where
-  /// they run as the role that is current when they fire.
+  /// The role as which the AFTER triggers run that are queued now. It is null where there are no
+  /// roles, as in tests of operators.
   default @Nullable Owner queuingRole() {
     return null;
   }
@@ -37,8 +39,14 @@ public interface TriggerSession {
   }
 
   /// Sets the error for the case that another transaction removes one of the parents that a check
-  /// has just found, but not locked.
-  default void failIfGone(List<Key> parents, Supplier<SqlException> violation) {}
+  /// has just found, but not locked. Returns whether they may be without a lock.
+  default boolean failIfGone(List<Key> parents, Supplier<SqlException> violation) {
+    return false;
+  }
+
+  /// Keeps a reference to such a parent, so that the commit can ask whether a row still has it.
+  default void noteUnlocked(
+      long keyOid, List<SqlType> types, @Nullable Object[] values, Workspace workspace) {}
 
   /// Runs work during which no routine may change the table's shape.
   default void using(long tableId, Runnable work) {

@@ -33,7 +33,7 @@ public interface ConflictUpdate {
         Stream.concat(
                 Stream.concat(table.columns().stream(), table.columns().stream())
                     .map(TableColumn::type),
-                readsStamp ? Stream.of(SqlType.XID) : Stream.empty())
+                readsStamp ? Stream.of(SqlType.INT8) : Stream.empty())
             .toList();
     return pair -> {
       BatchBuilder builder = new BatchBuilder(types);

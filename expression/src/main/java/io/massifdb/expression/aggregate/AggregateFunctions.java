@@ -8,7 +8,6 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.DateTimes;
 import io.massifdb.expression.value.Interval;
 import io.massifdb.expression.vector.Accumulator;
-import io.massifdb.kvapi.FormatFeature;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BinaryOperator;
@@ -33,10 +32,10 @@ public final class AggregateFunctions {
     // A range cannot send a row whose type says nothing about its fields, so these do not merge.
     registry
         .aggregate("min(record) record", (types, _) -> extreme(-1, types.getFirst()))
-        .since(FormatFeature.POSTGRESQL_18);
+        .newerThan15();
     registry
         .aggregate("max(record) record", (types, _) -> extreme(1, types.getFirst()))
-        .since(FormatFeature.POSTGRESQL_18);
+        .newerThan15();
     for (String name : List.of("bool_and", "every")) {
       registry.mergeable(
           name + "(bool) bool",

@@ -1,7 +1,6 @@
 package io.massifdb.expression.aggregate;
 
 import io.massifdb.expression.function.FunctionRegistry;
-import io.massifdb.kvapi.FormatFeature;
 import java.util.List;
 
 /// The JSON aggregates that leave out NULL values (`_strict`) or refuse a repeated key (`_unique`).
@@ -19,7 +18,7 @@ public final class JsonAggregates {
               type + "_agg_strict(anyelement) " + type,
               (types, _, context) ->
                   new CollectAccumulator(types.getFirst(), types, shape, context).withoutNulls())
-          .since(FormatFeature.POSTGRESQL_18);
+          .newerThan15();
       for (String suffix : List.of("_strict", "_unique", "_unique_strict")) {
         JsonObjectAccumulator.Options options =
             new JsonObjectAccumulator.Options(
@@ -28,7 +27,7 @@ public final class JsonAggregates {
             .aggregate(
                 type + "_object_agg" + suffix + "(any,any) " + type,
                 (types, _, context) -> new JsonObjectAccumulator(types, options, context))
-            .since(FormatFeature.POSTGRESQL_18);
+            .newerThan15();
       }
     }
   }

@@ -20,7 +20,6 @@ import io.massifdb.expression.value.Numeric;
 import io.massifdb.expression.value.NumericArithmetic;
 import io.massifdb.expression.value.RecordValue;
 import io.massifdb.expression.vector.Accumulator;
-import io.massifdb.kvapi.FormatFeature;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -41,7 +40,7 @@ public final class TransitionFunctions {
     registry.strict("boolor_statefunc(bool,bool) bool", (a, _) -> truth(a, 0) || truth(a, 1));
     registry
         .strict("any_value_transfn(anyelement,anyelement) anyelement", (a, _) -> a[0])
-        .since(FormatFeature.POSTGRESQL_18);
+        .newerThan15();
     registerCounts(registry);
     registerIntegerSums(registry);
     registerIntervalSums(registry);

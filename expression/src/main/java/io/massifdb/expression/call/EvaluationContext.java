@@ -3,6 +3,7 @@ package io.massifdb.expression.call;
 import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.value.AddressCipher;
 import io.massifdb.expression.value.RowStamps;
 import io.massifdb.expression.zone.Zone;
 import io.massifdb.kvapi.FormatFeature;
@@ -153,9 +154,14 @@ public interface EvaluationContext {
     throw gatewayOnly("txid_current");
   }
 
-  /// The stamp of the rows that the transaction writes. Without a session they get none.
+  /// The stamp of the rows that the statement writes. Without a session they get none.
   default long rowStamp() {
     return RowStamps.NONE;
+  }
+
+  /// The cipher under the cluster's secret, with which `ctid` hides the key of a row.
+  default AddressCipher addressCipher() {
+    throw gatewayOnly("ctid");
   }
 
   /// Whether the transaction has written or shown its id, after which PostgreSQL has assigned one.

@@ -1,7 +1,6 @@
 package io.massifdb.expression.call;
 
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.kvapi.FormatFeature;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -49,11 +48,6 @@ public enum Extension {
 
   public String comment() {
     return comment;
-  }
-
-  /// What a node needs to know the extension.
-  public FormatFeature feature() {
-    return this == VECTOR ? FormatFeature.VECTORS : FormatFeature.BASE;
   }
 
   /// Whether the extension's objects are in `pg_catalog` of every database, created or not.

@@ -64,9 +64,11 @@ public record Function(
     GATEWAY_ONLY,
     /// One of [io.massifdb.expression.call.AsciiFunctions], which no codec can write.
     ASCII_VARIANT,
-    /// The function came after users could define routines. A call that one of their routines can
-    /// take still goes there, so that an upgrade changes no application's results.
-    YIELDS_TO_ROUTINES,
+    /// The function came after definitions were first stored. Those name a function without its
+    /// signature, so it does not take typed arguments that an earlier overload can take.
+    ADDED,
+    /// The function came with PostgreSQL 16, 17 or 18.
+    NEWER_THAN_15,
     /// An aggregate that can be computed over parts of the rows and merged in order, with exactly
     /// the same result and the same errors.
     MERGEABLE
@@ -131,12 +133,6 @@ public record Function(
     Accumulator create(List<SqlType> arguments, SqlType result, EvaluationContext context);
   }
 
-  /// The same function, for a call that only nodes with this feature compute correctly.
-  public Function needing(FormatFeature other) {
-    return new Function(
-        name, arguments, optional, result, kind, variadic, flags, implementation, origin, other);
-  }
-
   public boolean isStrict() {
     return flags.contains(Flag.STRICT);
   }
@@ -168,13 +164,13 @@ public record Function(
     return flags.contains(Flag.MERGEABLE);
   }
 
-  public boolean yieldsToRoutines() {
-    return flags.contains(Flag.YIELDS_TO_ROUTINES);
+  public boolean isAdded() {
+    return flags.contains(Flag.ADDED);
   }
 
   /// Whether it came with the SQL of PostgreSQL 16 to 18. The catalog of 15 does not list it.
   public boolean isNewerThan15() {
-    return feature == FormatFeature.POSTGRESQL_18;
+    return flags.contains(Flag.NEWER_THAN_15);
   }
 
   public boolean isOperator() {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// fixed section   columns of fixed width, in order; a NULL keeps its room
 /// ends            for each column of variable width, the end of its bytes
 /// bytes           of the columns of variable width
-/// stamp(4)        only in a table's row, if its writer gave it one: see RowStamps
+/// stamp(4 to 8)   only in a table's row, if its writer gave it one: see RowStamps
 /// ```
 ///
 /// Fixed width: boolean 1, int2 2, int4, date, oid and float4 4, uuid and interval 16, other

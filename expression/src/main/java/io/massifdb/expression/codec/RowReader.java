@@ -209,9 +209,7 @@ public final class RowReader {
   /// The same for the row that was opened last.
   private long openStamp(byte[] row) {
     int end = bytes + start(row, variableCount[columns]);
-    return limit - end == RowStamps.BYTES
-        ? Integer.toUnsignedLong(ByteReader.intAt(row, end))
-        : RowStamps.NONE;
+    return RowStamps.read(row, end, limit);
   }
 
   private static int end(byte[] row, int ends, int index, int width) {

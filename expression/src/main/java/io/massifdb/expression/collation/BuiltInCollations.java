@@ -60,6 +60,11 @@ public final class BuiltInCollations {
     return Icu.BY_NAME.get(name);
   }
 
+  /// Returns `pg_c_utf8`: the order of code points, as a collation that a type can carry.
+  public static Collation codePoints() {
+    return BuiltinLocale.C_UTF8.collation("pg_c_utf8");
+  }
+
   public static boolean isIcuOid(long oid) {
     return Icu.BY_NAME.values().stream().anyMatch(it -> it.oid() == oid);
   }
@@ -67,12 +72,6 @@ public final class BuiltInCollations {
   /// Whether it is the built-in `unicode`.
   public static boolean isUnicode(Collation collation) {
     return collation.name().equals(UNICODE) && collation.locale().equals(UNICODE_LOCALE);
-  }
-
-  /// Whether PostgreSQL 15 lacks the name, so that users may have given it to their own collations.
-  public static boolean isRecent(String name) {
-    Entry entry = icu(name);
-    return entry != null && entry.oid() < FIRST_OID;
   }
 
   public static List<Entry> icu() {
@@ -95,7 +94,7 @@ public final class BuiltInCollations {
     entries.put(
         UNICODE,
         new Entry(963, new Collation(UNICODE, UNICODE_LOCALE, true, IcuOrder.VERSION, false)));
-    entries.put("pg_c_utf8", new Entry(811, BuiltinLocale.C_UTF8.collation("pg_c_utf8")));
+    entries.put("pg_c_utf8", new Entry(811, codePoints()));
     entries.put(
         "pg_unicode_fast",
         new Entry(6411, BuiltinLocale.PG_UNICODE_FAST.collation("pg_unicode_fast")));

@@ -4,7 +4,6 @@ import com.ibm.icu.lang.UCharacter;
 import com.ibm.icu.util.ULocale;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.kvapi.FormatFeature;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +24,12 @@ public record Collation(
     String version,
     boolean explicit,
     String qualifier) {
+  /// The name of the collation of the [DatabaseLocale].
+  public static final String DEFAULT = "default";
+
+  /// Ends a locale under which one letter becomes one letter in another case. ICU ignores it.
+  static final String SIMPLE_CASE = "-x-libc";
+
   public Collation(
       String name, String locale, boolean deterministic, String version, boolean explicit) {
     this(name, locale, deterministic, version, explicit, "");
@@ -51,16 +56,14 @@ public record Collation(
     return locale.isEmpty();
   }
 
+  /// Whether text has it only for want of another, to which it therefore yields.
+  public boolean isDefault() {
+    return !explicit && !isByCodePoints() && name.equals(DEFAULT);
+  }
+
   /// Null unless the provider is `builtin`.
   public @Nullable BuiltinLocale builtinLocale() {
     return BuiltinLocale.ofStored(locale);
-  }
-
-  /// The feature that a node needs to know the rules, and to find a built-in collation by name.
-  public FormatFeature feature() {
-    return builtinLocale() != null || BuiltInCollations.isUnicode(this)
-        ? FormatFeature.POSTGRESQL_18
-        : FormatFeature.BASE;
   }
 
   /// The version of this node's ICU. The first call loads ICU.
@@ -101,6 +104,12 @@ public record Collation(
   /// Returns the collation as this node's ICU has it.
   public Collation refreshed() {
     return isStale() ? withVersion(IcuOrder.VERSION) : this;
+  }
+
+  /// Returns the same order of ICU's without its differences of case.
+  public Collation ignoringCase() {
+    String weaker = new ULocale(locale).setKeywordValue("colStrength", "secondary").getName();
+    return new Collation(name, weaker, false, version, explicit);
   }
 
   public Collation withExplicit(boolean said) {
@@ -146,6 +155,6 @@ public record Collation(
   /// letters a case, and indexes on expressions hold the results.
   private @Nullable BuiltinLocale caseRules() {
     requireThisVersion();
-    return builtinLocale();
+    return locale.endsWith(SIMPLE_CASE) ? BuiltinLocale.C_UTF8 : builtinLocale();
   }
 }

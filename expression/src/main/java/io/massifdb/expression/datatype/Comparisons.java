@@ -38,7 +38,8 @@ public final class Comparisons {
       case UUID -> compareUuids((UUID) left, (UUID) right);
       case ARRAY, INT2VECTOR, OIDVECTOR -> compareArrays((ArrayValue) left, (ArrayValue) right);
       case RECORD -> compareRecords((RecordValue) left, (RecordValue) right);
-      case JSONB -> compareDocuments(JsonText.parse((String) left), JsonText.parse((String) right));
+      case JSONB ->
+          compareDocuments(JsonText.stored((String) left), JsonText.stored((String) right));
       default ->
           switch (left) {
             case Long number -> number.compareTo((Long) right);
@@ -163,7 +164,12 @@ public final class Comparisons {
         return order;
       }
     }
-    return Integer.compare(left.values().size(), right.values().size());
+    if (left.values().size() != right.values().size()) {
+      throw new SqlException(
+          SqlState.DATATYPE_MISMATCH,
+          "cannot compare record types with different numbers of columns");
+    }
+    return 0;
   }
 
   /// Object > Array > Boolean > Number > String > Null, as jsonb.
@@ -239,10 +245,20 @@ public final class Comparisons {
     return 0;
   }
 
+  /// An untyped constant in a row passes for text.
+  private static boolean isOtherKind(SqlType one, SqlType other) {
+    return one.kind() != other.kind()
+        && one.kind() != TypeKind.UNKNOWN
+        && other.kind() != TypeKind.UNKNOWN;
+  }
+
   private static void requireAlike(RecordValue left, RecordValue right, int field) {
     Object one = left.values().get(field);
     Object other = right.values().get(field);
-    if (one != null && other != null && one.getClass() != other.getClass()) {
+    if (one != null
+        && other != null
+        && (one.getClass() != other.getClass()
+            || isOtherKind(left.types().get(field), right.types().get(field)))) {
       throw new SqlException(
           SqlState.DATATYPE_MISMATCH,
           "cannot compare dissimilar column types %s and %s at record column %d"

@@ -162,7 +162,7 @@ public final class DateTimeText {
     return Double.parseDouble("0" + decimals);
   }
 
-  /// The seconds east of Greenwich in `+5`, `+0530`, `+053015` or `+05:30:15`.
+  /// The seconds east of Greenwich in `+5`, `+0530` or `+05:30:15`.
   public int offset(String signed) {
     Matcher match = OFFSET.matcher(signed);
     if (!match.matches()) {
@@ -173,10 +173,6 @@ public final class DateTimeText {
     double seconds = match.group(3) == null ? 0 : Double.parseDouble("0" + match.group(3));
     int digits = match.group(1).length();
     if (digits > 2 && digits == signed.length() - 1) {
-      if (digits == 6) {
-        seconds = hours % 100;
-        hours = Math.floor(hours / 100);
-      }
       minutes = hours % 100;
       hours = Math.floor(hours / 100);
     }

@@ -8,8 +8,10 @@ import io.massifdb.expression.value.DateTimes;
 import io.massifdb.expression.value.Interval;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -38,6 +40,22 @@ public final class IntervalParser {
 
   private static final Pattern INFINITY = Pattern.compile("@?\\s*[+-]?infinity");
 
+  private enum Unit {
+    MICROSECOND,
+    MILLISECOND,
+    SECOND,
+    MINUTE,
+    HOUR,
+    DAY,
+    WEEK,
+    MONTH,
+    YEAR,
+    DECADE,
+    CENTURY,
+    MILLENNIUM
+  }
+
+  private final Set<Unit> given = EnumSet.noneOf(Unit.class);
   private final String original;
   private final int fields;
   private BigDecimal months = BigDecimal.ZERO;
@@ -92,7 +110,6 @@ public final class IntervalParser {
     Matcher matcher = TOKEN.matcher(text);
     int at = 0;
     boolean ago = false;
-    boolean any = false;
     while (at < text.length()) {
       if (!matcher.region(at, text.length()).lookingAt() || ago) {
         throw invalid();
@@ -100,7 +117,7 @@ public final class IntervalParser {
       at = matcher.end();
       if (matcher.group(3) != null) {
         addTime(matcher);
-        any = true;
+        take(Unit.HOUR, Unit.MINUTE, Unit.SECOND, Unit.MILLISECOND, Unit.MICROSECOND);
       } else if (matcher.group(7) != null) {
         if (new BigDecimal(matcher.group(7)).compareTo(BigDecimal.valueOf(12)) >= 0) {
           throw fieldOutOfRange();
@@ -110,19 +127,23 @@ public final class IntervalParser {
                 .multiply(BigDecimal.valueOf(12))
                 .add(new BigDecimal(matcher.group(7)));
         months = months.add("-".equals(matcher.group(5)) ? sum.negate() : sum);
-        any = true;
+        take(Unit.MONTH);
       } else if (matcher.group(8) != null) {
         String unit = matcher.group(9);
         boolean dayBeforeTime = unit.isEmpty() && isDay(text.substring(at));
-        addUnit(
-            new BigDecimal(matcher.group(8)),
-            dayBeforeTime ? "day" : unit.isEmpty() ? IntervalFields.finest(fields) : unit);
-        any = true;
+        BigDecimal amount = new BigDecimal(matcher.group(8));
+        Unit named =
+            unit(dayBeforeTime ? "day" : unit.isEmpty() ? IntervalFields.finest(fields) : unit);
+        add(amount, named);
+        take(named);
+        if (named == Unit.SECOND && amount.stripTrailingZeros().scale() > 0) {
+          take(Unit.MILLISECOND, Unit.MICROSECOND);
+        }
       } else if (matcher.group(11) != null) {
         ago = true;
       }
     }
-    if (!any) {
+    if (given.isEmpty()) {
       throw invalid();
     }
     return build(ago);
@@ -162,8 +183,17 @@ public final class IntervalParser {
     micros = micros.add("-".equals(matcher.group(1)) ? sum.negate() : sum);
   }
 
-  private void addUnit(BigDecimal amount, String unit) {
-    switch (unit) {
+  /// No unit may be given twice.
+  private void take(Unit... units) {
+    for (Unit unit : units) {
+      if (!given.add(unit)) {
+        throw invalid();
+      }
+    }
+  }
+
+  private Unit unit(String word) {
+    return switch (word) {
       case "microsecond",
           "microseconds",
           "us",
@@ -172,21 +202,41 @@ public final class IntervalParser {
           "usecond",
           "useconds",
           "microsecon" ->
-          addMicros(amount, 1);
+          Unit.MICROSECOND;
       case "millisecond", "milliseconds", "ms", "msec", "msecs", "mseconds", "msecond" ->
-          addMicros(amount, 1000);
-      case "s", "sec", "secs", "second", "seconds" -> addMicros(amount, 1_000_000);
-      case "m", "min", "mins", "minute", "minutes" ->
-          addMicros(amount, DateTimes.MICROS_PER_MINUTE);
-      case "h", "hr", "hrs", "hour", "hours" -> addMicros(amount, DateTimes.MICROS_PER_HOUR);
-      case "d", "day", "days" -> addDays(amount);
-      case "w", "week", "weeks" -> addDays(amount.multiply(BigDecimal.valueOf(7)));
-      case "mon", "mons", "month", "months" -> addMonths(amount);
-      case "y", "yr", "yrs", "year", "years" -> addYears(amount, 1);
-      case "dec", "decs", "decade", "decades" -> addYears(amount, 10);
-      case "c", "cent", "century", "centuries" -> addYears(amount, 100);
-      case "mil", "mils", "millennium", "millennia", "millenniums" -> addYears(amount, 1000);
+          Unit.MILLISECOND;
+      case "s", "sec", "secs", "second", "seconds" -> Unit.SECOND;
+      case "m", "min", "mins", "minute", "minutes" -> Unit.MINUTE;
+      case "h", "hr", "hrs", "hour", "hours" -> Unit.HOUR;
+      case "d", "day", "days" -> Unit.DAY;
+      case "w", "week", "weeks" -> Unit.WEEK;
+      case "mon", "mons", "month", "months" -> Unit.MONTH;
+      case "y", "yr", "yrs", "year", "years" -> Unit.YEAR;
+      case "dec", "decs", "decade", "decades" -> Unit.DECADE;
+      case "c", "cent", "century", "centuries" -> Unit.CENTURY;
+      case "mil", "mils", "millennium", "millennia", "millenniums" -> Unit.MILLENNIUM;
       default -> throw invalid();
+    };
+  }
+
+  private void addUnit(BigDecimal amount, String word) {
+    add(amount, unit(word));
+  }
+
+  private void add(BigDecimal amount, Unit unit) {
+    switch (unit) {
+      case MICROSECOND -> addMicros(amount, 1);
+      case MILLISECOND -> addMicros(amount, 1000);
+      case SECOND -> addMicros(amount, 1_000_000);
+      case MINUTE -> addMicros(amount, DateTimes.MICROS_PER_MINUTE);
+      case HOUR -> addMicros(amount, DateTimes.MICROS_PER_HOUR);
+      case DAY -> addDays(amount);
+      case WEEK -> addDays(amount.multiply(BigDecimal.valueOf(7)));
+      case MONTH -> addMonths(amount);
+      case YEAR -> addYears(amount, 1);
+      case DECADE -> addYears(amount, 10);
+      case CENTURY -> addYears(amount, 100);
+      case MILLENNIUM -> addYears(amount, 1000);
     }
   }
 

@@ -5,7 +5,6 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.IntervalFields;
 import io.massifdb.expression.value.DateTimes;
 import io.massifdb.expression.value.Interval;
-import io.massifdb.expression.zone.Abbreviations;
 import io.massifdb.expression.zone.Offsets;
 import io.massifdb.expression.zone.PosixZone;
 import io.massifdb.expression.zone.RegionZone;
@@ -23,8 +22,8 @@ public record TimeZoneSetting(String name, Zone zone) {
       Pattern.compile("[+-]?(\\d++(\\.\\d*+)?|\\.\\d++)([eE][+-]?\\d++)?");
   private static final int OFFSET_END = 7 * 24 * 3600;
 
-  /// Reads `INTERVAL '…'` or a number of hours, which count east of Greenwich, a region, a POSIX
-  /// specification, which counts west, or an abbreviation.
+  /// Reads `INTERVAL '…'` or a number of hours, which count east of Greenwich, a region, or a POSIX
+  /// specification, which counts west.
   public static TimeZoneSetting parse(String value) {
     String text = value.strip();
     Matcher quoted = INTERVAL.matcher(text);
@@ -43,8 +42,7 @@ public record TimeZoneSetting(String name, Zone zone) {
     if (region != null) {
       return new TimeZoneSetting(region.id().getId(), region);
     }
-    Zone specified = PosixZone.parse(text);
-    Zone zone = specified != null ? specified : Abbreviations.find(text);
+    Zone zone = PosixZone.parse(text);
     if (zone == null) {
       throw invalid(value);
     }

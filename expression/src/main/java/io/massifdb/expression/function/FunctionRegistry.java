@@ -25,7 +25,7 @@ public final class FunctionRegistry {
   public static final String VARIADIC = "?variadic";
 
   private final List<Entry> entries = new ArrayList<>();
-  private boolean yields;
+  private boolean marksAdded;
 
   public static final class Entry {
     private final String name;
@@ -82,15 +82,20 @@ public final class FunctionRegistry {
     }
 
     /// Says what a node needs to know this function. Until that is active, only the gateway runs
-    /// it. Every new function must say this, and keeps [#yielding] once the feature is gone.
-    public Entry since(FormatFeature added) {
-      feature = added;
-      return yielding();
+    /// it. Every new function must say this, and keeps [#added] once the feature is gone.
+    public Entry since(FormatFeature needed) {
+      feature = needed;
+      return added();
     }
 
-    /// See [Flag#YIELDS_TO_ROUTINES].
-    public Entry yielding() {
-      return with(Flag.YIELDS_TO_ROUTINES);
+    /// See [Flag#NEWER_THAN_15].
+    public Entry newerThan15() {
+      return added().with(Flag.NEWER_THAN_15);
+    }
+
+    /// See [Flag#ADDED].
+    public Entry added() {
+      return with(Flag.ADDED);
     }
 
     /// A function that takes or returns a type of an extension belongs to that extension.
@@ -99,8 +104,8 @@ public final class FunctionRegistry {
       for (SqlType argument : arguments) {
         owner = owner != null ? owner : Extension.of(argument);
       }
-      if (owner != null && owner.feature() != FormatFeature.BASE) {
-        since(FormatFeature.later(feature, owner.feature()));
+      if (owner == Extension.VECTOR) {
+        added();
       }
       Function.Origin origin =
           owner == null ? Function.Origin.BUILT_IN : new Function.Origin.OfExtension(owner);
@@ -118,9 +123,9 @@ public final class FunctionRegistry {
     }
   }
 
-  /// Gives [Flag#YIELDS_TO_ROUTINES] to the functions that are registered from now on.
-  public void yieldFromHereOn() {
-    yields = true;
+  /// Gives [Flag#ADDED] to the functions that are registered from now on.
+  public void addedFromHereOn() {
+    marksAdded = true;
   }
 
   /// Registers functions as members of an extension.
@@ -131,7 +136,7 @@ public final class FunctionRegistry {
   }
 
   private Entry add(Entry entry) {
-    entries.add(yields ? entry.yielding() : entry);
+    entries.add(marksAdded ? entry.added() : entry);
     return entry;
   }
 

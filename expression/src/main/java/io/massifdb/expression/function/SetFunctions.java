@@ -19,7 +19,6 @@ import io.massifdb.expression.value.Numeric;
 import io.massifdb.expression.value.NumericArithmetic;
 import io.massifdb.expression.value.RecordValue;
 import io.massifdb.expression.zone.Zone;
-import io.massifdb.kvapi.FormatFeature;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -73,7 +72,7 @@ public final class SetFunctions {
               return times(
                   integer(a, 0), integer(a, 1), step, t -> DateTimes.addZoned(t, step, zone));
             })
-        .since(FormatFeature.POSTGRESQL_18);
+        .newerThan15();
     registry.rows("unnest(anyarray) anyelement", (a, _) -> array(a, 0).values().iterator());
     registry.laxRows("unnest(any,any) record", (a, site) -> sideBySide(a, site).iterator());
     registry.laxRows(

@@ -1,5 +1,7 @@
 package io.massifdb.expression.ignored;
 
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -8,6 +10,10 @@ import org.jspecify.annotations.Nullable;
 /// Judges named options by their value. One that asks for what MassifDB does anyway gets no notice,
 /// so that the preamble of `pg_dump` stays quiet.
 public final class IgnoredOptions {
+  public static final String TABLESPACE = "pg_default";
+  public static final String TABLESPACE_HINT =
+      "The only tablespace is pg_default. pg_dump and pg_restore have --no-tablespaces.";
+
   private static final Set<String> OFF = Set.of("off", "false", "no", "0", "f", "n");
 
   private IgnoredOptions() {}
@@ -23,17 +29,38 @@ public final class IgnoredOptions {
     if (name.equals(StorageParameter.MAX_CELL_SIZE) || name.equals(StorageParameter.LISTS)) {
       return Optional.empty();
     }
-    boolean known = StorageParameter.isKnown(name);
-    return Optional.of(
-        (known ? Ignored.STORAGE_PARAMETER : Ignored.UNKNOWN_OPTION).of("storage parameter", name));
+    // The holder of the parameter refuses an unknown one.
+    return notice(
+        unless(!StorageParameter.isKnown(name), Ignored.STORAGE_PARAMETER),
+        "storage parameter",
+        name);
   }
 
-  public static Optional<IgnoredNotice> tablespace(String name) {
-    return notice(unless(isOneOf(name, "", "pg_default"), Ignored.TABLESPACE), "tablespace", name);
+  /// Refuses all tablespaces but the one that exists.
+  public static void requireTablespace(String name) {
+    if (name.equals("pg_global")) {
+      throw new SqlException(
+          SqlState.INVALID_PARAMETER_VALUE,
+          "only shared relations can be placed in pg_global tablespace");
+    }
+    if (!name.equals(TABLESPACE)) {
+      throw new SqlException(
+              SqlState.UNDEFINED_OBJECT, "tablespace \"" + name + "\" does not exist")
+          .withHint(TABLESPACE_HINT);
+    }
   }
 
-  public static Optional<IgnoredNotice> accessMethod(String name) {
-    return notice(unless(name.equals("heap"), Ignored.ACCESS_METHOD), "access method", name);
+  /// Refuses all access methods for tables but the one that exists.
+  public static void requireAccessMethod(String name) {
+    if (isOneOf(name, "btree", "hash", "gin", "gist", "spgist", "brin")) {
+      throw new SqlException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "access method \"" + name + "\" is not of type TABLE");
+    }
+    if (!name.equals("heap")) {
+      throw new SqlException(
+          SqlState.UNDEFINED_OBJECT, "access method \"" + name + "\" does not exist");
+    }
   }
 
   /// A run-time setting, however it is set.
@@ -52,18 +79,9 @@ public final class IgnoredOptions {
           case "synchronous_commit" ->
               unless(isOneOf(value, "on", "true", "yes", "1"), Ignored.SYNCHRONOUS_COMMIT);
 
-          case "default_tablespace" -> unless(tablespace(value).isEmpty(), Ignored.TABLESPACE);
-          case "default_table_access_method" ->
-              unless(accessMethod(value).isEmpty(), Ignored.ACCESS_METHOD);
-          case "range_split_bytes" -> Ignored.NODE_SETTING;
-          case "temp_tablespaces" -> unless(tablespace(value).isEmpty(), Ignored.TABLESPACE);
           default -> {
             PostgresSetting setting = PostgresSetting.find(name);
-            if (setting != null) {
-              yield setting.ignored();
-            }
-            // Any other name with a dot is a setting of the application's own.
-            yield unless(!name.matches("(?is)(hnsw|ivfflat)\\..*"), Ignored.UNKNOWN_OPTION);
+            yield setting == null ? null : setting.ignored();
           }
         };
     return notice(kind, "parameter", name);
@@ -72,16 +90,18 @@ public final class IgnoredOptions {
   /// An option of CREATE DATABASE.
   public static Optional<IgnoredNotice> databaseOption(String name, String value) {
     String plain = value.replaceAll("[^A-Za-z0-9]", "");
+    if (name.equals("tablespace") && !value.equals("default")) {
+      requireTablespace(value);
+    }
+    if (name.equals("encoding") && !isOneOf(plain, "default", "utf8", "unicode", "6")) {
+      throw new SqlException(
+              SqlState.FEATURE_NOT_SUPPORTED,
+              "a database with the encoding \"" + value + "\" is not supported")
+          .withHint("Every database is encoded in UTF8. A client can set client_encoding.");
+    }
     Ignored kind =
         switch (name) {
-          case "encoding" -> unless(isOneOf(plain, "utf8", "unicode", "6"), Ignored.ENCODING);
-          case "lc_collate" -> unless(isOneOf(plain, "c", "posix", "cutf8"), Ignored.LOCALE);
-          case "locale", "lc_ctype", "builtin_locale" ->
-              unless(isOneOf(plain, "cutf8"), Ignored.LOCALE);
-          case "locale_provider" -> unless(isOneOf(value, "libc", "builtin"), Ignored.LOCALE);
-          case "icu_locale", "collation_version" -> Ignored.LOCALE;
-          case "tablespace" -> unless(tablespace(value).isEmpty(), Ignored.TABLESPACE);
-          case "strategy", "oid" -> Ignored.DATABASE_OPTION;
+          case "strategy", "oid", "collation_version" -> Ignored.DATABASE_OPTION;
           default -> null;
         };
     return notice(unless(value.equals("default"), kind), name.toUpperCase(Locale.ROOT), value);

@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -50,6 +51,19 @@ public record PostgresSetting(
   private static final Pattern NUMBER =
       Pattern.compile("([-+]?+(?:\\d++\\.?+\\d*+|\\.\\d++)(?:[eE][-+]?+\\d++)?+)\\s*+([a-zA-Z]*+)");
 
+  private static final Pattern FOR_SUPERUSERS =
+      Pattern.compile(
+          """
+          log_(?!parameter_max_length_on_error).* | track_.* | allow_.* | backtrace_functions
+          | commit_delay | compute_query_id | deadlock_timeout | debug_discard_caches
+          | dynamic_library_path | event_triggers | extension_control_path
+          | ignore_checksum_failure | jit_dump_bitcode | lc_messages | lo_compat_privileges
+          | max_stack_depth | session_preload_libraries | session_replication_role
+          | temp_file_limit | update_process_title | wal_compression | wal_consistency_checking
+          | wal_init_zero | wal_recycle | zero_damaged_pages
+          """,
+          Pattern.COMMENTS);
+
   private static final Map<String, PostgresSetting> ALL =
       PostgresSettings.all().stream()
           .collect(Collectors.toUnmodifiableMap(PostgresSetting::name, setting -> setting));
@@ -62,18 +76,18 @@ public record PostgresSetting(
     return ALL.get(name.toLowerCase(Locale.ROOT));
   }
 
-  /// Only a superuser may flood a node's log or hide from it. Earlier releases let any role set
-  /// this without effect, so other roles get a warning instead of an error.
+  /// Whether PostgreSQL reserves the setting for superusers.
   public static boolean needsSuperuser(String name) {
-    return name.equalsIgnoreCase("log_min_duration_statement");
+    PostgresSetting setting = find(name);
+    return setting != null && FOR_SUPERUSERS.matcher(setting.name).matches();
   }
 
-  /// Refuses what only a superuser may set, since it turns triggers and foreign keys off.
-  public static void requireNoReplicaRole(String name, @Nullable String value) {
-    if (name.equalsIgnoreCase("session_replication_role") && "replica".equalsIgnoreCase(value)) {
+  /// @throws SqlException 42501 if the setting needs a superuser and the user is none
+  public static void requirePermission(String name, BooleanSupplier superuser) {
+    if (needsSuperuser(name) && !superuser.getAsBoolean()) {
       throw new SqlException(
           SqlState.INSUFFICIENT_PRIVILEGE,
-          "permission denied to set parameter \"session_replication_role\"");
+          "permission denied to set parameter \"" + name.toLowerCase(Locale.ROOT) + "\"");
     }
   }
 

@@ -42,12 +42,13 @@ final class PostgresSettings {
     only("off", "lo_compat_privileges bool off");
     only("", "local_preload_libraries string ''");
     only("scram-sha-256", "password_encryption enum scram-sha-256 md5,scram-sha-256");
+    only("off", "quote_all_identifiers bool off");
     only("0", "ssl_renegotiation_limit integer 0 0 0");
     only("", "restrict_nonsystem_relation_kind string ''");
     only("", "session_preload_libraries string ''");
     only("origin|local|replica", "session_replication_role enum origin origin,replica,local");
+    only("|pg_default", "temp_tablespaces string ''");
     only("Default", "timezone_abbreviations string Default");
-    only("off", "transform_null_equals bool off");
     only("off", "zero_damaged_pages bool off");
   }
 
@@ -210,16 +211,10 @@ final class PostgresSettings {
         wal_consistency_checking string ''
         """);
     ignored(
-        Ignored.TABLESPACE,
-        """
-        temp_tablespaces string ''
-        """);
-    ignored(
         Ignored.XML,
         """
         xmlbinary enum base64 base64,hex
         """);
-    ignored(Ignored.QUOTING, "quote_all_identifiers bool off");
     // These hold with either value.
     ignored(
         null,

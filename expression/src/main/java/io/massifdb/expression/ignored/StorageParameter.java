@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// An option in a WITH list that PostgreSQL 15 knows, with the values that it accepts there. None
-/// has an effect, but the catalog shows them, and a dump must load into PostgreSQL.
+/// An option in a WITH list that PostgreSQL knows, with the values that it accepts there. None has
+/// an effect, but the catalog shows them, and a dump must load into PostgreSQL.
 ///
 /// @param holders what may have the option: `heap`, `toast`, `column`, an index's access method, or
 ///   the ending of the names of operator classes
@@ -57,6 +57,7 @@ public record StorageParameter(
       autovacuum_vacuum_cost_limit INTEGER 1 10000 heap toast
       autovacuum_vacuum_insert_scale_factor REAL 0 100 heap toast
       autovacuum_vacuum_insert_threshold INTEGER -1 2147483647 heap toast
+      autovacuum_vacuum_max_threshold INTEGER -1 2147483647 heap toast
       autovacuum_vacuum_scale_factor REAL 0 100 heap toast
       autovacuum_vacuum_threshold INTEGER 0 2147483647 heap toast
       buffering SWITCH 0 0 gist
@@ -82,6 +83,7 @@ public record StorageParameter(
       user_catalog_table BOOLEAN 0 0 heap
       vacuum_cleanup_index_scale_factor REAL 0 1e10 btree
       vacuum_index_cleanup SWITCH 0 0 heap toast
+      vacuum_max_eager_freeze_failure_rate REAL 0 1 heap toast
       vacuum_truncate BOOLEAN 0 0 heap toast
       values_per_range INTEGER 8 256 _minmax_multi_ops
       """

@@ -90,13 +90,6 @@ public record JsonPath(boolean strict, Node root) {
 
   record StartsWith(Node operand, Node prefix) implements Node {}
 
-  /// Whether the path has a method of PostgreSQL 17, which release 0.2.0 cannot parse.
-  public boolean hasConversion() {
-    return any(
-        root,
-        it -> it instanceof Method method && JsonPathParser.CONVERSIONS.contains(method.name()));
-  }
-
   /// Whether the path makes times of strings by `.datetime()`.
   public boolean hasDateTime() {
     return any(root, DateTime.class::isInstance);

@@ -503,8 +503,7 @@ public final class JsonPathParser {
     at = escape.end();
     int code = Integer.parseInt(escape.group().replaceAll("[xu{}]", ""), 16);
     if (code == 0) {
-      throw new SqlException(new SqlState("22P05"), "unsupported Unicode escape sequence")
-          .withDetail("\\u0000 cannot be converted to text.");
+      throw JsonText.zeroEscape();
     }
     if (!Character.isValidCodePoint(code)) {
       throw invalid("invalid Unicode code point");

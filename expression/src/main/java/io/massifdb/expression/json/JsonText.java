@@ -34,6 +34,8 @@ public final class JsonText {
 
   private enum Purpose {
     VALUE,
+    /// A document of a row, in which a string may have a zero byte.
+    STORED,
     /// The input of the type json, which keeps any escape as it was written.
     INPUT,
     /// Only the syntax counts, so a number may have any size.
@@ -69,6 +71,12 @@ public final class JsonText {
 
   public static Object parse(String text) {
     return parse(text, Purpose.VALUE);
+  }
+
+  /// As [#parse], for comparing and indexing. A row may have been stored with `\\u0000` in its
+  /// jsonb, and must still be found, changed and deleted.
+  public static Object stored(String text) {
+    return parse(text, Purpose.STORED);
   }
 
   private static Object parse(String text, Purpose purpose) {
@@ -276,6 +284,9 @@ public final class JsonText {
         }
         try {
           char code = (char) HexFormat.fromHexDigits(text, at, at + 4);
+          if (code == 0 && purpose == Purpose.VALUE) {
+            throw zeroEscape();
+          }
           at += 4;
           yield code;
         } catch (NumberFormatException _) {
@@ -284,6 +295,13 @@ public final class JsonText {
       }
       default -> throw invalid();
     };
+  }
+
+  /// Text cannot hold a zero byte: neither the protocol nor a dump could carry it.
+  static SqlException zeroEscape() {
+    return new SqlException(
+            SqlState.UNTRANSLATABLE_CHARACTER, "unsupported Unicode escape sequence")
+        .withDetail("\\u0000 cannot be converted to text.");
   }
 
   private char peek() {

@@ -34,12 +34,12 @@ public final class ScanProgramEvaluator implements ScanEvaluator {
   }
 
   @Override
-  public RowChange change(byte[] program, byte[] key, byte @Nullable [] value) {
+  public RowChange change(byte[] program, byte[] key, byte @Nullable [] value, long writer) {
     if (value == null) {
       return RowChange.NONE;
     }
     try {
-      return writes.get(program).change(key, value);
+      return writes.get(program).change(key, value, writer);
     } catch (SqlException exception) {
       throw SqlFailures.toProgramFailure(exception);
     }

@@ -43,7 +43,7 @@ final class WriteEvaluation {
         program.returning() == null ? null : Each.map(program.returning(), Evaluator::compile);
   }
 
-  RowChange change(byte[] key, byte[] value) {
+  RowChange change(byte[] key, byte[] value, long writer) {
     EntryReader reader = new EntryReader(pattern);
     Vector[] old = decode(reader, key, value);
     Batch one = new Batch(1, old);
@@ -61,7 +61,7 @@ final class WriteEvaluation {
     for (int ordinal : program.valueOrdinals()) {
       values.add(changed.column(ordinal).get(0));
     }
-    long stamp = RowStamps.after(reader.stamp(value), key);
+    long stamp = RowStamps.after(reader.stamp(value), writer);
     return new RowChange(
         true, RowStamps.stamped(RowCodec.encode(program.layout(), values), stamp), output(changed));
   }

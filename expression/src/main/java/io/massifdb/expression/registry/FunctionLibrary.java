@@ -139,7 +139,7 @@ public final class FunctionLibrary {
     registry.extension(Extension.PGCRYPTO, CryptoFunctions::register);
     registry.extension(Extension.UUID_OSSP, UuidFunctions::register);
     registry.extension(Extension.VECTOR, EmbeddingFunctions::register);
-    registry.yieldFromHereOn();
+    registry.addedFromHereOn();
     TransitionFunctions.register(registry);
     InformationFunctions.register(registry);
     ComparisonFunctions.registerBytewise(registry);
@@ -263,7 +263,12 @@ public final class FunctionLibrary {
           SqlState.FEATURE_NOT_SUPPORTED,
           Function.isOperator(name)
               ? "operator is not supported: " + operation(name, types)
-              : "function " + name + "(" + String.join(", ", types) + ") is not supported");
+              : "function " + name + "(" + String.join(", ", types) + ") is not supported",
+          null,
+          arguments.contains(SqlType.XID)
+              ? "An xid such as xmin has no order or time. Use a column with the time of the"
+                  + " change."
+              : null);
     }
     if (!Function.isOperator(name)) {
       return new SqlException(

@@ -11,7 +11,6 @@ import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.type.CollationDerivation;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
-import io.massifdb.kvapi.FormatFeature;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,10 +41,6 @@ final class Resolutions {
   private static final Pattern SEARCHING =
       Pattern.compile("!?~\\*?|!?~~\\*|\\^@|similar_to|regexp_.*|starts_with");
 
-  /// Searches that follow a nondeterministic collation. The previous release would ignore it.
-  private static final Pattern COLLATED_SEARCHES =
-      Pattern.compile("!?~~|like|strpos|position|replace|split_part|string_to_(array|table)");
-
   private record Call(String name, List<SqlType> arguments) {}
 
   private Resolutions() {}
@@ -72,7 +67,7 @@ final class Resolutions {
   /// release takes typed arguments only if no earlier one does.
   private static @Nullable ResolvedFunction resolve(String name, List<SqlType> arguments) {
     List<Function> all = FunctionLibrary.functions(name);
-    List<Function> earlier = Each.filter(all, it -> !it.yieldsToRoutines());
+    List<Function> earlier = Each.filter(all, it -> !it.isAdded());
     if (earlier.isEmpty() || earlier.size() == all.size()) {
       return resolve(all, arguments);
     }
@@ -138,9 +133,7 @@ final class Resolutions {
     Function function = plain.function();
     requireSearchable(function, collation);
     return new ResolvedFunction(
-        !collation.deterministic() && COLLATED_SEARCHES.matcher(function.name()).matches()
-            ? function.needing(FormatFeature.POSTGRESQL_18)
-            : function,
+        function,
         Each.map(plain.arguments(), type -> CollationDerivation.apply(collation, type)),
         CollationDerivation.apply(collation, plain.result()));
   }

@@ -15,7 +15,6 @@ import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
-import io.massifdb.kvapi.FormatFeature;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -74,24 +73,16 @@ final class SupportFunctions {
     if (code == null) {
       return null;
     }
-    Set<Flag> flags = EnumSet.of(Flag.YIELDS_TO_ROUTINES);
+    Set<Flag> flags = EnumSet.of(Flag.ADDED);
     flags.addAll(code.flags());
+    if (PostgresListing.isNewerThan15(signature)) {
+      flags.add(Flag.NEWER_THAN_15);
+    }
     if (signature.volatility().equals("s")) {
       flags.add(Flag.STABLE);
     }
     return new Function(
-        signature.name(),
-        types,
-        0,
-        result,
-        Function.Kind.SCALAR,
-        false,
-        flags,
-        code.scalar(),
-        Function.Origin.BUILT_IN,
-        PostgresListing.isNewerThan15(signature)
-            ? FormatFeature.POSTGRESQL_18
-            : FormatFeature.BASE);
+        signature.name(), types, 0, result, Function.Kind.SCALAR, false, flags, code.scalar());
   }
 
   private static @Nullable Code code(

@@ -49,9 +49,9 @@ public final class Quoting {
   /// Runs work that prints names for a client, which expects the key words of this version. All
   /// other text, such as a stored definition, is quoted as at version 15.
   public static <T extends @Nullable Object> T at(PostgresVersion version, Supplier<T> work) {
-    return version == PostgresVersion.V15
-        ? work.get()
-        : ScopedValue.where(VERSION, version).call(work::get);
+    return version.hasLaterKeyWords()
+        ? ScopedValue.where(VERSION, version).call(work::get)
+        : work.get();
   }
 
   /// As `quote_ident`: in quotes unless it is a plain lower-case name.
@@ -64,6 +64,11 @@ public final class Quoting {
       plain = (c >= 'a' && c <= 'z') || c == '_' || (i > 0 && c >= '0' && c <= '9');
     }
     return plain ? name : "\"" + name.replace("\"", "\"\"") + "\"";
+  }
+
+  /// Whether the parser reads the name as a key word although [#identifier] does not quote it.
+  public static boolean isBareKeyWord(String name) {
+    return RESERVED_AT_18.contains(name) && identifier(name).equals(name);
   }
 
   /// As `quote_literal`: an escape string when there is a backslash.

@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Derives the collation of an operation on several strings: an explicit COLLATE wins, else the
-/// collation that the operands share.
+/// collation that the operands share. That of the database yields to any other.
 public final class CollationDerivation {
 
   private CollationDerivation() {}
@@ -21,11 +21,12 @@ public final class CollationDerivation {
     return false;
   }
 
-  /// Returns null for the database's default. Conflicting implicit collations also give null, or an
+  /// Returns null if none has a collation. Conflicting implicit collations also give null, or an
   /// error if `required`.
   public static @Nullable Collation of(List<SqlType> types, boolean required) {
     Collation said = null;
     Collation implied = null;
+    Collation fallback = null;
     boolean differ = false;
     for (SqlType type : types) {
       Collation one = type.statedCollation();
@@ -40,6 +41,8 @@ public final class CollationDerivation {
                   + "\"");
         }
         said = one;
+      } else if (one != null && one.isDefault()) {
+        fallback = fallback != null && fallback.isStale() ? fallback : one;
       } else if (one != null) {
         differ |= implied != null && !implied.refreshed().equals(one.refreshed());
         // Two versions of one collation do not conflict, which would mean code point order. The
@@ -54,7 +57,7 @@ public final class CollationDerivation {
           null,
           "Use the COLLATE clause to set the collation explicitly.");
     }
-    return said != null ? said : differ ? null : implied;
+    return said != null ? said : differ ? null : implied != null ? implied : fallback;
   }
 
   /// The type with the collation if it can have one.

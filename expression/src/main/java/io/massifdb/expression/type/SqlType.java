@@ -222,9 +222,10 @@ public record SqlType(
   }
 
   /// Replaces each table row type by an anonymous row with the same fields. Descriptors store types
-  /// this way, except for table columns, which alone follow changes of the table.
+  /// this way, except for the columns of tables and the parts of users' types, which follow changes
+  /// of the table.
   public SqlType withoutTableNames() {
-    if (element != null && element.user instanceof RowType) {
+    if (element != null && element.user instanceof RowType && user == null) {
       SqlType plain = element.withoutTableNames();
       return plain.equals(element) ? this : array(plain);
     }
@@ -243,7 +244,7 @@ public record SqlType(
     if (element != null) {
       return element.rowTypeTables();
     }
-    if (!(user instanceof RowType row)) {
+    if (!(base().user instanceof RowType row)) {
       return List.of();
     }
     List<Long> ids =
@@ -426,10 +427,6 @@ public record SqlType(
   /// The feature that a node needs to know the type and all its parts.
   public FormatFeature feature() {
     FormatFeature feature = element == null ? kind.feature() : element.feature();
-    Collation collation = statedCollation();
-    if (collation != null) {
-      feature = FormatFeature.later(feature, collation.feature());
-    }
     RowType row = row();
     for (SqlType field : row == null ? List.<SqlType>of() : row.types()) {
       feature = FormatFeature.later(feature, field.feature());

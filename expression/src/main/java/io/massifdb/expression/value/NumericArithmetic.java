@@ -1,6 +1,5 @@
 package io.massifdb.expression.value;
 
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import java.math.BigDecimal;
@@ -269,11 +268,6 @@ public final class NumericArithmetic {
   }
 
   public static Numeric power(Numeric base, Numeric exponent) {
-    return power(base, exponent, PostgresVersion.V15);
-  }
-
-  /// @param version decides how many digits the result of a whole exponent has
-  public static Numeric power(Numeric base, Numeric exponent, PostgresVersion version) {
     if (!base.isFinite() || !exponent.isFinite()) {
       return powerOfSpecial(base, exponent);
     }
@@ -291,7 +285,7 @@ public final class NumericArithmetic {
           "a negative number raised to a non-integer power yields a complex result");
     }
     if (b.signum() == 0) {
-      int scale = whole ? wholePowerScale(b, e, 0, version) : MIN_SIGNIFICANT_DIGITS;
+      int scale = whole ? wholePowerScale(b, e, 0) : MIN_SIGNIFICANT_DIGITS;
       return Numeric.of((e.signum() == 0 ? BigDecimal.ONE : BigDecimal.ZERO).setScale(scale));
     }
     double digits = e.doubleValue() * Math.log10(Math.abs(b.doubleValue()));
@@ -299,7 +293,7 @@ public final class NumericArithmetic {
       throw new SqlException(SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "value overflows numeric format");
     }
     if (whole && e.abs().compareTo(BigDecimal.valueOf(999_999_999)) < 0) {
-      return wholePower(b, e.intValueExact(), digits, wholePowerScale(b, e, digits, version));
+      return wholePower(b, e.intValueExact(), digits, wholePowerScale(b, e, digits));
     }
     if (Math.abs(digits) >= SERIES_DIGITS_MAX) {
       return beyondSeries(digits);
@@ -316,11 +310,7 @@ public final class NumericArithmetic {
   }
 
   /// @param digits the decimal logarithm of the result
-  private static int wholePowerScale(
-      BigDecimal base, BigDecimal exponent, double digits, PostgresVersion version) {
-    if (version == PostgresVersion.V15) {
-      return bounded(Math.max(MIN_SIGNIFICANT_DIGITS, base.scale()));
-    }
+  private static int wholePowerScale(BigDecimal base, BigDecimal exponent, double digits) {
     int significant = MIN_SIGNIFICANT_DIGITS - (int) Math.max(digits, -Short.MAX_VALUE);
     return bounded(Math.max(significant, Math.max(base.scale(), exponent.scale())));
   }

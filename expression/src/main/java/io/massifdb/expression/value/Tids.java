@@ -9,7 +9,19 @@ import java.nio.ByteBuffer;
 public final class Tids {
   public static final int OFFSET_BITS = 16;
 
+  /// The size of PostgreSQL's form, which has a block number of 32 bits.
+  public static final int PAGE_BYTES = 6;
+
   private Tids() {}
+
+  public static int offset(BigInteger number) {
+    return number.intValue() & ((1 << OFFSET_BITS) - 1);
+  }
+
+  /// Whether the number has PostgreSQL's form, which no `ctid` has here.
+  public static boolean isOfPage(BigInteger number) {
+    return number.bitLength() <= PAGE_BYTES * Byte.SIZE;
+  }
 
   /// @param number not negative
   public static byte[] datum(BigInteger number) {

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The time zone abbreviations that input may use: PostgreSQL's default set, and WEST.
+/// The time zone abbreviations that input may use: PostgreSQL's default set.
 public final class Abbreviations {
   /// Each line has minutes east of Greenwich, or the region whose offset applies, and then the
   /// abbreviations that mean it.
@@ -27,7 +27,7 @@ public final class Abbreviations {
       -120 BRST FNT PMDT UYST WGST
       -60 AZOT EGT FNST
       0 AZOST EGST GMT UCT UT UTC WET Z ZULU
-      60 BST CET MET MEZ WAT WEST WETDST
+      60 BST CET MET MEZ WAT WETDST
       120 BDST CEST CETDST EET IST MEST MESZ METDST SAST
       180 EAT EEST EETDST FET IDT
       210 IRT
@@ -92,7 +92,7 @@ public final class Abbreviations {
           """
           ACDT ACSST ADT AEDT AESST AKDT ALMST AWSST AZOST BDST BRST BST CADT CDT CEST CETDST \
           CHADT CLST EDT EEST EETDST EGST FJST FNST IDT KDT KGST MDT MEST MESZ METDST MSD MUST NDT \
-          NZDT PDT PKST PMDT PYST SADT ULAST UYST UZST WADT WDT WEST WETDST WGST YEKST\
+          NZDT PDT PKST PMDT PYST SADT ULAST UYST UZST WADT WDT WETDST WGST YEKST\
           """
               .split(" "));
 

@@ -1,9 +1,11 @@
 package io.massifdb.expression.zone;
 
 import java.time.Instant;
+import java.time.ZoneId;
 import java.time.zone.ZoneOffsetTransition;
 import java.time.zone.ZoneRules;
 import java.time.zone.ZoneRulesProvider;
+import java.util.Collection;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.SortedMap;
@@ -21,8 +23,36 @@ public final class ZoneDatabase {
     return versions.isEmpty() ? "" : versions.lastKey();
   }
 
-  /// A checksum of the names and offsets of all zones. It loads the rules of each.
+  /// Holds the fingerprint of all zones, which is computed at its first use.
+  private static final class All {
+    static final String FINGERPRINT = fingerprintOfAll();
+  }
+
+  /// A checksum of the names and offsets of all zones. Its first call loads the rules of each.
   public static String fingerprint() {
+    return All.FINGERPRINT;
+  }
+
+  /// A checksum of the rules that these names of zones or abbreviations may stand for. It is empty
+  /// if they have none, as UTC and fixed offsets do.
+  public static String fingerprintOf(Collection<String> names) {
+    SortedMap<String, ZoneRules> zones = new TreeMap<>();
+    for (String name : names) {
+      Zone abbreviated = Abbreviations.find(name);
+      ZoneId id =
+          switch (abbreviated != null ? abbreviated : RegionZone.find(name)) {
+            case RegionZone region -> region.id();
+            case MoscowStandardTime _ -> ZoneId.of("Europe/Moscow");
+            case null, default -> null;
+          };
+      if (id != null && !id.getRules().isFixedOffset()) {
+        zones.put(id.getId(), id.getRules());
+      }
+    }
+    return zones.isEmpty() ? "" : fingerprint(zones);
+  }
+
+  private static String fingerprintOfAll() {
     SortedMap<String, ZoneRules> zones = new TreeMap<>();
     for (String name : ZoneRulesProvider.getAvailableZoneIds()) {
       zones.put(name, ZoneRulesProvider.getRules(name, false));

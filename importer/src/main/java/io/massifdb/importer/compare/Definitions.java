@@ -59,12 +59,14 @@ final class Definitions {
           settings(),
           schemas(),
           extensions(),
+          languages(),
           defaultPrivileges(),
           types(),
           relations(),
           sequences(),
           columns(),
           constraints(),
+          disabledKeys(),
           indexes(),
           triggers(),
           policies(),
@@ -180,6 +182,14 @@ final class Definitions {
           obj_description(oid, 'pg_extension')
         FROM pg_extension\
         """);
+  }
+
+  private static Kind languages() {
+    return new Kind(
+        "languages",
+        "grants",
+        "SELECT 'language ' || quote_ident(lanname), '', %s FROM pg_language WHERE lanpltrusted"
+            .formatted(sorted("coalesce(lanacl, acldefault('l', lanowner))")));
   }
 
   private static Kind defaultPrivileges() {
@@ -301,6 +311,18 @@ final class Definitions {
                 NO_PLAIN_NOT_NULL,
                 inSchemas("pg_type", "typnamespace"),
                 NO_PLAIN_NOT_NULL));
+  }
+
+  private static Kind disabledKeys() {
+    return new Kind(
+        "disabled foreign keys",
+        "enabled",
+        """
+        SELECT 'foreign keys of ' || name, object, r.oid NOT IN
+          (SELECT table_id FROM massif_internal.massif_disabled_foreign_keys)
+        FROM %s WHERE relkind IN ('r', 'p')\
+        """
+            .formatted(NAMED_RELATIONS));
   }
 
   private static Kind indexes() {

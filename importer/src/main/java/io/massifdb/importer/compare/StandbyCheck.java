@@ -47,6 +47,9 @@ final class StandbyCheck {
       }
       // Sequences have no history, so these sessions read them as they are now.
       SequencePositions.compare(primary, standby, findings);
+      // One that commits after this look advances the stream, which the next check sees.
+      checkPrepared("primary", primary, findings);
+      checkPrepared("standby", standby, findings);
       if (plan.switchover() && stream.hasAdvancedFrom(moment.applied(), plan.patience())) {
         findings.differs(
             "stream", "the primary has had writes during the comparison; stop all its writers");
@@ -56,9 +59,23 @@ final class StandbyCheck {
     return findings.conclude(compared);
   }
 
+  /// No stream carries a prepared transaction, so its commit after the switchover would reach only
+  /// one side.
+  private static void checkPrepared(String side, Server server, Findings findings)
+      throws ImportException {
+    for (String name :
+        server.column(
+            "SELECT quote_literal(gid) FROM pg_prepared_xacts"
+                + " WHERE database = current_database() ORDER BY gid")) {
+      findings.differsAtSwitchover(
+          "prepared transaction " + name, "open on the " + side + "; commit or roll it back");
+    }
+  }
+
   private static void requireFit(String side, Server server) throws ImportException {
-    if (!server.holds("to_regproc('pg_catalog.massif_cluster_time') IS NOT NULL")) {
-      throw new ImportException("the " + side + " must be MassifDB 0.2.0 or later");
+    if (!server.holds("to_regclass('massif_internal.massif_disabled_foreign_keys') IS NOT NULL")) {
+      throw new ImportException(
+          "the " + side + " must be MassifDB, of the release of this command or a later one");
     }
     // Any other role might see only a part of the rows and roles.
     if (!server.isSuperuser()) {

@@ -16,9 +16,10 @@ public interface ScanEvaluator {
   /// Runs a write program over one row. The result is deterministic on every node.
   ///
   /// @param value null when there is no row
+  /// @param writer tells the transaction from others
   /// @throws ProgramFailure if the program cannot compute the change, which the gateway must then
   ///   do
-  RowChange change(byte[] program, byte[] key, byte @Nullable [] value);
+  RowChange change(byte[] program, byte[] key, byte @Nullable [] value, long writer);
 
   /// The keys of the rows that the output of an index scan refers to; none if it cannot tell.
   default List<Key> rowKeys(byte[] program, byte[] output) {

@@ -50,6 +50,16 @@ public interface Engine extends EngineReader, AutoCloseable {
   /// more than about `bytesMax` there. Blocks until that is done or the engine closes.
   default void compact(Family family, byte[] lower, byte[] upper, long bytesMax) {}
 
+  /// Like [#compact] without a limit, for a disk that may be too full for it. The compaction counts
+  /// as smaller by `deadBytes`, which it is expected to drop.
+  default void reclaim(Family family, byte[] lower, byte[] upper, long deadBytes) {
+    compact(family, lower, upper, Long.MAX_VALUE);
+  }
+
+  /// Tells what is available on the disk now. No compaction begins that might not fit into it, and
+  /// large ones leave the reserve alone.
+  default void fitCompactions(long availableBytes, long reserveBytes) {}
+
   /// Empty for an engine that keeps no files.
   default Optional<EngineStatistics> statistics() {
     return Optional.empty();

@@ -2,7 +2,7 @@ package io.massifdb.pgwire.auth;
 
 /// How a connection's user was authenticated. The session derives its rights from this alone.
 public sealed interface Authentication {
-  /// The server trusts every user, also one for whom there is no role.
+  /// The server asks for no proof. The user still needs a role with LOGIN.
   record Trust() implements Authentication {}
 
   /// The server itself works in the role's name. The role needs neither LOGIN nor CONNECT.

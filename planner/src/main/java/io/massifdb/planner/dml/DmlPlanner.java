@@ -11,13 +11,11 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.expression.tree.Expression.Constant;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.planner.access.TableReads;
 import io.massifdb.planner.index.IndexedLayouts;
 import io.massifdb.planner.plan.Conflict;
 import io.massifdb.planner.plan.GeneratedValue;
 import io.massifdb.planner.plan.Locking;
-import io.massifdb.planner.plan.OlderNodes;
 import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Compute;
@@ -56,7 +54,7 @@ public final class DmlPlanner {
   }
 
   public PhysicalPlan insert(BoundStatement.Insert statement) {
-    TableLayout table = IndexedLayouts.of(statement.table(), queries.definitions());
+    TableLayout table = IndexedLayouts.forWrite(statement.table(), queries.definitions());
     PhysicalPlan input = queries.plan(statement.source());
     List<Expression> row = new ArrayList<>();
     for (TableColumn column : table.columns()) {
@@ -100,7 +98,7 @@ public final class DmlPlanner {
   }
 
   public PhysicalPlan update(BoundStatement.Update statement) {
-    TableLayout table = IndexedLayouts.of(statement.table(), queries.definitions());
+    TableLayout table = IndexedLayouts.forWrite(statement.table(), queries.definitions());
     int width = table.columns().size();
     PhysicalPlan input = oldRows(statement.query(), statement.table(), table);
     List<Expression> row = new ArrayList<>();
@@ -134,7 +132,7 @@ public final class DmlPlanner {
   }
 
   public PhysicalPlan delete(BoundStatement.Delete statement) {
-    TableLayout table = IndexedLayouts.of(statement.table(), queries.definitions());
+    TableLayout table = IndexedLayouts.forWrite(statement.table(), queries.definitions());
     PhysicalPlan input = oldRows(statement.query(), statement.table(), table);
     Returning returning =
         returning(
@@ -330,9 +328,7 @@ public final class DmlPlanner {
     Conflict.Action action =
         update == null ? new Conflict.Nothing() : action(update, descriptor, table);
     boolean readsStamp = update != null && update.readsStamp();
-    if (readsStamp) {
-      OlderNodes.require(FormatFeature.POSTGRESQL_18, "reading xmin or ctid");
-    }
+
     IndexDescriptor named = clause.arbiter();
     List<IndexDescriptor> candidates = named == null ? descriptor.allIndexes() : List.of(named);
     if (!Each.any(candidates, IndexDescriptor::isDeferrableKey)) {

@@ -29,8 +29,8 @@ public final class Immutability {
   /// Refuses what [#require] tolerates for the sake of the tables of earlier releases.
   ///
   /// @throws SqlException 42P17
-  public static void requireFixedConstants(Expression value, ColumnDescriptor column) {
-    if (SessionReads.ofConstants(value)) {
+  public static void requireSessionFree(Expression value, ColumnDescriptor column) {
+    if (SessionReads.ofConstantsOrParts(value)) {
       throw mutable(column);
     }
   }

@@ -244,7 +244,7 @@ final class LeafWrites {
     List<Integer> arbiters =
         Each.map(whole.arbiters(), id -> arbiter(table, parent.findIndex(id).orElseThrow()).id());
     List<Expression> stamp =
-        whole.readsStamp() ? List.of(new Column(2 * row.size(), SqlType.XID)) : List.of();
+        whole.readsStamp() ? List.of(new Column(2 * row.size(), SqlType.INT8)) : List.of();
     List<Expression> pair = concat(concat(toParent, shifted(toParent, row.size())), stamp);
     return new Conflict(
         arbiters,
@@ -267,7 +267,7 @@ final class LeafWrites {
   private PhysicalPlan overPair(PhysicalPlan query, List<Expression> pair) {
     List<OutputColumn> columns = new ArrayList<>(concat(parentRow, parentRow));
     if (pair.size() > columns.size()) {
-      columns.add(new OutputColumn(StampColumn.NAME, SqlType.XID));
+      columns.add(new OutputColumn(StampColumn.NAME, SqlType.INT8));
     }
     List<Expression> values =
         Each.map(

@@ -27,6 +27,7 @@ final class NodeCalls {
   private final LongFunction<Effect> routines;
   private final List<String> sequences = new ArrayList<>();
   private final List<PhysicalPlan> queries = new ArrayList<>();
+  private final List<Function> functions = new ArrayList<>();
   private Effect effect = Effect.NONE;
   private Effect triggers = Effect.NONE;
   private boolean callsStableRoutine;
@@ -60,6 +61,10 @@ final class NodeCalls {
 
   Effect effect() {
     return effect;
+  }
+
+  List<Function> functions() {
+    return functions;
   }
 
   boolean callsStableRoutine() {
@@ -184,6 +189,7 @@ final class NodeCalls {
   }
 
   private void add(Function function) {
+    functions.add(function);
     long id = RoutineFunctions.idOf(function);
     callsStableRoutine |= id != 0 && function.isStable();
     effect = effect.and(id == 0 ? function.effect() : routines.apply(id));

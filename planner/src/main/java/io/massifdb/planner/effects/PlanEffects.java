@@ -1,6 +1,7 @@
 package io.massifdb.planner.effects;
 
 import io.massifdb.expression.call.Effect;
+import io.massifdb.expression.call.Function;
 import io.massifdb.planner.plan.PhysicalPlan;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
@@ -18,5 +19,14 @@ public final class PlanEffects {
     return Stream.concat(plan.children().stream(), calls.queries().stream())
         .map(it -> strongest(it, routines))
         .reduce(calls.effect(), Effect::and);
+  }
+
+  /// Returns the functions whose effects [#strongest] sums up.
+  public static Stream<Function> functions(PhysicalPlan plan) {
+    NodeCalls calls = new NodeCalls(plan, _ -> Effect.NONE);
+    return Stream.concat(
+        calls.functions().stream(),
+        Stream.concat(plan.children().stream(), calls.queries().stream())
+            .flatMap(PlanEffects::functions));
   }
 }

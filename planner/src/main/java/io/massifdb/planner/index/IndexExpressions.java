@@ -16,6 +16,7 @@ import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.SessionReads;
 import io.massifdb.planner.rex.TableDefinitions;
 import io.massifdb.sqlfrontend.bind.Binder;
+import io.massifdb.systemcatalog.dependency.IndexZoneRules;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,12 +53,20 @@ public final class IndexExpressions {
     for (ColumnDescriptor column : columns) {
       Expression value =
           definitions.translate(binder.generatedValue(table, column), ordinals::get).getFirst();
-      // The entries of such an index hold what the time zone of each writer made of the constant.
-      if (!SessionReads.ofConstants(value)) {
+      // The entries of such an index hold what the time zone of each writer made of the value.
+      if (!SessionReads.ofConstantsOrParts(value)
+          && !hasOtherZoneRules(table, column, definitions)) {
         expressions.put(layout.ordinal(column.id()), bare(value));
       }
     }
     return expressions;
+  }
+
+  private static boolean hasOtherZoneRules(
+      TableDescriptor table, ColumnDescriptor column, TableDefinitions definitions) {
+    return Each.any(
+        table.publicIndexes(),
+        it -> uses(it, column.id()) && IndexZoneRules.differ(table, it, definitions.catalog()));
   }
 
   /// Whether a row is sure to give the same value again, provided that no routine was inlined. What

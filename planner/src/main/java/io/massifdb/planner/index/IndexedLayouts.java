@@ -15,6 +15,7 @@ import io.massifdb.expression.type.EnumType;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.rex.TableDefinitions;
 import io.massifdb.sqlfrontend.bind.Binder;
+import io.massifdb.systemcatalog.dependency.IndexZoneRules;
 import io.massifdb.systemcatalog.dependency.ReachedCode;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -62,6 +63,13 @@ public final class IndexedLayouts {
         .with(layout.secondaries(), expressions);
   }
 
+  /// As [#of], for a statement that writes the table. Throws if this node would not compute the
+  /// entries that the indexes have.
+  public static TableLayout forWrite(TableDescriptor table, TableDefinitions definitions) {
+    table.indexes().forEach(it -> IndexZoneRules.requireSame(table, it, definitions.catalog()));
+    return of(table, definitions);
+  }
+
   /// Whether the expression is certain to give a row the same value as when the row was written.
   public static boolean isRepeatable(
       TableDescriptor table, ColumnDescriptor column, Expression value, CatalogSnapshot catalog) {
@@ -100,7 +108,7 @@ public final class IndexedLayouts {
 
   /// For a partition whose rows are read through its parent, which shows no stored expression.
   public static TableLayout ofLeaf(TableDescriptor leaf, TableDefinitions definitions) {
-    TableLayout layout = of(leaf, definitions);
+    TableLayout layout = forWrite(leaf, definitions);
     return layout.expressions().isEmpty()
         ? layout
         : layout.with(

@@ -1,6 +1,5 @@
 package io.massifdb.planner.plan;
 
-import io.massifdb.expression.SqlException;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
@@ -28,13 +27,6 @@ public final class OlderNodes {
   /// Whether the plan that is being made may rely on all nodes knowing the feature.
   private static boolean allSupport(FormatFeature feature) {
     return !ACTIVE.isBound() || ACTIVE.get().test(feature);
-  }
-
-  /// Refuses to make a plan that needs all nodes to know the feature, while they may not.
-  public static void require(FormatFeature feature, String subject) {
-    if (!allSupport(feature)) {
-      throw SqlException.notFinalized(subject);
-    }
   }
 
   static boolean allow(Expression expression) {

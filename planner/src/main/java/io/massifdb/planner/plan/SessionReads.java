@@ -1,8 +1,11 @@
 package io.massifdb.planner.plan;
 
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.datatype.range.RangeType;
 import io.massifdb.expression.datatype.search.SearchFunctions;
 import io.massifdb.expression.function.sqljson.Dependence;
 import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 
 /// Finds the parts of a stored expression that depend on the session's time zone, styles or text
@@ -15,10 +18,45 @@ public final class SessionReads {
     return ExpressionTree.any(value, node -> readsSession(node) && ExpressionTree.hasColumns(node));
   }
 
-  /// Whether such a part reads only constants, as the conversion in `at > DATE '2026-01-01'` does.
-  public static boolean ofConstants(Expression value) {
+  /// Whether such a part reads only constants, as the conversion in `at > DATE '2026-01-01'` does,
+  /// or the times within a column of arrays, ranges or rows, as `period::text` does.
+  public static boolean ofConstantsOrParts(Expression value) {
     return ExpressionTree.any(
-        value, node -> readsSession(node) && !ExpressionTree.hasColumns(node) && !isLiteral(node));
+        value,
+        node ->
+            ExpressionTree.hasColumns(node)
+                ? convertsParts(node)
+                : readsSession(node) && !isLiteral(node));
+  }
+
+  private static boolean convertsParts(Expression node) {
+    return switch (node) {
+      case Expression.Call call ->
+          call.function().isStable()
+              && !Dependence.SESSION.marks(call.function())
+              && Each.any(call.arguments(), it -> holdsTime(it.type()));
+      case Expression.Cast cast -> convertsTime(cast.operand().type(), cast.type());
+      default -> false;
+    };
+  }
+
+  private static boolean convertsTime(SqlType from, SqlType to) {
+    if (from.isArray() && to.isArray()) {
+      return convertsTime(from.elementType(), to.elementType());
+    }
+    if (from.kind().isText() || to.kind().isText()) {
+      return holdsTime(from) || holdsTime(to);
+    }
+    return (isTime(from) || isTime(to)) && !ExpressionTree.isSessionFree(from, to);
+  }
+
+  private static boolean holdsTime(SqlType type) {
+    RangeType range = RangeType.of(type);
+    RowType row = type.row();
+    return isTime(type)
+        || (type.isArray() && holdsTime(type.elementType()))
+        || (range != null && holdsTime(range.subtype()))
+        || (row != null && Each.any(row.types(), SessionReads::holdsTime));
   }
 
   /// A definition stores its literals in a form that all sessions read alike.

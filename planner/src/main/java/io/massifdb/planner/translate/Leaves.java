@@ -1,7 +1,6 @@
 package io.massifdb.planner.translate;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
-import io.massifdb.catalog.descriptor.StampColumn;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
@@ -9,7 +8,6 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.registry.ResolvedFunction;
 import io.massifdb.expression.tree.ConditionOrder;
 import io.massifdb.expression.tree.Expression;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.planner.access.AccessPaths;
 import io.massifdb.planner.algebra.RelTypes;
 import io.massifdb.planner.cost.CardinalityEstimator;
@@ -25,7 +23,6 @@ import io.massifdb.planner.piece.Piece;
 import io.massifdb.planner.piece.RowGoals;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.Locking;
-import io.massifdb.planner.plan.OlderNodes;
 import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.FunctionScan;
@@ -144,12 +141,7 @@ public final class Leaves {
       Locking locking,
       @Nullable FirstRows first) {
     TableDescriptor descriptor = scan.getTable().unwrapOrThrow(TableDescriptor.class);
-    if (StampColumn.isIn(descriptor)
-        && ExpressionTree.withColumns(needed, conditions)
-            .contains(descriptor.publicColumns().size() - 1)) {
-      // An older node would drop the stamp of a row that it updates.
-      OlderNodes.require(FormatFeature.POSTGRESQL_18, "reading xmin or ctid");
-    }
+
     if (!descriptor.isPartitioned()) {
       return stored(descriptor, needed, conditions, locking, first, scan instanceof LockingScan);
     }

@@ -30,7 +30,7 @@ final class FamilyOptions {
 
   /// The limit is high, because a stall stops all ranges, and each flush adds a file to every
   /// family.
-  private static final int LEVEL0_FILES_MAX = 100;
+  static final int LEVEL0_FILES_MAX = 100;
 
   /// The files of a bulk load are small and do not overlap each other.
   private static final int DATA_LEVEL0_FILES_MAX = 1000;
@@ -58,6 +58,14 @@ final class FamilyOptions {
           options(new ColumnFamilyOptions(), cache, SMALL_BLOCK_BYTES)
               .setWriteBufferSize(writeBufferBytes / 4);
     };
+  }
+
+  /// Keeps a family's compactions, and the files that they take whole, small enough for the disk.
+  static void limitCompactions(ColumnFamilyOptions options, CompactionRoom room) {
+    long bytes = room.compactionBytes();
+    options
+        .setMaxCompactionBytes(bytes)
+        .setTargetFileSizeBase(Math.min(options.targetFileSizeBase(), bytes / 3));
   }
 
   /// The default family holds one key, the marker of [DurableFlush].

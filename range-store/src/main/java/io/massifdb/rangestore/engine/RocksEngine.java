@@ -26,6 +26,7 @@ import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.DBOptions;
+import org.rocksdb.Env;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
@@ -69,6 +70,7 @@ public final class RocksEngine implements Engine {
   private final ColumnFamilyHandle[] handles;
   private final SstFiles files;
   private final DurableFlush durableFlush;
+  private final CompactionRoom room;
 
   /// Null unless the engine is encrypted.
   private final @Nullable Reencryption reencryption;
@@ -102,7 +104,9 @@ public final class RocksEngine implements Engine {
       RocksDB database,
       List<ColumnFamilyHandle> opened,
       SstFiles files,
+      CompactionRoom room,
       @Nullable KeyRing ring) {
+    this.room = room;
     this.directory = directory;
     this.files = files;
     this.natives = natives;
@@ -152,7 +156,13 @@ public final class RocksEngine implements Engine {
     }
     List<ColumnFamilyHandle> opened = new ArrayList<>();
     try {
+      Env env = encrypted == null ? Env.getDefault() : encrypted.env();
+      CompactionRoom room = keep(natives, new CompactionRoom(directory, env));
+      options.setSstFileManager(room.files());
+      // Compactions begin during the opening. Only after it does RocksDB know all its files.
+      room.measure();
       List<ColumnFamilyDescriptor> families = descriptors(settings, cache, natives);
+      families.forEach(it -> FamilyOptions.limitCompactions(it.getOptions(), room));
       if (damaged) {
         options.setParanoidChecks(false).setSkipStatsUpdateOnDbOpen(true);
       }
@@ -160,10 +170,11 @@ public final class RocksEngine implements Engine {
           damaged
               ? RocksDB.openReadOnly(options, directory.toString(), families, opened)
               : RocksDB.open(options, directory.toString(), families, opened);
+      room.measure();
       ColumnFamilyOptions data = families.get(Family.DATA.id()).getOptions();
       SstFiles files =
           keep(natives, new SstFiles(directory.resolve("ingest"), options, data, ring));
-      RocksEngine engine = new RocksEngine(directory, natives, database, opened, files, ring);
+      RocksEngine engine = new RocksEngine(directory, natives, database, opened, files, room, ring);
       engine.readOnly = damaged;
       engine.checkFamilyIds();
       if (!damaged) {
@@ -420,6 +431,7 @@ public final class RocksEngine implements Engine {
   public void flush() {
     enter();
     try {
+      room.measure();
       durableFlush.run();
     } catch (RocksDBException e) {
       throw failure("flushing the store failed", e);
@@ -441,26 +453,65 @@ public final class RocksEngine implements Engine {
   }
 
   @Override
+  public void fitCompactions(long availableBytes, long reserveBytes) {
+    enter();
+    try {
+      room.set(availableBytes, reserveBytes, availableBytes < 4 * reserveBytes && isCrowded());
+    } catch (RocksDBException e) {
+      throw failure("reading the store's properties failed", e);
+    } finally {
+      exit();
+    }
+  }
+
+  /// Whether a family has so many files in level 0 that writes will soon stall.
+  private boolean isCrowded() throws RocksDBException {
+    for (ColumnFamilyHandle handle : handles) {
+      String count = database.getProperty(handle, "rocksdb.num-files-at-level0");
+      if (Integer.parseInt(count) >= FamilyOptions.LEVEL0_FILES_MAX / 3) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  @Override
   public void compact(Family family, byte[] lower, byte[] upper, long bytesMax) {
+    compact(family, lower, upper, bytesMax, 0);
+  }
+
+  @Override
+  public void reclaim(Family family, byte[] lower, byte[] upper, long deadBytes) {
+    compact(family, lower, upper, Long.MAX_VALUE, deadBytes);
+  }
+
+  private void compact(Family family, byte[] lower, byte[] upper, long bytesMax, long deadBytes) {
     compacting.lock();
     try {
-      compactLocked(family, lower, upper, bytesMax);
+      compactLocked(family, lower, upper, bytesMax, deadBytes);
     } finally {
       compacting.unlock();
     }
   }
 
-  private void compactLocked(Family family, byte[] lower, byte[] upper, long bytesMax) {
+  private void compactLocked(
+      Family family, byte[] lower, byte[] upper, long bytesMax, long deadBytes) {
     enter();
     try {
-      if (approximateBytes(family, lower, upper) <= bytesMax) {
+      long bytes = approximateBytes(family, lower, upper);
+      if (bytes <= bytesMax) {
+        room.setDead(Math.min(deadBytes, bytes));
         database.compactRange(handle(family), lower, upper, compaction);
       }
     } catch (RocksDBException e) {
-      if (!compaction.canceled()) {
+      // The Java binding has no code for a compaction that does not fit.
+      if (e.getStatus() != null && e.getStatus().getCode() == Status.Code.Undefined) {
+        LOG.debug("a compaction was put off for lack of space", e);
+      } else if (!compaction.canceled()) {
         throw failure("compacting the store failed", e);
       }
     } finally {
+      room.setDead(0);
       exit();
     }
   }

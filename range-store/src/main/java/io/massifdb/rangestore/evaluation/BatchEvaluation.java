@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -44,9 +43,6 @@ public final class BatchEvaluation {
   final PageBudget page;
   final FreshTimestamp fresh;
   final List<LatchSpan> latches;
-
-  /// Whether all nodes can apply a resolution that the command only describes.
-  final BooleanSupplier derivesWrites;
 
   final BiPredicate<Key, LockStrength> lockedByOthers;
   public final List<WantedLock> wantedLocks = new ArrayList<>();
@@ -87,10 +83,9 @@ public final class BatchEvaluation {
       BiPredicate<Key, Timestamp> lockedSince,
       LongRead longRead,
       Timestamp closed,
-      List<LatchSpan> latches,
-      BooleanSupplier derivesWrites) {
+      List<LatchSpan> latches) {
     this.latches = latches;
-    this.derivesWrites = derivesWrites;
+
     this.lockedSince = lockedSince;
     this.longRead = longRead;
     this.closed = closed;

@@ -59,26 +59,12 @@ public final class IntentEvaluation {
   }
 
   private static Answer resolveSpan(BatchEvaluation evaluation, Request.ResolveIntent resolve) {
-    if (evaluation.derivesWrites.getAsBoolean()) {
-      Key resume =
-          evaluation
-              .bulk()
-              .resolveSingles(resolve.span(), resolve.transaction(), resolve.committedAt());
-      return resume == null ? new Answer.Done() : new Answer.Partial(resume);
-    }
-    try (IntentCursor cursor = evaluation.reader.singleIntentsIn(resolve.span())) {
-      while (cursor.advance()) {
-        if (isPageFull(evaluation)) {
-          return new Answer.Partial(cursor.key());
-        }
-        evaluation.page.spend(cursor.bytes());
-        Intent intent = cursor.intent();
-        if (intent.isOf(resolve.transaction())) {
-          resolveSingle(evaluation, resolve, cursor.key(), intent);
-        }
-      }
-    }
-    return new Answer.Done();
+
+    Key resume =
+        evaluation
+            .bulk()
+            .resolveSingles(resolve.span(), resolve.transaction(), resolve.committedAt());
+    return resume == null ? new Answer.Done() : new Answer.Partial(resume);
   }
 
   private static void resolveSingle(

@@ -76,7 +76,7 @@ final class PointWriteEvaluation {
     }
     RowChange change;
     try {
-      change = run(write, newest);
+      change = run(evaluation, write, newest);
     } catch (ScanEvaluator.ProgramFailure failure) {
       noteRead(evaluation, key, newest);
       Answer failed = evaluation.discard(new Answer.ProgramFailed(failure.error()));
@@ -148,15 +148,21 @@ final class PointWriteEvaluation {
 
   private boolean wouldWrite(Request.PointWrite write, byte @Nullable [] value) {
     try {
-      return value != null && programs.change(write.program(), write.key().bytes(), value).writes();
+      return value != null
+          && programs.change(write.program(), write.key().bytes(), value, 0).writes();
     } catch (ScanEvaluator.ProgramFailure _) {
       return true; // The run over the newest version decides.
     }
   }
 
-  private RowChange run(Request.PointWrite write, @Nullable Version over) {
+  private RowChange run(
+      BatchEvaluation evaluation, Request.PointWrite write, @Nullable Version over) {
     RowChange change =
-        programs.change(write.program(), write.key().bytes(), over == null ? null : over.value());
+        programs.change(
+            write.program(),
+            write.key().bytes(),
+            over == null ? null : over.value(),
+            evaluation.own().begin().value());
     byte[] value = change.value();
     long rowBytes = value == null ? 0 : (long) write.key().length() + value.length;
     if (Math.max(rowBytes, change.output().length) > RESULT_BYTES_MAX) {
@@ -194,7 +200,7 @@ final class PointWriteEvaluation {
     Version beneath =
         evaluation.reader.newestAtOrBelow(write.key(), new Timestamp(committed.value() - 1));
     try {
-      RowChange change = run(write, beneath);
+      RowChange change = run(evaluation, write, beneath);
       if (change.writes()) {
         return new Answer.Rewritten(committed, 1, change.output());
       }

@@ -1,6 +1,5 @@
 package io.massifdb.rangestore.lease;
 
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.RangeId;
@@ -110,10 +109,7 @@ public final class LeaseStateKeeper {
               term.getAsLong(),
               new TimestampCache(settings.timestampCacheEntries(), mark),
               new RecentWrites(mark, applier.caches().check()),
-              new RecordLiveness(
-                  services.clock(),
-                  settings.recordTimeout(),
-                  () -> services.settings().isActive(FormatFeature.GATEWAY_EVICTION)),
+              new RecordLiveness(services.clock(), settings.recordTimeout()),
               new ClosingTracker(applier.closed()),
               new HoldFence(mark));
       List<HeldLock> locks = locksBefore(begun.term(), mark);

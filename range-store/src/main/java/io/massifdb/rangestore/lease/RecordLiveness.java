@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BooleanSupplier;
 
 /// Tracks when a record's leaseholder last heard from each coordinator, on its own monotonic clock
 /// (R10). It is kept in memory per lease, so all timeouts restart with a new lease. An unknown
@@ -20,19 +19,15 @@ public final class RecordLiveness {
   private final Clock clock;
   private final long timeoutNanos;
 
-  private final BooleanSupplier trustIsShort;
-
   /// Every heartbeat since this time has an entry.
   private long completeSinceNanos;
 
   /// When the coordinator was last heard, or else when its record was first asked for.
   private record Sign(long nanos, boolean heard) {}
 
-  /// @param trustIsShort whether all gateways trust a heartbeat for less than a fifth of the
-  ///   timeout
-  RecordLiveness(Clock clock, Duration timeout, BooleanSupplier trustIsShort) {
+  RecordLiveness(Clock clock, Duration timeout) {
     this.clock = clock;
-    this.trustIsShort = trustIsShort;
+
     completeSinceNanos = clock.monotonicNanos();
     timeoutNanos = timeout.toNanos();
   }
@@ -83,10 +78,9 @@ public final class RecordLiveness {
     lock.lock();
     try {
       Sign last = signs.get(record);
-      return trustIsShort.getAsBoolean()
-          && ((last != null && last.heard())
-              ? isOverdue(record)
-              : clock.monotonicNanos() - completeSinceNanos > timeoutNanos / 5);
+      return (last != null && last.heard())
+          ? isOverdue(record)
+          : clock.monotonicNanos() - completeSinceNanos > timeoutNanos / 5;
     } finally {
       lock.unlock();
     }

@@ -19,6 +19,9 @@ final class LogTruncator {
   /// truncated earlier, the receiver of a busy range would need another snapshot right away.
   private static final int SNAPSHOT_ALLOWANCE = 16;
 
+  /// On a scarce disk, a log above this part of its limit keeps only one flush for followers.
+  private static final int SCARCE_PART = 16;
+
   private final RaftLoop loop;
   private final Map<Group, Long> durable = new HashMap<>();
   private final Map<Group, Long> durableBefore = new HashMap<>();
@@ -74,6 +77,10 @@ final class LogTruncator {
       until = most;
     } else if (group.handle().isLeader()) {
       until = Math.min(most, group.neededByFollowers());
+      if (loop.room().isScarce()
+          && group.handle().logBytes() > loop.settings().groupLogBytes() / SCARCE_PART) {
+        until = Math.max(until, durableBefore.getOrDefault(group, 0L));
+      }
     } else {
       until = durableBefore.getOrDefault(group, 0L);
     }

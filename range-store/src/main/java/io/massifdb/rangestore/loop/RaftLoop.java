@@ -106,6 +106,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
   private volatile boolean closing;
   private volatile boolean neverPromised;
   private volatile Set<RangeId> paused = Set.of();
+  private volatile DiskRoom room = DiskRoom.UNKNOWN;
 
   /// Creates a loop that runs after [#start]. The caller closes the engine and the log after the
   /// loop.
@@ -186,6 +187,15 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
   /// Sets the ranges that ignore incoming entries and snapshots, as if those were lost.
   public void pause(Set<RangeId> ranges) {
     paused = Set.copyOf(ranges);
+  }
+
+  /// Keeps snapshots and the log within the room on the disk.
+  public void fitTo(DiskRoom now) {
+    room = now;
+  }
+
+  DiskRoom room() {
+    return room;
   }
 
   boolean isPaused(RangeId range) {

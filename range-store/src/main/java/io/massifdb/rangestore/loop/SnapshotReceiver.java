@@ -149,9 +149,22 @@ final class SnapshotReceiver {
     present.calls.incrementAndGet();
     StagedSnapshot staged = present.staged;
     if (chunk.number() == staged.chunks()) {
+      // The first chunk always fits, since it may be all that a DROP has left of the range.
+      if (staged.chunks() > 0 && !hasRoomFor(chunk.batch().length)) {
+        giveUp(from);
+        return new SnapshotAnswer.Refused("the peer's disk has no room for it");
+      }
       staged.add(chunk.batch());
     }
     return new SnapshotAnswer.Staged(staged.chunks());
+  }
+
+  /// What is staged needs its space a second time while it is installed. Snapshots may take half of
+  /// the reserve, because a range may have no majority without them.
+  private boolean hasRoomFor(int chunkBytes) throws IOException {
+    long staged = arriving.values().stream().mapToLong(it -> it.staged.bytes()).sum();
+    long needed = staged + 2L * chunkBytes + loop.room().reserveBytes() / 2;
+    return disk.space().map(space -> space.availableBytes() >= needed).orElse(true);
   }
 
   private SnapshotAnswer end(NodeId from, long transfer, SnapshotPart.End end) throws IOException {

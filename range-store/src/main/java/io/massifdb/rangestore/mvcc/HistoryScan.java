@@ -8,11 +8,20 @@ import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.rangestore.versions.DeadVersions;
 import io.massifdb.rangestore.versions.VersionKey;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Plans the next [VersionMove] of a span, so that applying it is a short step for each replica.
+///
+/// Long stretches of deleted rows stay in DATA. Scans jump over them by the `DeadSpanCache`, so a
+/// move would only write them once more, and need their space twice.
 public final class HistoryScan {
+  /// So many adjacent deleted rows are a long stretch, and so are fewer with this many bytes.
+  public static final int STRETCH_ROWS = 1_000;
+
+  private static final int STRETCH_BYTES = 1 << 20;
+
   private static final int MOVED_BYTES_MAX = 256 << 10;
 
   /// Bounds the move also if all its rows are deleted before it is applied.
@@ -27,6 +36,13 @@ public final class HistoryScan {
   private final byte[] upper;
   private final Timestamp horizon;
   private final int movedMax;
+  private final int stretchRows;
+
+  /// The deleted rows since the last other one, as long as they are no long stretch.
+  private final List<Row> undecided = new ArrayList<>();
+
+  private long undecidedBytes;
+  private boolean isInLongStretch;
   private int visited;
   private long visitedBytes;
   private int moved;
@@ -42,19 +58,32 @@ public final class HistoryScan {
   public record Progress(
       int visited, int moved, @Nullable VersionMove move, @Nullable KeySpan rest) {}
 
-  private HistoryScan(Engine.Snapshot snapshot, KeySpan span, Timestamp horizon, int movedMax) {
+  private record Row(Key key, DeadVersions versions) {}
+
+  private HistoryScan(
+      Engine.Snapshot snapshot, KeySpan span, Timestamp horizon, int movedMax, int stretchRows) {
     this.snapshot = snapshot;
     this.span = span;
     this.upper = VersionKey.upperBound(snapshot, span);
     this.horizon = horizon;
     this.movedMax = movedMax;
+    this.stretchRows = stretchRows;
   }
 
   /// Apply the move before the next call: a row may be left half moved.
+  ///
+  /// @param stretchRows [#STRETCH_ROWS], unless a test wants other stretches to stay
   public static Progress next(
-      Engine.Snapshot snapshot, KeySpan span, Timestamp horizon, int movedMax, int visitedMax) {
-    HistoryScan scan = new HistoryScan(snapshot, span, horizon, movedMax);
-    return scan.endAt(scan.run(visitedMax));
+      Engine.Snapshot snapshot,
+      KeySpan span,
+      Timestamp horizon,
+      int movedMax,
+      int visitedMax,
+      int stretchRows) {
+    HistoryScan scan = new HistoryScan(snapshot, span, horizon, movedMax, stretchRows);
+    Key next = scan.run(visitedMax);
+    Key waiting = scan.takeUndecided();
+    return scan.endAt(waiting != null ? waiting : next);
   }
 
   /// Returns the row at which the next call must begin, or null if there is none.
@@ -68,10 +97,15 @@ public final class HistoryScan {
         if (row.compareTo(span.start()) < 0) {
           data.seek(VersionKey.afterAllVersions(row));
         } else if (row.compareTo(span.end()) >= 0
-            || visited >= visitedMax
-            || visitedBytes >= VISITED_BYTES_MAX
-            || !takes(row, DeadVersions.read(data, row, newest, horizon))) {
+            || (undecided.isEmpty()
+                && (visited >= visitedMax || visitedBytes >= VISITED_BYTES_MAX))) {
           return row;
+        } else {
+          DeadVersions versions = DeadVersions.read(data, row, newest, horizon);
+          Key next = visit(new Row(row, versions), versions.includes(newest));
+          if (next != null) {
+            return next;
+          }
         }
         last = row;
       }
@@ -81,10 +115,56 @@ public final class HistoryScan {
     }
   }
 
-  /// Adds the row to the move. Returns false if some of its dead versions must wait for the next.
-  private boolean takes(Key row, DeadVersions versions) {
+  /// Returns the row at which the next call must begin, or null if this one goes on.
+  private @Nullable Key visit(Row row, boolean isDeleted) {
+    if (isDeleted) {
+      return visitDeleted(row);
+    }
+    isInLongStretch = false;
+    Key waiting = takeUndecided();
+    return waiting != null ? waiting : takes(row.key, row.versions) ? null : row.key;
+  }
+
+  private @Nullable Key visitDeleted(Row row) {
+    undecided.add(row);
+    undecidedBytes += row.versions.visitedBytes();
+    if (!isInLongStretch && undecided.size() < stretchRows && undecidedBytes < STRETCH_BYTES) {
+      return null;
+    }
+    isInLongStretch = true;
+    Key first = undecided.getFirst().key;
+    // A move takes all dead versions between its ends, so it must end before the stretch.
+    if (firstMoved == null) {
+      undecided.forEach(it -> count(it.versions));
+    }
+    forgetUndecided();
+    return firstMoved == null ? null : first;
+  }
+
+  /// Adds a short stretch to the move. Returns the first row that must wait for the next, if any.
+  private @Nullable Key takeUndecided() {
+    Key waiting = null;
+    for (int i = 0; i < undecided.size() && waiting == null; i++) {
+      Row row = undecided.get(i);
+      waiting = takes(row.key, row.versions) ? null : row.key;
+    }
+    forgetUndecided();
+    return waiting;
+  }
+
+  private void forgetUndecided() {
+    undecided.clear();
+    undecidedBytes = 0;
+  }
+
+  private void count(DeadVersions versions) {
     visited += versions.visited();
     visitedBytes += versions.visitedBytes();
+  }
+
+  /// Adds the row to the move. Returns false if some of its dead versions must wait for the next.
+  private boolean takes(Key row, DeadVersions versions) {
+    count(versions);
     List<DeadVersions.Entry> dead = versions.oldestFirst();
     int fitting = 0;
     while (fitting < dead.size() && moved + fitting < movedMax && movedBytes < MOVED_BYTES_MAX) {

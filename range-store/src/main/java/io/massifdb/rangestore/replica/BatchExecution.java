@@ -5,7 +5,6 @@ import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.BatchResult;
 import io.massifdb.kvapi.CommitForm;
 import io.massifdb.kvapi.Contention;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.LockStrength;
@@ -540,8 +539,7 @@ final class BatchExecution {
           }
         },
         closing == null ? Timestamp.ZERO : closing.bound(),
-        latches,
-        () -> replica.services().settings().isActive(FormatFeature.INTENT_RUNS));
+        latches);
   }
 
   private boolean isSurelyLocked(Key key, LockStrength wanted) {

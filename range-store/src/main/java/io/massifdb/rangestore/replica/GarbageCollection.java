@@ -13,6 +13,7 @@ import io.massifdb.rangestore.intents.IntentCursor;
 import io.massifdb.rangestore.lease.LeaseState;
 import io.massifdb.rangestore.mvcc.MvccWriter;
 import io.massifdb.rangestore.replication.ProposalOutcome;
+import io.massifdb.rangestore.services.DiskPressure;
 import io.massifdb.rangestore.state.Applier;
 import io.massifdb.rangestore.state.Command;
 import io.massifdb.rangestore.versions.GarbageScan;
@@ -164,17 +165,28 @@ final class GarbageCollection {
   private long deleteBeneath(Sweeper.Sweep sweep, LeaseState lease, Timestamp threshold)
       throws InterruptedException {
     RangeDescriptor range = replica.state().descriptor();
+    DiskPressure disks = replica.services().disks();
     long deleted = 0;
-    try (Engine.Snapshot snapshot = replica.services().engine().snapshot();
-        GarbageScan scan = new GarbageScan(snapshot, range.span(), threshold)) {
-      List<GarbageScan.Garbage> garbage;
-      while ((garbage = scan.next(VERSIONS_PER_COMMAND, VISITED_PER_TURN)) != null) {
-        if (!garbage.isEmpty() && !sweep.apply(lease, range.epoch(), removal(garbage))) {
-          return -1;
-        }
-        deleted += garbage.size();
-        if (!sweep.pause()) {
-          return -1;
+    for (KeySpan rest = range.span(); rest != null; ) {
+      disks.awaitCompactions(range, replica.services().clock(), DiskPressure.DELAY_MAX);
+      KeySpan span = rest;
+      rest = null;
+      try (Engine.Snapshot snapshot = replica.services().engine().snapshot();
+          GarbageScan scan = new GarbageScan(snapshot, span, threshold)) {
+        List<GarbageScan.Garbage> garbage;
+        while ((garbage = scan.next(VERSIONS_PER_COMMAND, VISITED_PER_TURN)) != null) {
+          if (!garbage.isEmpty() && !sweep.apply(lease, range.epoch(), removal(garbage))) {
+            return -1;
+          }
+          deleted += garbage.size();
+          if (!sweep.pause()) {
+            return -1;
+          }
+          if (!garbage.isEmpty() && disks.isScarce(range)) {
+            // No compaction frees the space of versions that an open snapshot still sees.
+            rest = span.from(scan.row());
+            break;
+          }
         }
       }
     }

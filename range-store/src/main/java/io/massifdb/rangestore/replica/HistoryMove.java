@@ -1,6 +1,5 @@
 package io.massifdb.rangestore.replica;
 
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.Timestamp;
@@ -15,8 +14,9 @@ import java.time.Duration;
 /// history threshold too. No read changes its answer, so the move takes no latches.
 ///
 /// A move is due when dead versions have cost scans about as much as the last move cost. A range
-/// whose rows are only updated and read by key never moves anything. Runs on the leaseholder; one
-/// thread at a time calls it.
+/// whose rows are only updated and read by key never moves anything. Neither does one with a
+/// replica on a scarce disk, since a moved version takes its space twice until a compaction. Runs
+/// on the leaseholder; one thread at a time calls it.
 public final class HistoryMove {
   private static final int VISITED_PER_COMMAND = 5_000;
 
@@ -44,7 +44,14 @@ public final class HistoryMove {
       plannedSteps = steps;
       plannedNanos = now;
     }
-    return plannedSteps > 0 && now - plannedNanos >= age.toNanos() && replica.isLeaseholder();
+    return plannedSteps > 0
+        && now - plannedNanos >= age.toNanos()
+        && replica.isLeaseholder()
+        && hasRoom();
+  }
+
+  private boolean hasRoom() {
+    return !replica.services().disks().isScarce(replica.state().descriptor());
   }
 
   /// Moves what was dead at the horizon, and returns how many versions that were.
@@ -75,7 +82,7 @@ public final class HistoryMove {
       moved += progress.moved();
       visited += progress.visited();
       rest = progress.rest();
-      if (rest != null && !sweep.pause()) {
+      if (rest != null && !(sweep.pause() && hasRoom())) {
         return moved;
       }
     }
@@ -85,18 +92,16 @@ public final class HistoryMove {
     return moved;
   }
 
-  /// Gives the writer the span's next step. Replicas that can compute it get only its description.
+  /// Gives the writer the span's next step. Replicas get only its description, and compute it.
   private HistoryScan.Progress plan(
       KeySpan span, Timestamp horizon, int versionsMax, MvccWriter writer) {
     try (Engine.Snapshot snapshot = replica.services().engine().snapshot()) {
       HistoryScan.Progress progress =
-          HistoryScan.next(snapshot, span, horizon, versionsMax, VISITED_PER_COMMAND);
+          HistoryScan.next(
+              snapshot, span, horizon, versionsMax, VISITED_PER_COMMAND, HistoryScan.STRETCH_ROWS);
       VersionMove move = progress.move();
-      if (move != null
-          && replica.services().settings().isActive(FormatFeature.LOCAL_HISTORY_MOVES)) {
+      if (move != null) {
         writer.derive(move);
-      } else if (move != null) {
-        move.addTo(writer.batch(), snapshot);
       }
       return progress;
     }

@@ -101,8 +101,9 @@ final class IntentSettler {
       if (page == null) {
         return;
       }
-      List<Answer> answers =
-          execute(List.of(new Request.ResolveIntent(page, transaction, committedAt)));
+      Request resolve = new Request.ResolveIntent(page, transaction, committedAt);
+      replica.awaitRoomFor(resolve, replica.settings().proposalWait());
+      List<Answer> answers = execute(List.of(resolve));
       if (answers.contains(new Answer.Done())) {
         rest = rest.from(page.end());
       } else if (!answers.isEmpty() && answers.getFirst() instanceof Answer.Partial(Key resume)) {

@@ -2,7 +2,6 @@ package io.massifdb.rangestore.replica;
 
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.CoordinatorStatus;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Keys;
@@ -119,8 +118,7 @@ final class ObstacleWait {
     Key anchor = ownAnchor;
     if (anchor != null
         && now - reopenedNanos >= REOPEN_AFTER.toNanos()
-        && blockers.stream().anyMatch(it -> it.intent() != null)
-        && services.settings().isActive(FormatFeature.PREPARED_TRANSACTIONS)) {
+        && blockers.stream().anyMatch(it -> it.intent() != null)) {
       reopenedNanos = now;
       pusher.reopen(
           anchor, header.id(), header.readTimestamp(), deadline.remainingUpTo(REOPEN_AFTER));
@@ -379,14 +377,7 @@ final class ObstacleWait {
 
   private boolean isOfLostGateway(Blocker blocker) {
     NodeId gateway = gatewayOf(blocker);
-    // An older node does not notice the loss of an advisory lock, so a one-second pause must not
-    // revoke it.
-    boolean isValidated =
-        blocker.intent() != null
-            || obstacle.strength() == LockStrength.SPECULATIVE
-            || obstacle.key().compareTo(Keys.TABLES_START) >= 0
-            || services.settings().isActive(FormatFeature.GATEWAY_EVICTION);
-    return gateway != null && isValidated && services.statuses().isLost(gateway);
+    return gateway != null && services.statuses().isLost(gateway);
   }
 
   /// A transaction that an eviction has ended counts as unreachable, even if its gateway is back

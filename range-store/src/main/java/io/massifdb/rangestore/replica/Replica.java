@@ -39,6 +39,7 @@ import io.massifdb.rangestore.mvcc.MvccWriter;
 import io.massifdb.rangestore.mvcc.StatisticsScan;
 import io.massifdb.rangestore.replication.RangeStateMachine;
 import io.massifdb.rangestore.replication.ReplicaGroup;
+import io.massifdb.rangestore.services.DiskPressure;
 import io.massifdb.rangestore.services.ReplicaSettings;
 import io.massifdb.rangestore.services.StoreServices;
 import io.massifdb.rangestore.state.Applier;
@@ -49,6 +50,7 @@ import io.massifdb.rangestore.state.StatePin;
 import io.massifdb.rangestore.versions.RangeHistory;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -256,12 +258,33 @@ public final class Replica {
     if (header != null && header.needsSnapshot() && !header.isBeginning()) {
       return SnapshotDraw.execute(this, batch, header);
     }
+    if (!batch.requests().isEmpty()) {
+      awaitRoomFor(batch.requests().getFirst(), Duration.ofMillis(batch.budgetMillis()));
+    }
     ResolutionPage page = ResolutionPage.of(batch, applier.intents());
     if (page != null) {
       return page.complete(weighed(page.leading(), null));
     }
     PackedBatch packed = PackedBatch.of(batch);
     return packed == null ? weighed(batch, null) : packed.fold(weighed(packed.expanded(), packed));
+  }
+
+  /// Delays the resolution of a committed span, which copies its values, while a replica on a
+  /// scarce disk has not compacted away the earlier intents. Call it before taking any latch.
+  void awaitRoomFor(Request request, Duration budget) {
+    if (request instanceof Request.ResolveIntent resolve
+        && resolve.committedAt() != null
+        && !resolve.span().isPoint()) {
+      Duration patience = Collections.min(List.of(DiskPressure.DELAY_MAX, budget.dividedBy(2)));
+      RangeDescriptor range = descriptor().orElse(null);
+      try {
+        if (range != null) {
+          services.disks().awaitCompactions(range, services.clock(), patience);
+        }
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+      }
+    }
   }
 
   private BatchResult weighed(BatchRequest batch, @Nullable PackedBatch packed) {

@@ -30,4 +30,5 @@ public record StoreServices(
     ClosingTarget closing,
     StoreIntents intents,
     StoreHistory history,
+    DiskPressure disks,
     ClusterSettings settings) {}

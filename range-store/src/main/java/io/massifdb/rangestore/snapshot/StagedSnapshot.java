@@ -49,6 +49,10 @@ public final class StagedSnapshot {
     return chunks;
   }
 
+  public long bytes() {
+    return bytes;
+  }
+
   public void add(byte[] batch) throws IOException {
     ByteBuffer record = ChunkFile.record(batch);
     int length = record.remaining();

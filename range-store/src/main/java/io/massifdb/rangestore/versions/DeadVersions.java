@@ -4,6 +4,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.seam.EngineIterator;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,11 @@ public record DeadVersions(List<Entry> oldestFirst, int visited, long visitedByt
       return new Entry(
           key, value.length <= KEPT_VALUE_BYTES_MAX ? value : null, key.length + value.length);
     }
+  }
+
+  /// Given the row's newest engine key, this tells whether the row is deleted.
+  public boolean includes(byte[] newest) {
+    return !oldestFirst.isEmpty() && Arrays.equals(oldestFirst.getLast().key(), newest);
   }
 
   /// Reads the row at whose newest version the iterator stands, and leaves the iterator after it.

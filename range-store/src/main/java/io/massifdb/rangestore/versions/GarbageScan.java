@@ -68,6 +68,11 @@ public final class GarbageScan implements AutoCloseable {
     return found;
   }
 
+  /// Returns the row that was visited last. A new scan from there finds all that this one has left.
+  public Key row() {
+    return row;
+  }
+
   private void visit(byte[] encoded, List<Garbage> found) {
     if (everything || shadowed) {
       found.add(new Garbage(iterator.family(), encoded));

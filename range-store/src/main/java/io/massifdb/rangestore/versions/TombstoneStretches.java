@@ -16,37 +16,49 @@ public final class TombstoneStretches {
   /// The deletions of smaller commands are scattered, and would only widen a stretch.
   private static final int COMMAND_TOMBSTONES_MIN = 100;
 
+  /// A command of this size counts with fewer deletions too, since it moves large values or runs.
+  private static final int LARGE_COMMAND_BYTES = 64 << 10;
+
   private final ReentrantLock lock = new ReentrantLock();
   private final Map<Family, Stretch> growing = new EnumMap<>(Family.class);
   private final Map<Family, Stretch> atLastLook = new EnumMap<>(Family.class);
 
   /// The engine keys from `first` to `last`, inclusive, hold this many tombstones.
-  public record Stretch(Family family, byte[] first, byte[] last, long tombstones) {
+  ///
+  /// @param bytes the size of the commands that wrote them
+  public record Stretch(Family family, byte[] first, byte[] last, long tombstones, long bytes) {
     private Stretch plus(Stretch other) {
       return new Stretch(
           family,
           Arrays.compareUnsigned(first, other.first) <= 0 ? first : other.first,
           Arrays.compareUnsigned(last, other.last) >= 0 ? last : other.last,
-          tombstones + other.tombstones);
+          tombstones + other.tombstones,
+          bytes + other.bytes);
+    }
+
+    private Stretch withBytes(long written) {
+      return new Stretch(family, first, last, tombstones, written);
     }
   }
 
   void follow(WriteBatch writes) {
-    if (writes.count() < COMMAND_TOMBSTONES_MIN) {
+    boolean isLarge = writes.sizeBytes() >= LARGE_COMMAND_BYTES;
+    if (writes.count() < COMMAND_TOMBSTONES_MIN && !isLarge) {
       return;
     }
     Map<Family, Stretch> added = new EnumMap<>(Family.class);
     writes.forEachEntry((family, key, value) -> {
       if (value == null && family != Family.META) {
         byte[] deleted = bytesOf(key);
-        added.merge(family, new Stretch(family, deleted, deleted, 1), Stretch::plus);
+        added.merge(family, new Stretch(family, deleted, deleted, 1, 0), Stretch::plus);
       }
     });
     lock.lock();
     try {
       for (Stretch stretch : added.values()) {
-        if (stretch.tombstones >= COMMAND_TOMBSTONES_MIN) {
-          growing.merge(stretch.family, stretch, Stretch::plus);
+        if (stretch.tombstones >= COMMAND_TOMBSTONES_MIN || isLarge) {
+          long share = writes.sizeBytes() / added.size();
+          growing.merge(stretch.family, stretch.withBytes(share), Stretch::plus);
         }
       }
     } finally {
@@ -58,6 +70,28 @@ public final class TombstoneStretches {
     byte[] bytes = new byte[view.remaining()];
     view.get(view.position(), bytes);
     return bytes;
+  }
+
+  /// Returns the size of the commands whose stretches have not been taken.
+  public long bytes() {
+    lock.lock();
+    try {
+      return growing.values().stream().mapToLong(Stretch::bytes).sum();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// Removes and returns all stretches, also those that still grow.
+  public List<Stretch> takeAll() {
+    lock.lock();
+    try {
+      List<Stretch> all = List.copyOf(growing.values());
+      growing.clear();
+      return all;
+    } finally {
+      lock.unlock();
+    }
   }
 
   /// Removes and returns the stretches that have not grown since the last call.

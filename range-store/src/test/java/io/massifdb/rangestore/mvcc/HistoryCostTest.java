@@ -7,10 +7,15 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.seam.EngineIterator;
+import io.massifdb.kvapi.seam.Family;
 import io.massifdb.rangestore.intents.IntentLimits;
 import io.massifdb.rangestore.versions.VersionCursor;
+import io.massifdb.rangestore.versions.VersionKey;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -92,6 +97,43 @@ class HistoryCostTest {
         .isEqualTo(ROWS / 100 + 1);
     assertThat(rig.movesOf(() -> assertThat(isChangedSince(before)).isFalse()))
         .isEqualTo(ROWS / 100 + 1);
+  }
+
+  @Test
+  void aMoveLeavesLongStretchesOfDeletedRowsAndTakesTheShortOnes() {
+    rig.stretchRows = HistoryScan.STRETCH_ROWS;
+    fillAndDelete(0, 500, 100);
+    fillAndDelete(500, 2_500, 500_000);
+    fillAndDelete(2_500, 3_000, 100);
+    rig.moveAll(now());
+
+    assertThat(rowsIn(Family.HISTORY))
+        .hasSize(4 * 99 + 5 * 99)
+        .allMatch(id -> id < 400 || id > 2_500);
+    rig.restart();
+    assertThat(rig.movesOf(() -> assertThat(scan(false, ROWS)).hasSize(10))).isGreaterThan(2_000);
+    assertThat(rig.movesOf(() -> scan(false, ROWS))).isLessThan(20);
+  }
+
+  @Test
+  void aFewLargeDeletedRowsAreALongStretch() {
+    rig.stretchRows = HistoryScan.STRETCH_ROWS;
+    for (int id = 0; id < 20; id++) {
+      write(id, new byte[100_000]);
+      write(id, null);
+    }
+    rig.moveAll(now());
+    assertThat(rowsIn(Family.HISTORY)).isEmpty();
+  }
+
+  private Set<Integer> rowsIn(Family family) {
+    Set<Integer> ids = new TreeSet<>();
+    try (EngineIterator all = rig.engine.iterator(family, Key.MIN.bytes(), Key.MAX.bytes())) {
+      for (all.seekToFirst(); all.isValid(); all.next()) {
+        ids.add(ByteBuffer.wrap(VersionKey.keyOf(all.key()).bytes()).getInt(1));
+      }
+    }
+    return ids;
   }
 
   /// A commit that reads more than a page needs further requests, and one phase no longer suffices.

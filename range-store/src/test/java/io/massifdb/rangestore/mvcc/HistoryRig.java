@@ -39,6 +39,10 @@ final class HistoryRig implements EngineReader, AbsentKeys.Extent {
   RowCache cache;
   RangeHistory history;
   NewestVersions newest;
+
+  /// Unless a test sets this, moves also take long stretches of deleted rows.
+  int stretchRows = Integer.MAX_VALUE;
+
   private long moves;
   private long iterators;
 
@@ -80,7 +84,7 @@ final class HistoryRig implements EngineReader, AbsentKeys.Extent {
   @Nullable KeySpan move(KeySpan span, Timestamp horizon, int versions) {
     WriteBatch batch = new WriteBatch();
     HistoryScan.Progress progress =
-        HistoryScan.next(engine.snapshot(), span, horizon, versions, 5_000);
+        HistoryScan.next(engine.snapshot(), span, horizon, versions, 5_000, stretchRows);
     VersionMove move = progress.move();
     if (move != null) {
       move.addTo(batch, engine);

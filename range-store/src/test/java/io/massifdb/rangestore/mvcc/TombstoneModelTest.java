@@ -85,7 +85,7 @@ class TombstoneModelTest {
       for (KeySpan rest = KeySpan.ALL; rest != null; ) {
         try (Engine.Snapshot snapshot = rocks.snapshot()) {
           HistoryScan.Progress progress =
-              HistoryScan.next(snapshot, rest, horizon, versionsMax, 5_000);
+              HistoryScan.next(snapshot, rest, horizon, versionsMax, 5_000, ROWS);
           WriteBatch step = new WriteBatch();
           VersionMove move = progress.move();
           if (move != null) {

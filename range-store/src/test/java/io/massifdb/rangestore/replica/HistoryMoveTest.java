@@ -151,10 +151,7 @@ class HistoryMoveTest {
   }
 
   @Test
-  void theOldValuesPassThroughRaftOnlyWhileOlderNodesNeedThem() throws InterruptedException {
-    h.services.settings().followVersion(() -> 14);
-    assertThat(raftBytesPerDeletedRow("a")).isGreaterThan(100);
-    h.services.settings().followVersion(() -> 15);
+  void theOldValuesDoNotPassThroughRaft() throws InterruptedException {
     assertThat(raftBytesPerDeletedRow("b")).isLessThan(5);
   }
 

@@ -267,14 +267,4 @@ class IntentRunTest {
     resolve(client, commit(client));
     assertThat(replica.concurrency().isIdle()).isTrue();
   }
-
-  @Test
-  void theResolutionCarriesTheVersionsUntilAllNodesCanDeriveThem() {
-    h.services.settings().followVersion(() -> 14);
-    Client client = begin();
-    client.send(put(client, row(1)), put(client, row(2)));
-    resolve(client, commit(client));
-    assertThat(liveRows()).isEqualTo(2);
-    assertThat(group.applied).noneMatch(Command::hasDerivedWrites);
-  }
 }

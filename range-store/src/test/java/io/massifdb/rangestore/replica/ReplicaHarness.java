@@ -38,6 +38,7 @@ import io.massifdb.rangestore.mvcc.MvccWriter;
 import io.massifdb.rangestore.mvcc.RowCacheSettings;
 import io.massifdb.rangestore.mvcc.StoreCaches;
 import io.massifdb.rangestore.services.ClosingTarget;
+import io.massifdb.rangestore.services.DiskPressure;
 import io.massifdb.rangestore.services.ReplicaSettings;
 import io.massifdb.rangestore.services.StoreIntents;
 import io.massifdb.rangestore.services.StoreServices;
@@ -150,6 +151,7 @@ final class ReplicaHarness implements ReplicaHost {
                 () -> Duration.ZERO,
                 clock,
                 ClusterSettings.standalone()),
+            new DiskPressure(),
             ClusterSettings.standalone());
     bootstrap(2, new KeySpan(Key.MIN, key("m")));
     bootstrap(3, new KeySpan(key("m"), Key.MAX));
@@ -482,7 +484,7 @@ final class ReplicaHarness implements ReplicaHost {
   /// Write programs of the tests: `+x` appends, `-` deletes, `!` fails.
   private final class TextPrograms implements ScanEvaluator {
     @Override
-    public RowChange change(byte[] program, byte[] key, byte @Nullable [] value) {
+    public RowChange change(byte[] program, byte[] key, byte @Nullable [] value, long writer) {
       String text = text(program);
       if (text.equals("!")) {
         throw new ProgramFailure("failed".getBytes(UTF_8), "failed");

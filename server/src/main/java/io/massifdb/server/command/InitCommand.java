@@ -89,17 +89,13 @@ public final class InitCommand implements Callable<Integer> {
   }
 
   private void confirm(PostgresVersion asked, String reported) {
-    // A release that lacks the option reports 15.
-    PostgresVersion inEffect =
-        reported.isEmpty() ? PostgresVersion.V15 : PostgresVersion.parse(reported);
+    PostgresVersion inEffect = PostgresVersion.parse(reported);
     if (asked != inEffect) {
       throw new IllegalStateException(
           "--postgresql-version is not in effect: the cluster reports "
               + inEffect
-              + (inEffect.isAtLeast(asked)
-                  ? ", and cannot go back"
-                  : (reported.isEmpty() ? ". After an upgrade, run " : ". To change it, run ")
-                      + asked.statement()));
+              + ". To change it, run "
+              + asked.statement());
     }
     commandLine().getOut().println("the cluster reports PostgreSQL " + inEffect);
   }

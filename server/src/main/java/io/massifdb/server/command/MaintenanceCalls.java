@@ -40,6 +40,7 @@ final class MaintenanceCalls {
       throw new IllegalStateException("unexpected answer to Finalize");
     }
     System.out.println("format version " + versions.active() + " is active");
+    versions.leftovers().forEach(it -> System.out.println("warning: " + it));
   }
 
   /// Prints a notice if some node supports a version that is not yet active.

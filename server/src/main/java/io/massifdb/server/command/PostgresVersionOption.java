@@ -14,7 +14,7 @@ public final class PostgresVersionOption {
       paramLabel = "VERSION",
       converter = Major.class,
       description =
-          "the version of PostgreSQL that the cluster reports: 15 (that of a new cluster) or 18")
+          "the version of PostgreSQL that the cluster reports: 15 or 18 (that of a new cluster)")
   private @Nullable PostgresVersion version;
 
   public Optional<PostgresVersion> version() {

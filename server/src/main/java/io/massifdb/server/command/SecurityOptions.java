@@ -17,7 +17,7 @@ final class SecurityOptions {
   private static final String BEYOND_LOOPBACK = "MASSIF_INSECURE_LISTEN";
   private static final Duration EXPIRY_WARNING = Duration.ofDays(30);
 
-  @Option(names = "--insecure", description = "no TLS, any user without password; loopback only")
+  @Option(names = "--insecure", description = "no TLS and no passwords; loopback only")
   private boolean insecure;
 
   @Option(

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// @param rpc `host:port` for other nodes
 /// @param http `host:port` for health, metrics and the page
 /// @param join RPC addresses of the founders-to-be; empty for a cluster of this node alone
-/// @param trust accept any user without password
+/// @param trust ask for no passwords
 /// @param certificates null for plain text
 /// @param rangeSplitBytes a range above this size is split
 /// @param gcTtl how long versions stay readable that are not the newest any more

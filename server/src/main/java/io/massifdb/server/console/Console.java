@@ -144,6 +144,7 @@ public final class Console implements AutoCloseable {
     return switch (request.path()) {
       case "/health" -> health(now == null || restarting ? null : now.view());
       case "/health/home" -> home(request, now == null || restarting ? null : now.view());
+      case "/health/spare" -> spare(now == null || restarting ? null : now.view().node());
       case "/health/live" ->
           failure.reason() == null
               ? new Response(200, Response.JSON, "{\"status\":\"live\"}\n")
@@ -260,6 +261,21 @@ public final class Console implements AutoCloseable {
       }
     }
     return health(view);
+  }
+
+  /// Whether the node can stop without costing a range its majority.
+  private static Response spare(@Nullable Node node) {
+    int needy =
+        node == null
+            ? 0
+            : node.health()
+                .liveness()
+                .rangesThatNeed(
+                    node.id(), node.store().descriptors(), node.directory()::takesLeasesWarm);
+    return needy == 0
+        ? new Response(200, Response.JSON, "{\"status\":\"spare\"}\n")
+        : new Response(
+            503, Response.JSON, "{\"status\":\"needed\",\"ranges\":%d}\n".formatted(needy));
   }
 
   private Response health(@Nullable View view) {

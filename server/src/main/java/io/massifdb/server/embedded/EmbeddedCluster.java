@@ -2,6 +2,7 @@ package io.massifdb.server.embedded;
 
 import io.massifdb.cluster.rpc.HostAndPort;
 import io.massifdb.cluster.version.ClusterVersion;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Locality;
 import io.massifdb.rangestore.replication.LeaseSettings;
@@ -43,7 +44,8 @@ public final class EmbeddedCluster implements AutoCloseable {
     this.temporary = temporary;
   }
 
-  /// Starts or restarts a cluster.
+  /// Starts or restarts a cluster for a test. A new one reports PostgreSQL 15, since tests use the
+  /// answers and the `pg_dump` of that version; a test of 18 changes the setting.
   ///
   /// @param sqlPort of the first node, the next one has the next; 0 takes free ones; `httpPort`
   ///   likewise
@@ -62,11 +64,13 @@ public final class EmbeddedCluster implements AutoCloseable {
         0,
         data,
         memory,
+        PostgresVersion.V15,
         (_, node) -> NodeProcess.start(node));
   }
 
   /// @param localities one for each node
   /// @param rpcPort as `sqlPort`, but 0 keeps the ports that `data` has
+  /// @param reported the version of PostgreSQL if the cluster is new
   /// @param starter is given a node's place, counted from 0, and its configuration
   static EmbeddedCluster start(
       List<Locality> localities,
@@ -75,6 +79,7 @@ public final class EmbeddedCluster implements AutoCloseable {
       int rpcPort,
       @Nullable Path data,
       ProcessMemory memory,
+      PostgresVersion reported,
       BiFunction<Integer, NodeConfiguration, NodeProcess> starter) {
     int count = localities.size();
     Path root = data == null ? temporaryDirectory() : data;
@@ -113,7 +118,7 @@ public final class EmbeddedCluster implements AutoCloseable {
                     TelemetrySettings.OFF,
                     DirectoryRules.ANYWHERE)));
       }
-      nodes.getFirst().initialise("");
+      nodes.getFirst().initialise("", reported);
       nodes.forEach(EmbeddedCluster::loadFirstCatalog);
       nodes.forEach(node -> node.ready().join());
       for (NodeProcess node : nodes) {

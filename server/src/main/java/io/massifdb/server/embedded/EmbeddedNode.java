@@ -57,6 +57,7 @@ final class EmbeddedNode {
   private final SqlServer sql;
   private final Node node;
   private final Runnable beginServing;
+  private final boolean hasFileSystem;
 
   /// It has loaded the catalog, without which no login finds its database.
   private boolean ready;
@@ -64,7 +65,7 @@ final class EmbeddedNode {
   private boolean paused;
   private boolean stopped;
 
-  /// Opens the node; nothing runs before [Node#start].
+  /// Opens the node; nothing runs before [#start].
   EmbeddedNode(
       Identity identity,
       NodeDescriptor self,
@@ -100,6 +101,7 @@ final class EmbeddedNode {
               metrics,
               this::storeFailed);
       opened.push(node::close);
+      hasFileSystem = storage.disk().space().isPresent();
       // The nodes share one clock and have no operator, so even very old data must open.
       node.acceptClock();
       node.version().finalizeByItself();
@@ -128,6 +130,13 @@ final class EmbeddedNode {
   private void storeFailed(String message, Throwable cause) {
     LOG.error("the store stops: {}", message, cause);
     failure.completeExceptionally(new IllegalStateException(message, cause));
+  }
+
+  void start() {
+    node.start();
+    if (hasFileSystem) {
+      node.repairs().guardDisk();
+    }
   }
 
   Node node() {
@@ -176,7 +185,7 @@ final class EmbeddedNode {
     node.readSettings();
     synchronized (this) {
       if (!ready) {
-        node.health().markReady();
+        node.markReady();
         beginServing.run();
         ready = true;
       }

@@ -10,6 +10,7 @@ import io.massifdb.jdbc.spi.ClusterControl;
 import io.massifdb.jdbc.spi.EmbeddedServer;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.server.embedded.network.InProcessNetwork;
+import io.massifdb.server.node.CatalogMigration;
 import io.massifdb.server.node.Node;
 import io.massifdb.sqlengine.state.DefaultIsolation;
 import io.massifdb.sqlengine.state.activity.LocalBackends;
@@ -98,7 +99,7 @@ final class InProcessCluster implements EmbeddedServer, ClusterControl {
     boolean started = false;
     try {
       run.node().backends().local().forcedConflicts().countDown(commitsToFail);
-      run.node().start();
+      run.start();
       started = true;
       return run;
     } finally {
@@ -123,16 +124,16 @@ final class InProcessCluster implements EmbeddedServer, ClusterControl {
                 version,
                 node.version()::activateNewest));
     runs.forEach(run -> run.awaitServing(patience));
+    first.repeat(patience, () -> CatalogMigration.run(node));
   }
 
-  /// A URL does not move a folder up, because there is no way back.
+  /// A URL does not change a folder, because its other users rely on the version that it has.
   private void requireVersion(PostgresVersion asked) {
     PostgresVersion present = runs.getFirst().node().catalog().latest().postgresVersion();
     if (present != asked) {
       throw new IllegalStateException(
-          "the folder has postgresqlVersion="
-              + present
-              + (present.isAtLeast(asked) ? "" : "; to move it up, run " + asked.statement()));
+          "the folder has postgresqlVersion=%s; to change it, run %s"
+              .formatted(present, asked.statement()));
     }
   }
 

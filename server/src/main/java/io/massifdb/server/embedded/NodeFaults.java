@@ -1,5 +1,6 @@
 package io.massifdb.server.embedded;
 
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.kvapi.Locality;
 import io.massifdb.server.embedded.network.NodeNetworkFaults;
 import io.massifdb.server.memory.ProcessMemory;
@@ -64,6 +65,7 @@ public final class NodeFaults implements AutoCloseable {
             rpcPort,
             data,
             memory,
+            PostgresVersion.DEFAULT,
             (place, configuration) ->
                 NodeProcess.startBehind(made.get(place), configuration.withStoreKey(storeKey)));
     states = new AtomicReferenceArray<>(count);

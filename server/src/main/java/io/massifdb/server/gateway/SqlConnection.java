@@ -225,7 +225,9 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
       while (inbox.isEmpty() && !disconnected && !shuttingDown && idleFor == null && !isDrained()) {
         if (notified) {
           notified = false;
-          protocol.onNotifications();
+          if (protocol.onNotifications() == PgConnection.Next.CLOSE) {
+            return false;
+          }
         } else {
           changed.awaitUninterruptibly();
         }
@@ -480,6 +482,10 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
 
   @Override
   public void beforeReady(MessageWriter writer) {
+    Session open = session;
+    if (open != null) {
+      open.reportState();
+    }
     Discovery following = discovery;
     if (following != null) {
       following.report(writer, protocol.isIdle());

@@ -58,7 +58,7 @@ public final class SqlServer implements AutoCloseable {
   /// Binds the port.
   ///
   /// @param listen `host:port`; port 0 takes a free one; empty for no listener
-  /// @param trust any user without password
+  /// @param trust asks for no passwords
   /// @param tls null: no TLS
   /// @param sessions the threads on which sessions run
   /// @param shared loops that the caller closes afterwards; null: the server starts its own

@@ -1,6 +1,5 @@
 package io.massifdb.server.log;
 
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -38,7 +37,6 @@ public record LogLevels(Severity general, Map<String, Severity> byLogger) {
   private static String existing(String logger) {
     ClassLoader classes = LogLevels.class.getClassLoader();
     if (logger.matches("(javax?|jdk|sun|com\\.sun)(\\..+)?")
-        || FormerNames.contains(shortened(logger))
         || (logger.matches("[\\w$]+(\\.[\\w$]+)*")
             && Stream.of(OWN + logger, logger)
                 .map(name -> name.replace('.', '/'))
@@ -65,10 +63,7 @@ public record LogLevels(Severity general, Map<String, Severity> byLogger) {
   public Stream<String> distinctLoggers() {
     return Stream.concat(
         Stream.of(PRODUCT),
-        byLogger.keySet().stream()
-            .flatMap(name ->
-                Stream.concat(
-                    Stream.of(name, OWN + name), FormerNames.successors(name).map(OWN::concat))));
+        byLogger.keySet().stream().flatMap(name -> Stream.of(name, OWN + name)));
   }
 
   /// The least level that a logger passes on. The recent log takes our own entries from INFO up,
@@ -85,10 +80,9 @@ public record LogLevels(Severity general, Map<String, Severity> byLogger) {
     Severity own =
         byLogger.isEmpty()
             ? null
-            : Stream.concat(Stream.of(name), FormerNames.of(name))
-                .flatMap(it -> Stream.iterate(it, part -> !part.isEmpty(), LogLevels::outer))
+            : Stream.iterate(name, part -> !part.isEmpty(), LogLevels::outer)
                 .filter(byLogger::containsKey)
-                .max(Comparator.comparingLong(it -> it.chars().filter(c -> c == '.').count()))
+                .findFirst()
                 .map(byLogger::get)
                 .orElse(null);
     if (own != null) {

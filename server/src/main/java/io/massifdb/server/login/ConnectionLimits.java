@@ -33,9 +33,8 @@ final class ConnectionLimits {
 
   /// Counts a session until the caller runs the result.
   ///
-  /// @param role null for a trusted user without a role, who counts as a superuser
   /// @throws SqlException 53300 when a limit is reached
-  Runnable acquire(@Nullable RoleDescriptor role, DatabaseDescriptor database) {
+  Runnable acquire(RoleDescriptor role, DatabaseDescriptor database) {
     String refusal = tryAcquire(role, database);
     for (int i = 0; refusal != null && i < PAUSES && RETRY.tryPause(clock); i++) {
       refusal = tryAcquire(role, database);
@@ -46,7 +45,7 @@ final class ConnectionLimits {
     return () -> count(role, database, -1);
   }
 
-  private @Nullable String tryAcquire(@Nullable RoleDescriptor role, DatabaseDescriptor database) {
+  private @Nullable String tryAcquire(RoleDescriptor role, DatabaseDescriptor database) {
     lock.lock();
     try {
       String refusal = refusal(role, database);
@@ -59,11 +58,11 @@ final class ConnectionLimits {
     }
   }
 
-  private @Nullable String refusal(@Nullable RoleDescriptor role, DatabaseDescriptor database) {
+  private @Nullable String refusal(RoleDescriptor role, DatabaseDescriptor database) {
     if (sessions >= maxConnections) {
       return "sorry, too many clients already";
     }
-    if (role == null || role.superuser()) {
+    if (role.superuser()) {
       return null;
     }
     if (isFull(byRole, role.id(), role.connectionLimit())) {
@@ -82,14 +81,12 @@ final class ConnectionLimits {
     return limit >= 0 && counts.getOrDefault(id, 0) >= limit;
   }
 
-  private void count(@Nullable RoleDescriptor role, DatabaseDescriptor database, int change) {
+  private void count(RoleDescriptor role, DatabaseDescriptor database, int change) {
     lock.lock();
     try {
       sessions += change;
       add(byDatabase, database.id(), change);
-      if (role != null) {
-        add(byRole, role.id(), change);
-      }
+      add(byRole, role.id(), change);
     } finally {
       lock.unlock();
     }

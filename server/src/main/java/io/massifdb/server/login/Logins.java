@@ -12,6 +12,7 @@ import io.massifdb.pgwire.auth.Authenticator;
 import io.massifdb.pgwire.auth.Passwords;
 import io.massifdb.sqlengine.state.audit.AuditEvent;
 import io.massifdb.sqlengine.state.audit.AuditLog;
+import io.massifdb.sqlengine.transaction.user.Login;
 import java.net.InetSocketAddress;
 import java.util.Objects;
 import java.util.Optional;
@@ -149,10 +150,11 @@ public final class Logins {
 
   /// Counts the session of an authenticated user until the caller runs the result.
   ///
-  /// @throws SqlException 3D000 for an unknown database, 55000 for one that accepts no connections,
-  ///   53300 when a limit is reached
+  /// @throws SqlException 28000 for a user without a role that may log in, 3D000 for an unknown
+  ///   database, 55000 for one that accepts no connections, 53300 when a limit is reached
   public Runnable admit(String user, String databaseName) {
     CatalogSnapshot now = catalog.latest();
+    RoleDescriptor role = Login.admitted(user, now);
     DatabaseDescriptor database =
         now.database(databaseName)
             .orElseThrow(() ->
@@ -164,7 +166,7 @@ public final class Logins {
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
           "database \"" + databaseName + "\" is not currently accepting connections");
     }
-    return limits.acquire(now.role(user).orElse(null), database);
+    return limits.acquire(role, database);
   }
 
   public static AuditEvent event(

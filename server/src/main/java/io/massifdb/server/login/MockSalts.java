@@ -37,17 +37,11 @@ final class MockSalts {
     }
   }
 
-  /// Reads the secret once; the first node that needs it makes it.
+  /// Reads the secret once.
   SecretKeySpec secret() {
     SecretKeySpec known = secret;
     if (known == null) {
-      byte[] stored = entries.get(SECRET);
-      while (stored == null) {
-        byte[] fresh = new byte[32];
-        random.nextBytes(fresh);
-        stored = entries.compareAndSet(SECRET, null, fresh) ? fresh : entries.get(SECRET);
-      }
-      known = new SecretKeySpec(stored, ALGORITHM);
+      known = new SecretKeySpec(entries.secret(SECRET, random), ALGORITHM);
       secret = known;
     }
     return known;

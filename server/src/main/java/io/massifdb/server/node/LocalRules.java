@@ -8,17 +8,13 @@ import io.massifdb.kvapi.RuleVersions;
 public final class LocalRules {
   private LocalRules() {}
 
-  /// Holds the fingerprint, which is computed at its first use.
-  private static final class Fingerprint {
-    static final String VALUE = ZoneDatabase.fingerprint();
-  }
-
   /// For embedded nodes, which share one JDK and should start quickly.
   public static RuleVersions versions() {
     return new RuleVersions(ZoneDatabase.version(), "", Collation.actualVersion());
   }
 
   public static RuleVersions withFingerprint() {
-    return new RuleVersions(ZoneDatabase.version(), Fingerprint.VALUE, Collation.actualVersion());
+    return new RuleVersions(
+        ZoneDatabase.version(), ZoneDatabase.fingerprint(), Collation.actualVersion());
   }
 }

@@ -109,6 +109,7 @@ public final class Node implements ClusterService, AutoCloseable {
   /// Starts replicas and background work; returns at once.
   public void start() {
     storage.start();
+    storage.version.afterFinalizing(() -> CatalogMigration.recordZoneRules(this));
     sql.start();
     cluster.start();
     health.start();
@@ -146,6 +147,14 @@ public final class Node implements ClusterService, AutoCloseable {
   /// Blocks until statements can be served: the system range is led and the first catalog is there.
   public void awaitReady() throws InterruptedException {
     STARTING.await(storage.seams.clock(), () -> storage.catalog.isInitialised() || closed);
+    markReady();
+  }
+
+  /// Also logs what an upgrade has left to the operator, since this node serves by the new rules.
+  public void markReady() {
+    if (isInitialised()) {
+      storage.version.leftovers().forEach(it -> LOG.warn("after the upgrade, {}", it));
+    }
     health.monitor.markReady();
   }
 
@@ -259,8 +268,10 @@ public final class Node implements ClusterService, AutoCloseable {
   @Override
   public ClusterReply finalizeUpgrade() {
     try {
+      List<String> leftovers = storage.version.leftovers();
       storage.version.finalizeUpgrade();
-      return versions();
+      return new ClusterReply.Versions(
+          storage.version.active(), storage.version.published(), leftovers);
     } catch (SqlException e) {
       return new ClusterReply.Refused(e.message() + (e.hint() == null ? "" : ". " + e.hint()));
     }

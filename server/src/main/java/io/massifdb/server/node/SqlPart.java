@@ -18,6 +18,7 @@ import io.massifdb.changefeed.subscription.worker.SubscriptionServices;
 import io.massifdb.cluster.job.JobKind;
 import io.massifdb.cluster.job.Jobs;
 import io.massifdb.cluster.metrics.Metrics;
+import io.massifdb.cluster.repair.RepairSettings;
 import io.massifdb.cluster.schedule.ScheduleRounds;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.execution.flow.Flows;
@@ -26,7 +27,6 @@ import io.massifdb.execution.memory.MemoryPool;
 import io.massifdb.execution.spill.SpillSpace;
 import io.massifdb.expression.call.NodeContext;
 import io.massifdb.expression.program.ScanProgramEvaluator;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Clock;
@@ -93,7 +93,9 @@ final class SqlPart {
     GatewayTransactions transactions = storage.transactions;
     CatalogStore catalog = storage.catalog;
     MemoryPool memory = new MemoryPool(settings.queryMemoryBytes());
-    SpillSpace spill = SpillSpace.open(seams.disk(), SpillSpace.DEFAULT_LIMIT_BYTES);
+    SpillSpace spill =
+        SpillSpace.open(seams.disk(), SpillSpace.DEFAULT_LIMIT_BYTES)
+            .withReserve(size -> RepairSettings.reserveBytes(size, storage.clusterSettings));
     this.copies =
         new NodeCopies(
             transactions,
@@ -212,12 +214,7 @@ final class SqlPart {
             services.sampler(),
             services.usage(),
             clock);
-    this.preparedUpkeep =
-        new PreparedUpkeep(
-            services.prepared(),
-            clock,
-            storage.localRanges,
-            () -> storage.version.isActive(FormatFeature.PREPARED_TRANSACTIONS));
+    this.preparedUpkeep = new PreparedUpkeep(services.prepared(), clock, storage.localRanges);
     this.slotUpkeep =
         new SlotUpkeep(streams.slots(), catalog::latest, catalog::loadNewest, storage.localRanges);
     this.indexJobs =

@@ -17,10 +17,10 @@ import io.massifdb.cluster.relay.RelayingTransport;
 import io.massifdb.cluster.settings.MemberSettings;
 import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.cluster.version.VersionRange;
+import io.massifdb.ddl.definition.EarlierBehaviour;
 import io.massifdb.ddl.gc.DroppedData;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.expression.program.ScanProgramEvaluator;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
@@ -120,11 +120,7 @@ final class StoragePart {
     this.admission = new Admission(settings.admission(), given.clock(), given.scheduler());
     this.relay =
         new RelayingTransport(
-            given.transport(),
-            given.clock(),
-            given.random().split("relay"),
-            this::presentMembers,
-            () -> clusterSettings.isActive(FormatFeature.MESSAGE_RELAY));
+            given.transport(), given.clock(), given.random().split("relay"), this::presentMembers);
     this.seams = given.through(relay).under(admission, metrics);
     this.identity = identity;
     this.addresses = addresses;
@@ -173,14 +169,8 @@ final class StoragePart {
             liveTransactions,
             new SnapshotHandover(snapshots, liveTransactions.statusSource(transport, clock)),
             settings.transactions());
-    transactions.useFeaturesWhen(clusterSettings::isActive);
-    this.spareIds =
-        new SpareIds(
-            self.id(),
-            oracle,
-            sender,
-            clock,
-            () -> clusterSettings.isActive(FormatFeature.RANGE_SNAPSHOTS));
+
+    this.spareIds = new SpareIds(self.id(), oracle, sender, clock);
     transactions.useSpareIds(spareIds);
     DeadlockClient deadlocks = new DeadlockClient(transport, clock, ranges, deadlockServer);
     this.catalog =
@@ -233,7 +223,7 @@ final class StoragePart {
                 holds),
             failure);
     localRanges.set(store, transactions.withDelegatedCommits(store));
-    this.placements = new CatalogPlacements(catalog::latest, clusterSettings::isActive);
+    this.placements = new CatalogPlacements(catalog::latest);
     store.keepBoundaries(placements::isBoundary);
     this.dropped =
         new DroppedData(
@@ -279,6 +269,10 @@ final class StoragePart {
             new RegisteredMembers(registry, identity.founders(), status),
             reason -> failure.failed(reason, new IllegalStateException(reason)));
     clusterSettings.followVersion(version::active);
+    version.findLeftoversWith(from ->
+        from <= EarlierBehaviour.LAST_FORMAT
+            ? EarlierBehaviour.ofCluster(catalog.latest())
+            : List.of());
   }
 
   /// Restores the last known members and system range, since none of the founders may be left.

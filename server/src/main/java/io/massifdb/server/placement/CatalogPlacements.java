@@ -5,28 +5,24 @@ import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.zone.ZoneSpans;
 import io.massifdb.catalog.zone.Zones;
 import io.massifdb.expression.codec.KeyCodec;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.placement.SpanPlacements;
 import java.util.Objects;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The placements of the node's catalog, recomputed lazily after a change. Thread-safe.
 public final class CatalogPlacements {
-  private record Computed(
-      CatalogSnapshot catalog, SpanPlacements placements, boolean configured, boolean joins) {}
+  private record Computed(CatalogSnapshot catalog, SpanPlacements placements, boolean configured) {}
 
   private final Supplier<CatalogSnapshot> catalogs;
-  private final Predicate<FormatFeature> isActive;
-  private volatile Computed computed =
-      new Computed(CatalogSnapshot.empty(), SpanPlacements.DEFAULT, false, false);
 
-  public CatalogPlacements(Supplier<CatalogSnapshot> catalogs, Predicate<FormatFeature> isActive) {
+  private volatile Computed computed =
+      new Computed(CatalogSnapshot.empty(), SpanPlacements.DEFAULT, false);
+
+  public CatalogPlacements(Supplier<CatalogSnapshot> catalogs) {
     this.catalogs = catalogs;
-    this.isActive = isActive;
   }
 
   /// Null until the node has read the catalog: nothing may be merged, moved or discarded yet.
@@ -36,8 +32,8 @@ public final class CatalogPlacements {
       return null;
     }
     Computed last = computed;
-    boolean joins = isActive.test(FormatFeature.TENANT_GROUPS);
-    if (last.catalog.version() != catalog.version() || last.joins != joins) {
+
+    if (last.catalog.version() != catalog.version()) {
       // Without any zone configuration, inspect only the changes instead of every table.
       boolean configured =
           last.configured
@@ -45,10 +41,7 @@ public final class CatalogPlacements {
                   .anyMatch(change -> !Zones.own(change.after()).isInherited());
       last =
           new Computed(
-              catalog,
-              configured ? ZoneSpans.of(catalog, joins) : SpanPlacements.DEFAULT,
-              configured,
-              joins);
+              catalog, configured ? ZoneSpans.of(catalog) : SpanPlacements.DEFAULT, configured);
       computed = last;
     }
     return last.placements;

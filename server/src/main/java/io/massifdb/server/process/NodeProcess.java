@@ -12,6 +12,7 @@ import io.massifdb.cluster.membership.NodeAddresses;
 import io.massifdb.cluster.membership.NodeEncryption;
 import io.massifdb.cluster.membership.NodeStanding;
 import io.massifdb.cluster.metrics.Metrics;
+import io.massifdb.cluster.repair.Ballast;
 import io.massifdb.cluster.repair.StoreRepair;
 import io.massifdb.cluster.rpc.AddressBook;
 import io.massifdb.cluster.rpc.EventLoops;
@@ -20,6 +21,7 @@ import io.massifdb.cluster.rpc.NettyTransport;
 import io.massifdb.cluster.rpc.TransportConfiguration;
 import io.massifdb.cluster.settings.MemberSettings;
 import io.massifdb.cluster.version.StoreFormat;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.encryption.EncryptedDisk;
@@ -44,6 +46,7 @@ import io.massifdb.server.lifecycle.Readiness;
 import io.massifdb.server.lifecycle.Sessions;
 import io.massifdb.server.memory.NodeMemory;
 import io.massifdb.server.metrics.CertificateMetrics;
+import io.massifdb.server.node.CatalogMigration;
 import io.massifdb.server.node.LocalRules;
 import io.massifdb.server.node.Node;
 import io.massifdb.server.node.NodeGauges;
@@ -141,6 +144,7 @@ public final class NodeProcess implements AutoCloseable {
     this.configuration = configuration;
     PrivateDirectory.prepare(configuration.data());
     this.disk = new FileDisk(configuration.data());
+    Ballast.releaseIfNeeded(disk);
     this.format = new StoreFormat(disk, configuration.data().toString());
     this.hasRunBefore = format.check() > 1;
     this.certificates = killed == null ? watchOf(configuration) : killed.certificates;
@@ -356,6 +360,7 @@ public final class NodeProcess implements AutoCloseable {
       membership.serve(member, undo -> drainOnRequest(member, undo));
       member.awaitReady();
       member.awaitSettings();
+      CatalogMigration.await(member, member.services().clock(), () -> closed);
       sql.serve(member.services(), member.directory());
       NodeDescriptor numbered = numbered(identity.self());
       console.show(new Console.View(numbered, member, Objects.requireNonNull(sql.logins()), audit));
@@ -633,7 +638,12 @@ public final class NodeProcess implements AutoCloseable {
 
   /// Initialises the cluster through this node, as `massif init` does. Blocks.
   public void initialise(String password) {
-    membership.initialiseHere(password);
+    initialise(password, PostgresVersion.DEFAULT);
+  }
+
+  /// @param version has no effect on a cluster that was initialised before
+  public void initialise(String password, PostgresVersion version) {
+    membership.initialiseHere(password, version.toString());
   }
 
   /// Drains and stops. Open transactions get a short grace; what was acknowledged stays.

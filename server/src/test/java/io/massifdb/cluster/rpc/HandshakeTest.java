@@ -11,6 +11,7 @@ import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Transport.Channel;
 import io.massifdb.server.seam.SystemClock;
+import io.netty.buffer.Unpooled;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -121,6 +122,38 @@ class HandshakeTest {
     assertThat(other.refusal(copy.greeting(0))).isNull();
     assertThat(other.refusal(knowing(2, 6).greeting(1))).isNull();
     assertThat(other.refusal(knowing(2, 7).greeting(1))).isNull();
+  }
+
+  @Test
+  void aMemberWithAnOutdatedDirectoryMayAskButNotSpeakAsItself() {
+    AddressBook book =
+        new AddressBook() {
+          @Override
+          public Optional<String> rpcAddress(NodeId node) {
+            return Optional.empty();
+          }
+
+          @Override
+          public long ageAtStart() {
+            return 7;
+          }
+
+          @Override
+          public boolean isOutdated(NodeId node, long ageAtStart) {
+            return node.value() == 2 && ageAtStart == 7;
+          }
+        };
+    Handshake other = new Handshake(VersionRange.THIS_BUILD, book);
+    other.becomeMember("cluster", 1);
+    Handshake copy = new Handshake(VersionRange.THIS_BUILD, book);
+    copy.becomeMember("cluster", 2);
+    Frame sent =
+        FrameCodec.decode(
+            Unpooled.wrappedBuffer(FrameCodec.encode(copy.greeting(1)).array())
+                .skipBytes(Integer.BYTES));
+    assertThat(other.refusal((Frame.Greeting) sent))
+        .isEqualTo("node 2 runs on an outdated copy of its data directory");
+    assertThat(other.refusal(copy.greeting())).isNull();
   }
 
   private static Handshake knowing(int number, long generationOfNode2) {

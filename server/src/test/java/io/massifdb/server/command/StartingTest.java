@@ -255,7 +255,7 @@ class StartingTest {
           .contains("is initialised", "reports PostgreSQL 18");
       node.process().ready().join();
       assertThat(massif(option + "18").succeeds()).contains("nothing changed");
-      assertThat(massif(option + "15").fails(1)).contains("reports 18, and cannot go back");
+      assertThat(massif(option + "15").fails(1)).contains("reports 18. To change it, run");
     }
   }
 

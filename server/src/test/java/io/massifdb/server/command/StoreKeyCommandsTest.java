@@ -114,7 +114,7 @@ class StoreKeyCommandsTest {
     Path format = folder.resolve("data/format");
     String present = Files.readString(format);
     Files.writeString(format, "6\n");
-    refused(START + " --store-key-file @one", 1, "until the upgrade to format version 14");
+    refused(START + " --store-key-file @one", 1, "until the upgrade to format version 15");
     Files.writeString(format, present);
 
     Path inside = Files.copy(folder.resolve("one"), folder.resolve("data/key"));

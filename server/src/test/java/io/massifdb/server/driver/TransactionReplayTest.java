@@ -266,9 +266,11 @@ class TransactionReplayTest {
     refusedAtRival("statements failed");
     run(c, "UPDATE t SET v = v + 1 WHERE k = 1; COMMIT; BEGIN");
     refusedAtRival("may commit");
+    run(c, "DO $$ BEGIN PERFORM pg_advisory_lock(1); END $$");
+    refusedAtRival("a rollback does not undo");
     meetRival(c);
     c.commit();
-    assertThat(values()).isEqualTo("1 0 0 0 61");
+    assertThat(values()).isEqualTo("1 0 0 0 71");
   }
 
   @Test

@@ -9,7 +9,6 @@ import io.massifdb.kvapi.trace.TraceParent;
 import io.massifdb.sqlengine.statement.telemetry.QueryId;
 import io.massifdb.sqlengine.statement.telemetry.Quoted;
 import io.netty.handler.ssl.NotSslRecordException;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -44,27 +43,9 @@ class LogTest {
   }
 
   @Test
-  void theNamesOfTheLastReleaseStillSelectTheirLoggers() {
-    LogLevels levels = LogLevels.parse("sqlengine=error,sqlengine.backup=debug,ddl.restore=trace");
-    assertThat(levels.of("io.massifdb.backup.export.BackupJob")).isEqualTo(Severity.DEBUG);
-    assertThat(levels.of("io.massifdb.backup.schedule.Schedules")).isEqualTo(Severity.ERROR);
-    assertThatThrownBy(() -> LogLevels.parse("sqlengine.back=debug"))
+  void anUnknownNameIsRefused() {
+    assertThatThrownBy(() -> LogLevels.parse("sqlengine.backup=debug"))
         .hasMessageContaining("is no package or class");
-  }
-
-  @Test
-  void everyFormerNameLeadsToAClass() throws Exception {
-    try (var file = LogLevels.class.getResourceAsStream("former-names.txt")) {
-      for (String line : new String(file.readAllBytes(), StandardCharsets.UTF_8).split("\n")) {
-        if (!line.startsWith("#") && line.contains(" ")) {
-          String present = line.split(" ")[1].replace('.', '/');
-          assertThat(line.split(" ")).doesNotHaveDuplicates();
-          assertThat(LogLevels.class.getResource("/io/massifdb/" + present + ".class"))
-              .as(line)
-              .isNotNull();
-        }
-      }
-    }
   }
 
   @Test

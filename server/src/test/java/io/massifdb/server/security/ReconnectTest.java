@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.PGConnection;
 import org.postgresql.jdbc.PgConnection;
 
@@ -75,6 +74,7 @@ class ReconnectTest {
           SET ROLE a / BEGIN / RESET ROLE / SELECT 1/0 / COMMIT                  | massif a -
           BEGIN / SET ROLE a / SAVEPOINT s / RESET ROLE / ROLLBACK TO s / COMMIT | massif a -
           BEGIN / SET ROLE a / SET LOCAL ROLE b / COMMIT AND CHAIN / ROLLBACK    | massif a -
+          SELECT set_config(lower('ROLE'), 'a', false)                           | massif a -
           BEGIN; SET ROLE a; COMMIT; SET my.x = 1; SELECT 1/0                    | massif a -
           """)
   void theSessionIsTheSame(String calls, String expected) throws SQLException {
@@ -129,19 +129,14 @@ class ReconnectTest {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "BEGIN; SET ROLE a; COMMIT AND CHAIN",
-        "SELECT set_config('ro' || 'le', 'a', false)"
-      })
-  void aRoleThatIsNotKnownEndsTheConnection(String sql) throws SQLException {
+  @Test
+  void aRoleThatWasCommittedSurvivesTheLossOfTheChainedTransaction() throws SQLException {
     try (Connection connection = connect()) {
-      execute(connection, sql);
+      execute(connection, "BEGIN; SET ROLE a; COMMIT AND CHAIN");
       lose(connection);
-      assertStaysDead(connection);
-      assertThatThrownBy(() -> execute(connection, "ROLLBACK")).isInstanceOf(SQLException.class);
-      assertStaysDead(connection);
+      assertThatThrownBy(() -> value(connection)).hasMessageContaining("rolled back");
+      connection.rollback();
+      assertThat(value(connection)).isEqualTo("massif a -");
     }
   }
 

@@ -75,8 +75,7 @@ class RelayedConnectionsTest {
               this);
       direct.becomeMember(cluster, id);
       transport =
-          new RelayingTransport(
-              direct, clock, new SecureRandomSource(), () -> List.of(A, B, C), () -> true);
+          new RelayingTransport(direct, clock, new SecureRandomSource(), () -> List.of(A, B, C));
       transport.serve();
       transport.register(
           Channel.WALL_CLOCK,

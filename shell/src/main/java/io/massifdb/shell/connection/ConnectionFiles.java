@@ -98,7 +98,7 @@ final class ConnectionFiles {
 
   private static List<String> lines(Host host, String file) throws ShellException {
     try (InputStream in = host.read(file)) {
-      TextLines source = new TextLines(in, file, () -> TextEncoding.DEFAULT);
+      TextLines source = new TextLines(in, file, () -> TextEncoding.DEFAULT.statedBy(""));
       List<String> lines = new ArrayList<>();
       for (String line = source.next(); line != null; line = source.next()) {
         lines.add(line);

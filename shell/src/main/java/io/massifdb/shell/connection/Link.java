@@ -101,6 +101,10 @@ public final class Link implements AutoCloseable {
     physical.setNetworkTimeout(Runnable::run, Math.toIntExact(limit.toMillis()));
   }
 
+  BaseConnection physical() {
+    return physical;
+  }
+
   QueryExecutor executor() {
     return executor;
   }

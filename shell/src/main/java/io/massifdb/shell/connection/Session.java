@@ -1,5 +1,7 @@
 package io.massifdb.shell.connection;
 
+import io.massifdb.jdbc.internal.session.GuardedRepeat;
+import io.massifdb.jdbc.internal.session.ReportedSession;
 import io.massifdb.shell.input.SqlToken;
 import io.massifdb.shell.output.ErrorText;
 import io.massifdb.shell.output.ResultTable;
@@ -10,12 +12,14 @@ import java.io.EOFException;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGNotification;
+import org.postgresql.core.BaseConnection;
 import org.postgresql.core.TransactionState;
 import org.postgresql.util.ServerErrorMessage;
 
@@ -37,7 +41,6 @@ public final class Session implements AutoCloseable {
   private final Prompter passwords;
   private ConnectionTarget target;
   private volatile Link link;
-  private SessionHistory history = new SessionHistory();
   private @Nullable Loss loss;
   private boolean scriptMustStop;
   private long lastUsedNanos = System.nanoTime();
@@ -50,8 +53,13 @@ public final class Session implements AutoCloseable {
     T on(Link link) throws SQLException;
   }
 
-  /// `token` lets another node tell what became of the transaction.
-  private record Loss(String reason, TransactionState transaction, @Nullable String token) {}
+  /// `token` lets another node tell what became of the transaction. `session` still has what its
+  /// server reported last.
+  private record Loss(
+      String reason,
+      TransactionState transaction,
+      @Nullable String token,
+      BaseConnection session) {}
 
   /// Connects; `askFirst` asks for the password before the server does.
   public Session(
@@ -80,7 +88,6 @@ public final class Session implements AutoCloseable {
     link.close();
     target = login.target();
     link = login.link();
-    history = new SessionHistory();
     loss = null;
   }
 
@@ -92,12 +99,12 @@ public final class Session implements AutoCloseable {
   /// Opens a second connection with the same settings, from any thread.
   public Callable<Link> sideConnections() {
     ConnectionTarget to = target;
-    List<String> settings = history.settings();
+    String settings = ReportedSession.settings(link.physical());
     return () -> {
       Link side = Link.open(to);
       try {
-        for (String statement : settings) {
-          side.run(statement);
+        if (settings != null && ReportedSession.isReported(side.physical())) {
+          ReportedSession.giveSettings(settings, side.physical());
         }
         return side;
       } catch (SQLException e) {
@@ -114,15 +121,7 @@ public final class Session implements AutoCloseable {
         sql,
         to -> {
           answers.clear();
-          try {
-            to.execute(sql, answers, notices);
-          } catch (SQLException e) {
-            if (!to.isLostBy(e)) {
-              history.ran(sql, answers, true, !inTransaction());
-            }
-            throw e;
-          }
-          history.ran(sql, answers, false, !inTransaction());
+          to.execute(sql, answers, notices);
           return answers;
         });
   }
@@ -147,13 +146,17 @@ public final class Session implements AutoCloseable {
       if (loss != null) {
         recover(loss, StatementEffect.of(sql), false);
       }
+      boolean mayHaveRun = false;
       for (boolean first = true; ; first = false) {
         try {
-          return attempt(work);
+          return mayHaveRun ? repeat(work) : attempt(work);
         } catch (SQLException e) {
           if (loss == null) {
             throw e;
           }
+          mayHaveRun =
+              loss.transaction() == TransactionState.IDLE
+                  && StatementEffect.of(sql) == StatementEffect.REPEATABLE;
           recover(
               loss, first && !cancelled ? StatementEffect.of(sql) : StatementEffect.MIXED, true);
         }
@@ -161,6 +164,19 @@ public final class Session implements AutoCloseable {
     } finally {
       busy = false;
       lastUsedNanos = System.nanoTime();
+    }
+  }
+
+  /// A view may hide an effect of what looks like a read, and only the server can tell.
+  private <T> T repeat(Work<T> work) throws SQLException {
+    try {
+      return attempt(to -> GuardedRepeat.run(to.physical(), () -> work.on(to)));
+    } catch (SQLException e) {
+      if (loss != null) {
+        throw e;
+      }
+      scriptMustStop = true;
+      throw report(reason(e), true, outcome(true, false), "");
     }
   }
 
@@ -182,7 +198,9 @@ public final class Session implements AutoCloseable {
 
   private void lose(String reason, TransactionState transaction) {
     String token = link.executor().getParameterStatus("massif.transaction_token");
-    loss = new Loss(reason, transaction, token == null || token.isEmpty() ? null : token);
+    loss =
+        new Loss(
+            reason, transaction, token == null || token.isEmpty() ? null : token, link.physical());
     link.executor().abort();
   }
 
@@ -220,11 +238,7 @@ public final class Session implements AutoCloseable {
         committed = outcome.equals("committed");
         unknown = !committed && !outcome.equals("aborted");
       }
-      if (committed) {
-        history.commit();
-      }
-      history.rollBack();
-      gone = history.restore(link);
+      gone = restore(lost.session(), committed || unknown);
       if (committed) {
         link.run("BEGIN"); // For the COMMIT that is sent again.
       } else if (inTransaction && !commits) {
@@ -232,8 +246,7 @@ public final class Session implements AutoCloseable {
       }
     } catch (SQLException e) {
       scriptMustStop = true;
-      loss = ends ? new Loss(lost.reason(), TransactionState.IDLE, null) : lost;
-      history.rollBack();
+      loss = ends ? new Loss(lost.reason(), TransactionState.IDLE, null, lost.session()) : lost;
       throw report(
           headline,
           unknown,
@@ -264,6 +277,30 @@ public final class Session implements AutoCloseable {
             ? "The transaction was committed. "
             : inTransaction ? "The transaction was rolled back. " : "";
     warnings.accept("WARNING:  " + headline + "\nDETAIL:  " + outcome + reconnected);
+  }
+
+  /// Gives the new session the settings and the role of the lost one, and names what it lacks.
+  private List<String> restore(BaseConnection lost, boolean mayHaveCommitted) throws SQLException {
+    List<String> gone = new ArrayList<>();
+    String held = ReportedSession.held(lost);
+    if (held != null) {
+      gone.add(held);
+    }
+    if (!ReportedSession.isReported(lost)) {
+      return gone;
+    }
+    if (mayHaveCommitted && ReportedSession.changesAtCommit(lost)) {
+      gone.add("what its last transaction has set");
+    }
+    try {
+      ReportedSession.copySettings(lost, link.physical());
+    } catch (SQLException e) {
+      if (link.isLostBy(e)) {
+        throw e;
+      }
+      gone.add("its role and settings");
+    }
+    return gone;
   }
 
   private static String outcome(boolean unknown, boolean inTransaction) {

@@ -6,7 +6,7 @@ import java.util.Set;
 
 /// The effect of a text on the transaction, which decides what a lost connection means.
 public enum StatementEffect {
-  /// May be sent a second time: a plain read, a SET or a BEGIN.
+  /// Looks like a plain read, a SET or a BEGIN. It is sent a second time if the server agrees.
   REPEATABLE,
   COMMIT,
   ROLLBACK,

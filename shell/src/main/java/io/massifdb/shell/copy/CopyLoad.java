@@ -66,7 +66,8 @@ public final class CopyLoad {
       }
     }
     try (InputStream in = open()) {
-      return load(new TextLines(in, copy.name(), () -> encoding));
+      TextEncoding ofFile = encoding.statedBy(TextEncoding.COPY_OPTION);
+      return load(new TextLines(in, copy.name(), () -> ofFile));
     } catch (IOException e) {
       throw ShellException.of(copy.name(), e);
     } finally {
@@ -115,11 +116,10 @@ public final class CopyLoad {
     data = lines;
     linesBefore = lines.line();
     SqlToken option = copy.option("ENCODING");
-    TextEncoding named = option == null ? null : TextEncoding.of(option.value(), false);
+    TextEncoding named =
+        option == null ? null : TextEncoding.of(option.value(), TextEncoding.COPY_OPTION);
     Runnable restore =
-        lines instanceof TextLines text && (named != null || !isInline())
-            ? text.asCopyData(named)
-            : () -> {};
+        lines instanceof TextLines text && named != null ? text.asCopyData(named) : () -> {};
     try {
       // Rows in a script are as their author, often pg_dump, meant them.
       boolean isFile = !isInline() || linesBefore == 0;

@@ -51,7 +51,7 @@ final class ConnectionCommands {
         if (encoding == null) {
           output.message(context.encoding().name());
         } else {
-          context.setEncoding(TextEncoding.of(encoding, true));
+          context.setEncoding(TextEncoding.of(encoding, "\\encoding"));
         }
       }
       default -> {

@@ -43,7 +43,7 @@ public final class Context {
   }
 
   public Charset charset() {
-    return encoding.charset();
+    return encoding.outputCharset();
   }
 
   void setEncoding(TextEncoding newEncoding) {

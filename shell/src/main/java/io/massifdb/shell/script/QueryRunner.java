@@ -243,7 +243,7 @@ final class QueryRunner implements Catalog {
     if (statements.size() > 1 || !encoding.matches()) {
       return false;
     }
-    context.setEncoding(TextEncoding.of(encoding.group(1), true));
+    context.setEncoding(TextEncoding.of(encoding.group(1), "SET client_encoding"));
     return true;
   }
 

@@ -12,7 +12,6 @@ import io.massifdb.catalog.name.SearchOrder;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.execution.reference.KeyEvents;
 import io.massifdb.execution.trigger.StatementTriggers;
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -39,9 +38,13 @@ public final class DeferredChecks {
     this.session = session;
   }
 
-  /// Runs all checks that the transaction has deferred.
+  /// Runs all checks that the transaction has deferred, before its commit. A parent without a lock
+  /// may be gone by now, which matters only if a row still refers to it.
   public void run() {
     run(_ -> true);
+    for (KeyEvents keys : transaction.deferred().references().unlocked().groups()) {
+      lockedParents(keys).narrowToGone(keys, gone -> actions().check(gone));
+    }
   }
 
   /// Triggers fire first, since they may add keys to check and repair pending violations.
@@ -60,7 +63,7 @@ public final class DeferredChecks {
     }
   }
 
-  private void check(KeyEvents keys) {
+  private DeferredParents lockedParents(KeyEvents keys) {
     DeferredParents parents;
     do {
       parents =
@@ -71,15 +74,21 @@ public final class DeferredChecks {
               transaction.schema().catalog(),
               statements.evaluation());
     } while (keys.kind() == KeyEvents.Kind.MISSING && !parents.lock(keys));
-    ReferentialActions actions =
-        new ReferentialActions(
-            statements,
-            transaction.kv(),
-            transaction.schema(),
-            transaction.locks(),
-            transaction.deferred().references(),
-            new StatementTriggers(statements.triggers()));
-    parents.narrow(keys, actions::check);
+    return parents;
+  }
+
+  private ReferentialActions actions() {
+    return new ReferentialActions(
+        statements,
+        transaction.kv(),
+        transaction.schema(),
+        transaction.locks(),
+        transaction.deferred().references(),
+        new StatementTriggers(statements.triggers()));
+  }
+
+  private void check(KeyEvents keys) {
+    lockedParents(keys).narrow(keys, actions()::check);
     // Keep the keys while there are savepoints: a rollback may undo the rows that made the check
     // pass.
     if (transaction.savepoints().isEmpty()) {
@@ -94,7 +103,7 @@ public final class DeferredChecks {
     if (names.isEmpty()) {
       deferred.setAll(toDeferred);
       if (!toDeferred) {
-        run();
+        run(_ -> true);
       }
       return;
     }
@@ -125,8 +134,7 @@ public final class DeferredChecks {
 
   private void addNamed(TableDescriptor table, String name, Map<Long, ForeignKey.Timing> found) {
     if (Each.any(table.checks(), it -> it.name().equals(name))
-        || (transaction.schema().catalog().postgresVersion().isAtLeast(PostgresVersion.V18)
-            && NotNullNames.column(table, name).isPresent())) {
+        || NotNullNames.column(table, name).isPresent()) {
       found.put(0L, ForeignKey.Timing.NOT_DEFERRABLE);
     }
     PartitionTree.foreignKeys(transaction.schema().catalog(), table).stream()

@@ -3,6 +3,7 @@ package io.massifdb.sqlengine.execution;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.access.TransactionAccess;
 import io.massifdb.execution.reference.KeyEvents;
 import io.massifdb.execution.reference.ParentKeys;
@@ -17,9 +18,11 @@ import io.massifdb.sqlengine.transaction.TransactionLocks;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Finds and locks the parent rows of a deferred foreign key when it is checked at READ COMMITTED.
@@ -81,12 +84,40 @@ public record DeferredParents(
     String schema = catalog.schema(child.schemaId()).orElseThrow().name();
     Supplier<SqlException> gone = ForeignKeyChecker.parentGone(schema, child.name(), check);
     Transaction open = kv.open();
+    DataAccess data = new TransactionAccess(open, false);
+    boolean[] isUnlocked = {false};
     try (KeyEvents orphans =
         keys.withoutParent(
             check,
-            new TransactionAccess(open, false),
             evaluation,
-            parents -> open.failIfGone(parents, gone))) {
+            (parents, missing) -> {
+              data.requirePresent(parents, missing);
+              isUnlocked[0] |= open.failIfGone(parents, gone);
+            })) {
+      if (isUnlocked[0]) {
+        deferredReferences.unlocked().addCopy(keys);
+      }
+      if (!orphans.isEmpty()) {
+        unsettled.accept(orphans);
+      }
+    }
+  }
+
+  /// Passes on those of the [DeferredReferences#unlocked] keys whose parent another transaction has
+  /// removed, if there are any.
+  void narrowToGone(KeyEvents keys, Consumer<KeyEvents> unsettled) {
+    ReferenceCheck check = checkOf(keys);
+    if (check == null) {
+      return;
+    }
+    try (KeyEvents orphans =
+        keys.withoutParent(
+            check,
+            evaluation,
+            (parents, missing) -> {
+              List<Boolean> present = kv.open().forgetGone(parents);
+              IntStream.range(0, parents.size()).filter(i -> !present.get(i)).forEach(missing);
+            })) {
       if (!orphans.isEmpty()) {
         unsettled.accept(orphans);
       }

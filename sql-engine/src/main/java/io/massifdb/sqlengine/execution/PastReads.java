@@ -29,12 +29,14 @@ import io.massifdb.txnlayer.RecentTime;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +58,10 @@ public final class PastReads implements PastMoments {
 
   /// The oldest comes first.
   private final Map<HistoryAccess.Reader, View> views = new LinkedHashMap<>();
+
+  /// The moments of this transaction that were recent when a statement last named them. A cursor
+  /// may open its view much later.
+  private final Set<HistoryAccess.Reader> recent = new HashSet<>();
 
   private @Nullable View current;
 
@@ -100,6 +106,7 @@ public final class PastReads implements PastMoments {
     if (committed && transaction.status().isNested()) {
       transaction.anchors().statementEnded(); // a procedure may run for hours
     }
+    recent.clear();
     if (!views.isEmpty()) {
       views.values().forEach(it -> it.snapshot.reader().rollback());
       views.clear();
@@ -125,6 +132,12 @@ public final class PastReads implements PastMoments {
     requirePresent();
     HistoryAccess.Reader reader =
         new HistoryAccess.Reader(session.user().current(), millisOf(clause));
+    long present = transaction.anchors().millis(() -> transactions.now().millis());
+    if (AsOfTimestamp.isRecent(reader.millis(), present)) {
+      recent.add(reader);
+    } else {
+      recent.remove(reader);
+    }
     return new Moment(reader, during(view(reader), session.searchPath()::order));
   }
 
@@ -133,12 +146,12 @@ public final class PastReads implements PastMoments {
   private long millisOf(AsOf clause) {
     LongSupplier now = () -> transactions.now().millis();
     EvaluationContext context = executor.evaluation(List.of());
-    RecentTime recent = transactions.recentTime();
-    if (recent == null) {
+    RecentTime known = transactions.recentTime();
+    if (known == null) {
       return AsOfTimestamp.millis(clause, transaction.anchors().millis(now), now, context);
     }
-    long issued = recent.issued().millis();
-    long estimate = recent.presentMillis();
+    long issued = known.issued().millis();
+    long estimate = known.presentMillis();
     LongSupplier present =
         () ->
             AsOfTimestamp.millis(clause, estimate, () -> Long.MAX_VALUE, context) < issued
@@ -162,7 +175,7 @@ public final class PastReads implements PastMoments {
       closeIdle(IDLE_MAX);
       Transaction begun = transactions.beginAsOf(reader.millis());
       try {
-        view = view(begun, reader.role());
+        view = view(begun, reader.role(), recent.contains(reader));
       } catch (RuntimeException | Error e) {
         begun.rollback();
         throw e;
@@ -175,12 +188,12 @@ public final class PastReads implements PastMoments {
   /// Returns a role's view of an exact timestamp. It keeps no history and needs no end.
   public View at(Timestamp timestamp, String role) {
     requirePresent();
-    return view(history.readAt(timestamp), role);
+    return view(history.readAt(timestamp), role, /* isRecent= */ false);
   }
 
-  private View view(Transaction reader, String role) {
+  private View view(Transaction reader, String role, boolean isRecent) {
     return new View(
-        new PastSnapshot(reader, catalogs.read(reader), role),
+        new PastSnapshot(reader, catalogs.read(reader), role, isRecent),
         new PolicyInputs(transaction.status(), transaction.kv(), transaction.schema(), history));
   }
 

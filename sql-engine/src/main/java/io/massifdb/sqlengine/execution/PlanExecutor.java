@@ -33,6 +33,7 @@ import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.execution.bulk.BulkLoads;
 import io.massifdb.sqlengine.execution.plan.SessionPlans;
 import io.massifdb.sqlengine.execution.portal.Arguments;
+import io.massifdb.sqlengine.execution.retry.RepeatGuard;
 import io.massifdb.sqlengine.execution.retry.StatementRetries;
 import io.massifdb.sqlengine.execution.routine.SessionRoutines;
 import io.massifdb.sqlengine.state.activity.RunningStatement;
@@ -76,6 +77,7 @@ public final class PlanExecutor {
   private final SessionTriggers triggers;
   private final SessionJournal journal;
   private final StatementRetries retries;
+  private final RepeatGuard repeats;
   private boolean followed;
 
   public PlanExecutor(
@@ -117,6 +119,7 @@ public final class PlanExecutor {
     this.past = new PastReads(session, transaction, transactions, catalogStore, history, this);
     plans.resolvePastBy(past);
     this.bulk = bulk;
+    this.repeats = new RepeatGuard(session, transaction.status(), transaction.schema());
     this.triggers =
         new SessionTriggers(
             session,
@@ -137,6 +140,10 @@ public final class PlanExecutor {
 
   public StatementRetries retries() {
     return retries;
+  }
+
+  public RepeatGuard repeats() {
+    return repeats;
   }
 
   public InternalExecutor internal() {
@@ -224,6 +231,9 @@ public final class PlanExecutor {
       AccessCheck.requireAllRows(accesses);
     }
     AccessCheck.require(accesses, catalog, now, rights);
+    if (session.user().isUnasked()) {
+      session.user().foreignCode().requireNoneIn(accesses);
+    }
     if (transaction.kv().readsChosenPast()) {
       Objects.requireNonNullElse(past.policyInputs(), policyInputs)
           .requireUnchanged(accesses, rights);
@@ -242,6 +252,7 @@ public final class PlanExecutor {
   }
 
   public void requireWritable(PlannedStatement plan) {
+    repeats.admit(plan);
     // A routine's writes are refused when it attempts them.
     if (!plan.readOnly()
         && transaction.characteristics().isReadOnly()

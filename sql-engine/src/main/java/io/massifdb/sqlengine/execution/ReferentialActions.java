@@ -14,7 +14,6 @@ import io.massifdb.execution.ResultCursor;
 import io.massifdb.execution.reference.KeyEvents;
 import io.massifdb.execution.reference.ReferenceEvents;
 import io.massifdb.execution.trigger.StatementTriggers;
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.ShownValues;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -44,7 +43,6 @@ import org.jspecify.annotations.Nullable;
 /// actions. Their reads are validated at commit at every isolation level, so that no new reference
 /// can appear unnoticed.
 public final class ReferentialActions {
-  private static final SqlState RESTRICT_VIOLATION = new SqlState("23001");
 
   private final InternalExecutor statements;
   private final KvTransaction kv;
@@ -613,11 +611,9 @@ public final class ReferentialActions {
     return keyInUse(reference, values, SqlState.FOREIGN_KEY_VIOLATION, "", "still referenced");
   }
 
-  /// PostgreSQL 18 gives RESTRICT an SQLSTATE of its own, which older programs do not expect.
   private SqlException restricted(Reference reference, String values) {
-    return catalogView.catalog().postgresVersion().isAtLeast(PostgresVersion.V18)
-        ? keyInUse(reference, values, RESTRICT_VIOLATION, "RESTRICT setting of ", "referenced")
-        : stillReferenced(reference, values);
+    return keyInUse(
+        reference, values, SqlState.RESTRICT_VIOLATION, "RESTRICT setting of ", "referenced");
   }
 
   private SqlException keyInUse(

@@ -9,10 +9,11 @@ import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockRequest;
+import io.massifdb.execution.reference.KeyEvents;
+import io.massifdb.execution.spill.Workspace;
 import io.massifdb.execution.trigger.TriggerCall;
 import io.massifdb.execution.trigger.TriggerSession;
 import io.massifdb.execution.trigger.TriggerSite;
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
@@ -70,11 +71,8 @@ public final class SessionTriggers implements TriggerSession {
   }
 
   @Override
-  public @Nullable Owner queuingRole() {
-    CatalogSnapshot catalog = catalogView.catalog();
-    return catalog.postgresVersion() == PostgresVersion.V15
-        ? null
-        : Owner.named(session.user().current()).byId(catalog);
+  public Owner queuingRole() {
+    return Owner.named(session.user().current()).byId(catalogView.catalog());
   }
 
   public void statementBegins(List<LockRequest> locks) {
@@ -94,8 +92,17 @@ public final class SessionTriggers implements TriggerSession {
   }
 
   @Override
-  public void failIfGone(List<Key> parents, Supplier<SqlException> violation) {
-    kv.open().failIfGone(parents, violation);
+  public boolean failIfGone(List<Key> parents, Supplier<SqlException> violation) {
+    return kv.open().failIfGone(parents, violation);
+  }
+
+  @Override
+  public void noteUnlocked(
+      long keyOid, List<SqlType> types, @Nullable Object[] values, Workspace workspace) {
+    deferredReferences
+        .unlocked()
+        .group(keyOid, KeyEvents.Kind.MISSING, types, workspace)
+        .add(values);
   }
 
   @Override

@@ -55,6 +55,12 @@ public final class TransactionOpener {
   /// begins.
   public void readPast(AsOf asOf) {
     EvaluationContext context = executor.evaluation(List.of());
-    transaction.readPast(asOf, now -> AsOfTimestamp.millis(asOf, now, context));
+    transaction.readPast(
+        asOf,
+        now -> {
+          long millis = AsOfTimestamp.millis(asOf, now, context);
+          transaction.kv().noteRecent(AsOfTimestamp.isRecent(millis, now));
+          return millis;
+        });
   }
 }

@@ -17,6 +17,7 @@ import io.massifdb.sqlengine.session.protocol.CopySubprotocol;
 import io.massifdb.sqlengine.session.protocol.ExtendedQueries;
 import io.massifdb.sqlengine.session.protocol.SimpleQueries;
 import io.massifdb.sqlengine.session.resources.SessionResources;
+import io.massifdb.sqlengine.session.resources.StateReports;
 import io.massifdb.sqlengine.session.services.ChangeStreams;
 import io.massifdb.sqlengine.session.services.SqlServices;
 import io.massifdb.sqlengine.state.activity.SessionReport;
@@ -32,6 +33,7 @@ import io.massifdb.sqlengine.statement.ttl.ExpiredRows;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlfrontend.lexer.LegacyStrings;
+import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.systemcatalog.state.Activity;
 import io.massifdb.systemcatalog.state.SystemState;
 import java.time.Duration;
@@ -65,6 +67,7 @@ public final class Session implements SessionPort {
   private final Attempts attempts;
   private final Timeouts timeouts;
   private final SessionResources resources;
+  private final StateReports reports;
   private final TemporaryTables temporary;
   private final CopySubprotocol copy;
   private final SimpleQueries simple;
@@ -103,6 +106,7 @@ public final class Session implements SessionPort {
     this.attempts = parts.attempts;
     this.timeouts = parts.timeouts;
     this.resources = parts.resources;
+    this.reports = parts.reports;
     this.temporary = parts.temporary;
     this.copy = parts.copy;
     this.simple = parts.simple;
@@ -169,6 +173,16 @@ public final class Session implements SessionPort {
     resources.notifications().deliver(writer);
   }
 
+  @Override
+  public @Nullable SqlException notificationLoss() {
+    return resources.notifications().loss();
+  }
+
+  /// Tells a driver that has asked for it how the session has changed.
+  public void reportState() {
+    reports.send();
+  }
+
   /// Returns the session's row of `pg_stat_activity`. Callable from any thread.
   public SystemState.SessionActivity activity(@Nullable String address, int port) {
     return activity.show(processId, context.databaseId(), opening.login(), address, port);
@@ -231,9 +245,13 @@ public final class Session implements SessionPort {
   }
 
   private String conforming(String sql) {
-    return context.settings().get("standard_conforming_strings").equals("on")
-        ? sql
-        : LegacyStrings.conforming(sql);
+    String text =
+        context.settings().get("standard_conforming_strings").equals("on")
+            ? sql
+            : LegacyStrings.conforming(sql);
+    return context.settings().get("transform_null_equals").equals("on")
+        ? SqlParser.withNullTests(text)
+        : text;
   }
 
   @Override

@@ -78,7 +78,9 @@ final class SessionOpening {
       // than miss rows.
       defaults.putIfAbsent("row_security", "off");
     }
-    SessionStart start = new SessionStart(settings, defaults, parameters);
+    SessionStart start =
+        new SessionStart(
+            settings, defaults, parameters, authentication instanceof Authentication.Internal);
     start.settings();
     writer.filterNotices(settings::wantsNotice);
     this.activity = new ShownActivity(services::nowMicros, settings.get("application_name"));

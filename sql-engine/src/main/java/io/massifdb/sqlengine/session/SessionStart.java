@@ -4,7 +4,6 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.ignored.IgnoredNotice;
 import io.massifdb.expression.ignored.IgnoredOptions;
-import io.massifdb.expression.ignored.PostgresSetting;
 import io.massifdb.sqlengine.state.settings.SessionSettings;
 import io.massifdb.sqlengine.state.settings.SettingDefinition;
 import io.massifdb.sqlengine.transaction.user.SessionUser;
@@ -23,11 +22,17 @@ public final class SessionStart {
   private final SessionSettings settings;
   private final Map<String, String> defaults;
   private final Map<String, String> parameters;
+  private final boolean byServer;
   private final List<IgnoredNotice> notices = new ArrayList<>();
 
   /// @param parameters the parameters of the start-up message
+  /// @param byServer whether the server itself chose them, and so needs no permission
   public SessionStart(
-      SessionSettings settings, Map<String, String> defaults, Map<String, String> parameters) {
+      SessionSettings settings,
+      Map<String, String> defaults,
+      Map<String, String> parameters,
+      boolean byServer) {
+    this.byServer = byServer;
     this.settings = settings;
     this.defaults = defaults;
     this.parameters = parameters;
@@ -38,10 +43,7 @@ public final class SessionStart {
     parameters.forEach((name, value) -> {
       switch (name) {
         case "user", "database", "replication" -> {}
-        case "options" ->
-            StartupOptions.parse(
-                    value, word -> notices.add(Ignored.UNKNOWN_OPTION.of("start-up option", word)))
-                .forEach(this::applyRequested);
+        case "options" -> StartupOptions.parseAll(value).forEach(this::applyRequested);
         default -> applyRequested(name, value);
       }
     });
@@ -52,31 +54,16 @@ public final class SessionStart {
     return List.copyOf(notices);
   }
 
+  /// A client relies on what it asks for, so a request that cannot be met refuses the login.
   private void applyRequested(String name, String value) {
-    if (SettingDefinition.find(name) == null && !name.contains(".")) {
-      notices.add(Ignored.UNKNOWN_OPTION.of("start-up parameter", name));
+    if (!byServer) {
+      settings.requireSettable(name);
     }
-    if (!settings.maySet(name)) {
-      notices.add(Ignored.SUPERUSER_SETTING.of("start-up parameter", name));
-      return;
-    }
-    try {
-      if (!settings.get("is_superuser").equals("on")) {
-        PostgresSetting.requireNoReplicaRole(name, value);
-      }
-      apply(name, value);
-      IgnoredOptions.setting(name, value).ifPresent(notices::add);
-    } catch (SqlException e) {
-      // Clients of earlier releases could log in with any value of these.
-      if (PostgresSetting.find(name) == null
-          && !name.equalsIgnoreCase(SettingDefinition.TRACE_PARENT)) {
-        throw e;
-      }
-      notices.add(Ignored.UNSUPPORTED_VALUE.of("start-up parameter", name));
-    }
+    apply(name, value);
+    IgnoredOptions.setting(name, value).ifPresent(notices::add);
   }
 
-  /// A stored default may no longer be valid, which must not prevent a login.
+  /// A stored default may no longer be valid. As in PostgreSQL, that must not prevent a login.
   private void applyDefault(String name, String value) {
     try {
       apply(name, value);

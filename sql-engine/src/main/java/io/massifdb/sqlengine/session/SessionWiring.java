@@ -27,7 +27,9 @@ import io.massifdb.sqlengine.session.dispatch.StatementRunner;
 import io.massifdb.sqlengine.session.protocol.CopySubprotocol;
 import io.massifdb.sqlengine.session.protocol.ExtendedQueries;
 import io.massifdb.sqlengine.session.protocol.SimpleQueries;
+import io.massifdb.sqlengine.session.resources.CarriedSettings;
 import io.massifdb.sqlengine.session.resources.SessionResources;
+import io.massifdb.sqlengine.session.resources.StateReports;
 import io.massifdb.sqlengine.session.services.SqlServices;
 import io.massifdb.sqlengine.state.activity.ShownActivity;
 import io.massifdb.sqlengine.state.authorization.ErrorDetails;
@@ -84,6 +86,7 @@ final class SessionWiring {
   final Attempts attempts;
   final Timeouts timeouts;
   final SessionResources resources;
+  final StateReports reports;
   final TemporaryTables temporary;
   final CopySubprotocol copy;
   final SimpleQueries simple;
@@ -143,6 +146,11 @@ final class SessionWiring {
 
     // Queries and DML.
     executor = executor();
+    var carried =
+        new CarriedSettings(
+            session.settings(), session.user(), transaction.status(), resources.sequences());
+    reports =
+        new StateReports(session, transaction, resources, carried, services.catalog(), writer);
     resources.routines().spoolBy(executor::spool);
     resources.connect(new SessionPast(session, services.history(), executor));
     var opener = new TransactionOpener(transaction, executor);
@@ -215,6 +223,7 @@ final class SessionWiring {
                 services.planner(),
                 services.usage(),
                 services.sequences(),
+                services.version(),
                 services.spill(),
                 services.jobs(),
                 transaction,
@@ -235,6 +244,8 @@ final class SessionWiring {
             kv,
             transaction.audit(),
             resources,
+            executor.repeats(),
+            carried,
             contexts,
             ddl,
             preparer,
@@ -253,7 +264,6 @@ final class SessionWiring {
                 session,
                 services.prepared(),
                 services.catalog(),
-                services.version(),
                 services.clock(),
                 writer,
                 transaction,
@@ -261,7 +271,6 @@ final class SessionWiring {
                 portals,
                 round),
             new SettingCommands(
-                writer,
                 rows,
                 status,
                 transaction.characteristics(),

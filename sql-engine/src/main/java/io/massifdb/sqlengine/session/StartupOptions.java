@@ -1,5 +1,7 @@
 package io.massifdb.sqlengine.session;
 
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,12 +13,24 @@ import java.util.function.Consumer;
 public final class StartupOptions {
   private StartupOptions() {}
 
+  /// Skips the words that set nothing, as in the options for another server.
   public static Map<String, String> parse(String text) {
     return parse(text, _ -> {});
   }
 
-  /// `unknown` gets the words that set nothing.
-  static Map<String, String> parse(String text, Consumer<String> unknown) {
+  /// @throws SqlException 42601 for a word that sets nothing
+  static Map<String, String> parseAll(String text) {
+    return parse(
+        text,
+        word -> {
+          throw new SqlException(
+                  SqlState.SYNTAX_ERROR,
+                  "invalid command-line argument for server process: " + word)
+              .withHint("Write each setting as -c name=value.");
+        });
+  }
+
+  private static Map<String, String> parse(String text, Consumer<String> unknown) {
     Map<String, String> settings = new LinkedHashMap<>();
     List<String> words = words(text);
     for (int i = 0; i < words.size(); i++) {
@@ -24,14 +38,13 @@ public final class StartupOptions {
       String assignment = "";
       if (word.equals("-c") && i + 1 < words.size()) {
         assignment = words.get(++i);
-      } else if (word.startsWith("-c")) {
+      } else if (word.startsWith("-c") || word.startsWith("--")) {
         assignment = word.substring(2);
-      } else if (word.startsWith("--")) {
-        assignment = word.substring(2).replace('-', '_');
       }
       int equals = assignment.indexOf('=');
       if (equals > 0) {
-        settings.put(assignment.substring(0, equals), assignment.substring(equals + 1));
+        settings.put(
+            assignment.substring(0, equals).replace('-', '_'), assignment.substring(equals + 1));
       } else {
         unknown.accept(words.get(i));
       }

@@ -17,9 +17,17 @@ public final class AsOfTimestamp {
   /// Older than the closed timestamps of active ranges, with time for them to reach the followers.
   static final long FOLLOWER_READ_MILLIS = 4_800;
 
+  /// How far back a role may read without owning the table or having `pg_read_history`.
+  private static final long RECENT_MILLIS = 5_000;
+
   private static final long MICROS_PER_DAY = 86_400_000_000L;
 
   private AsOfTimestamp() {}
+
+  /// Whether a time is hardly older than that of a follower read.
+  public static boolean isRecent(long millis, long nowMillis) {
+    return nowMillis - millis <= RECENT_MILLIS;
+  }
 
   public static long millis(AsOf asOf, long nowMillis, EvaluationContext context) {
     return millis(asOf, nowMillis, () -> nowMillis, context);

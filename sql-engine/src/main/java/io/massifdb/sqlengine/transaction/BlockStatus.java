@@ -61,6 +61,10 @@ public final class BlockStatus {
     return isExplicit() || isFailed() || isNested();
   }
 
+  public Repetition repetition() {
+    return nesting.repetition();
+  }
+
   public char protocolStatus() {
     return switch (state) {
       case IDLE, IMPLICIT -> 'I';

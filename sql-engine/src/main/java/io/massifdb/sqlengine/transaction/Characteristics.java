@@ -3,6 +3,7 @@ package io.massifdb.sqlengine.transaction;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlengine.state.settings.SessionSettings;
+import io.massifdb.sqlengine.state.settings.SettingDefinition;
 import io.massifdb.sqlfrontend.tree.Utility.TransactionModes;
 import io.massifdb.txnlayer.IsolationLevel;
 import java.util.Locale;
@@ -44,12 +45,13 @@ public final class Characteristics {
     adopt(settings.get("default_transaction_isolation"), isOn("default_transaction_read_only"));
   }
 
-  /// A rollback to a savepoint restores all settings, and the access mode follows them.
+  /// A rollback to a savepoint restores all settings, and the access mode with them.
   Savepoints.Mark mark() {
     Runnable restore = settings.restorer();
+    boolean only = readOnly;
     return () -> {
       restore.run();
-      readOnly = isOn("transaction_read_only");
+      readOnly = only;
     };
   }
 
@@ -57,11 +59,26 @@ public final class Characteristics {
     readOnly = false;
   }
 
+  /// Changes a mode by the name of its setting.
+  ///
+  /// @param inQuery whether a query asks, which counts as the transaction's first
+  public void set(String name, String value, boolean inQuery) {
+    setModes(
+        name.equalsIgnoreCase("transaction_isolation")
+            ? new TransactionModes(value, null, null)
+            : new TransactionModes(null, SettingDefinition.isOn(name, value), null),
+        inQuery || kv.hasBegun());
+  }
+
   public void setModes(TransactionModes modes) {
+    setModes(modes, kv.hasBegun());
+  }
+
+  private void setModes(TransactionModes modes, boolean begun) {
     String level = modes.isolation();
     Boolean only = modes.readOnly();
     if (level != null) {
-      if (kv.hasBegun() && isolation != parse(level)) {
+      if (begun && isolation != parse(level)) {
         throw new SqlException(
             SqlState.ACTIVE_SQL_TRANSACTION,
             "SET TRANSACTION ISOLATION LEVEL must be called before any query");
@@ -69,7 +86,7 @@ public final class Characteristics {
       adopt(level, readOnly);
     }
     if (only != null) {
-      if ((kv.hasBegun() || kv.readsPast()) && readOnly && !only) {
+      if ((begun || kv.readsPast()) && readOnly && !only) {
         throw new SqlException(
             SqlState.ACTIVE_SQL_TRANSACTION,
             "transaction read-write mode must be set before any query");

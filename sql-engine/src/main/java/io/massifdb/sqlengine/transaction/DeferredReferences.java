@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// work rolled back to a savepoint are harmless, since the check looks only at the final rows.
 public final class DeferredReferences {
   private final ReferenceEvents keys = new ReferenceEvents();
+  private final ReferenceEvents unlocked = new ReferenceEvents();
   private final Set<Long> deferred = new TreeSet<>();
   private final Set<Long> immediate = new TreeSet<>();
   private @Nullable Boolean all;
@@ -59,6 +60,11 @@ public final class DeferredReferences {
     return keys;
   }
 
+  /// The references at READ COMMITTED whose parents a local copy has shown, without a lock.
+  public ReferenceEvents unlocked() {
+    return unlocked;
+  }
+
   public CheckedKeys checked(Supplier<CheckedKeys> first) {
     if (checked == null) {
       CheckedKeys given = first.get();
@@ -89,6 +95,7 @@ public final class DeferredReferences {
   public void clear() {
     triggers.clear();
     keys.close();
+    unlocked.close();
     if (checked != null) {
       checked.keys().close();
       checked = null;

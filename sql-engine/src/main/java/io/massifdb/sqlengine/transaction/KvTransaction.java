@@ -29,6 +29,9 @@ public final class KvTransaction {
   /// Null if the transaction reads the present.
   private @Nullable Past past;
 
+  /// Whether the time of [#past] was recent when the attempt began.
+  private boolean recent;
+
   /// Takes the place of [#own] while [#inPast] runs.
   private volatile @Nullable PastSnapshot aside;
 
@@ -37,7 +40,8 @@ public final class KvTransaction {
 
   private boolean exported;
   private boolean idShown;
-  private long rowStamp = RowStamps.NONE;
+  private long xmin = RowStamps.NONE;
+  private int writingStatements;
 
   /// @param clause null for an imported snapshot
   private record Past(Supplier<Transaction> begin, @Nullable AsOf clause) {}
@@ -106,13 +110,13 @@ public final class KvTransaction {
     return open().id().begin().value();
   }
 
-  /// Returns the stamp of the rows that this attempt writes. It is random because a transaction
-  /// that only inserts has no id before its commit.
-  public long rowStamp(RandomSource random) {
-    if (rowStamp == RowStamps.NONE) {
-      rowStamp = RowStamps.from(random.nextLong());
+  /// Returns the stamp of the rows that one more statement writes. Its `xmin` is random because a
+  /// transaction that only inserts has no id before its commit.
+  public long nextRowStamp(RandomSource random) {
+    if (xmin == RowStamps.NONE) {
+      xmin = RowStamps.from(random.nextLong());
     }
-    return rowStamp;
+    return RowStamps.of(xmin, writingStatements++);
   }
 
   /// Whether the transaction has written or shown its id, after which PostgreSQL has assigned one.
@@ -125,6 +129,21 @@ public final class KvTransaction {
   /// Has the transaction begin at a past time.
   void readPast(Supplier<Transaction> begin, @Nullable AsOf clause) {
     past = new Past(begin, clause);
+  }
+
+  /// Called while an attempt in the past begins; see [AsOfTimestamp#isRecent].
+  public void noteRecent(boolean isRecent) {
+    recent = isRecent;
+  }
+
+  /// Requires [#readsPast].
+  public boolean readsRecentPast() {
+    PastSnapshot snapshot = aside;
+    if (snapshot != null) {
+      return snapshot.recent();
+    }
+    open();
+    return recent;
   }
 
   boolean readsAsOf(AsOf clause) {
@@ -230,16 +249,21 @@ public final class KvTransaction {
 
   Savepoints.Mark mark() {
     Savepoint at = open().savepoint();
+    // As in PostgreSQL, what is written after a savepoint has an xmin of its own.
+    long outerXmin = xmin;
+    xmin = RowStamps.NONE;
     return new Savepoints.Mark() {
       @Override
       public void rollBack() {
         open().clearCancel();
         open().rollbackTo(at);
+        xmin = RowStamps.NONE;
       }
 
       @Override
       public void release() {
         open().release(at);
+        xmin = outerXmin;
       }
 
       @Override
@@ -265,9 +289,11 @@ public final class KvTransaction {
   /// The next attempt begins anew, in the past if this one did.
   void forgetAttempt() {
     own = null;
+    recent = false;
     exported = false;
     idShown = false;
-    rowStamp = RowStamps.NONE;
+    xmin = RowStamps.NONE;
+    writingStatements = 0;
   }
 
   void end() {

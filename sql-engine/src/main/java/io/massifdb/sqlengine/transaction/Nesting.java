@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 /// Tracks whether the current statement runs inside a routine, and the effects of routines that
 /// prevent a retry.
 public final class Nesting {
+  private final Repetition repetition = new Repetition();
   private boolean nested;
   private long outerStatementMicros;
   private long nestedEffects;
@@ -53,9 +54,15 @@ public final class Nesting {
   }
 
   /// Notes an effect that nothing undoes, such as a commit, so that the statement is not retried.
+  /// Throws if a driver is repeating the statement already.
   public void neverRepeat() {
+    repetition.refuse();
     nestedEffects++;
     lastingEffects++;
+  }
+
+  Repetition repetition() {
+    return repetition;
   }
 
   public long lastingEffects() {

@@ -6,4 +6,6 @@ import io.massifdb.txnlayer.Transaction;
 /// Rows and catalog of a past time, which a statement of the present reads beside its own.
 ///
 /// @param role the role that has chosen to read the past
-public record PastSnapshot(Transaction reader, CatalogSnapshot catalog, String role) {}
+/// @param recent see [AsOfTimestamp#isRecent]
+public record PastSnapshot(
+    Transaction reader, CatalogSnapshot catalog, String role, boolean recent) {}

@@ -22,7 +22,8 @@ public sealed interface SchemaWork {
   /// Remove the statistics of the tables that TRUNCATE has emptied.
   record RemoveStatistics(List<Long> tableIds) implements SchemaWork {}
 
-  /// Store the position of a restarted sequence, which only its transaction has used so far.
+  /// The position of a restarted sequence, which only its transaction has used so far. The commit
+  /// records it in the descriptor. Until an upgrade is finalized, it is stored after the commit.
   final class Restart implements SchemaWork {
     private final SequenceDescriptor sequence;
     private SequencePosition position;

@@ -62,6 +62,7 @@ public final class SessionLocks implements AdvisoryLocks {
   }
 
   private boolean lockForSession(LockRequest request, boolean wait) {
+    nesting.repetition().refuse(); // Later, the refusal would leave the lock held.
     if (!counts.containsKey(request)
         && !owner.lockForSession(request, schema.usableLease(), wait)) {
       return false;

@@ -65,8 +65,17 @@ public record SnapshotSharing(
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED, "cannot import a snapshot from a different database");
     }
-    transaction.readImported(
-        () -> transactions.beginImported(identifier.snapshot()).orElseThrow(() -> invalid(text)));
+    transaction.readImported(() -> {
+      transaction.kv().noteRecent(isRecent(identifier.snapshot()));
+      return transactions.beginImported(identifier.snapshot()).orElseThrow(() -> invalid(text));
+    });
+  }
+
+  /// The age counts from the exporter's begin, so that a parallel dump needs no more rights than a
+  /// serial one. A client can edit the timestamp, but the exporter must be an open transaction.
+  private static boolean isRecent(ExportedSnapshot snapshot) {
+    return AsOfTimestamp.isRecent(
+        snapshot.timestamp().millis(), snapshot.exporter().begin().millis());
   }
 
   private static SqlException invalid(String text) {

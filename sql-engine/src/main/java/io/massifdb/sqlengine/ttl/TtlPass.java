@@ -263,7 +263,8 @@ final class TtlPass implements AutoCloseable {
     if (isContention(error) || (JobErrors.isTransient(error) && !isSecondTry)) {
       leaveLocked(key);
     } else {
-      if (error.state().equals(SqlState.FOREIGN_KEY_VIOLATION)) {
+      if (error.state().equals(SqlState.FOREIGN_KEY_VIOLATION)
+          || error.state().equals(SqlState.RESTRICT_VIOLATION)) {
         sweeps.noteReferencedRow();
       }
       String row = session.run(table, catalog, it -> it.describe(key));

@@ -42,7 +42,7 @@ class KvTransactionTest {
   @Test
   void aReadOfThePastTakesThePlaceOfTheTransactionOnlyWhileItRuns() {
     kv.open();
-    var snapshot = new PastSnapshot(parts.begin("reader"), CatalogSnapshot.empty(), "role");
+    var snapshot = new PastSnapshot(parts.begin("reader"), CatalogSnapshot.empty(), "role", false);
     parts.calls.clear();
 
     assertThatThrownBy(() ->

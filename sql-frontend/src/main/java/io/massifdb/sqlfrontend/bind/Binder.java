@@ -23,17 +23,13 @@ import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.function.Supplier;
 import org.apache.calcite.plan.RelOptCluster;
 import org.jspecify.annotations.Nullable;
 
 /// Binds statements and stored expressions. Errors are [SqlException]s with PostgreSQL's SQLSTATE,
 /// message and position.
 public final class Binder {
-  /// After one of these the statement is bound once more, leniently ([Binding#isLenient]).
-  private static final Set<SqlState> LENIENT_ERRORS =
-      Set.of(SqlState.UNDEFINED_COLUMN, SqlState.UNDEFINED_FUNCTION, SqlState.DATATYPE_MISMATCH);
-
   private final BindContext context;
   private final RelOptCluster cluster;
   private final Resolutions resolutions;
@@ -60,28 +56,15 @@ public final class Binder {
 
   /// Binds a query, INSERT, UPDATE, DELETE or MERGE.
   public Bound bind(Statement statement) {
-    try {
-      return bind(statement, context, false);
-    } catch (SqlException e) {
-      if (!LENIENT_ERRORS.contains(e.state())) {
-        throw e;
-      }
-      resolutions.forgetConversions();
-      try {
-        return bind(statement, context, true);
-      } catch (SqlException second) {
-        throw second.state().code().startsWith("42") ? e : second;
-      }
-    }
+    return bind(statement, context);
   }
 
-  private Bound bind(Statement statement, BindContext given, boolean lenient) {
+  private Bound bind(Statement statement, BindContext given) {
     Binding binding = new Binding(given, cluster, resolutions);
-    binding.setLenient(lenient);
     BoundStatement bound = guarded(binding, scope -> StatementBinder.bind(statement, scope));
     List<SqlType> types = binding.parameters().all();
     return binding.parameters().wereInferred()
-        ? bind(statement, given.withParameterTypes(new ArrayList<>(types)), lenient)
+        ? bind(statement, given.withParameterTypes(new ArrayList<>(types)))
         : new Bound(bound, types, binding.accesses(), binding.callsWritingFunction());
   }
 
@@ -125,8 +108,10 @@ public final class Binder {
   }
 
   private static <T> T guarded(Binding binding, java.util.function.Function<Scope, T> work) {
+    Supplier<T> whole = () -> work.apply(Scope.root(binding, binding.user()));
     try {
-      return work.apply(Scope.root(binding, binding.user()));
+      // Only those who print or inspect a definition keep the resolutions.
+      return binding.resolutions().areKept() ? binding.ofStored(whole) : whole.get();
     } catch (StackOverflowError e) {
       throw new SqlException(SqlState.STATEMENT_TOO_COMPLEX, "stack depth limit exceeded");
     }

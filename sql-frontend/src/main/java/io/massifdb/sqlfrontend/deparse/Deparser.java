@@ -2,9 +2,7 @@ package io.massifdb.sqlfrontend.deparse;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.Definition;
-import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
@@ -12,9 +10,7 @@ import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.name.CatalogRoutines;
-import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.catalog.routine.RoutineParameter;
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.codec.UserValues;
@@ -76,42 +72,10 @@ public final class Deparser {
         retyped);
   }
 
-  /// Converts a text that an earlier release stored as written. Returns it unchanged if it is
-  /// already in stored form or does not bind. Unqualified names are looked up in the owner's
-  /// schema, then in `public`; a routine's body uses its saved search path.
-  public String migrated(Definition definition) {
-    if (StoredText.isResolved(definition.text())) {
-      return definition.text();
-    }
-    CatalogSnapshot catalog = context.catalog();
-    String schema = catalog.schema(definition.owner().schemaId()).orElseThrow().name();
-    BindContext beside =
-        BindContext.of(
-            catalog,
-            context.databaseId(),
-            List.of(schema, SystemSchemas.PUBLIC),
-            context.systemTables());
-    if (definition.isBody() && definition.owner() instanceof RoutineDescriptor routine) {
-      List<String> path = routine.body().searchPath();
-      if (SqlBodies.replacedTable(
-              routine, SqlBodies.tableNames(SqlBodies.statements(routine.body())), catalog, path)
-          != null) {
-        return definition.text();
-      }
-      // A reference needs no USAGE on its schema, so the owner must have that now.
-      beside =
-          BindContext.of(catalog, context.databaseId(), path, context.systemTables())
-              .withAuthor(
-                  Rights.of(catalog, routine.owner().name(catalog), false)
-                      .in(routine.databaseId()));
-    }
-    try {
-      return new Deparser(beside, EvaluationContext.NONE)
-          .store(definition, CanonicalText::withoutSession, UnaryOperator.identity());
-    } catch (SqlException e) {
-      Work.checkpoint();
-      return definition.text();
-    }
+  /// As [#stored], where the author's session is gone. A constant that would depend on it keeps its
+  /// text.
+  public String storedWithoutSession(Definition definition) {
+    return store(definition, CanonicalText::withoutSession, UnaryOperator.identity());
   }
 
   /// PostgreSQL's text; a query ends without its semicolon.
@@ -141,7 +105,7 @@ public final class Deparser {
             : "(" + printed.text() + ")";
     return new Printed(
         key instanceof Expr.Collate it
-            ? text + " COLLATE " + printer.objects.ofCollation(it.collation())
+            ? text + " COLLATE " + printer.objects.ofCollation(it)
             : text,
         Shape.OPEN);
   }
@@ -177,10 +141,9 @@ public final class Deparser {
   /// @param root prints the definition if it is an expression
   private Printed show(
       Definition definition, Style style, int width, BiFunction<Printer, Expr, Printed> root) {
-    Definition resolved = definition.withText(migrated(definition));
     try {
       return print(
-          resolved,
+          definition,
           style,
           width,
           (text, type) -> CanonicalText.shown(text, type, session),
@@ -188,7 +151,7 @@ public final class Deparser {
           root);
     } catch (SqlException e) {
       Work.checkpoint();
-      if (StoredText.references(resolved.text()).isEmpty()) {
+      if (StoredText.references(definition.text()).isEmpty()) {
         // An earlier release has accepted it, and it means what its names mean when it is used.
         return new Printed(StoredText.replace(definition.text(), _ -> ""), Shape.OPEN);
       }
@@ -248,7 +211,7 @@ public final class Deparser {
     if (style != Style.STORED
         && definition.kind() == Definition.Kind.QUERY
         && !definition.isBody()
-        && context.catalog().postgresVersion().isAtLeast(PostgresVersion.V18)) {
+        && !context.catalog().postgresVersion().qualifiesColumnsOfSoleTable()) {
       printer.entries.omitSoleItem();
     }
     if (definition.isOfPolicy()) {
@@ -299,8 +262,7 @@ public final class Deparser {
   ///
   /// @throws SqlException if the query does not bind
   public List<Heading> headings(TableDescriptor view) {
-    String text = migrated(Definition.queryOf(view));
-    Statement query = SqlParser.parseOne(text).statement();
+    Statement query = SqlParser.parseOne(Definition.queryOf(view).text()).statement();
     Binder binder = new Binder(context, Clusters.create(), new Resolutions());
     return casts().during(() -> binder.bind(query)).statement()
             instanceof BoundStatement.Select select

@@ -89,8 +89,7 @@ final class ExpressionPrinter {
 
   Printed collated(Printed operand, Expr.Collate clause) {
     return printer.operation(
-        printer.operand(operand) + " COLLATE " + printer.objects.ofCollation(clause.collation()),
-        Shape.OPEN);
+        printer.operand(operand) + " COLLATE " + printer.objects.ofCollation(clause), Shape.OPEN);
   }
 
   private Printed parameter(int index) {

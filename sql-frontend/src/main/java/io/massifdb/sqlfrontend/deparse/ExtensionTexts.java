@@ -1,7 +1,7 @@
 package io.massifdb.sqlfrontend.deparse;
 
-import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SearchObject;
 import io.massifdb.catalog.name.CatalogExtensions;
 import io.massifdb.catalog.name.CatalogRoutines;
@@ -98,16 +98,23 @@ final class ExtensionTexts {
         : qualifier(owner(name, arguments));
   }
 
-  /// Whether a user's routine might take the call if the text were read again without a schema.
+  /// Whether a user's routine would take the call if the text were read again without a schema.
   private boolean hasRival(String name, Supplier<List<SqlType>> arguments) {
-    CatalogSnapshot catalog = context.catalog();
-    if (!Each.any(
-        CatalogRoutines.visible(List.of(name), catalog, context.databaseId(), searchPath),
-        it -> CatalogRoutines.isVisible(it, catalog, searchPath))) {
+    List<RoutineDescriptor> namesakes =
+        CatalogRoutines.visible(List.of(name), context.catalog(), context.databaseId(), searchPath);
+    Function builtIn = namesakes.isEmpty() ? null : resolved(name, arguments);
+    if (builtIn == null || Extension.of(builtIn) != null) {
       return false;
     }
-    Function builtIn = resolved(name, arguments);
-    return builtIn != null && builtIn.yieldsToRoutines() && Extension.of(builtIn) == null;
+    List<SqlType> given = arguments.get();
+    List<SqlType> declared = builtIn.arguments().stream().limit(given.size()).toList();
+    // The search path decides between equal signatures, and otherwise an exact match wins.
+    return Each.any(
+        namesakes,
+        it ->
+            CatalogRoutines.areSame(it.inputTypes(), declared)
+                ? context.order().hides(it.schemaId(), null)
+                : CatalogRoutines.areSame(it.inputTypes(), given));
   }
 
   String operator(String symbol, Supplier<List<SqlType>> operands) {

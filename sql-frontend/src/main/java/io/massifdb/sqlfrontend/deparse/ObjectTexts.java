@@ -12,6 +12,7 @@ import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.RangeDefinition;
@@ -21,7 +22,9 @@ import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.type.UserType;
 import io.massifdb.sqlfrontend.bind.context.BindContext;
 import io.massifdb.sqlfrontend.bind.query.RelationLookup;
+import io.massifdb.sqlfrontend.bind.scope.NamedCollations;
 import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
+import io.massifdb.sqlfrontend.tree.Expr;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -166,14 +169,23 @@ final class ObjectTexts {
     return (visible ? "" : schema + ".") + Quoting.identifier(name);
   }
 
-  String ofCollation(String name) {
-    List<String> schemas =
-        Each.map(
-            new CatalogCollations(context.catalog(), context.databaseId()).namesakes(name),
-            it -> it.schema().name());
-    boolean visible =
-        stores || schemas.isEmpty() || Each.any(schemas, context.searchPath()::contains);
-    return (visible ? "" : Quoting.identifier(schemas.getFirst()) + ".") + Quoting.identifier(name);
+  String ofCollation(Expr.Collate clause) {
+    CatalogCollations known = new CatalogCollations(context.catalog(), context.databaseId());
+    String name = Quoting.identifier(clause.collation());
+    List<String> schemas = Each.map(known.namesakes(clause.collation()), it -> it.schema().name());
+    if (schemas.isEmpty()) {
+      return name;
+    }
+    Collation meant = NamedCollations.resolve(clause, context);
+    boolean reached =
+        CatalogCollations.haveSameRules(
+            known.resolve(Collation.named(clause.collation()), context.searchPath()), meant);
+    if (known.isHiddenBuiltIn(meant)) {
+      return reached && !stores ? name : SystemSchemas.PG_CATALOG + "." + name;
+    }
+    return stores || (reached && Each.any(schemas, context.searchPath()::contains))
+        ? name
+        : Quoting.identifier(schemas.getFirst()) + "." + name;
   }
 
   /// Prints a type, whether resolved or as parsed.

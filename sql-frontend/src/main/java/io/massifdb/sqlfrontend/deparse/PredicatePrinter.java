@@ -197,6 +197,10 @@ final class PredicatePrinter {
   /// PostgreSQL makes an array of the values that read no column, if there are several.
   Printed in(Expr.InList in) {
     if (printer.stores()) {
+      if (Literals.isUntyped(in.operand())
+          && in.values().stream().map(it -> comparedAs(in, it)).distinct().count() > 1) {
+        return storedByItem(in);
+      }
       String values = Printer.list(in.values(), printer.expressions::text);
       return new Printed(
           operand(in.operand()) + (in.negated() ? " NOT IN (" : " IN (") + values + ")",
@@ -207,6 +211,7 @@ final class PredicatePrinter {
     List<Expr> constants = single.stream().filter(it -> !readsColumn(it)).toList();
     Printed result = null;
     if (constants.size() > 1 && !(in.operand() instanceof Expr.Row)) {
+      printer.resolutions.noteConversion(in.operand(), comparedAs(in, constants.getFirst()));
       single = single.stream().filter(PredicatePrinter::readsColumn).toList();
       SqlType element = conversions.converted(constants.getFirst());
       String elements = Printer.list(constants, it -> conversions.to(it, element).text());
@@ -214,10 +219,28 @@ final class PredicatePrinter {
       result = quantified(symbol, in.negated(), in.operand(), array, element);
     }
     for (Expr value : single) {
+      printer.resolutions.noteConversion(in.operand(), comparedAs(in, value));
       Printed test = equality(symbol, in.operand(), value);
       result = result == null ? test : connected(in.negated(), List.of(result, test));
     }
     return requireNonNull(result);
+  }
+
+  /// The left side of IN may take another type for each item.
+  private SqlType comparedAs(Expr.InList in, Expr item) {
+    SqlType type = printer.resolutions.comparedAs(item);
+    return type == null ? conversions.converted(in.operand()) : type;
+  }
+
+  /// A stored constant has one type, so it is repeated for each item.
+  private Printed storedByItem(Expr.InList in) {
+    List<Printed> tests = new ArrayList<>();
+    for (Expr item : in.values()) {
+      Printed left =
+          printer.literals.untyped((Expr.Literal) in.operand(), comparedAs(in, item), true);
+      tests.add(binary(in.negated() ? "<>" : "=", left, print(item)));
+    }
+    return connected(in.negated(), tests);
   }
 
   /// A string that the list gave the type varchar is text to the operator.

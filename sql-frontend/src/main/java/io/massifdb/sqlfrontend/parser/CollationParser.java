@@ -10,6 +10,8 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.SC
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.TO;
 
 import io.massifdb.expression.collation.Collation;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
@@ -43,7 +45,8 @@ final class CollationParser {
     SqlIdentifier name = statements.name();
     Map<String, String> options = new LinkedHashMap<>();
     if (in.accept(FROM)) {
-      options.put("from", in.collation(in.CollationName()));
+      options.put(
+          "from", String.join(".", Each.map(in.CollationName().names, Quoting::identifier)));
     } else {
       in.expect(LPAREN);
       do {

@@ -1,6 +1,6 @@
 package io.massifdb.sqlfrontend.parser;
 
-import static io.massifdb.sqlfrontend.parser.StatementParser.requireNoConflict;
+import static io.massifdb.sqlfrontend.parser.StatementParser.requireSame;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.catalog.descriptor.ForeignKey;
@@ -28,13 +28,13 @@ record ConstraintAttributes(
       if (in.at(NOT) && in.peek(2).kind == DEFERRABLE) {
         in.next();
         in.next();
-        deferrable = requireNoConflict(deferrable, false);
+        deferrable = requireSame(deferrable, false);
       } else if (in.accept(DEFERRABLE)) {
-        deferrable = requireNoConflict(deferrable, true);
+        deferrable = requireSame(deferrable, true);
       } else if (in.accept(INITIALLY)) {
-        deferred = requireNoConflict(deferred, in.accept("deferred"));
+        deferred = requireSame(deferred, in.accept("deferred"));
         if (deferred) {
-          deferrable = requireNoConflict(deferrable, true);
+          deferrable = requireSame(deferrable, true);
         } else {
           in.expect("immediate");
         }
@@ -42,7 +42,7 @@ record ConstraintAttributes(
         if (enforced != null && !ofTable) {
           throw in.invalid("multiple ENFORCED/NOT ENFORCED clauses not allowed", in.peek(1));
         }
-        enforced = requireNoConflict(enforced, enforcement(in));
+        enforced = requireSame(enforced, enforcement(in));
       } else if (ofTable && in.accept("not", "valid")) {
         notValid = true;
       } else if (ofTable && in.accept("no", "inherit")) {

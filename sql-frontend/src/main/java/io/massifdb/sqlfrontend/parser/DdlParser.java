@@ -33,8 +33,6 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 /// CREATE and DROP, apart from what tables, sequences and roles have in their own classes.
 final class DdlParser {
   private static final Set<String> TEMPORARY = Set.of("table", "view", "sequence", "recursive");
-  private static final Set<String> VIEW_OPTIONS =
-      Set.of("check_option", "security_invoker", "security_barrier");
   private static final Set<String> REPLACEABLE =
       Set.of(
           "view",
@@ -69,9 +67,14 @@ final class DdlParser {
     if (in.accept("temporary") || in.accept("temp")) {
       temporary = true;
     }
-    boolean unlogged = statements.ignored.unlogged();
+    boolean unlogged = !temporary && statements.ignored.unlogged();
     SqlToken kind = in.peek(1);
+    if (unlogged && kind.is("materialized")) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "materialized views cannot be unlogged");
+    }
     if ((temporary && !TEMPORARY.contains(kind.value))
+        || (unlogged && !kind.is("table") && !kind.is("sequence"))
         || (orReplace && !REPLACEABLE.contains(kind.value))) {
       throw in.syntaxError(kind);
     }
@@ -197,13 +200,7 @@ final class DdlParser {
     do {
       String name = statements.name().toString();
       String value = in.accept(EQ) ? statements.optionValue() : "true";
-      String earlier = options.put(name, value);
-      // The other options have no effect, and get a notice.
-      if (earlier != null
-          && !earlier.equals(value)
-          && (StorageParameter.isOwn(name)
-              || Set.of("check_option", "security_barrier", "security_invoker", "bucket_count")
-                  .contains(name))) {
+      if (options.put(name, value) != null) {
         throw new SqlException(
             SqlState.INVALID_PARAMETER_VALUE,
             "parameter \"" + name + "\" specified more than once");
@@ -227,10 +224,6 @@ final class DdlParser {
     }
     in.expect(AS);
     SqlToken first = in.peek(1);
-    options.keySet().stream()
-        .filter(option -> !VIEW_OPTIONS.contains(option))
-        .forEach(
-            option -> statements.ignored.add(Ignored.UNKNOWN_OPTION.of("view option", option)));
     Query query = statements.query();
     String text = in.textSince(first);
     if (recursive) {
@@ -239,7 +232,6 @@ final class DdlParser {
     }
     TableProperties.CheckOption check = checkOption(options);
     Map<String, String> written = new LinkedHashMap<>(options);
-    written.keySet().retainAll(VIEW_OPTIONS);
     if (check != TableProperties.CheckOption.NONE) {
       written.put("check_option", check.name().toLowerCase(java.util.Locale.ROOT));
     }
@@ -266,19 +258,19 @@ final class DdlParser {
   }
 
   private TableProperties.CheckOption checkOption(Map<String, String> options) {
-    boolean local = "local".equals(options.get("check_option"));
-    boolean given = options.containsKey("check_option");
-    if (in.accept(WITH)) {
-      given = true;
-      local = in.accept("local");
-      if (!local) {
-        in.accept("cascaded");
-      }
-      in.expect("check");
-      in.expect("option");
+    String option = options.get("check_option");
+    if (!in.accept(WITH)) {
+      return option == null ? TableProperties.CheckOption.NONE : PolicyParser.checkOption(option);
     }
-    if (!given) {
-      return TableProperties.CheckOption.NONE;
+    boolean local = in.accept("local");
+    if (!local) {
+      in.accept("cascaded");
+    }
+    in.expect("check");
+    in.expect("option");
+    if (option != null) {
+      throw new SqlException(
+          SqlState.INVALID_PARAMETER_VALUE, "parameter \"check_option\" specified more than once");
     }
     return local ? TableProperties.CheckOption.LOCAL : TableProperties.CheckOption.CASCADED;
   }

@@ -4,7 +4,6 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.tree.Ddl;
@@ -111,12 +110,11 @@ final class GrantParser {
       in.expect(GRANT);
       in.expect("option");
     }
-    if (grantor() != null) {
-      statements.ignored.add(Ignored.GRANTOR.of("GRANTED BY"));
-    }
+    SqlIdentifier grantor = grantor();
     boolean cascade = statements.cascade();
     var grant =
-        new Ddl.Grant(revoke, grantOnly, privileges, kind, objects, grantees, withOption, cascade);
+        new Ddl.Grant(
+            revoke, grantOnly, privileges, kind, objects, grantees, withOption, grantor, cascade);
     return routines.isEmpty()
         ? grant
         : new Ddl.DefineRoutine(new RoutineChange.Grant(grant, routines));

@@ -3,6 +3,8 @@ package io.massifdb.sqlfrontend.parser;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.LPAREN;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.ON;
 
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.ignored.IgnoredNotice;
 import io.massifdb.expression.ignored.IgnoredOptions;
@@ -93,12 +95,12 @@ final class IgnoredClauses {
   }
 
   void tablespace() throws ParseException {
-    IgnoredOptions.tablespace(statements.word()).ifPresent(this::add);
+    IgnoredOptions.requireTablespace(statements.word());
   }
 
   /// Reads the name after USING or ACCESS METHOD.
   void accessMethod() throws ParseException {
-    IgnoredOptions.accessMethod(statements.word()).ifPresent(this::add);
+    IgnoredOptions.requireAccessMethod(statements.word());
   }
 
   /// An action of ALTER TABLE, whose first word has been read.
@@ -112,10 +114,7 @@ final class IgnoredClauses {
             add(Ignored.CLUSTER.of("CLUSTER ON"));
             yield new Declaration.ClusterOn(statements.word());
           }
-          default -> {
-            enableOrDisable(verb);
-            yield null;
-          }
+          default -> throw missingRule();
         };
     return declared == null
         ? new AlterAction.Ignored(in.textSince(verb))
@@ -171,13 +170,15 @@ final class IgnoredClauses {
     return List.copyOf(options);
   }
 
-  private void enableOrDisable(SqlToken verb) throws ParseException {
+  /// Reads what follows ENABLE or DISABLE, if it is not about triggers or row security.
+  private SqlException missingRule() throws ParseException {
     if (!in.accept("replica")) {
       in.accept("always");
     }
     in.expect("rule");
-    statements.word();
-    add(Ignored.RULE.of(in.textSince(verb)));
+    return new SqlException(
+            SqlState.UNDEFINED_OBJECT, "rule \"" + statements.word() + "\" does not exist")
+        .withDetail("MassifDB has no rules.");
   }
 
   /// Reads the option after SET or RESET in ALTER COLUMN.

@@ -103,7 +103,7 @@ final class JsonCallParser {
     }
     in.expect(RPAREN);
     Set<Expr.Call.Flag> flags =
-        plain ? EnumSet.noneOf(Expr.Call.Flag.class) : EnumSet.of(Expr.Call.Flag.BUILT_IN);
+        syntax == null ? EnumSet.noneOf(Expr.Call.Flag.class) : EnumSet.of(Expr.Call.Flag.BUILT_IN);
     SqlIdentifier name = new SqlIdentifier(word.value, new SqlParserPos(1, word.beginColumn));
     return in.CallTail(name, clauses.operands, flags, order, word).withJson(syntax);
   }

@@ -29,8 +29,24 @@ import org.jspecify.annotations.Nullable;
 /// ANALYZE, VACUUM, CLUSTER and CHECKPOINT, whose first word has been read.
 final class MaintenanceParser {
   private static final String BUFFER_LIMIT = "buffer_usage_limit";
-  private static final List<String> NEWER_SWITCHES =
-      List.of("process_main", "skip_database_stats", "only_database_stats");
+  private static final Set<String> ANALYZE_OPTIONS = Set.of("verbose", "skip_locked", BUFFER_LIMIT);
+  private static final Set<String> VACUUM_OPTIONS =
+      Set.of(
+          "analyze",
+          "analyse",
+          BUFFER_LIMIT,
+          "disable_page_skipping",
+          "freeze",
+          "full",
+          "index_cleanup",
+          "only_database_stats",
+          "parallel",
+          "process_main",
+          "process_toast",
+          "skip_database_stats",
+          "skip_locked",
+          "truncate",
+          "verbose");
   private static final Set<String> WORK_ON_TABLES =
       Set.of("full", "freeze", "skip_locked", "disable_page_skipping", "skip_database_stats");
 
@@ -39,6 +55,8 @@ final class MaintenanceParser {
 
   /// The tables that ONLY stands before.
   private final List<SqlIdentifier> alone = new ArrayList<>();
+
+  private final List<Utility.Analyze.Columns> columns = new ArrayList<>();
 
   /// The options in parentheses, whether on or off.
   private final Set<String> given = new LinkedHashSet<>();
@@ -50,23 +68,23 @@ final class MaintenanceParser {
 
   Statement analyze() throws ParseException {
     Set<String> options = options("verbose");
-    for (String name : NEWER_SWITCHES) {
-      if (given.contains(name)) {
-        throw syntax("unrecognized ANALYZE option \"" + name + "\"");
-      }
-    }
+    requireKnown("ANALYZE", ANALYZE_OPTIONS);
     boolean skipsLocked = options.remove("skip_locked");
     options.forEach(
         name -> statements.ignored.add(Ignored.STATISTICS_OPTION.of("ANALYZE option", name)));
-    return new Utility.Analyze(tables(), alone, false, skipsLocked);
+    return new Utility.Analyze(tables(), alone, columns, false, skipsLocked);
   }
 
   Statement vacuum() throws ParseException {
     Set<String> options = options("full", "freeze", "verbose", "analyze", "analyse");
+    requireKnown("VACUUM", VACUUM_OPTIONS);
     boolean analyzes = options.contains("analyze") || options.contains("analyse");
     statements.ignored.add(
         Ignored.VACUUM.of(analyzes ? "VACUUM, apart from its ANALYZE," : "VACUUM"));
     List<SqlIdentifier> tables = tables();
+    if (!analyzes && !columns.isEmpty()) {
+      throw unsupported("ANALYZE option must be specified when a column list is provided");
+    }
     if (options.contains("full") && !analyzes && given.contains(BUFFER_LIMIT)) {
       throw unsupported("BUFFER_USAGE_LIMIT cannot be specified for VACUUM FULL");
     }
@@ -79,7 +97,7 @@ final class MaintenanceParser {
       }
     }
     return analyzes
-        ? new Utility.Analyze(tables, alone, true, options.contains("skip_locked"))
+        ? new Utility.Analyze(tables, alone, columns, true, options.contains("skip_locked"))
         : new Utility.Upkeep("VACUUM", tables, null);
   }
 
@@ -125,8 +143,14 @@ final class MaintenanceParser {
     return on;
   }
 
-  /// Only the options of PostgreSQL 16 and later are checked, since earlier releases took any value
-  /// for the others.
+  private void requireKnown(String command, Set<String> known) {
+    for (String name : given) {
+      if (!known.contains(name)) {
+        throw syntax("unrecognized " + command + " option \"" + name + "\"");
+      }
+    }
+  }
+
   private static void requireValid(String name, @Nullable String value) {
     if (name.equals(BUFFER_LIMIT)) {
       if (value == null) {
@@ -137,7 +161,8 @@ final class MaintenanceParser {
             SqlState.INVALID_PARAMETER_VALUE,
             "BUFFER_USAGE_LIMIT option must be 0 or between 128 kB and 16777216 kB");
       }
-    } else if (NEWER_SWITCHES.contains(name)
+    } else if (!name.equals("parallel")
+        && !(name.equals("index_cleanup") && "auto".equalsIgnoreCase(value))
         && value != null
         && !value.matches("(?i)true|false|on|off|0|1")) {
       throw syntax(name + " requires a Boolean value");
@@ -178,7 +203,9 @@ final class MaintenanceParser {
     if (!in.at(EOF)) {
       do {
         tables.add(table());
-        if (!statements.optionalColumnList().isEmpty()) {
+        List<SqlIdentifier> listed = statements.optionalColumnList();
+        if (!listed.isEmpty()) {
+          columns.add(new Utility.Analyze.Columns(tables.getLast(), listed));
           statements.ignored.add(Ignored.STATISTICS_OPTION.of("a list of columns"));
         }
       } while (in.accept(COMMA));

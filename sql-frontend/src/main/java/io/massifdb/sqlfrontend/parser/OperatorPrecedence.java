@@ -213,8 +213,8 @@ final class OperatorPrecedence {
         yield Expr.Call.of("timezone", arguments, position, Expr.Call.Flag.SQL_SYNTAX);
       }
       case COLLATE -> {
-        in.next();
-        yield new Expr.Collate(left, in.CollationName().names, position);
+        boolean stored = in.next().stored;
+        yield new Expr.Collate(left, in.CollationName().names, stored, position);
       }
       case CAST -> {
         in.next();

@@ -10,6 +10,7 @@ import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.TableProperties;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.ignored.StorageParameter;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.tree.Ddl;
@@ -105,7 +106,7 @@ final class PolicyParser {
     for (Map.Entry<String, String> given : options.entrySet()) {
       RowSecurity.Option option = VIEW_OPTIONS.get(given.getKey());
       if (option != null) {
-        switches.put(option, !reset && truth(given.getKey(), given.getValue()));
+        switches.put(option, !reset && StorageParameter.truth(given.getKey(), given.getValue()));
       } else if (given.getKey().equals("check_option")) {
         check = reset ? TableProperties.CheckOption.NONE : checkOption(given.getValue());
       } else if (!reset) {
@@ -116,28 +117,22 @@ final class PolicyParser {
         switches, check, new Declaration.Parameters(options, reset));
   }
 
-  /// Returns the security options that CREATE VIEW enables.
+  /// Returns the security options that CREATE VIEW enables, and refuses unknown ones.
   static Set<RowSecurity.Option> securityOf(Map<String, String> options) {
     Set<RowSecurity.Option> on = EnumSet.noneOf(RowSecurity.Option.class);
     options.forEach((name, value) -> {
       RowSecurity.Option option = VIEW_OPTIONS.get(name);
-      if (option != null && truth(name, value)) {
+      if (option == null && !name.equals("check_option")) {
+        throw invalidParameter("unrecognized parameter \"" + name + "\"");
+      }
+      if (option != null && StorageParameter.truth(name, value)) {
         on.add(option);
       }
     });
     return on;
   }
 
-  private static boolean truth(String option, String value) {
-    return switch (value.toLowerCase(Locale.ROOT)) {
-      case "true", "t", "on", "yes", "y", "1" -> true;
-      case "false", "f", "off", "no", "n", "0" -> false;
-      default ->
-          throw invalidParameter("invalid value for boolean option \"" + option + "\": " + value);
-    };
-  }
-
-  private static TableProperties.CheckOption checkOption(String value) {
+  static TableProperties.CheckOption checkOption(String value) {
     return switch (value.toLowerCase(Locale.ROOT)) {
       case "local" -> TableProperties.CheckOption.LOCAL;
       case "cascaded" -> TableProperties.CheckOption.CASCADED;

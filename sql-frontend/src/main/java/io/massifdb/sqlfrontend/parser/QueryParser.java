@@ -32,6 +32,10 @@ import org.jspecify.annotations.Nullable;
 /// syntax that are easier to read by hand. Confined to one thread and one statement.
 public class QueryParser extends MassifGrammar {
   final String sql;
+
+  /// Each `=` that was read with the constant NULL as an operand.
+  final List<SqlToken> nullEqualities = new ArrayList<>(0);
+
   private final List<SqlToken> tokens;
   private final int to;
   private final Nesting nesting;
@@ -532,12 +536,19 @@ public class QueryParser extends MassifGrammar {
   }
 
   Expr binary(Token operator, @Nullable Expr left, Expr right) {
+    if (operator.kind == EQ && left != null && (isNull(left) || isNull(right))) {
+      nullEqualities.add((SqlToken) operator);
+    }
     return new Expr.Operator(
         ((SqlToken) operator).stored ? SystemSchemas.PG_CATALOG : ((SqlToken) operator).schema,
         symbol(operator, false),
         left,
         right,
         operator.beginColumn);
+  }
+
+  private static boolean isNull(Expr operand) {
+    return operand instanceof Expr.Literal it && it.kind() == Expr.Literal.Kind.NULL;
   }
 
   Expr like(Token operator, boolean negated, Expr left, Expr pattern, @Nullable Expr escape) {
@@ -553,10 +564,6 @@ public class QueryParser extends MassifGrammar {
         left,
         right,
         position);
-  }
-
-  String collation(SqlIdentifier collation) {
-    return collation.names.getLast();
   }
 
   @Override

@@ -22,7 +22,7 @@ final class RangeTypeParser {
     QueryParser in = statements.in;
     Set<String> seen = new HashSet<>();
     SqlType subtype = null;
-    String collation = null;
+    SqlIdentifier collation = null;
     SqlIdentifier multirange = null;
     String operatorClass = null;
     in.expect(LPAREN);
@@ -35,7 +35,7 @@ final class RangeTypeParser {
       in.expect(EQ);
       switch (option) {
         case "subtype" -> subtype = TypeNames.read(in).type();
-        case "collation" -> collation = in.collation(in.CollationName());
+        case "collation" -> collation = in.CollationName();
         case "multirange_type_name" -> multirange = statements.name();
         case "subtype_opclass" -> operatorClass = List.copyOf(statements.name().names).getLast();
         case "subtype_diff" -> statements.name();

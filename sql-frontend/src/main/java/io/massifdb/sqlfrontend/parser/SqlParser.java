@@ -12,8 +12,11 @@ import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Trees;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Text to statements: the entry of this package. Thread-safe.
@@ -21,19 +24,22 @@ import org.jspecify.annotations.Nullable;
 /// Errors are [SqlException] with PostgreSQL's text (`syntax error at or near "x"`) and the
 /// character's position in the whole string.
 public final class SqlParser {
+  private static final Pattern NULL_AHEAD =
+      Pattern.compile("(?i)\\s*null\\b(?!\\s*(::|[-+*/%^|]))");
+
   private SqlParser() {}
 
   /// Parses a string of statements separated by semicolons. Empty statements are left out, so that
   /// the answer to a blank string is an empty list.
   public static List<ParsedStatement> parse(String sql) {
     try {
-      List<ParsedStatement> statements = parse(sql, Set.of());
+      List<ParsedStatement> statements = parse(sql, Set.of(), _ -> {});
       // Only the tree tells whether a statement that begins with SELECT or WITH writes.
       List<ParsedStatement> writers =
           Each.filter(statements, it -> it.asOf() != null && writes(it.statement()));
       return writers.isEmpty()
           ? statements
-          : parse(sql, Set.copyOf(Each.map(writers, ParsedStatement::offset)));
+          : parse(sql, Set.copyOf(Each.map(writers, ParsedStatement::offset)), _ -> {});
     } catch (SqlException e) {
       throw Redaction.withoutSecrets(e, sql);
     } catch (StackOverflowError e) {
@@ -41,7 +47,30 @@ public final class SqlParser {
     }
   }
 
-  private static List<ParsedStatement> parse(String sql, Set<Integer> writers) {
+  /// Rewrites `x = NULL` as `x IS NULL`, for a session with `transform_null_equals`. As with
+  /// [io.massifdb.sqlfrontend.lexer.LegacyStrings], plans and stored definitions thus have one
+  /// meaning for all sessions. A text that does not parse is left to report its error later.
+  public static String withNullTests(String sql) {
+    List<SqlToken> equalities = new ArrayList<>();
+    try {
+      var _ = parse(sql, Set.of(), parser -> equalities.addAll(parser.nullEqualities));
+    } catch (SqlException | StackOverflowError _) {
+      return sql;
+    }
+    StringBuilder result = new StringBuilder(sql);
+    equalities.stream()
+        .distinct()
+        .sorted(Comparator.comparingInt((SqlToken it) -> it.start).reversed())
+        .forEach(it -> {
+          boolean beforeNull = NULL_AHEAD.matcher(sql).region(it.end, sql.length()).lookingAt();
+          result.replace(it.start, it.end, beforeNull ? " IS " : " IS NOT DISTINCT FROM ");
+        });
+    return result.toString();
+  }
+
+  /// @param done gets the parser of each statement that was read
+  private static List<ParsedStatement> parse(
+      String sql, Set<Integer> writers, Consumer<QueryParser> done) {
     Lexer.Result lexed = Lexer.tokens(sql);
     List<ParsedStatement> statements = new ArrayList<>();
     TransactionClauses past = TransactionClauses.extract(sql, lexed.tokens(), writers);
@@ -52,7 +81,7 @@ public final class SqlParser {
       if (i == tokens.size() || tokens.get(i).kind == MassifGrammarConstants.SEMICOLON) {
         if (i > from) {
           AsOfClause asOf = past.clauses().get(from);
-          statements.add(statement(sql, tokens, from, i, lexed.notices(), asOf));
+          statements.add(statement(sql, tokens, from, i, lexed.notices(), asOf, done));
         }
         from = i + 1;
       }
@@ -90,9 +119,11 @@ public final class SqlParser {
       int from,
       int to,
       List<String> notices,
-      @Nullable AsOfClause past) {
+      @Nullable AsOfClause past,
+      Consumer<QueryParser> done) {
     StatementParser parser = new StatementParser(sql, tokens, from, to, past != null);
     Statement statement = parser.wholeStatement();
+    done.accept(parser.in);
     int start = tokens.get(from).start;
     int end = tokens.get(to - 1).end;
     return new ParsedStatement(

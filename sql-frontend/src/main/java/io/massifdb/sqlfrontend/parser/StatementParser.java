@@ -396,14 +396,19 @@ final class StatementParser {
     }
   }
 
-  /// The value of an option that may be repeated, but not contradicted.
+  /// The value of an option that a statement may give only once.
   ///
   /// @param earlier null if the statement has not given the option yet
   static <T> T requireNoConflict(@Nullable T earlier, T value) {
-    if (earlier != null && !earlier.equals(value)) {
+    if (earlier != null) {
       throw conflictingOptions();
     }
     return value;
+  }
+
+  /// Like [#requireNoConflict], for the few clauses that PostgreSQL lets a statement repeat.
+  static <T> T requireSame(@Nullable T earlier, T value) {
+    return value.equals(earlier) ? value : requireNoConflict(earlier, value);
   }
 
   static SqlException conflictingOptions() {

@@ -5,7 +5,6 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableProperties;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
@@ -311,8 +310,8 @@ final class TableParser {
     switch (first.kind) {
       case NOT -> {
         in.next();
-        if (in.accept(DEFERRABLE)) {
-          return true;
+        if (in.at(DEFERRABLE)) {
+          throw in.invalid("misplaced NOT DEFERRABLE clause", first);
         }
         in.expect(NULL);
         column.nullable = nullability(column, false, first);
@@ -349,14 +348,8 @@ final class TableParser {
         in.next();
         column.type = CollationParser.collated(column.type, in);
       }
-      case DEFERRABLE, INITIALLY -> {
-        if (ConstraintAttributes.read(in, false)
-            .refuseEnforcement("DEFERRABLE")
-            .timingOrDefault()
-            .isDeferrable()) {
-          statements.ignored.add(Ignored.DEFERRAL.of(in.textSince(first)));
-        }
-      }
+      case DEFERRABLE, INITIALLY ->
+          throw in.invalid("misplaced " + first.value.toUpperCase(Locale.ROOT) + " clause", first);
       default -> {
         if (in.word(1, "options") && in.peek(2).kind == LPAREN) {
           throw in.unsupported("OPTIONS of a foreign table", first);
@@ -436,10 +429,10 @@ final class TableParser {
     if (!in.accept(LPAREN)) {
       return null;
     }
+    SqlToken first = in.peek(1);
     Ddl.SequenceOptions options = new SequenceParser(statements).options();
     if (options.restart() || options.ownedBy() != null) {
-      statements.ignored.add(
-          Ignored.IDENTITY_OPTION.of(options.restart() ? "RESTART" : "OWNED BY"));
+      throw in.unsupported("RESTART or OWNED BY in the definition of an identity column", first);
     }
     in.expect(RPAREN);
     return options;

@@ -66,7 +66,7 @@ final class TypeParser {
     return RowType.of(fields);
   }
 
-  /// Only the columns of tables keep COLLATE "C".
+  /// The fields of a composite type do not keep COLLATE "C".
   private SqlType collated(SqlType type) throws ParseException {
     SqlType collated = CollationParser.collated(type, in);
     Collation stated = collated.statedCollation();
@@ -92,7 +92,7 @@ final class TypeParser {
         var _ = statements.word(); // PostgreSQL keeps no name for a default either
       }
       if (in.accept(COLLATE)) {
-        base = collated(base);
+        base = CollationParser.collated(base, in);
       } else if (in.accept(DEFAULT_)) {
         SqlToken first = in.peek(1);
         defaultValue = statements.defaultValue(base);
@@ -101,10 +101,10 @@ final class TypeParser {
         SqlIdentifier constraint = in.accept(CONSTRAINT) ? in.SimpleIdentifier() : null;
         if (in.accept(NOT)) {
           in.expect(NULL);
-          notNull = StatementParser.requireNoConflict(notNull, true);
+          notNull = StatementParser.requireSame(notNull, true);
           notNullName = notNullName == null ? constraint : notNullName;
         } else if (in.accept(NULL)) {
-          notNull = StatementParser.requireNoConflict(notNull, false);
+          notNull = StatementParser.requireSame(notNull, false);
         } else {
           checks.add(check(constraint));
         }

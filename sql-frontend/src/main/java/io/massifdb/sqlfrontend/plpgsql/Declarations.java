@@ -126,9 +126,9 @@ final class Declarations {
     throw Source.syntax("invalid type name \"" + text + "\"");
   }
 
-  private static String collation(String clause) {
+  private static List<String> collation(String clause) {
     if (SqlParser.parseExpression("NULL " + clause).node() instanceof Expr.Collate collate) {
-      return collate.collation();
+      return collate.name();
     }
     throw Source.syntax("syntax error at or near \"" + clause + "\"");
   }

@@ -52,7 +52,7 @@ public record Variable(
     /// `%TYPE[]` or `%ROWTYPE[]`. An array type stays as it is.
     record ArrayOf(Type element) implements Type {}
 
-    record Collated(Type type, String collation) implements Type {}
+    record Collated(Type type, List<String> collation) implements Type {}
 
     /// `variable%TYPE`.
     record OfVariable(Place place) implements Type {}

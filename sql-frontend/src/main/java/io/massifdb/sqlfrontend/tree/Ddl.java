@@ -571,6 +571,7 @@ public sealed interface Ddl extends Statement {
       List<SqlIdentifier> objects,
       List<SqlIdentifier> grantees,
       boolean withOption,
+      @Nullable SqlIdentifier grantor,
       boolean cascade)
       implements Ddl {}
 

@@ -103,7 +103,8 @@ public sealed interface Expr extends Node {
   /// @param type a user-defined type is not resolved yet
   record Cast(Expr operand, SqlType type, int position) implements Expr {}
 
-  record Collate(Expr operand, List<String> name, int position) implements Expr {
+  /// @param stored whether it stands in the stored form of a definition
+  record Collate(Expr operand, List<String> name, boolean stored, int position) implements Expr {
     public String collation() {
       return name.getLast();
     }

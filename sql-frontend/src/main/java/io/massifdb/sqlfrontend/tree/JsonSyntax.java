@@ -8,9 +8,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The clauses that make an [Expr.Call] a construct of SQL/JSON. The call has its operands.
-///
-/// A construct without any clause, such as `json_value(a, b)`, is also a plain call. A user's
-/// routine that can take it comes first, because these words were no key words in earlier releases.
 public sealed interface JsonSyntax {
   /// The expressions behind DEFAULT, which are not among the call's arguments.
   default Stream<Expr> defaults() {

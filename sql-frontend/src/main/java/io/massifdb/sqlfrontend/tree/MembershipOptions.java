@@ -8,9 +8,4 @@ public record MembershipOptions(
     @Nullable Boolean admin, @Nullable Boolean inherit, @Nullable Boolean set) {
   public static final MembershipOptions NONE = new MembershipOptions(null, null, null);
   public static final MembershipOptions ADMIN = new MembershipOptions(true, null, null);
-
-  /// Whether the statement names an option that PostgreSQL 15 lacks.
-  public boolean namesInheritOrSet() {
-    return inherit != null || set != null;
-  }
 }

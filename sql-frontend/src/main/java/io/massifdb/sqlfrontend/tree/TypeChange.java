@@ -21,7 +21,7 @@ public sealed interface TypeChange {
   record CreateRange(
       SqlIdentifier name,
       SqlType subtype,
-      @Nullable String collation,
+      @Nullable SqlIdentifier collation,
       @Nullable SqlIdentifier multirangeName,
       @Nullable String operatorClass,
       boolean hasDifference)

@@ -154,8 +154,15 @@ public sealed interface Utility extends Statement {
   ///
   /// @param alone those of the tables that are meant without their partitions
   record Analyze(
-      List<SqlIdentifier> tables, List<SqlIdentifier> alone, boolean vacuum, boolean skipsLocked)
-      implements Utility {}
+      List<SqlIdentifier> tables,
+      List<SqlIdentifier> alone,
+      List<Columns> columns,
+      boolean vacuum,
+      boolean skipsLocked)
+      implements Utility {
+    /// The columns behind a table. They must exist, although all are sampled.
+    public record Columns(SqlIdentifier table, List<SqlIdentifier> names) {}
+  }
 
   record CheckTable(List<SqlIdentifier> tables) implements Utility {}
 

@@ -124,7 +124,6 @@ final class BindingScriptTest {
                   name,
                   Integer.parseInt(words.get(2)),
                   false,
-                  false,
                   Each.map(words.subList(3, words.size()), BindingScriptTest::systemColumn),
                   List.of()))
           .findFirst();

@@ -208,7 +208,7 @@ public final class FunctionCatalog {
   }
 
   private boolean has(Function function) {
-    return version != PostgresVersion.V15 || !function.isNewerThan15();
+    return version.listsLaterObjects() || !function.isNewerThan15();
   }
 
   /// Whether this version has the signature, or has renamed or extended it since 15.

@@ -4,7 +4,6 @@ import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.grant.DefaultPrivileges;
 import io.massifdb.catalog.grant.Privilege;
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -55,12 +54,11 @@ public final class AclItems {
     return letters;
   }
 
-  /// At version 15 an owner's item does not show MAINTAIN, although the owner has it.
   private static String ofOwners(String kind, DatabaseView database) {
     if (!kind.equals("r")) {
       return OF_OWNERS.getOrDefault(kind, "");
     }
-    return database.catalog().postgresVersion() == PostgresVersion.V15 ? "arwdDxt" : "arwdDxtm";
+    return database.postgresVersion().listsMaintain() ? "arwdDxtm" : "arwdDxt";
   }
 
   /// `acldefault(kind, owner)`: what holds when nothing was granted.
@@ -144,6 +142,12 @@ public final class AclItems {
       options
           .computeIfAbsent(new Parties(grantee, grantor), _ -> new LinkedHashMap<>())
           .merge(privilege.name(), privilege.grantable(), Boolean::logicalOr);
+    }
+    if (!database.postgresVersion().listsMaintain()) {
+      // Where the privilege stands alone it stays, so that every grantee can be seen.
+      options.values().stream()
+          .filter(own -> own.size() > 1)
+          .forEach(own -> own.remove(Privilege.MAINTAIN));
     }
     List<String> items = new ArrayList<>();
     options.forEach(

@@ -107,7 +107,7 @@ public sealed interface ConstraintView {
 
     /// Version 15 lists only those that are NOT VALID, which `attnotnull` cannot tell there.
     public static List<NotNull> of(TableDescriptor table, PostgresVersion version) {
-      boolean listsAll = version.isAtLeast(PostgresVersion.V18);
+      boolean listsAll = version.listsLaterConstraints();
       if (!listsAll && !Each.any(table.columns(), ColumnDescriptor::hasUnvalidatedNotNull)) {
         return List.of();
       }

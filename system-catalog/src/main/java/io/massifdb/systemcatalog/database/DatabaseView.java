@@ -408,9 +408,7 @@ public final class DatabaseView {
               table.columnNumber(column.id()),
               column.name(),
               column.type(),
-              postgresVersion().isAtLeast(PostgresVersion.V18)
-                  ? column.rejectsNull()
-                  : !column.nullable(),
+              postgresVersion().listsLaterConstraints() ? column.rejectsNull() : !column.nullable(),
               column.defaultSql() == null || column.filling().isIdentity()
                   ? null
                   : Definition.of(table, column.id()),

@@ -3,7 +3,6 @@ package io.massifdb.systemcatalog.database;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.name.CatalogTypes;
-import io.massifdb.expression.PostgresVersion;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,7 +12,7 @@ public record DomainNotNull(long oid, TypeDescriptor type, String name) {
     List<DomainNotNull> constraints = new ArrayList<>();
     for (Relation owner : owners) {
       if (owner instanceof TypeDescriptor type
-          && database.postgresVersion().isAtLeast(PostgresVersion.V18)) {
+          && database.postgresVersion().listsLaterConstraints()) {
         long oid = SyntheticOids.of(type.id(), SyntheticOids.NUMBER_MAX);
         CatalogTypes.ownNotNull(type, database.catalog())
             .ifPresent(name -> constraints.add(new DomainNotNull(oid, type, name)));

@@ -66,13 +66,12 @@ final class BoundReferences {
     }
   }
 
-  private BoundReferences(Definition written, CatalogSnapshot catalog) {
-    long databaseId = written.owner().databaseId();
-    this.lasting = StoredText.isResolved(written.text());
+  private BoundReferences(Definition definition, CatalogSnapshot catalog) {
+    long databaseId = definition.owner().databaseId();
+    this.lasting = StoredText.isResolved(definition.text());
     Deparser deparser =
         new Deparser(
             BindContext.of(catalog, databaseId, ListedRelations.ALL), EvaluationContext.NONE);
-    Definition definition = written.withText(deparser.migrated(written));
     definition
         .references()
         .forEach(it -> found.add(new Referenced.OfRelation(it.objectId(), it.columnId())));

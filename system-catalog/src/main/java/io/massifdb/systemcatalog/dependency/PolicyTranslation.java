@@ -59,19 +59,18 @@ public record PolicyTranslation(CatalogSnapshot from, CatalogSnapshot to) {
         new Deparser(
             BindContext.of(from, condition.owner().databaseId(), ListedRelations.ALL),
             EvaluationContext.NONE);
-    Definition resolved = condition.withText(deparser.migrated(condition));
-    DefinitionTree tree = DefinitionTree.of(resolved).getFirst();
+    DefinitionTree tree = DefinitionTree.of(condition).getFirst();
     Resolutions meanings = new Resolutions();
     try {
-      deparser.bind(resolved, tree, meanings);
+      deparser.bind(condition, tree, meanings);
       List<Node> nodes = new ArrayList<>();
       tree.roots().forEach(root -> Trees.forEach(root, nodes::add));
-      if (Each.any(nodes, it -> seesNames(it, meanings)) || reachesRenamed(resolved)) {
+      if (Each.any(nodes, it -> seesNames(it, meanings)) || reachesRenamed(condition)) {
         return Optional.empty();
       }
       return Optional.of(
           Each.any(nodes, it -> it instanceof Expr each && isRelabelled(meanings.type(each)))
-              ? deparser.retyped(resolved, it -> isRelabelled(it) ? translated(it) : it)
+              ? deparser.retyped(condition, it -> isRelabelled(it) ? translated(it) : it)
               : condition.text());
     } catch (SqlException _) {
       // The condition is broken, or it has a label that the other catalog lacks.

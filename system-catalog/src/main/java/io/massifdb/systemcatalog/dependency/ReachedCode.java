@@ -51,12 +51,17 @@ public final class ReachedCode {
   private final List<RoutineDescriptor> routines = new ArrayList<>();
   private final List<TableDescriptor> tables = new ArrayList<>();
   private final Set<Function> builtIns = new HashSet<>();
+  private final List<Expr.Call> calls = new ArrayList<>();
   private @Nullable List<String> searchPath;
   private boolean dynamic;
   private boolean readsSystemTable;
   private int tableReads;
 
-  private record Names(Set<List<String>> calls, List<List<String>> relations, boolean dynamic) {}
+  private record Names(
+      Set<List<String>> calls,
+      List<Expr.Call> nodes,
+      List<List<String>> relations,
+      boolean dynamic) {}
 
   /// @param searchPath null if a name may mean an object of any schema
   private ReachedCode(CatalogSnapshot catalog, long databaseId, @Nullable List<String> searchPath) {
@@ -102,6 +107,11 @@ public final class ReachedCode {
     return builtIns;
   }
 
+  /// The calls as they are written.
+  public List<Expr.Call> calls() {
+    return calls;
+  }
+
   /// Whether it has an EXECUTE, which may run anything.
   public boolean isDynamic() {
     return dynamic;
@@ -140,6 +150,7 @@ public final class ReachedCode {
 
   private void add(Names names) {
     dynamic |= names.dynamic();
+    calls.addAll(names.nodes());
     for (List<String> call : names.calls()) {
       builtIns.addAll(FunctionLibrary.functions(call.getLast()));
       CatalogRoutines.visible(call, catalog, databaseId, schemas()).forEach(this::add);
@@ -204,13 +215,16 @@ public final class ReachedCode {
   }
 
   private static Names names(Stream<Node> roots, boolean dynamic) {
-    Names names = new Names(new LinkedHashSet<>(), new ArrayList<>(), dynamic);
+    Names names = new Names(new LinkedHashSet<>(), new ArrayList<>(), new ArrayList<>(), dynamic);
     roots.forEach(root ->
         Trees.forEach(
             root,
             node -> {
               switch (node) {
-                case Expr.Call call -> names.calls().add(call.name());
+                case Expr.Call call -> {
+                  names.calls().add(call.name());
+                  names.nodes().add(call);
+                }
                 case Expr.Operator operator -> names.calls().add(operator.name());
                 case FromItem.Table table -> names.relations().add(table.name());
                 default -> {}

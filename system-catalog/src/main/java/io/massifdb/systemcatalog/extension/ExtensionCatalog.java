@@ -5,7 +5,9 @@ import static java.util.Objects.requireNonNull;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.DefinedDictionary;
 import io.massifdb.catalog.descriptor.InstalledExtension;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SearchObject;
+import io.massifdb.catalog.grant.Privilege;
 import io.massifdb.catalog.name.CatalogExtensions;
 import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.call.Extension;
@@ -15,6 +17,7 @@ import io.massifdb.expression.inverted.OperatorClass;
 import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.registry.OperatorClasses;
 import io.massifdb.expression.search.DictionaryTemplate;
+import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.type.TypeSpelling;
@@ -25,6 +28,7 @@ import io.massifdb.systemcatalog.database.Address;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.database.SyntheticOids;
 import io.massifdb.systemcatalog.dependency.Referenced;
+import io.massifdb.systemcatalog.listing.ResourceLines;
 import io.massifdb.systemcatalog.table.FixedTable;
 import io.massifdb.systemcatalog.table.ListedTable;
 import io.massifdb.systemcatalog.table.RowSet;
@@ -176,6 +180,23 @@ public final class ExtensionCatalog {
 
   public static @Nullable Extension ownerOfFunction(long oid) {
     return owner(requireNonNull(FunctionCatalog.function(oid)));
+  }
+
+  /// The privileges on the built-in function with this oid.
+  public static List<Privilege> privileges(long oid, DatabaseView database) {
+    FunctionCatalog.Entry entry = FunctionCatalog.function(oid);
+    Function function = entry == null ? null : entry.function();
+    return function == null
+        ? RoutineDescriptor.OF_EVERYBODY
+        : names(database).installations().privileges(function);
+  }
+
+  /// Whether the extension has a function of this name in PostgreSQL, where it also has those that
+  /// support its types, operators and indexes.
+  public static boolean hasInPostgres(Extension extension, String function) {
+    return ResourceLines.of("extension-members.txt").stream()
+        .map(Texts::words)
+        .anyMatch(it -> it.getFirst().equals(extension.sqlName()) && it.lastIndexOf(function) > 0);
   }
 
   public static @Nullable Extension ownerOfOperator(long oid) {

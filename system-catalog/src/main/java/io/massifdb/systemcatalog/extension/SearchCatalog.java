@@ -4,7 +4,6 @@ import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.DefinedConfiguration;
 import io.massifdb.catalog.descriptor.DefinedDictionary;
 import io.massifdb.catalog.descriptor.SearchObject;
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.search.Configurations;
@@ -82,8 +81,7 @@ public final class SearchCatalog {
   }
 
   private static boolean exists(long builtIn, DatabaseView database) {
-    return !Configurations.isNewer(builtIn)
-        || database.postgresVersion().isAtLeast(PostgresVersion.V18);
+    return !Configurations.isNewer(builtIn) || database.postgresVersion().listsLaterObjects();
   }
 
   private static void configurations(RowSet rows, DatabaseView database) {

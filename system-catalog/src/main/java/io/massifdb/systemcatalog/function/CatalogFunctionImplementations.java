@@ -5,8 +5,10 @@ import static java.util.Objects.requireNonNull;
 import io.massifdb.catalog.descriptor.DefinedConfiguration;
 import io.massifdb.catalog.descriptor.DefinedDictionary;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.name.CatalogNames;
+import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.catalog.publication.PublishedTable;
 import io.massifdb.catalog.publication.ReplicaIdentity;
 import io.massifdb.expression.SqlException;
@@ -189,8 +191,15 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
     if (function.equals("pg_get_function_arg_default")) {
       return argumentDefault(oid(arguments, 0), oid(arguments, 1) - 1);
     }
-    if (function.startsWith("pg_get_function")
-        && RoutineRows.of(oid(arguments, 0), database).isPresent()) {
+    RoutineDescriptor routine =
+        function.startsWith("pg_get_function")
+            ? RoutineRows.of(oid(arguments, 0), database).orElse(null)
+            : null;
+    if (routine != null) {
+      if ((function.equals("pg_get_functiondef") || function.equals("pg_get_function_sqlbody"))
+          && !database.context().rights().maySeeBody(routine)) {
+        throw Rights.withHistoryHint(Rights.denied(routine.kindName(), routine.name()));
+      }
       return requireNonNull(names.routine(oid(arguments, 0))).get(function);
     }
     return switch (function) {
@@ -303,6 +312,7 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
       case "pg_relation_is_publishable" ->
           database
               .table(oid(arguments, 0))
+              .filter(table -> !table.declarations().unlogged())
               .map(table -> PublishedTable.isPublishable(table, database.catalog()))
               .orElse(false);
       case "pg_encoding_to_char" ->

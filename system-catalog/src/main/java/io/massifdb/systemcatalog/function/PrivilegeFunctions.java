@@ -5,6 +5,7 @@ import static io.massifdb.systemcatalog.function.CatalogFunctionImplementations.
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.InstalledExtension;
 import io.massifdb.catalog.descriptor.LanguagePrivileges;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
@@ -20,6 +21,7 @@ import io.massifdb.systemcatalog.builtin.FunctionCatalog;
 import io.massifdb.systemcatalog.builtin.TypeCatalog;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.database.SystemRelationViews;
+import io.massifdb.systemcatalog.extension.ExtensionCatalog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -252,7 +254,12 @@ final class PrivilegeFunctions {
               .routine(oid)
               .map(rights::governing)
               .map(it -> may(rights, asked, it.owner(), it.privileges()))
-              .orElse(!asked.option() || rights.isUnrestricted());
+              .orElseGet(() ->
+                  may(
+                      rights,
+                      asked,
+                      InstalledExtension.FUNCTION_OWNER,
+                      ExtensionCatalog.privileges(oid, database)));
       case "has_type_privilege" ->
           database
               .type(oid)
@@ -324,9 +331,8 @@ final class PrivilegeFunctions {
           "has_sequence_privilege" ->
           names.existingRelation(name);
       case "has_schema_privilege" -> {
-        // The argument is the name itself. Earlier releases read it as an identifier.
-        Long exact = names.lookUp(TypeKind.REGNAMESPACE, Quoting.identifier(name));
-        Long oid = exact != null ? exact : names.lookUp(TypeKind.REGNAMESPACE, name);
+        // The argument is the name itself, not an identifier.
+        Long oid = names.lookUp(TypeKind.REGNAMESPACE, Quoting.identifier(name));
         if (oid == null) {
           throw new SqlException(
               SqlState.INVALID_SCHEMA_NAME, "schema \"" + name + "\" does not exist");

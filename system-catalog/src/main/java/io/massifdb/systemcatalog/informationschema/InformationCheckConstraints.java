@@ -5,7 +5,6 @@ import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.privilege.Rights;
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.systemcatalog.database.ConstraintView;
 import io.massifdb.systemcatalog.database.DatabaseView;
@@ -44,7 +43,7 @@ public final class InformationCheckConstraints extends ListedTable {
       for (ConstraintView constraint : ConstraintView.of(table, database.catalog())) {
         if (constraint instanceof ConstraintView.Check check) {
           boolean marked =
-              !check.isValidated() && !database.postgresVersion().isAtLeast(PostgresVersion.V18);
+              !check.isValidated() && database.postgresVersion().showsWholeCheckClause();
           checks.add(
               new Check(
                   table.schemaId(),
@@ -75,6 +74,6 @@ public final class InformationCheckConstraints extends ListedTable {
 
   private static String clause(Definition condition, DatabaseView database) {
     String text = new ObjectDefinitions(database).expression(condition, false);
-    return database.postgresVersion().isAtLeast(PostgresVersion.V18) ? text : "(" + text + ")";
+    return database.postgresVersion().showsWholeCheckClause() ? "(" + text + ")" : text;
   }
 }

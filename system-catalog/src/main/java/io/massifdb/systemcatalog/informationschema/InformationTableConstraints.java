@@ -4,7 +4,6 @@ import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.systemcatalog.database.ConstraintView;
 import io.massifdb.systemcatalog.database.DatabaseView;
@@ -49,7 +48,7 @@ public final class InformationTableConstraints extends CatalogTable {
 
   /// The columns whose NOT NULL has no row in `pg_constraint`.
   static List<ColumnDescriptor> unlistedNotNulls(TableDescriptor table, DatabaseView database) {
-    return database.postgresVersion().isAtLeast(PostgresVersion.V18)
+    return database.postgresVersion().listsLaterConstraints()
         ? List.of()
         : Each.filter(table.visibleColumns(), it -> !it.nullable());
   }

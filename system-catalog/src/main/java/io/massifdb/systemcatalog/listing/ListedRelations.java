@@ -86,7 +86,6 @@ public final class ListedRelations implements SystemRelations {
         head.get(1),
         Integer.parseInt(head.get(2)),
         head.get(3).equals("view"),
-        head.contains("yields"),
         List.copyOf(columns),
         key(head));
   }

@@ -5,7 +5,6 @@ import io.massifdb.catalog.descriptor.Declarations;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
@@ -63,7 +62,7 @@ public final class PgAttribute extends CatalogTable {
         .set("attrelid", relation.oid())
         .set("attname", "........pg.dropped." + number + "........")
         .set("atttypid", 0)
-        .set("attstattarget", database.postgresVersion() == PostgresVersion.V15 ? 0 : null)
+        .set("attstattarget", database.postgresVersion().showsDefaultTargetAsNull() ? null : 0)
         .set("attlen", type.length())
         .set("attnum", number)
         .set("attndims", type.isArray() ? 1 : 0)
@@ -122,9 +121,8 @@ public final class PgAttribute extends CatalogTable {
     }
   }
 
-  /// The default is -1 at version 15, and NULL later.
   static @Nullable Integer statisticsTarget(int target, DatabaseView database) {
-    return target < 0 && database.postgresVersion() != PostgresVersion.V15 ? null : target;
+    return target < 0 && database.postgresVersion().showsDefaultTargetAsNull() ? null : target;
   }
 
   /// A column of an index is stored as that of its table, and has the options of its operator

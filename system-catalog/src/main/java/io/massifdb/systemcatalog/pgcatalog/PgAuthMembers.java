@@ -28,13 +28,14 @@ public final class PgAuthMembers extends ListedTable {
 
   @Override
   public void fill(RowSet rows, DatabaseView database) {
-    boolean at15 = database.catalog().postgresVersion() == PostgresVersion.V15;
+    boolean each = database.postgresVersion().listsEachGrantOfRole();
     Set<Long> oids = new HashSet<>();
     for (RoleDescriptor member : database.catalog().allRoles()) {
-      for (Membership it : at15 ? merged(member, database) : member.memberOf()) {
-        // At 18 a dump needs grantors that have the admin option, which only a tied grant ensures.
+      for (Membership it : each ? member.memberOf() : merged(member, database)) {
+        // A dump needs grantors that have the admin option, which only a tied grant ensures. It
+        // must also give them that option first, which pg_dumpall 15 does not do.
         long grantor =
-            it.grantorId() != 0 && (at15 || it.tiedToGrantor())
+            it.grantorId() != 0 && each && it.tiedToGrantor()
                 ? it.grantorId()
                 : DatabaseView.BOOTSTRAP_ROLE;
         rows.add()

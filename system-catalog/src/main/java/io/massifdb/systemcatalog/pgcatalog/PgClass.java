@@ -183,9 +183,7 @@ public final class PgClass extends CatalogTable {
   /// `pg_dump` expects this many rows of type `c` in `pg_constraint`.
   private static int checkCount(TableDescriptor table, PostgresVersion version) {
     return table.checks().size()
-        + (version.isAtLeast(PostgresVersion.V18)
-            ? 0
-            : ConstraintView.NotNull.of(table, version).size());
+        + (version.listsLaterConstraints() ? 0 : ConstraintView.NotNull.of(table, version).size());
   }
 
   /// PostgreSQL checks foreign keys by triggers, and psql asks for references only of tables that

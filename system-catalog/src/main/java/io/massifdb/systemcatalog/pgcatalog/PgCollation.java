@@ -2,7 +2,6 @@ package io.massifdb.systemcatalog.pgcatalog;
 
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.name.CatalogCollations;
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collation.BuiltInCollations;
@@ -81,15 +80,16 @@ public final class PgCollation extends CatalogTable {
     describe(row, BuiltInCollations.codePointOid(UCS_BASIC, 0), Collation.named(UCS_BASIC))
         .set("collnamespace", SystemSchemas.PG_CATALOG_OID)
         .set("collowner", DatabaseView.BOOTSTRAP_ROLE)
-        .setOnRead("collprovider", it -> isAt15(it) ? "c" : "b")
-        .setOnRead("collcollate", it -> isAt15(it) ? "C" : null)
-        .setOnRead("collctype", it -> isAt15(it) ? "C" : null)
+        .setOnRead("collprovider", it -> isBuiltin(it) ? "b" : "c")
+        .setOnRead("collcollate", it -> isBuiltin(it) ? null : "C")
+        .setOnRead("collctype", it -> isBuiltin(it) ? null : "C")
         .set("colllocale", "C")
-        .setOnRead("collversion", it -> isAt15(it) ? null : BUILTIN_VERSION);
+        .setOnRead("collversion", it -> isBuiltin(it) ? BUILTIN_VERSION : null);
   }
 
-  private static boolean isAt15(DatabaseView database) {
-    return database.postgresVersion() == PostgresVersion.V15;
+  /// Whether the system tables know the provider `builtin`.
+  private static boolean isBuiltin(DatabaseView database) {
+    return database.postgresVersion().listsLaterObjects();
   }
 
   private static RowSet.Row describe(RowSet.Row row, long oid, Collation collation) {
@@ -126,7 +126,7 @@ public final class PgCollation extends CatalogTable {
       }
     }
     if (Each.any(BY_CODE_POINTS.content(), row -> Objects.equals(row.getFirst(), oid))) {
-      boolean builtin = oid == BuiltInCollations.codePointOid(UCS_BASIC, 0) && !isAt15(database);
+      boolean builtin = oid == BuiltInCollations.codePointOid(UCS_BASIC, 0) && isBuiltin(database);
       return builtin ? BUILTIN_VERSION : null;
     }
     if (!BuiltInCollations.isIcuOid(oid)) {

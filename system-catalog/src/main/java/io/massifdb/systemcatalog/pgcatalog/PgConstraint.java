@@ -135,7 +135,7 @@ public final class PgConstraint extends CatalogTable {
   /// `pg_dump` 15 rebuilds a key from its columns, and knows no NOT NULL constraints. It copies the
   /// definitions of exclusion constraints and checks, so version 15 lists the newer kinds as those.
   private static String type(ConstraintView constraint, PostgresVersion version) {
-    boolean knowsNewer = version.isAtLeast(PostgresVersion.V18);
+    boolean knowsNewer = version.listsLaterConstraints();
     return switch (constraint) {
       case KeyConstraint(var key)
           when key.index().excludes() && !(knowsNewer && key.index().isTemporalKey()) ->

@@ -5,6 +5,7 @@ import io.massifdb.catalog.grant.Privilege;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collation.Collation;
+import io.massifdb.expression.collation.DatabaseLocale;
 import io.massifdb.systemcatalog.database.AclItems;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.dependency.RecordedVersions;
@@ -36,18 +37,23 @@ public final class PgDatabase extends ListedTable {
   public void fill(RowSet rows, DatabaseView database) {
 
     for (DatabaseDescriptor found : database.catalog().databases()) {
+      DatabaseLocale locale = found.locale();
+      String provider = locale.icu() ? "i" : locale.equals(DatabaseLocale.UNICODE_FAST) ? "b" : "c";
+      boolean ofLibrary = provider.equals("c") && !locale.name().isEmpty();
       rows.add()
           .set("oid", found.id())
           .set("datname", found.name())
           .set("datdba", database.roleOid(found.owner()))
           .set("encoding", UTF8)
-          .set("datlocprovider", "c")
+          .set("datlocprovider", provider)
+          .set("daticulocale", locale.icu() ? locale.name() : null)
+          .set("datlocale", provider.equals("c") ? null : locale.name())
           .set("datistemplate", found.limits().template())
           .set("datallowconn", found.limits().allowConnections())
           .set("datconnlimit", found.limits().connections())
           .set("dattablespace", DEFAULT_TABLESPACE)
-          .set("datcollate", "C")
-          .set("datctype", "C.UTF-8")
+          .set("datcollate", ofLibrary ? locale.name() : "C")
+          .set("datctype", ofLibrary ? locale.name() : "C.UTF-8")
           .set(
               "datcollversion",
               rows.isWanted("datcollversion")

@@ -1,18 +1,24 @@
 package io.massifdb.systemcatalog.pgcatalog;
 
+import static java.util.Objects.requireNonNull;
+
 import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.descriptor.InstalledExtension;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.registry.PostgresSignature.Parameter;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.systemcatalog.builtin.FunctionCatalog;
+import io.massifdb.systemcatalog.database.AclItems;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.extension.ExtensionCatalog;
 import io.massifdb.systemcatalog.routine.RoutineRows;
 import io.massifdb.systemcatalog.table.CatalogTable;
 import io.massifdb.systemcatalog.table.RowSet;
 import io.massifdb.systemcatalog.table.SystemKey;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -73,8 +79,30 @@ public final class PgProc extends CatalogTable {
   @Override
   protected List<List<@Nullable Object>> inDatabase(
       List<List<@Nullable Object>> builtInRows, DatabaseView database) {
-    return new ExtensionCatalog(database)
-        .placed(builtInRows, ordinal("pronamespace"), ExtensionCatalog::ownerOfFunction);
+    List<List<@Nullable Object>> rows =
+        new ExtensionCatalog(database)
+            .placed(builtInRows, ordinal("pronamespace"), ExtensionCatalog::ownerOfFunction);
+    return Each.all(
+            ExtensionCatalog.names(database).installations().extensions(),
+            it -> it.grants().isEmpty())
+        ? rows
+        : Each.map(rows, row -> withPrivileges(row, database));
+  }
+
+  private List<@Nullable Object> withPrivileges(List<@Nullable Object> row, DatabaseView database) {
+    ArrayValue items =
+        AclItems.of(
+            "f",
+            InstalledExtension.FUNCTION_OWNER,
+            ExtensionCatalog.privileges((Long) requireNonNull(row.getFirst()), database),
+            RoutineDescriptor.OF_EVERYBODY,
+            database);
+    if (items == null) {
+      return row;
+    }
+    List<@Nullable Object> changed = new ArrayList<>(row);
+    changed.set(ordinal("proacl"), items);
+    return changed;
   }
 
   @Override

@@ -3,7 +3,6 @@ package io.massifdb.systemcatalog.pgcatalog;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.SequencePosition;
 import io.massifdb.catalog.privilege.Rights;
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.RecordValue;
 import io.massifdb.systemcatalog.database.DatabaseView;
@@ -48,10 +47,7 @@ public final class PgSequences extends CatalogTable {
   public static @Nullable Long lastValue(long oid, DatabaseView database) {
     if (database.catalog().relation(oid).orElse(null) instanceof SequenceDescriptor sequence
         && !mayRead(sequence, database)) {
-      if (database.catalog().postgresVersion() != PostgresVersion.V15) {
-        return null;
-      }
-      throw Rights.denied("sequence", sequence.name());
+      return null;
     }
     return database.state().lastSequenceValue(oid);
   }

@@ -6,7 +6,9 @@ import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.grant.Privilege;
 import io.massifdb.catalog.name.ArrayTypeNames;
+import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.expression.PostgresVersion;
+import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.RangeDefinition;
@@ -110,8 +112,14 @@ public final class PgType extends CatalogTable {
               type.id(),
               facts.alignment())
           .set("typname", ArrayTypeNames.of(type.id(), database.catalog()))
-          .set("typcollation", database.collations().oid(type.type(), facts.collation()));
+          .set("typcollation", collation(type, database));
     }
+  }
+
+  private static long collation(TypeDescriptor type, DatabaseView database) {
+    return BuiltInCollations.codePointOid(
+        CatalogTypes.codePointCollation(type.type(), database.catalog()),
+        database.collations().oid(type.type(), TypeCatalog.of(type.type()).collation()));
   }
 
   private static void type(RowSet.Row row, TypeDescriptor descriptor, DatabaseView database) {
@@ -135,7 +143,7 @@ public final class PgType extends CatalogTable {
         .set("typarray", descriptor.arrayOid())
         .set("typalign", facts.alignment())
         .set("typstorage", facts.storage())
-        .set("typcollation", database.collations().oid(type, facts.collation()));
+        .set("typcollation", collation(descriptor, database));
     DomainType domain = type.domain();
     if (domain == null && type.row() != null) {
       composite(row, descriptor.id());

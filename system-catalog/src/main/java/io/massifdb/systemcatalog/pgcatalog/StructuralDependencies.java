@@ -24,7 +24,6 @@ import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.grant.DefaultPrivileges;
 import io.massifdb.catalog.partition.PartitionTree;
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.UserCasts;
 import io.massifdb.systemcatalog.database.Address;
@@ -142,7 +141,7 @@ record StructuralDependencies(RowSet rows, DatabaseView database) {
     if (table.viewSql() != null) {
       Address rule = new Address(PgRewrite.OID, SyntheticOids.of(table.id(), 0));
       add(rule, whole, "i");
-      if (database.postgresVersion() == PostgresVersion.V15) {
+      if (database.postgresVersion().listsViewAsUsedByItsRule()) {
         add(rule, whole, "n");
       }
     }

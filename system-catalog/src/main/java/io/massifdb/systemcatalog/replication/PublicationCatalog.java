@@ -5,7 +5,6 @@ import io.massifdb.catalog.descriptor.Publication;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.publication.PublishedTable;
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -79,7 +78,7 @@ public final class PublicationCatalog {
     List<@Nullable Object> row = new ArrayList<>();
     row.add(table.id());
     // From version 18 on, a subscriber learns from this list which generated columns it gets.
-    boolean listsAll = database.postgresVersion().isAtLeast(PostgresVersion.V18);
+    boolean listsAll = database.postgresVersion().publishesGeneratedColumns();
     row.add(
         numbers(
             table,
@@ -153,7 +152,7 @@ public final class PublicationCatalog {
       TableDescriptor table = published.table();
       String filter = published.filterSql();
       List<ColumnDescriptor> columns =
-          published.columnIds().isEmpty() && database.postgresVersion() == PostgresVersion.V15
+          published.columnIds().isEmpty() && !database.postgresVersion().publishesGeneratedColumns()
               ? Each.filter(table.visibleColumns(), ColumnDescriptor::isStored)
               : published.columns();
       rows.add()

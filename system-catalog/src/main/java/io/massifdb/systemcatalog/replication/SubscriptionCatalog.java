@@ -1,7 +1,6 @@
 package io.massifdb.systemcatalog.replication;
 
 import io.massifdb.catalog.privilege.Rights;
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.Interval;
@@ -63,7 +62,7 @@ public final class SubscriptionCatalog extends ListedTable {
     SubscriptionStatus.Additions additions = it.options().additions();
     // The column became a letter when PostgreSQL added the parallel mode.
     Object streaming =
-        database.postgresVersion() == PostgresVersion.V15
+        !database.postgresVersion().showsParallelStreaming()
             ? streams
             : additions.parallel() ? "p" : streams ? "t" : "f";
     rows.add()

@@ -51,6 +51,11 @@ public final class RoutineRows {
         .map(it -> CatalogRoutines.current(it, database.catalog()));
   }
 
+  /// A read of the past may not show a body that has been replaced.
+  private static String source(RoutineDescriptor routine, DatabaseView session) {
+    return session.context().rights().maySeeBody(routine) ? routine.body().source() : "***";
+  }
+
   public static void fill(RowSet rows, DatabaseView database) {
     for (RoutineDescriptor routine :
         Each.filter(rows.wantedRoutines(database), it -> !it.isOperator())) {
@@ -72,10 +77,13 @@ public final class RoutineRows {
           .set("provolatile", letter(options.volatility()))
           .set("proparallel", letter(options.parallel()))
           .set("prorettype", routine.result().catalogOid())
-          .set("prosrc", body.isStandard() ? "" : body.source())
-          .set(
+          .setOnRead("prosrc", session -> body.isStandard() ? "" : source(routine, session))
+          .setOnRead(
               "prosqlbody",
-              body.isStandard() ? StoredText.replace(body.source(), it -> it.substring(1)) : null)
+              session ->
+                  body.isStandard()
+                      ? StoredText.replace(source(routine, session), it -> it.substring(1))
+                      : null)
           .set(
               "proconfig",
               options.settings().isEmpty()

@@ -179,9 +179,9 @@ public final class RoutineTexts {
 
   private String standardBody() {
     Definition written = Definition.bodyOf(routine);
-    String source = database.deparser().migrated(written);
+    String source = written.text();
     if (StoredText.isResolved(source)) {
-      source = requireNonNull(database.text(written.withText(source))).strip();
+      source = requireNonNull(database.text(written)).strip();
       source += routine.body().form() == RoutineBody.Form.RETURN || source.isEmpty() ? "" : ";";
     }
     return routine.body().form() == RoutineBody.Form.RETURN

@@ -2,18 +2,16 @@ package io.massifdb.systemcatalog.table;
 
 import io.massifdb.catalog.descriptor.PredefinedRole;
 import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.state.SystemContext;
-import java.util.Set;
 import java.util.function.Supplier;
 
 /// A system table for a feature that MassifDB does not have or does not track, such as foreign
 /// servers.
 public final class EmptyTable extends ListedTable {
-  /// These would have rows in PostgreSQL, so an empty answer could mislead.
-  private static final Set<String> UNTRACKED = Set.of("pg_largeobject", "pg_stat_progress_analyze");
-
   public EmptyTable(String name) {
     super(name);
   }
@@ -32,7 +30,13 @@ public final class EmptyTable extends ListedTable {
 
   @Override
   public void fill(RowSet rows, DatabaseView database) {
-    if (UNTRACKED.contains(name())) {
+    // These two have rows in PostgreSQL, so an empty answer could mislead.
+    if (name().equals("pg_largeobject") && !database.state().largeObjects().isEmpty()) {
+      throw new SqlException(
+              SqlState.FEATURE_NOT_SUPPORTED, "reading the pages of large objects is not supported")
+          .withHint("Use pg_largeobject_metadata and lo_get.");
+    }
+    if (name().equals("pg_stat_progress_analyze")) {
       database.state().report(Ignored.UNTRACKED_TABLE.of(name()));
     }
   }

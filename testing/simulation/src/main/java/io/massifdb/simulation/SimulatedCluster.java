@@ -32,9 +32,13 @@ final class SimulatedCluster {
   /// The whole join list: a name that leads to the first machine, wherever that is.
   private static final String JOIN = "first:1";
 
+  private static final long SMALL_DISK_BYTES = 2L << 30;
+  private static final long SMALL_DISK_RESERVE = 256L << 20;
+
   private final SimulatedNetwork network;
   private final List<SimulatedMachine> machines = new ArrayList<>();
   private final SimulatedDestinations destinations = new SimulatedDestinations();
+  private @Nullable SeededRandom freeSpace;
   private int transfers;
   private int newAddresses;
 
@@ -113,6 +117,12 @@ final class SimulatedCluster {
   /// Encrypts the disks of all machines. Before [#boot].
   void encrypt() {
     machines.forEach(SimulatedMachine::encrypt);
+  }
+
+  /// Gives all machines disks that others take most of while there are faults. Before [#boot].
+  void useSmallDisks(SeededRandom random) {
+    freeSpace = random;
+    machines.forEach(machine -> machine.useSmallDisk(SMALL_DISK_BYTES));
   }
 
   /// Makes nodes depend on knowing each other's addresses, and exchange them. Before [#boot].
@@ -292,6 +302,12 @@ final class SimulatedCluster {
     destinations.setLatency(Duration.ofMillis(40));
     destinations.setFailureRate(0.02);
     machines.forEach(machine -> machine.setDisk(plan.syncMax(), plan.stall()));
+    SeededRandom random = freeSpace;
+    if (random != null) {
+      // Disks are low, scarce or have room. None is full, since workloads expect no 53100.
+      machines.forEach(
+          it -> it.leaveFree((long) (SMALL_DISK_RESERVE * (1.75 + 2 * random.nextDouble()))));
+    }
   }
 
   /// Everything works again.
@@ -301,6 +317,9 @@ final class SimulatedCluster {
     network.setUsual(Link.LAN);
     for (SimulatedMachine machine : machines) {
       machine.setDisk(QUICK_SYNC, 0);
+      if (freeSpace != null) {
+        machine.leaveFree(SMALL_DISK_BYTES);
+      }
       machine.resume();
       machine.speedUp();
       machine.recoverFromDiskFailure();

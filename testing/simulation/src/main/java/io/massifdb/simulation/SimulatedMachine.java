@@ -9,10 +9,12 @@ import io.massifdb.cluster.membership.MigrationGate;
 import io.massifdb.cluster.membership.NodeAddresses;
 import io.massifdb.cluster.membership.NodeStanding;
 import io.massifdb.cluster.metrics.Metrics;
+import io.massifdb.cluster.repair.Ballast;
 import io.massifdb.cluster.repair.RepairSettings;
 import io.massifdb.cluster.repair.Repairs;
 import io.massifdb.cluster.version.StoreFormat;
 import io.massifdb.kvapi.BatchRequest;
+import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Locality;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
@@ -20,6 +22,8 @@ import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.encryption.EncryptedDisk;
 import io.massifdb.kvapi.encryption.KeyRing;
+import io.massifdb.kvapi.seam.Engine;
+import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.Transport.Channel;
 import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.rangestore.ReplicaStatus;
@@ -75,6 +79,11 @@ final class SimulatedMachine {
   private final Probes probes = new Probes();
   private Metrics metrics = new Metrics();
   private @Nullable KeyRing ring;
+
+  /// Null unless the disk is small.
+  private @Nullable EngineFiles engineFiles;
+
+  private long foreignBytes;
   private @Nullable SlowWorkers slowWorkers;
   private int lives;
   private @Nullable Life life;
@@ -155,6 +164,28 @@ final class SimulatedMachine {
   /// Encrypts the Raft log, snapshots and spill files. Before the first start.
   void encrypt() {
     ring = KeyRing.generate(random.split("keys"));
+  }
+
+  /// Gives the disk a size, which the engine shares, and the node its guard. Before the first
+  /// start.
+  void useSmallDisk(long capacityBytes) {
+    EngineFiles files = new EngineFiles(disk);
+    engineFiles = files;
+    disk.limit(capacityBytes, () -> files.bytes() + foreignBytes);
+  }
+
+  /// Another program takes all of the small disk but so much, or gives back what it has.
+  void leaveFree(long bytes) {
+    foreignBytes = 0;
+    foreignBytes = Math.max(0, freeBytes() - bytes);
+  }
+
+  long freeBytes() {
+    return disk.space().orElseThrow().availableBytes();
+  }
+
+  long historyBytes() {
+    return engine.approximateBytes(Family.HISTORY, Key.MIN.bytes(), Key.MAX.bytes());
   }
 
   /// Where the machine finds backups, from its next start on.
@@ -355,6 +386,15 @@ final class SimulatedMachine {
     life = started;
     disk.beforeSync(new SyncTime(clock, lifeRandom.split("disk")));
     SimulatedTransport transport = network.join(descriptor.id(), scheduler, clock);
+    Engine traced =
+        new TracedEngine(
+            engine,
+            timeline,
+            name,
+            bug == InjectedBug.LOST_BATCH && descriptor.id().value() == 1,
+            lifeRandom.split("engine"),
+            probes,
+            scheduler::preempt);
     NodeSeams seams =
         new NodeSeams(
                 clock,
@@ -362,14 +402,7 @@ final class SimulatedMachine {
                 scheduler,
                 transport,
                 EncryptedDisk.over(disk, ring),
-                new TracedEngine(
-                    engine,
-                    timeline,
-                    name,
-                    bug == InjectedBug.LOST_BATCH && descriptor.id().value() == 1,
-                    lifeRandom.split("engine"),
-                    probes,
-                    scheduler::preempt),
+                engineFiles == null ? traced : engineFiles.around(traced, clock),
                 tracer)
             .with(destinations.through(clock, lifeRandom.split("destinations")))
             .with(publishers);
@@ -379,15 +412,19 @@ final class SimulatedMachine {
   private void run(
       Life started, NodeSeams seams, SimulatedTransport transport, boolean initialise) {
     try {
+      Ballast.releaseIfNeeded(disk);
       Node node = join.isEmpty() ? open(seams) : openWithExchange(seams, transport);
       Readiness readiness = new Readiness(node, () -> false, seams.clock(), lives > 1);
       node.start();
       if (node.settings().source(RepairSettings.CHECK_INTERVAL) != ClusterSettings.Source.DEFAULT) {
         repairs.add(node.repairs());
         node.repairs().start();
+      } else if (engineFiles != null) {
+        node.repairs().guardDisk();
+        node.repairs().keepBallast();
       }
       if (initialise) {
-        node.completeInitialisation("", "", "");
+        node.completeInitialisation("", "", "15");
       }
       node.awaitReady();
       node.awaitSettings();

@@ -129,6 +129,12 @@ public final class Simulation {
     if (settings.bug() == InjectedBug.NONE && random.split("encryption").chance(0.2)) {
       cluster.encrypt();
     }
+    if (settings.seed() >= Focus.RECORDED_SEEDS
+        && !boundsStalls()
+        && !isHealthy()
+        && random.split("small disks").chance(0.15)) {
+      cluster.useSmallDisks(random.split("free space"));
+    }
     if (plan.has(Fault.NEW_ADDRESSES)) {
       cluster.routeByAddresses();
     }

@@ -80,7 +80,7 @@ class CopiedParentsTest {
       if (isWell()) {
         outcome = client.outcome(sql);
         if (!isWell()) {
-          assertThat(outcome).matches("(?s)(23503|40001).*");
+          assertThat(outcome).matches("(?s)(23503|23001|40001).*");
           client.run("ROLLBACK");
         }
       }

@@ -359,6 +359,32 @@ class LocalReadsTest {
   }
 
   @Test
+  void aParentThatNoRowNeedsAnyMoreMayGo() {
+    play(() -> {
+      s.a.run(LATE);
+      String insert = "INSERT INTO line VALUES (1, 5); ";
+      String late = "INSERT INTO late VALUES (5); SET CONSTRAINTS ALL IMMEDIATE; ";
+      for (String script :
+          List.of(
+              insert + "UPDATE line SET item = 2 -- ok",
+              insert + "UPDATE line SET item = NULL -- ok",
+              insert + "DELETE FROM line -- ok",
+              late + "DELETE FROM late -- ok",
+              insert + "INSERT INTO line VALUES (2, 5); DELETE FROM line WHERE id = 1 -- 23503",
+              insert + "SAVEPOINT p; DELETE FROM line; ROLLBACK TO p -- 23503",
+              insert + late + "DELETE FROM line -- 23503",
+              insert + late + "DELETE FROM late -- 23503")) {
+        s.a.run("DELETE FROM line", "INSERT INTO item VALUES (5, 5)");
+        var _ = fromCopy(READ);
+        s.c.run(BEGIN_READ_COMMITTED, script);
+        s.a.run("DELETE FROM item WHERE id = 5");
+        assertThat(s.c.outcome("COMMIT")).as(script).startsWith(script.split("-- ")[1]);
+        assertThat(s.a.rows("SELECT item FROM line UNION ALL TABLE late")).doesNotContain("5");
+      }
+    });
+  }
+
+  @Test
   void anUnrelatedWriteFailsNoCommitAtReadCommitted() {
     play(() -> {
       s.a.run(

@@ -98,7 +98,7 @@ class MovingHorizonTest {
             + " AS $$ BEGIN RETURN EXISTS (SELECT FROM allowed WHERE id = k); END $$",
         "CREATE POLICY p ON t USING (allows(id))",
         "ALTER TABLE t ENABLE ROW LEVEL SECURITY",
-        "CREATE ROLE reader",
+        "CREATE ROLE reader IN ROLE pg_read_history",
         "GRANT ALL ON t, allowed TO reader",
         "INSERT INTO allowed VALUES (2)",
         "SET ROLE reader");

@@ -116,7 +116,7 @@ class PendingDetachTest {
   @CsvSource({
     "CASCADE, DELETE FROM t, ok, ''",
     "CASCADE, UPDATE t SET id = 7, ok, 7",
-    "RESTRICT, DELETE FROM t, 23503, 1",
+    "RESTRICT, DELETE FROM t, 23001, 1",
     "NO ACTION, DELETE FROM t, 23503, 1"
   })
   void soDoesTheActionOfARunningStatement(

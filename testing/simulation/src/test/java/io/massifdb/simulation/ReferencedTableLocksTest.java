@@ -55,10 +55,10 @@ class ReferencedTableLocksTest {
   @CsvSource({
     "READ COMMITTED, NO ACTION, 23503, 1",
     "READ COMMITTED, NO ACTION INITIALLY DEFERRED, 23503, 1",
-    "READ COMMITTED, RESTRICT, 23503, 1",
+    "READ COMMITTED, RESTRICT, 23001, 1",
     "READ COMMITTED, CASCADE, ok, 0",
     "READ COMMITTED, SET NULL, ok, 0",
-    "SERIALIZABLE, RESTRICT, 23503, 1",
+    "SERIALIZABLE, RESTRICT, 23001, 1",
     "SERIALIZABLE, CASCADE, ok, 0"
   })
   void theChildIsFoundWhenAnotherTableTakesItsNameDuringTheWait(

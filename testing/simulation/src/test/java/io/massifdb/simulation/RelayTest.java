@@ -40,7 +40,7 @@ class RelayTest {
   private final Timeline timeline = new Timeline(random.split("timeline"));
   private final SimulatedNetwork network = new SimulatedNetwork(timeline, random.split("network"));
   private final Map<NodeId, Member> nodes = new TreeMap<>();
-  private boolean active = true;
+
   private int relayMessages;
 
   private final class Member {
@@ -58,7 +58,7 @@ class RelayTest {
       scheduler = new SimulatedScheduler(timeline, id.toString());
       clock = new VirtualClock(timeline, scheduler);
       direct = network.join(id, scheduler, clock);
-      transport = new RelayingTransport(direct, clock, random, () -> members, () -> active);
+      transport = new RelayingTransport(direct, clock, random, () -> members);
       transport.serve();
       transport.register(Channel.WALL_CLOCK, (_, _, reply) -> reply.ok(new byte[0]));
       for (Channel channel : List.of(Channel.KV, Channel.KV_CONTROL, Channel.CLUSTER)) {
@@ -287,18 +287,6 @@ class RelayTest {
     node(A).scheduler.kill();
     network.heal();
     nodes.put(A, new Member(A, 3));
-    run(SECOND);
-    assertThat(reaches(A, B, Channel.KV)).isTrue();
-  }
-
-  @Test
-  void nothingIsRelayedBeforeTheUpgradeIsFinalized() {
-    active = false;
-    start(3);
-    cut(A, B);
-    run(Duration.ofSeconds(10));
-    assertThat(relayMessages).isZero();
-    active = true;
     run(SECOND);
     assertThat(reaches(A, B, Channel.KV)).isTrue();
   }

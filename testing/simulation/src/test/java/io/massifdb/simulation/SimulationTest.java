@@ -10,6 +10,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// One seed in every build, and two of each workload among the slow tests. Thousands are a matter
@@ -22,13 +23,25 @@ class SimulationTest {
     keepsItsPromises(1, WorkloadKind.BANK);
   }
 
-  /// Continuous integration takes `massif.seed` from the id of the commit.
+  /// The seed is fixed, so that only a change of the code can fail this. The long parts of the
+  /// checks pass a fresh one in `massif.seed`.
   @ParameterizedTest
   @Tag("slow")
   @EnumSource(WorkloadKind.class)
-  void theSeedOfThisCommitPasses(WorkloadKind workload) {
-    long seed =
-        Long.getLong("massif.seed", 155) + Integer.toUnsignedLong(workload.name().hashCode());
+  void aRunOfFullLengthPasses(WorkloadKind workload) {
+    passes(
+        Long.getLong("massif.seed", 155) + Integer.toUnsignedLong(workload.name().hashCode()),
+        workload);
+  }
+
+  @ParameterizedTest
+  @Tag("slow")
+  @CsvFileSource(resources = "/failed-seeds.csv")
+  void aSeedThatOnceFailedPasses(long seed, WorkloadKind workload) {
+    passes(seed, workload);
+  }
+
+  private static void passes(long seed, WorkloadKind workload) {
     Outcome outcome =
         Simulation.run(
             new SimulationSettings(

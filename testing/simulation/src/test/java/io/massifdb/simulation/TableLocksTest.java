@@ -264,6 +264,7 @@ class TableLocksTest {
           "CREATE ROLE eve",
           "CREATE VIEW w WITH (security_invoker) AS TABLE t",
           "GRANT ALL ON w TO eve",
+          "GRANT CREATE ON SCHEMA public TO eve",
           BEGIN,
           "DELETE FROM t");
       s.b.run("SET ROLE eve", "SET lock_timeout = 500");
@@ -272,7 +273,7 @@ class TableLocksTest {
               "ALTER TABLE t DROP nothing",
               "TRUNCATE t",
               "CREATE INDEX ON t (v)",
-              "CREATE TEMP TABLE c (p int REFERENCES t)",
+              "CREATE TABLE c (p int REFERENCES t)",
               "DO $$ BEGIN LOCK w IN SHARE UPDATE EXCLUSIVE MODE; END $$")) {
         assertThat(s.b.outcome(sql)).as(sql).startsWith("42501");
       }

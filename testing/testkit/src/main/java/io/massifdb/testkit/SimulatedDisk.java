@@ -9,7 +9,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 
 /// Files with a volatile and a durable image. [#crash] keeps of every file what was synced and a
 /// random subset of the sectors written since, and of the directory what was synced and a random
@@ -25,6 +27,8 @@ public final class SimulatedDisk implements Disk {
   private boolean failing;
   private boolean lying;
   private boolean full;
+  private long capacityBytes;
+  private LongSupplier otherBytes = () -> 0;
   private Runnable beforeSync = new Nothing();
   private Runnable beforeCall = new Nothing();
 
@@ -36,6 +40,32 @@ public final class SimulatedDisk implements Disk {
   /// From now on nothing can be created and no file grows.
   public void fillFromNow() {
     full = true;
+  }
+
+  /// Gives the disk a size, beyond which no file grows.
+  ///
+  /// @param others what others keep on it
+  public void limit(long capacity, LongSupplier others) {
+    capacityBytes = capacity;
+    otherBytes = others;
+  }
+
+  /// Empty unless the disk has a [#limit].
+  @Override
+  public Optional<Space> space() {
+    if (capacityBytes == 0) {
+      return Optional.empty();
+    }
+    long files = names.values().stream().mapToLong(SimulatedFile::size).sum();
+    return Optional.of(
+        new Space(capacityBytes, Math.max(0, capacityBytes - files - otherBytes.getAsLong())));
+  }
+
+  /// Fails if so many more bytes exceed the disk's [#limit].
+  public void requireRoom(long moreBytes) throws IOException {
+    if (moreBytes > 0 && space().filter(it -> it.availableBytes() < moreBytes).isPresent()) {
+      throw new IOException("No space left on device (simulated)");
+    }
   }
 
   /// From now on syncs of files are reported and not done, as by a disk with a volatile cache.
@@ -159,6 +189,7 @@ public final class SimulatedDisk implements Disk {
     if (full && moreBytes > 0) {
       throw new IOException("No space left on device (simulated)");
     }
+    requireRoom(moreBytes);
   }
 
   private void failIfDying() throws IOException {

@@ -1,6 +1,5 @@
 package io.massifdb.txnlayer.coordinator;
 
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
@@ -84,29 +83,16 @@ final class BufferedTransaction implements Transaction {
   private boolean ended;
   private boolean committedAtOnce;
 
-  /// @param isActive tells which features all nodes know
   /// @param spares null unless ranges should draw the snapshots
   BufferedTransaction(
-      TransactionContext context,
-      Predicate<FormatFeature> isActive,
-      @Nullable SpareIds spares,
-      @Nullable LocalCopies localCopies) {
+      TransactionContext context, @Nullable SpareIds spares, @Nullable LocalCopies localCopies) {
+
     this.context = context;
     timestamps = new Timestamps(context, statements, spares);
-    writes =
-        new WriteSet(context, statements, timestamps, isActive.test(FormatFeature.INTENT_RUNS));
+    writes = new WriteSet(context, statements, timestamps);
     reads = new ReadSet(context, statements, steps, timestamps, writes);
     known = new KnownRows(context, timestamps, writes);
-    locks =
-        new HeldLocks(
-            context,
-            statements,
-            steps,
-            timestamps,
-            writes,
-            reads.guards(),
-            known,
-            isActive.test(FormatFeature.EXCLUSIVE_INTENTS));
+    locks = new HeldLocks(context, statements, steps, timestamps, writes, reads.guards(), known);
 
     draws = new RangeDraws(context, timestamps, writes, locks);
     ahead = new ReadAhead(context, timestamps, writes, locks, known, draws);
@@ -147,16 +133,7 @@ final class BufferedTransaction implements Transaction {
             speculative);
     committer =
         new Committer(
-            context,
-            statements,
-            timestamps,
-            writes,
-            reads,
-            locks,
-            draws,
-            gets,
-            refresher,
-            isActive.test(FormatFeature.DELEGATED_COMMITS));
+            context, statements, timestamps, writes, reads, locks, draws, gets, refresher);
     preparer = () -> new Preparer(context, timestamps, writes, reads, locks, gets, refresher);
   }
 
@@ -166,10 +143,7 @@ final class BufferedTransaction implements Transaction {
   static Transaction readerAt(Gateway gateway, NodeId home, TransactionId id, Timestamp snapshot) {
     BufferedTransaction reader =
         new BufferedTransaction(
-            new TransactionContext(gateway, home, IsolationLevel.SERIALIZABLE, true),
-            _ -> false,
-            null,
-            null);
+            new TransactionContext(gateway, home, IsolationLevel.SERIALIZABLE, true), null, null);
     reader.timestamps.assume(id, snapshot);
     return reader;
   }
@@ -374,8 +348,23 @@ final class BufferedTransaction implements Transaction {
   }
 
   @Override
-  public void failIfGone(List<Key> parents, Supplier<? extends RuntimeException> violation) {
-    copies.failIfGone(parents, violation);
+  public boolean failIfGone(List<Key> parents, Supplier<? extends RuntimeException> violation) {
+    return copies.failIfGone(parents, violation);
+  }
+
+  @Override
+  public List<Boolean> forgetGone(List<Key> parents) {
+    if (copies.stillHasAll(parents)) {
+      return Collections.nCopies(parents.size(), true);
+    }
+    beginStatement();
+    List<Boolean> present = get(parents).stream().map(Objects::nonNull).toList();
+    for (int i = 0; i < parents.size(); i++) {
+      if (!present.get(i)) {
+        reads.forgetParent(parents.get(i));
+      }
+    }
+    return present;
   }
 
   @Override
@@ -616,6 +605,15 @@ final class BufferedTransaction implements Transaction {
   }
 
   @Override
+  public void putRemoval(Key key) {
+    beforeWrite(key);
+    copies.notePut(key);
+    writes.admitDeletion(key);
+    writes.put(key, new byte[0], reads.guards().handToWrite(key, null));
+    writes.flushIfFull(locks);
+  }
+
+  @Override
   public void insert(Key key, byte[] value) {
     beforeWrite(key);
     copies.notePut(key);
@@ -643,6 +641,7 @@ final class BufferedTransaction implements Transaction {
   @Override
   public void delete(Key key, @Nullable Timestamp readAt) {
     beforeWrite(key);
+    writes.admitDeletion(key);
     WriteBuffer.Write own = writes.visible(key, Integer.MAX_VALUE);
     if (own != null && own.onlyIfAbsent()) {
       // The delete replaces an insert whose uniqueness condition has not been checked yet.

@@ -60,9 +60,6 @@ final class Committer {
   private final LockingGets gets;
   private final Refresher refresher;
 
-  /// Whether all nodes know [Request.Upkeep.DelegatedCommit].
-  private final boolean delegates;
-
   Committer(
       TransactionContext context,
       Statements statements,
@@ -72,8 +69,7 @@ final class Committer {
       HeldLocks locks,
       RangeDraws draws,
       LockingGets gets,
-      Refresher refresher,
-      boolean delegates) {
+      Refresher refresher) {
     this.context = context;
     this.statements = statements;
     this.timestamps = timestamps;
@@ -83,7 +79,6 @@ final class Committer {
     this.draws = draws;
     this.gets = gets;
     this.refresher = refresher;
-    this.delegates = delegates;
   }
 
   CommitResult commit() {
@@ -368,8 +363,7 @@ final class Committer {
           new CommitForm.Stage(List.copyOf(plan.staged()), List.of(), timestamps.limit());
       List<Request> requests = plan.with(stage);
       try (Heartbeat _ = heartbeat()) {
-        DelegatedRound delegated =
-            delegates ? DelegatedRound.of(context, plan, requests, locks) : null;
+        DelegatedRound delegated = DelegatedRound.of(context, plan, requests, locks);
         Answer answer = delegated == null ? null : delegated.send(header);
         if (delegated != null && answer instanceof Answer.Committed(Timestamp at)) {
           context.gateway.cleanup().announce(header, at, delegated.lockedElsewhere());

@@ -179,11 +179,23 @@ final class CopyReads {
 
   /// Clients at READ COMMITTED do not retry. So they get no conflict, but the error that their
   /// check would have given after the parent's deletion.
-  void failIfGone(List<Key> parents, Supplier<? extends RuntimeException> violation) {
-    if (context.isolation != IsolationLevel.READ_COMMITTED || indexOfAll(parents) == null) {
-      return;
+  boolean failIfGone(List<Key> parents, Supplier<? extends RuntimeException> violation) {
+    CopiedIndex index =
+        context.isolation == IsolationLevel.READ_COMMITTED ? indexOfAll(parents) : null;
+    if (index == null) {
+      return false;
     }
     parents.forEach(parent -> readSet.failIfGone(parent, violation));
+    return used.contains(index);
+  }
+
+  /// Whether a copy that nobody has revoked has all the rows. It needs no timestamp.
+  boolean stillHasAll(List<Key> keys) {
+    CopiedIndex index = indexOfAll(keys);
+    IndexCopy copy = index == null ? null : Objects.requireNonNull(copies).copyOf(index);
+    return copy != null
+        && isUnrevoked(copy)
+        && keys.stream().allMatch(key -> copy.get(key) != null);
   }
 
   /// Leaves out the reads that a copy will answer.

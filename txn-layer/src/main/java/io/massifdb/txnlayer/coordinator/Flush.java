@@ -36,10 +36,10 @@ record Flush(
     Map<Key, RowOutcome> outcomes,
     @Nullable Key creates) {
   /// Returns the largest timestamp of the intents.
-  Timestamp run(TransactionContext context, boolean asRuns, Cancellation cancellation) {
+  Timestamp run(TransactionContext context, Cancellation cancellation) {
     Timestamp highest = Timestamp.ZERO;
     for (int i = 0; i < layers.size(); i++) {
-      List<Request> requests = requests(layers.get(i), i == 0, asRuns);
+      List<Request> requests = requests(layers.get(i), i == 0);
       WriteRoundResult verdict =
           WriteRoundResult.of(context.sendWaitingForLocks(header, requests, cancellation));
       highest = Timestamp.max(highest, placedAt(verdict, cancellation));
@@ -64,7 +64,7 @@ record Flush(
 
   /// Puts the anchor's write last, so that it shares a batch with the request that creates the
   /// record.
-  private List<Request> requests(List<Write> writes, boolean oldest, boolean asRuns) {
+  private List<Request> requests(List<Write> writes, boolean oldest) {
     Key anchor = oldest ? creates : null;
     List<Request.Write> others = new ArrayList<>(writes.size());
     Request last = null;
@@ -77,7 +77,7 @@ record Flush(
         others.add(request);
       }
     }
-    List<Request> requests = new ArrayList<>(asRuns ? WriteRuns.of(others) : others);
+    List<Request> requests = new ArrayList<>(WriteRuns.of(others));
     if (anchor != null) {
       if (last == null) {
         throw new AssertionError("the anchor is not written");

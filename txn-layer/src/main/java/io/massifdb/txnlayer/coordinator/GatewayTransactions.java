@@ -1,6 +1,5 @@
 package io.massifdb.txnlayer.coordinator;
 
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
@@ -27,14 +26,13 @@ import io.massifdb.txnlayer.routing.RangeSender;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongUnaryOperator;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Implements [TransactionCoordinator] for one node. Thread-safe.
 public final class GatewayTransactions implements TransactionCoordinator {
   private final Gateway gateway;
   private final SnapshotHandover handover;
-  private volatile Predicate<FormatFeature> isActive = _ -> false;
+
   private volatile @Nullable SpareIds spareIds;
   private volatile @Nullable LocalCopies copies;
 
@@ -65,7 +63,6 @@ public final class GatewayTransactions implements TransactionCoordinator {
     SpareIds spares = spareIds;
     return new BufferedTransaction(
         new TransactionContext(gateway, gateway.self(), isolation, readOnly),
-        isActive,
         spares != null && spares.isInUse() ? spares : null,
         copies);
   }
@@ -79,11 +76,6 @@ public final class GatewayTransactions implements TransactionCoordinator {
   /// Must be called before any transaction reads or writes a table.
   public void useCopies(LocalCopies ofNode) {
     copies = ofNode;
-  }
-
-  /// Sets the test by which new transactions learn which features all nodes support.
-  public void useFeaturesWhen(Predicate<FormatFeature> active) {
-    isActive = active;
   }
 
   /// Lets transactions begin without a call to a distant oracle.

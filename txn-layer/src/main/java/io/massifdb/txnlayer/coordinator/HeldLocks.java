@@ -44,7 +44,7 @@ final class HeldLocks implements WriteThrough.Locks {
   private final WriteSet writes;
   private final Guards guards;
   private final KnownRows known;
-  private final boolean intentsCanBeExclusive;
+
   private final LockedSpans spans = new LockedSpans();
   private final NavigableMap<Key, Grant> granted = new ConcurrentSkipListMap<>();
 
@@ -95,8 +95,7 @@ final class HeldLocks implements WriteThrough.Locks {
       Timestamps timestamps,
       WriteSet writes,
       Guards guards,
-      KnownRows known,
-      boolean intentsCanBeExclusive) {
+      KnownRows known) {
     this.context = context;
     this.statements = statements;
     this.steps = steps;
@@ -104,7 +103,6 @@ final class HeldLocks implements WriteThrough.Locks {
     this.writes = writes;
     this.guards = guards;
     this.known = known;
-    this.intentsCanBeExclusive = intentsCanBeExclusive;
   }
 
   /// Returns a step number that marks the locks held now.
@@ -301,8 +299,7 @@ final class HeldLocks implements WriteThrough.Locks {
   }
 
   private ConfirmedLock confirmation(Grant grant) {
-    return new ConfirmedLock(
-        grant.since, intentsCanBeExclusive && grant.strength == LockStrength.EXCLUSIVE);
+    return new ConfirmedLock(grant.since, grant.strength == LockStrength.EXCLUSIVE);
   }
 
   private boolean mustLast(Key key, Grant grant) {

@@ -162,6 +162,12 @@ final class ReadSet {
     }
   }
 
+  /// Undoes [#notePresent].
+  void forgetParent(Key parent) {
+    parents.remove(parent);
+    violations.remove(parent);
+  }
+
   /// See [Transaction#withoutValidation].
   <T> T withoutValidation(Supplier<T> reads) {
     boolean before = validatesPlainReads;

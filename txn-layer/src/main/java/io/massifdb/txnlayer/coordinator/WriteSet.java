@@ -28,13 +28,11 @@ final class WriteSet {
   private final WriteThrough intents;
   private final VacatedKeys vacated;
 
-  /// @param sendsRuns whether all nodes know [Request.WriteRun]
-  WriteSet(
-      TransactionContext context, Statements statements, Timestamps timestamps, boolean sendsRuns) {
+  WriteSet(TransactionContext context, Statements statements, Timestamps timestamps) {
     this.context = context;
     this.statements = statements;
     this.timestamps = timestamps;
-    this.intents = new WriteThrough(context, statements, timestamps, buffer, sendsRuns);
+    this.intents = new WriteThrough(context, statements, timestamps, buffer);
     this.vacated = new VacatedKeys(buffer);
   }
 
@@ -135,6 +133,11 @@ final class WriteSet {
           "row is too big: size " + value.length + ", maximum size " + limit);
     }
     context.gateway.sender().writeGate().requireOpen(key);
+  }
+
+  /// Throws if the disks have no room even for a deletion.
+  void admitDeletion(Key key) {
+    context.gateway.sender().writeGate().requireRoomToDelete(key);
   }
 
   /// A null value deletes.

@@ -54,7 +54,7 @@ final class WriteThrough {
   private final Statements statements;
   private final Timestamps timestamps;
   private final WriteBuffer buffer;
-  private final boolean sendsRuns;
+
   private final WrittenSpans written = new WrittenSpans();
   private @Nullable Key anchor;
   private @Nullable Heartbeat heartbeat;
@@ -93,13 +93,11 @@ final class WriteThrough {
       TransactionContext context,
       Statements statements,
       Timestamps timestamps,
-      WriteBuffer buffer,
-      boolean sendsRuns) {
+      WriteBuffer buffer) {
     this.context = context;
     this.statements = statements;
     this.timestamps = timestamps;
     this.buffer = buffer;
-    this.sendsRuns = sendsRuns;
   }
 
   boolean hasBegun() {
@@ -154,7 +152,7 @@ final class WriteThrough {
             "flush",
             Work.inherit(() -> {
               try {
-                started.done.complete(flush.run(context, sendsRuns, started.cancellation));
+                started.done.complete(flush.run(context, started.cancellation));
               } catch (RuntimeException | Error e) {
                 started.done.completeExceptionally(e);
               }

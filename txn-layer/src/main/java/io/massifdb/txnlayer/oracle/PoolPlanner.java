@@ -1,6 +1,5 @@
 package io.massifdb.txnlayer.oracle;
 
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Locality;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Clock;
@@ -91,7 +90,7 @@ public final class PoolPlanner {
   /// Sharing lowers the rate of calls, so it ends by the rate of timestamps.
   private boolean combines(int nodes, double callRate, double timestampRate) {
     String mode = settings.get(OracleSettings.COMBINE_DRAWS);
-    if (mode.equals("off") || !settings.isActive(FormatFeature.COMBINED_DRAWS)) {
+    if (mode.equals("off")) {
       return false;
     }
     long limit = settings.get(OracleSettings.CALLS_MAX);

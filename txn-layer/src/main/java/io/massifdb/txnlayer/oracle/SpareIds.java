@@ -11,7 +11,6 @@ import io.massifdb.txnlayer.RecentTime;
 import io.massifdb.txnlayer.routing.RangeSender;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,25 +33,19 @@ public final class SpareIds implements AutoCloseable {
   private final OracleClient oracle;
   private final RangeSender sender;
   private final Clock clock;
-  private final BooleanSupplier isAllowed;
+
   private final PeriodicTask refills;
   private volatile @Nullable Block block;
   private volatile boolean isInUse;
 
   private record Block(Timestamp first, long sentNanos, AtomicLong taken) {}
 
-  /// @param isAllowed whether all nodes can draw the snapshot of a transaction that has an id
-  public SpareIds(
-      NodeId self,
-      OracleClient oracle,
-      RangeSender sender,
-      Clock clock,
-      BooleanSupplier isAllowed) {
+  public SpareIds(NodeId self, OracleClient oracle, RangeSender sender, Clock clock) {
     this.self = self;
     this.oracle = oracle;
     this.sender = sender;
     this.clock = clock;
-    this.isAllowed = isAllowed;
+
     this.refills =
         new PeriodicTask(
             "spare-ids",
@@ -73,7 +66,7 @@ public final class SpareIds implements AutoCloseable {
 
   private void refill() throws InterruptedException {
     long distance = sender.oracleDistanceNanos();
-    isInUse = distance >= RangeSender.DISTANT_NANOS && isAllowed.getAsBoolean();
+    isInUse = distance >= RangeSender.DISTANT_NANOS;
     if (!isInUse) {
       block = null;
       return;
@@ -85,7 +78,7 @@ public final class SpareIds implements AutoCloseable {
     }
   }
 
-  /// Whether the oracle is far away, and all nodes can draw snapshots for this one.
+  /// Whether the oracle is far away.
   public boolean isInUse() {
     return isInUse;
   }

@@ -11,22 +11,38 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /// The spans to which this gateway adds no data, because disks are full. The gateway refuses a
 /// write before buffering it, because a range that refused the commit could not know whether an
 /// earlier attempt had taken effect. Thread-safe.
 public final class WriteGate {
-  /// Disjoint spans by start key, and the reason for closing them.
-  private record Closed(NavigableMap<Key, KeySpan> spans, String reason) {}
+  /// The keys that a gateway may delete in exhausted spans have this size together, which is enough
+  /// for some ten thousand rows.
+  static final long LAST_DELETIONS_BYTES = 1 << 20;
 
+  /// Disjoint spans by start key, and the reason for closing them.
+  private record Closed(
+      NavigableMap<Key, KeySpan> spans, NavigableMap<Key, KeySpan> exhausted, String reason) {}
+
+  private final AtomicLong lastDeletions = new AtomicLong();
   private volatile @Nullable Closed closed;
 
   /// Replaces the closed spans, which may overlap.
-  public void close(Collection<KeySpan> spans, String reason) {
+  ///
+  /// @param exhausted those of them whose disks have room for only few deletions
+  public void close(Collection<KeySpan> spans, Collection<KeySpan> exhausted, String reason) {
+    closed = spans.isEmpty() ? null : new Closed(byStart(spans), byStart(exhausted), reason);
+    if (exhausted.isEmpty()) {
+      lastDeletions.set(0);
+    }
+  }
+
+  private static NavigableMap<Key, KeySpan> byStart(Collection<KeySpan> spans) {
     NavigableMap<Key, KeySpan> byStart = new TreeMap<>();
     union(spans).forEach(span -> byStart.put(span.start(), span));
-    closed = spans.isEmpty() ? null : new Closed(byStart, reason);
+    return byStart;
   }
 
   /// Merges the spans into as few as possible, in key order.
@@ -51,13 +67,27 @@ public final class WriteGate {
     }
   }
 
+  /// Throws [DiskFullException] if not even a deletion may be written under the key.
+  public void requireRoomToDelete(Key key) {
+    Closed now = closed;
+    if (now != null
+        && contains(now.exhausted(), key)
+        && lastDeletions.addAndGet(key.length()) > LAST_DELETIONS_BYTES) {
+      throw new DiskFullException(now.reason() + ", and has no room for more deletions");
+    }
+  }
+
   private @Nullable String refusal(Key key) {
     Closed now = closed;
     // DELETE and TRUNCATE, which make room, write to the journal of a published table.
     if (now == null || JournalKeys.contains(key)) {
       return null;
     }
-    Map.Entry<Key, KeySpan> before = now.spans().floorEntry(key);
-    return before != null && before.getValue().contains(key) ? now.reason() : null;
+    return contains(now.spans(), key) ? now.reason() : null;
+  }
+
+  private static boolean contains(NavigableMap<Key, KeySpan> spans, Key key) {
+    Map.Entry<Key, KeySpan> before = spans.floorEntry(key);
+    return before != null && before.getValue().contains(key);
   }
 }

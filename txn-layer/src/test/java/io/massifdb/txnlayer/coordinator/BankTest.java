@@ -122,6 +122,11 @@ class BankTest {
 
   private static void transfer(Run run, String name) {
     Transaction transaction = run.world().begin();
+    if (run.random().chance(0.5)) {
+      // With a lock timeout, the gateway sends the round of a commit itself instead of delegating
+      // it.
+      transaction.setLockTimeout(Duration.ofHours(1));
+    }
     try {
       String from = "account" + run.random().nextInt(ACCOUNTS);
       String to = "account" + run.random().nextInt(ACCOUNTS);

@@ -154,7 +154,8 @@ class CostBudgetTest implements InWorld.Inhabited {
     assertThat(cost.rounds()).isEqualTo(2);
   }
 
-  /// The record with the intents of its range, the other range's intents, the record's removal.
+  /// One delegated commit is followed by the record with the intents of its range, the other
+  /// range's intents, the record's removal.
   @Test
   void cleanUpAfterAWriteInTwoRanges() {
     world.ranges.split(key("m"));
@@ -166,7 +167,7 @@ class CostBudgetTest implements InWorld.Inhabited {
     transaction.put(key("x"), bytes("2"), null);
     transaction.commit();
     world.settle();
-    assertThat(world.ranges.log.stream().filter(batch -> !batch.isReadOnly())).hasSize(2 + 3);
+    assertThat(world.ranges.log.stream().filter(batch -> !batch.isReadOnly())).hasSize(1 + 3);
   }
 
   @Test

@@ -9,7 +9,6 @@ import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.BatchResult;
 import io.massifdb.kvapi.CommitForm;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Request.Upkeep.AnnounceCommit;
@@ -51,9 +50,9 @@ class DelegatedCommitTest implements InWorld.Inhabited {
     world.ranges.split(key("m"));
     world.ranges.split(key("x"));
     List.of("a", "n", "z").forEach(it -> assertThat(world.read(it)).isNull());
-    RangeService store = world.ranges.service;
+    RangeService store = world.ranges::execute;
     world.ranges.service = world.transactions.withDelegatedCommits(batch -> at(store, batch));
-    world.transactions.useFeaturesWhen(FormatFeature.DELEGATED_COMMITS::equals);
+
     Transaction transaction = world.begin();
     transaction.put(key("a"), bytes("1"), transaction.readTimestamp());
     transaction.insert(key("z"), bytes("1"));
@@ -117,17 +116,6 @@ class DelegatedCommitTest implements InWorld.Inhabited {
     assertThat(world.ranges.sent(Request.Write.class)).isEmpty();
     assertThat(world.ranges.sent(AnnounceCommit.class)).isEmpty();
     assertThat(announced).singleElement().satisfies(it -> assertThat(it.parts()).hasSize(3));
-  }
-
-  @Test
-  void nothingIsDelegatedWhileAnOlderNodeMayRun() {
-    writer().rollback();
-    world.transactions.useFeaturesWhen(_ -> false);
-    Transaction transaction = world.begin();
-    transaction.put(key("a"), bytes("1"), null);
-    transaction.put(key("z"), bytes("1"), null);
-    assertCommitsOnce(transaction);
-    assertThat(world.ranges.sent(DelegatedCommit.class)).isEmpty();
   }
 
   @Test

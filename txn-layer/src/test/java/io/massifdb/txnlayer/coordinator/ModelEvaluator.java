@@ -58,8 +58,52 @@ final class ModelEvaluator {
   /// A foreign intent is in the way.
   private static final class Blocked extends RuntimeException {}
 
-  /// Null: wait and come again.
+  /// Null: wait and come again. The writes of a run count like single requests.
   @Nullable List<Answer> evaluate(BatchRequest batch) {
+    List<Request> singles = new ArrayList<>();
+    batch.requests().forEach(request -> singles.addAll(partsOf(request)));
+    List<Answer> answers =
+        evaluateSingles(
+            new BatchRequest(
+                batch.range(), batch.epoch(), batch.transaction(), singles, batch.budgetMillis()));
+    if (answers == null) {
+      return null;
+    }
+    List<Answer> joined = new ArrayList<>();
+    int from = 0;
+    for (Request request : batch.requests()) {
+      List<Answer> own = answers.subList(from, from + partsOf(request).size());
+      joined.add(request instanceof Request.WriteRun run ? answerOfRun(run, own) : own.getFirst());
+      from += own.size();
+    }
+    return joined;
+  }
+
+  static List<? extends Request> partsOf(Request request) {
+    return request instanceof Request.WriteRun run ? run.writes() : List.of(request);
+  }
+
+  /// The failure that explains the others, or else the highest timestamp.
+  private static Answer answerOfRun(Request.WriteRun run, List<Answer> answers) {
+    Timestamp highest = Timestamp.ZERO;
+    Answer failure = null;
+    for (int i = 0; i < answers.size(); i++) {
+      switch (answers.get(i)) {
+        case Answer.Placed(Timestamp at) -> highest = Timestamp.max(highest, at);
+        case Answer.ConditionFailed failed -> {
+          return new Answer.ConditionFailed(failed.existing(), run.writes().get(i).key());
+        }
+        case Answer.Refused refused when refused.reason() == Answer.Reason.CANCELLED ->
+            failure = refused;
+        case Answer other -> {
+          return other;
+        }
+      }
+    }
+    return failure != null ? failure : new Answer.Placed(highest);
+  }
+
+  private @Nullable List<Answer> evaluateSingles(BatchRequest batch) {
     try {
       Request last = batch.requests().getLast();
       if (last instanceof Request.EndTransaction end) {

@@ -173,7 +173,7 @@ final class ModelRanges implements RangeClient {
     return BatchCodec.decodeResult(BatchCodec.encode(result));
   }
 
-  private BatchResult execute(BatchRequest batch) {
+  BatchResult execute(BatchRequest batch) {
     RangeDescriptor range =
         ranges.stream().filter(each -> each.id().equals(batch.range())).findFirst().orElse(null);
     if (range == null) {

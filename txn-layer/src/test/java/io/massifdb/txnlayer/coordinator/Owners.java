@@ -30,11 +30,10 @@ final class Owners {
             TransactionLimits.DEFAULT);
     TransactionContext context = new TransactionContext(gateway, gateway.self(), isolation, false);
     timestamps = new Timestamps(context, statements, null);
-    writes = new WriteSet(context, statements, timestamps, false);
+    writes = new WriteSet(context, statements, timestamps);
     reads = new ReadSet(context, statements, steps, timestamps, writes);
     known = new KnownRows(context, timestamps, writes);
-    locks =
-        new HeldLocks(context, statements, steps, timestamps, writes, reads.guards(), known, true);
+    locks = new HeldLocks(context, statements, steps, timestamps, writes, reads.guards(), known);
     beginStatement();
   }
 

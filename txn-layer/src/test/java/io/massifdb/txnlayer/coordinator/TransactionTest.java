@@ -108,7 +108,7 @@ class TransactionTest implements InWorld.Inhabited {
     }
     transaction.commit();
     world.settle();
-    assertThat(world.ranges.sent(Request.Put.class)).hasSizeGreaterThan(2);
+    assertThat(world.ranges.sent(Request.WriteRun.class)).hasSizeGreaterThan(2);
     assertThat(world.ranges.store.committed(KeySpan.prefix(Keys.TABLES_START))).hasSize(9);
     assertThat(world.ranges.store.intents).isEmpty();
   }

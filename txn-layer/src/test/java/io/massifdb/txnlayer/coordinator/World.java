@@ -97,6 +97,7 @@ final class World {
                 (_, id) ->
                     registry.isAlive(id) ? CoordinatorStatus.ALIVE : CoordinatorStatus.ENDED),
             limits.withBudgets(Duration.ofSeconds(2), Duration.ofSeconds(2)));
+    ranges.service = transactions.withDelegatedCommits(ranges::execute);
   }
 
   /// The model's oracle: every allocation is a millisecond later.

@@ -90,6 +90,7 @@ class WriteThroughTest implements InWorld.Inhabited {
         own.ranges.log.stream()
             .map(batch ->
                 batch.requests().stream()
+                    .flatMap(r -> ModelEvaluator.partsOf(r).stream())
                     .filter(
                         r -> r instanceof Request.Put put && put.key().compareTo(key("k082")) >= 0)
                     .count())
@@ -217,7 +218,8 @@ class WriteThroughTest implements InWorld.Inhabited {
   @Test
   void f30ADelayedDuplicatePutDoesNotRestoreARolledBackValue() {
     world.ranges.faults =
-        batch -> batch.requests().getFirst() instanceof Request.Put ? Fault.DUPLICATE : Fault.NONE;
+        batch ->
+            batch.requests().getFirst() instanceof Request.WriteRun ? Fault.DUPLICATE : Fault.NONE;
     Transaction transaction = world.begin();
     fill(transaction, "a", 60);
     Savepoint savepoint = transaction.savepoint();
@@ -236,7 +238,8 @@ class WriteThroughTest implements InWorld.Inhabited {
   void f30ADuplicateThatArrivesAfterTheCommitFindsATraceOfIt() {
     world.write("b001", "before");
     world.ranges.faults =
-        batch -> batch.requests().getFirst() instanceof Request.Put ? Fault.DUPLICATE : Fault.NONE;
+        batch ->
+            batch.requests().getFirst() instanceof Request.WriteRun ? Fault.DUPLICATE : Fault.NONE;
     Transaction transaction = world.begin();
     fill(transaction, "a", 60);
     Savepoint savepoint = transaction.savepoint();
@@ -338,7 +341,8 @@ class WriteThroughTest implements InWorld.Inhabited {
     Transaction transaction = world.begin();
     Savepoint savepoint = transaction.savepoint();
     world.ranges.faults =
-        batch -> batch.requests().getFirst() instanceof Request.Put ? Fault.LOSE_REPLY : Fault.NONE;
+        batch ->
+            batch.requests().getFirst() instanceof Request.WriteRun ? Fault.LOSE_REPLY : Fault.NONE;
     assertThatThrownBy(() -> fill(transaction, "a", 60))
         .isInstanceOf(TransactionUnavailableException.class);
     world.ranges.faults = _ -> Fault.NONE;

@@ -2,7 +2,6 @@ package io.massifdb.txnlayer.oracle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Locality;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
@@ -138,12 +137,10 @@ class CombinedDrawsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"five nodes", "older format", "off"})
+  @ValueSource(strings = {"five nodes", "off"})
   void someClustersNeverShare(String reason) {
     world = new OracleWorld(3, reason.equals("five nodes") ? 5 : 6);
-    if (reason.equals("older format")) {
-      world.settings.followVersion(() -> FormatFeature.COMBINED_DRAWS.version() - 1);
-    } else if (reason.equals("off")) {
+    if (reason.equals("off")) {
       world.settings.override(OracleSettings.COMBINE_DRAWS, "off");
     }
     play(() -> {

@@ -42,12 +42,11 @@ public final class ClusterRestoration {
       }
       catalog = catalog.with(new DescriptorChange(null, added.withVersion(1)));
     }
-    PostgresVersion saved = selection.source().postgresVersion();
-    catalog = saved.isAtLeast(target.postgresVersion()) ? catalog.at(saved) : catalog;
+    catalog = catalog.at(selection.source().postgresVersion());
     return Zones.withClusterDefault(catalog, Zones.clusterDefault(selection.source()));
   }
 
-  /// The cluster takes the backup's version of PostgreSQL like its other settings, but never falls.
+  /// The cluster takes the backup's version of PostgreSQL like its other settings.
   static List<String> remarks(Selection selection, CatalogSnapshot target) {
     PostgresVersion saved = selection.source().postgresVersion();
     PostgresVersion present = target.postgresVersion();
@@ -55,10 +54,7 @@ public final class ClusterRestoration {
     if (saved == present) {
       return List.of();
     }
-    return List.of(
-        saved.isAtLeast(present)
-            ? "%s rises from %s to the backup's %s".formatted(setting, present, saved)
-            : "%s stays %s, though the backup has %s".formatted(setting, present, saved));
+    return List.of("%s changes from %s to the backup's %s".formatted(setting, present, saved));
   }
 
   /// The backup of an insecure cluster must not lock the operator out of a secure one.

@@ -83,12 +83,15 @@ final class KnownRoles {
     return isKnown(id) || hasStandIn ? id : RoleDescriptor.BOOTSTRAP_ID;
   }
 
-  /// Changes only the owners of a database's installations or of a schema's collations.
+  /// Changes only the owners and grants of a database's installations or of a schema's collations.
   Descriptor withinParts(Descriptor descriptor) {
     return switch (descriptor) {
       case DatabaseDescriptor it ->
           it.withInstallations(
-              it.installations().withOwners(this::owner).withOwnerIds(this::ownerId));
+              it.installations()
+                  .withOwners(this::owner)
+                  .withOwnerIds(this::ownerId)
+                  .withGrants(this::grants));
       case SchemaDescriptor it ->
           it.withCollations(
               Each.map(it.collations(), each -> each.withOwner(ownerId(each.ownerId()))));

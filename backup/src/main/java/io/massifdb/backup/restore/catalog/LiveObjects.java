@@ -180,6 +180,11 @@ public final class LiveObjects {
           sequence.ownerTableId(),
           columnId(user, sequence.ownerTableId(), sequence.ownerColumnId()));
     }
+    if (user instanceof TypeDescriptor type) {
+      type.type().rowTypeTables().stream()
+          .filter(live::containsKey)
+          .forEach(id -> requireSameFields(type, id));
+    }
     if (!(user instanceof TableDescriptor table)) {
       return user;
     }
@@ -210,7 +215,7 @@ public final class LiveObjects {
     return bound;
   }
 
-  private void requireSameFields(TableDescriptor user, long tableId) {
+  private void requireSameFields(Relation user, long tableId) {
     TableDescriptor old = selection.source().table(tableId).orElseThrow();
     TableDescriptor present = (TableDescriptor) present(tableId);
     Function<TableDescriptor, List<List<Object>>> fields =

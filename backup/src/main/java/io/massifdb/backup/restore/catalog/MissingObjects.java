@@ -71,7 +71,8 @@ final class MissingObjects {
                 settleDefinitions(
                     settleForeignKeys(settleParent(settleRowTypes(settleOwnedSequences(table)))));
             case SequenceDescriptor sequence -> settleOwner(sequence);
-            case TypeDescriptor _, RoutineDescriptor _ -> settleDefinitions(relation);
+            case TypeDescriptor type -> settleDefinitions(requireRowTypes(type));
+            case RoutineDescriptor _ -> settleDefinitions(relation);
           });
     }
     return bound;
@@ -144,9 +145,18 @@ final class MissingObjects {
     return request.fromHistory() ? isAvailable(tableId, null) : chosen.containsKey(tableId);
   }
 
+  private TypeDescriptor requireRowTypes(TypeDescriptor type) {
+    for (long id : type.type().rowTypeTables()) {
+      if (!isAvailable(id, null)) {
+        throw refusal(describe(type), id, null);
+      }
+    }
+    return type;
+  }
+
   private TableDescriptor settleRowTypes(TableDescriptor table) {
     for (long id : table.rowTypeTables()) {
-      if (!hasRowType(id)) {
+      if (!hasRowType(id) && !table.withoutRowTypesOf(it -> it == id).equals(table)) {
         remarks.add(
             "columns of "
                 + describe(table)
@@ -177,6 +187,10 @@ final class MissingObjects {
   private TableDescriptor settleForeignKeys(TableDescriptor table) {
     List<ForeignKey> kept = new ArrayList<>();
     for (ForeignKey key : table.foreignKeys()) {
+      if (request.table() != null && !chosen.containsKey(key.referencedTableId())) {
+        // Changes of the live table would cascade into a renamed copy, or the copy block them.
+        continue;
+      }
       if (isAvailable(key.referencedTableId(), Skipped.FOREIGN_KEYS)) {
         kept.add(key);
       } else {

@@ -6,6 +6,7 @@ import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.collect.Each;
@@ -57,6 +58,9 @@ final class Renumbering {
           type.declaration());
     }
     Descriptor renumbered = DescriptorIdCodec.renumbered(descriptor, ids);
+    if (renumbered instanceof SequenceDescriptor sequence) {
+      return sequence.withRestart(null); // the copy has a stored position of its own
+    }
     if (renumbered instanceof RoutineDescriptor routine) {
       return Definition.rewritten(
           routine.withTypes(this::type),

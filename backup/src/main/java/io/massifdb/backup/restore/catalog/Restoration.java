@@ -14,6 +14,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableReplication;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.name.CatalogRoutines;
+import io.massifdb.ddl.definition.EarlierBehaviour;
 import io.massifdb.ddl.definition.StoredResults;
 import io.massifdb.ddl.definition.VersionMisfits;
 import io.massifdb.expression.SqlException;
@@ -54,6 +55,8 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
     if (selection.source().postgresVersion() != settled.postgresVersion()) {
       remarks.addAll(StoredResults.check(added, settled, hint));
     }
+    remarks.addAll(
+        EarlierBehaviour.ofRestored(added, settled, selection.source().postgresVersion()));
     return RestoredTtls.ofAdded(new Restoration(settled, remarks), target);
   }
 
@@ -137,10 +140,19 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
   private static void requireUsable(
       Descriptor old, Descriptor wanted, Selection selection, CatalogSnapshot target) {
     switch (wanted) {
-      case DatabaseDescriptor _ -> {
-        if (target.database(wanted.id()).isEmpty()) {
-          String name = Objects.requireNonNullElse(selection.request().database(), old.name());
-          throw gone(SqlState.INVALID_CATALOG_NAME, "database", name);
+      case DatabaseDescriptor database -> {
+        String name = Objects.requireNonNullElse(selection.request().database(), old.name());
+        DatabaseDescriptor present =
+            target
+                .database(wanted.id())
+                .orElseThrow(() -> gone(SqlState.INVALID_CATALOG_NAME, "database", name));
+        if (!present.locale().isAlike(database.locale())) {
+          throw new SqlException(
+              SqlState.COLLATION_MISMATCH,
+              "database \"" + name + "\" sorts text by another locale than the restored tables",
+              null,
+              "Restore into a database with the locale of their own, or restore that database"
+                  + " WITH new_db_name.");
         }
       }
       case SchemaDescriptor _ -> {

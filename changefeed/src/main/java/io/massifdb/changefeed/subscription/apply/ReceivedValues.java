@@ -9,7 +9,6 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.codec.BinaryFormat;
 import io.massifdb.expression.datatype.Casts;
-import io.massifdb.expression.datatype.NewerValues;
 import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.text.TextEncoding;
@@ -62,8 +61,7 @@ record ReceivedValues(
     SqlType remote = remoteType(at);
     // The bytes of one type may be valid for another and mean something else.
     return remote == null || hasOwnType(at)
-        ? NewerValues.admitted(
-            BinaryFormat.decode(value.bytes(), type.withoutModifiers()), type, evaluation)
+        ? BinaryFormat.decode(value.bytes(), type.withoutModifiers())
         : TextParser.parse(asPublishersText(value, remote), type, evaluation);
   }
 

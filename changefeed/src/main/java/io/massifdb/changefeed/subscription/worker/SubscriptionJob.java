@@ -205,11 +205,11 @@ public final class SubscriptionJob implements JobRunner {
       monitor.failed(error, lsn, services.nowMicros());
       report();
       LOG.warn(
-          "subscription failed: id={}, sqlstate={}, error={}",
+          "subscription failed: id={}, sqlstate={}, lsn={}",
           id,
           error.state().code(),
-          Monitor.text(error),
-          error.state().equals(SqlState.INTERNAL_ERROR) ? failure : null);
+          Lsns.format(lsn),
+          error.state().equals(SqlState.INTERNAL_ERROR) ? JobErrors.forLog(failure) : null);
       if (subscription.options().disableOnError() && ApplyException.isAboutChange(error)) {
         throw new SqlException(error.state(), Monitor.text(error));
       }

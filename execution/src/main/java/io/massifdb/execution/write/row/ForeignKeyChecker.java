@@ -5,6 +5,7 @@ import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.reference.KeyEvents.Kind;
 import io.massifdb.execution.reference.ParentKeys;
+import io.massifdb.execution.trigger.TriggerSession;
 import io.massifdb.expression.ShownValues;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlException.Subject;
@@ -19,6 +20,7 @@ import io.massifdb.planner.plan.ReferenceCheck;
 import io.massifdb.planner.plan.ReferencedKey;
 import io.massifdb.planner.plan.WriteDuties;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -235,8 +237,23 @@ public final class ForeignKeyChecker {
       List<Integer> firstRows = List.copyOf(wanted.values());
       List<Key> parents = List.copyOf(wanted.keySet());
       context.data().requirePresent(parents, i -> missing(check, rows, firstRows.get(i)));
-      Supplier<SqlException> gone = parentGone(table.schemaName(), table.name(), check);
-      context.data().withChecks(() -> context.references().session().failIfGone(parents, gone));
+      context.data().withChecks(() -> keepUnlocked(check, parents, rows, firstRows));
+    }
+  }
+
+  /// A parent that a local copy has shown is not locked, so the commit looks for it again.
+  private void keepUnlocked(
+      ReferenceCheck check, List<Key> parents, Batch rows, List<Integer> firstRows) {
+    TriggerSession session = context.references().session();
+    if (session.failIfGone(parents, parentGone(table.schemaName(), table.name(), check))) {
+      List<SqlType> types =
+          check.columns().stream().map(it -> table.columns().get(it).type()).toList();
+      for (int row : firstRows) {
+        @Nullable Object[] all = rows.datums(row);
+        @Nullable Object[] values = new @Nullable Object[types.size()];
+        Arrays.<@Nullable Object>setAll(values, i -> all[check.columns().get(i)]);
+        session.noteUnlocked(check.keyOid(), types, values, context.workspace());
+      }
     }
   }
 

@@ -8,6 +8,7 @@ import io.massifdb.catalog.layout.VectorLayout;
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.value.RowStamps;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
 import java.util.List;
@@ -20,8 +21,6 @@ import org.jspecify.annotations.Nullable;
 /// pending entry for each row that it changes, under a key of its own, so it conflicts neither with
 /// other writers nor with the upkeep that files those entries later.
 final class PendingEntries {
-  private static final byte[] EMPTY = {};
-
   private final TableLayout table;
   private final DataAccess data;
   private final EvaluationContext context;
@@ -53,16 +52,17 @@ final class PendingEntries {
       if (stays && Objects.deepEquals(before, after)) {
         continue;
       }
-      KeyValue added = newKey == null ? null : vectors.added(newKey, after, context.rowStamp());
+      long writer = RowStamps.xmin(context.rowStamp());
+      KeyValue added = newKey == null ? null : vectors.added(newKey, after, writer);
       if (added != null) {
         data.writeEntry(added.key(), added.value());
       }
       if (oldKey != null && !(stays && added != null)) {
-        data.writeEntry(vectors.keys().removed(context.rowStamp(), oldKey), EMPTY);
+        data.writeRemoval(vectors.keys().removed(writer, oldKey));
       }
       // A search reads the rows that it returns, so only a new value needs this.
       if (newKey != null && touched.add(index.indexId())) {
-        data.touch(vectors.keys().changed(context.rowStamp(), newKey));
+        data.touch(vectors.keys().changed(writer, newKey));
       }
     }
   }

@@ -18,7 +18,6 @@ import io.massifdb.expression.function.system.InputValidation;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.RecordValue;
-import io.massifdb.kvapi.FormatFeature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -53,20 +52,20 @@ public final class RecordFunctions {
     registry
         .lax("jsonb_populate_record_valid(anyelement,jsonb) bool", RecordFunctions::fits)
         .with(Flag.STABLE)
-        .since(FormatFeature.POSTGRESQL_18);
+        .newerThan15();
     // PostgreSQL has ignored the third argument since version 9.4.
     registry
         .lax(
             "json_populate_record(anyelement,json,bool) anyelement",
             (a, site) -> a[1] == null ? a[0] : record(text(a, 1), a[0], site))
         .with(Flag.STABLE)
-        .yielding();
+        .added();
     registry
         .laxRows(
             "json_populate_recordset(anyelement,json,bool) anyelement",
             (a, site) -> records(a, site, "json").iterator())
         .with(Flag.STABLE)
-        .yielding();
+        .added();
   }
 
   private static boolean areIdentical(@Nullable Object[] a) {

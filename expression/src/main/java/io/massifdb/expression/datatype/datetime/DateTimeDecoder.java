@@ -46,6 +46,9 @@ final class DateTimeDecoder {
   /// An instant in the year 1653.
   private static final long BEFORE_ZONES_SECONDS = -10_000_000_000L;
 
+  /// The first of January and of July 2025, in seconds.
+  private static final List<Long> SEASONS = List.of(1_735_689_600L, 1_751_328_000L);
+
   private final DateTimeText input;
   private final EvaluationContext context;
   private final boolean timeOnly;
@@ -131,6 +134,9 @@ final class DateTimeDecoder {
         case NUMBER -> number(text, i);
         case WORD -> word(text, i);
       }
+    }
+    if (!label.isEmpty() || (special != null && seen.size() > 1)) {
+      throw input.invalid();
     }
     checkDate();
     if (seen.contains(Field.MERIDIEM)) {
@@ -245,6 +251,9 @@ final class DateTimeDecoder {
 
   /// Reads the name of the month first, because it settles what the numbers are.
   private void date(String text) {
+    if (hasAny(TIME)) {
+      throw input.invalid();
+    }
     boolean named = false;
     for (Matcher part = DATE_PART.matcher(text); part.find(); ) {
       if (!DateTimeText.isDigit(text.charAt(part.start()))) {
@@ -303,7 +312,6 @@ final class DateTimeDecoder {
   private void labelled(String text) {
     String unit = label;
     label = "";
-    special = null;
     switch (unit) {
       case "t" -> compact(text, true);
       case "j", "jd", "julian" -> {
@@ -313,15 +321,7 @@ final class DateTimeDecoder {
           setTime((long) (input.fraction(text.substring(point)) * DateTimes.MICROS_PER_DAY));
         }
       }
-      case "y" -> set(Field.YEAR, text);
-      case "m" ->
-          set(
-              seen.contains(Field.MONTH) && seen.contains(Field.HOUR) ? Field.MINUTE : Field.MONTH,
-              text);
-      case "d" -> set(Field.DAY, text);
-      case "h" -> set(Field.HOUR, text);
-      case "mm" -> set(Field.MINUTE, text);
-      default -> set(Field.SECOND, withoutFraction(text));
+      default -> throw input.invalid();
     }
   }
 
@@ -391,15 +391,7 @@ final class DateTimeDecoder {
   private void word(String word, int index) {
     Zone abbreviated = Abbreviations.find(word);
     if (abbreviated != null) {
-      // `+0100 CET` says the same twice.
-      boolean repeats =
-          index > 0
-              && kind(index - 1) == Kind.OFFSET
-              && abbreviated.isFixed()
-              && abbreviated.offsetAt(0) == zone().offsetAt(0);
-      if (!repeats) {
-        setZone(abbreviated);
-      }
+      setZone(abbreviated);
       return;
     }
     switch (word) {
@@ -423,6 +415,11 @@ final class DateTimeDecoder {
         if (DateWords.LABELS.contains(word)) {
           label(word, index);
         } else if (timeOnly || !dateWord(word)) {
+          Zone own = ofSession(word);
+          if (own != null) {
+            setZone(own);
+            return;
+          }
           Zone named = Zones.named(word);
           if (named == null) {
             throw input.invalid();
@@ -432,6 +429,18 @@ final class DateTimeDecoder {
         }
       }
     }
+  }
+
+  /// The offset for which the session's zone uses this abbreviation in winter or in summer. A
+  /// DateStyle other than ISO prints such names, as `WEST`, and they must be read again.
+  private @Nullable Zone ofSession(String word) {
+    Zone session = context.timeZone();
+    for (long seconds : SEASONS) {
+      if (session.abbreviationAt(seconds).equalsIgnoreCase(word)) {
+        return Zone.ofOffset(session.offsetAt(seconds));
+      }
+    }
+    return null;
   }
 
   /// The offset that the session's zone had before its first rule. A DateStyle other than ISO

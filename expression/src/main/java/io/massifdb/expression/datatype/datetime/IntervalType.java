@@ -4,7 +4,6 @@ import io.massifdb.expression.bytes.ByteReader;
 import io.massifdb.expression.bytes.ByteWriter;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.datatype.DataType;
-import io.massifdb.expression.datatype.InfiniteIntervals;
 import io.massifdb.expression.datetime.IntervalParser;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.type.IntervalFields;
@@ -16,8 +15,7 @@ import io.massifdb.expression.value.Interval;
 public final class IntervalType implements DataType {
   @Override
   public Object parse(String text, SqlType type, EvaluationContext context) {
-    return InfiniteIntervals.admitted(
-        IntervalParser.parse(text, type.scale(), context.textStyle().intervals()), context);
+    return IntervalParser.parse(text, type.scale(), context.textStyle().intervals());
   }
 
   @Override

@@ -73,7 +73,7 @@ public final class LtreeFunctions {
   private static String path(@Nullable Object[] a, int index, Function.CallSite site) {
     return site.arguments().get(index).kind() == TypeKind.LTREE
         ? text(a, index)
-        : LtreeType.admitted(LtreeType.path(LtreeType.swapHyphens(text(a, index))), site.context());
+        : LtreeType.path(LtreeType.swapHyphens(text(a, index)));
   }
 
   /// Registers a test of a path in both directions, for arrays of paths too, and the operator that

@@ -9,10 +9,8 @@ import io.massifdb.expression.datatype.DataType;
 import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.kvapi.FormatFeature;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -20,7 +18,6 @@ import java.util.regex.Pattern;
 public final class LtreeType implements DataType {
   private static final Pattern LABEL = Pattern.compile(LabelPattern.LABEL);
   private static final int BINARY_VERSION = 1;
-  private static final int FORMER_LENGTH_MAX = 255;
 
   private final UnaryOperator<String> canonical;
   private final boolean ordered;
@@ -59,19 +56,6 @@ public final class LtreeType implements DataType {
       swapped[i] = swapped[i] == '-' ? '/' : swapped[i] == '/' ? '-' : swapped[i];
     }
     return new String(swapped);
-  }
-
-  /// Returns the value, or raises 55000 if a node of the previous release might misread it.
-  static String admitted(String value, EvaluationContext context) {
-    if (!context.isActive(FormatFeature.POSTGRESQL_18)
-        && LABEL.matcher(value).results().map(MatchResult::group).anyMatch(LtreeType::isNewer)) {
-      throw SqlException.notFinalized("a label with a hyphen or of more than 255 characters");
-    }
-    return value;
-  }
-
-  private static boolean isNewer(String label) {
-    return label.contains("/") || label.codePointCount(0, label.length()) > FORMER_LENGTH_MAX;
   }
 
   static List<String> labels(String path) {
@@ -117,7 +101,7 @@ public final class LtreeType implements DataType {
 
   @Override
   public Object parse(String text, SqlType type, EvaluationContext context) {
-    return admitted(canonical.apply(swapHyphens(text)), context);
+    return canonical.apply(swapHyphens(text));
   }
 
   @Override

@@ -7,7 +7,6 @@ import io.massifdb.expression.bytes.ByteWriter;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.codec.BinaryFormat;
 import io.massifdb.expression.datatype.DataType;
-import io.massifdb.expression.json.JsonPath;
 import io.massifdb.expression.json.JsonPathParser;
 import io.massifdb.expression.json.JsonPathText;
 import io.massifdb.expression.json.JsonText;
@@ -16,7 +15,6 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.NumberText;
 import io.massifdb.expression.value.Numeric;
-import io.massifdb.kvapi.FormatFeature;
 import java.util.List;
 import java.util.Map;
 
@@ -31,11 +29,7 @@ public final class JsonType implements DataType {
     if (type.kind() == TypeKind.JSONB) {
       return JsonText.canonical(text);
     }
-    JsonPath path = JsonPathParser.parse(text);
-    if (!context.isActive(FormatFeature.POSTGRESQL_18) && path.hasConversion()) {
-      throw SqlException.notFinalized("a method of this JSON path");
-    }
-    return JsonPathText.of(path);
+    return JsonPathText.of(JsonPathParser.parse(text));
   }
 
   @Override

@@ -20,7 +20,6 @@ public final class TidType implements DataType {
       Pattern.compile("\\s*+\\(\\s*+(\\d{1,20000}),\\s*+(\\d{1,5})\\)\\s*+");
 
   private static final int OFFSET_MASK = (1 << Tids.OFFSET_BITS) - 1;
-  private static final int BINARY_BYTES = 6;
 
   @Override
   public Object parse(String text, SqlType type, EvaluationContext context) {
@@ -35,27 +34,23 @@ public final class TidType implements DataType {
   @Override
   public String format(Object value, SqlType type, EvaluationContext context) {
     BigInteger number = Tids.number((byte[]) value);
-    return "("
-        + number.shiftRight(Tids.OFFSET_BITS)
-        + ","
-        + (number.intValue() & OFFSET_MASK)
-        + ")";
+    return "(" + number.shiftRight(Tids.OFFSET_BITS) + "," + Tids.offset(number) + ")";
   }
 
   @Override
   public void send(ByteWriter out, Object value, SqlType type, TextEncoding encoding) {
     BigInteger number = Tids.number((byte[]) value);
-    if (number.bitLength() > BINARY_BYTES * Byte.SIZE) {
+    if (!Tids.isOfPage(number)) {
       throw new SqlException(
               SqlState.FEATURE_NOT_SUPPORTED, "the binary form of ctid is not supported")
           .withHint("Select ctid::text, and compare ctid with $1::text::tid.");
     }
     out.writeInt((int) (number.longValue() >> Tids.OFFSET_BITS));
-    out.writeShort(number.intValue() & OFFSET_MASK);
+    out.writeShort(Tids.offset(number));
   }
 
   @Override
   public Object receive(ByteReader in, SqlType type, TextEncoding encoding) {
-    return Tids.datum(new BigInteger(1, in.readBytes(BINARY_BYTES)));
+    return Tids.datum(new BigInteger(1, in.readBytes(Tids.PAGE_BYTES)));
   }
 }

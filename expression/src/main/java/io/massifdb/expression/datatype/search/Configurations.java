@@ -94,7 +94,8 @@ public final class Configurations {
         .orElse(null);
   }
 
-  /// Whether the configuration or dictionary exists only at version 18.
+  /// Whether the configuration or dictionary came after PostgreSQL 15, so that a user's object may
+  /// have its name.
   public static boolean isNewer(long oid) {
     return oid == ESTONIAN_OID || oid == ESTONIAN_STEMS.oid();
   }

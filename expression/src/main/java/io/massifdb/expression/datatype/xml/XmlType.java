@@ -9,7 +9,6 @@ import io.massifdb.expression.function.Arguments;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.kvapi.FormatFeature;
 import java.util.regex.Matcher;
 
 /// `xml`, and the functions that check a text or make it a value.
@@ -27,9 +26,7 @@ public final class XmlType implements DataType.Textual {
     registry.strict(
         "xml_is_well_formed_content(text) bool",
         (a, _) -> XmlSyntax.fault(Arguments.text(a, 0), false) == null);
-    registry
-        .strict("xmltext(text) xml", (a, _) -> escaped(Arguments.text(a, 0)))
-        .since(FormatFeature.POSTGRESQL_18);
+    registry.strict("xmltext(text) xml", (a, _) -> escaped(Arguments.text(a, 0))).newerThan15();
   }
 
   private static String escaped(String text) {

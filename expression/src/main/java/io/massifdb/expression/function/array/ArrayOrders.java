@@ -15,7 +15,6 @@ import io.massifdb.expression.function.math.RandomFunctions;
 import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
-import io.massifdb.kvapi.FormatFeature;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -40,26 +39,26 @@ public final class ArrayOrders {
                     descending,
                     a.length > 2 ? truth(a, 2) : descending);
               })
-          .since(FormatFeature.POSTGRESQL_18);
+          .newerThan15();
     }
     registry
         .strict(
             "array_reverse(anyarray) anyarray",
             (a, _) -> reordered(array(a, 0), places(array(a, 0)).reversed()))
-        .since(FormatFeature.POSTGRESQL_18);
+        .newerThan15();
     registry
         .strict(
             "array_shuffle(anyarray) anyarray",
             (a, site) ->
                 reordered(array(a, 0), drawn(array(a, 0), count(array(a, 0)), site.context())))
         .with(Flag.VOLATILE, Flag.NO_EFFECT, Flag.GATEWAY_ONLY)
-        .since(FormatFeature.POSTGRESQL_18);
+        .newerThan15();
     registry
         .strict(
             "array_sample(anyarray,int4) anyarray",
             (a, site) -> sample(array(a, 0), small(a, 1), site.context()))
         .with(Flag.VOLATILE, Flag.NO_EFFECT, Flag.GATEWAY_ONLY)
-        .since(FormatFeature.POSTGRESQL_18);
+        .newerThan15();
   }
 
   private static int count(ArrayValue array) {

@@ -9,7 +9,6 @@ import io.massifdb.expression.function.Arguments;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.value.DateTimes;
 import io.massifdb.expression.value.Interval;
-import io.massifdb.kvapi.FormatFeature;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -36,19 +35,19 @@ public final class UuidVersions {
         (a, site) -> ordered(Arguments.interval(a, 0), site.context()));
     registry
         .strict("uuid_extract_version(uuid) int2", (a, _) -> version((UUID) Arguments.value(a, 0)))
-        .since(FormatFeature.POSTGRESQL_18);
+        .newerThan15();
     registry
         .strict(
             "uuid_extract_timestamp(uuid) timestamptz",
             (a, _) -> micros((UUID) Arguments.value(a, 0)))
-        .since(FormatFeature.POSTGRESQL_18);
+        .newerThan15();
   }
 
   private static void generator(FunctionRegistry registry, String signature, Function.Scalar code) {
     registry
         .strict(signature, code)
         .with(Flag.VOLATILE, Flag.NO_EFFECT, Flag.GATEWAY_ONLY)
-        .since(FormatFeature.POSTGRESQL_18);
+        .newerThan15();
   }
 
   private static UUID ordered(Interval shift, EvaluationContext context) {

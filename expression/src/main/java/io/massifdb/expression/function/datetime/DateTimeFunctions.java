@@ -10,7 +10,6 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.call.Function.Flag;
-import io.massifdb.expression.datatype.InfiniteIntervals;
 import io.massifdb.expression.datetime.Zones;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.function.format.DateTemplate;
@@ -19,7 +18,6 @@ import io.massifdb.expression.value.DateTimes;
 import io.massifdb.expression.value.Interval;
 import io.massifdb.expression.value.NumberText;
 import io.massifdb.expression.zone.Zone;
-import io.massifdb.kvapi.FormatFeature;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -148,7 +146,7 @@ public final class DateTimeFunctions {
     for (String type : List.of("timestamp", "timestamptz")) {
       registry.strict(
           "-(" + type + "," + type + ") interval",
-          (a, site) -> admitted(distance(integer(a, 0), integer(a, 1)), site));
+          (a, _) -> distance(integer(a, 0), integer(a, 1)));
     }
     registry.strict(
         "-(time,time) interval", (a, _) -> new Interval(0, 0, integer(a, 0) - integer(a, 1)));
@@ -163,10 +161,6 @@ public final class DateTimeFunctions {
   private static long shiftTime(long time, Interval interval, boolean subtract) {
     return Math.floorMod(
         time + DateTimes.shiftOfTime(interval, subtract), DateTimes.MICROS_PER_DAY);
-  }
-
-  private static Interval admitted(Interval result, Function.CallSite site) {
-    return InfiniteIntervals.admitted(result, site.context());
   }
 
   /// Difference in days and µs, as `timestamp - timestamp` gives it.
@@ -196,12 +190,8 @@ public final class DateTimeFunctions {
         "-(interval,interval) interval",
         (a, _) -> DateTimes.add(interval(a, 0), DateTimes.negate(interval(a, 1))));
     registry.strict("-(interval) interval", (a, _) -> DateTimes.negate(interval(a, 0)));
-    registry.strict(
-        "*(interval,float8) interval",
-        (a, site) -> admitted(multiply(interval(a, 0), real(a, 1)), site));
-    registry.strict(
-        "*(float8,interval) interval",
-        (a, site) -> admitted(multiply(interval(a, 1), real(a, 0)), site));
+    registry.strict("*(interval,float8) interval", (a, _) -> multiply(interval(a, 0), real(a, 1)));
+    registry.strict("*(float8,interval) interval", (a, _) -> multiply(interval(a, 1), real(a, 0)));
     registry.strict(
         "/(interval,float8) interval",
         (a, _) -> {
@@ -412,13 +402,13 @@ public final class DateTimeFunctions {
             "timezone(timestamp) timestamptz",
             (a, site) -> DateTimes.fromLocal(integer(a, 0), site.context().timeZone()))
         .with(Flag.STABLE)
-        .since(FormatFeature.POSTGRESQL_18);
+        .newerThan15();
     registry
         .strict(
             "timezone(timestamptz) timestamp",
             (a, site) -> DateTimes.toTimestamp(integer(a, 0), site.context().timeZone()))
         .with(Flag.STABLE)
-        .since(FormatFeature.POSTGRESQL_18);
+        .newerThan15();
     registry.strict(
         "timezone(text,timestamp) timestamptz",
         (a, _) -> DateTimes.fromLocal(integer(a, 1), Zones.parse(text(a, 0))));
@@ -513,26 +503,21 @@ public final class DateTimeFunctions {
         "date_bin(interval,timestamptz,timestamptz) timestamptz",
         (a, _) -> bin(interval(a, 0), integer(a, 1), integer(a, 2)));
     registry.strict(
-        "age(timestamp,timestamp) interval",
-        (a, site) -> admitted(age(integer(a, 0), integer(a, 1), Zone.UTC), site));
+        "age(timestamp,timestamp) interval", (a, _) -> age(integer(a, 0), integer(a, 1), Zone.UTC));
     registry
         .strict(
             "age(timestamptz,timestamptz) interval",
-            (a, site) ->
-                admitted(age(integer(a, 0), integer(a, 1), site.context().timeZone()), site))
+            (a, site) -> age(integer(a, 0), integer(a, 1), site.context().timeZone()))
         .with(Flag.STABLE);
     registry
-        .strict(
-            "age(timestamp) interval",
-            (a, site) -> admitted(age(today(site), integer(a, 0), Zone.UTC), site))
+        .strict("age(timestamp) interval", (a, site) -> age(today(site), integer(a, 0), Zone.UTC))
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
     registry
         .strict(
             "age(timestamptz) interval",
             (a, site) -> {
               Zone zone = site.context().timeZone();
-              return admitted(
-                  age(DateTimes.fromLocal(today(site), zone), integer(a, 0), zone), site);
+              return age(DateTimes.fromLocal(today(site), zone), integer(a, 0), zone);
             })
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
   }

@@ -294,6 +294,7 @@ final class DateTimeParts {
   static long truncate(String field, long micros, String type) {
     String part = canonical(field);
     if (DateTimes.isInfinite(micros)) {
+      var _ = truncate(field, 0, type); // This checks the unit.
       return micros;
     }
     LocalDateTime local = DateTimes.local(micros);

@@ -9,7 +9,6 @@ import io.massifdb.expression.datetime.Zones;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.value.DateTimes;
 import io.massifdb.expression.value.Interval;
-import io.massifdb.kvapi.FormatFeature;
 import java.util.function.UnaryOperator;
 
 /// `date_add` and `date_subtract`, which count days and months in a zone that the caller may name.
@@ -30,13 +29,13 @@ public final class ZonedAddition {
                 DateTimes.addZoned(
                     integer(a, 0), signed.apply(interval(a, 1)), site.context().timeZone()))
         .with(Flag.STABLE)
-        .since(FormatFeature.POSTGRESQL_18);
+        .newerThan15();
     registry
         .strict(
             name + "(timestamptz,interval,text) timestamptz",
             (a, _) ->
                 DateTimes.addZoned(
                     integer(a, 0), signed.apply(interval(a, 1)), Zones.parse(text(a, 2))))
-        .since(FormatFeature.POSTGRESQL_18);
+        .newerThan15();
   }
 }

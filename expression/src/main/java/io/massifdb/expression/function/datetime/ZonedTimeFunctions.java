@@ -9,7 +9,6 @@ import io.massifdb.expression.datetime.Zones;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.value.DateTimes;
 import io.massifdb.expression.value.ZonedTimes;
-import io.massifdb.kvapi.FormatFeature;
 
 /// Operators and functions on `timetz` ([ZonedTimes]).
 public final class ZonedTimeFunctions {
@@ -41,7 +40,7 @@ public final class ZonedTimeFunctions {
                     DateTimes.offset(
                         site.context().transactionMicros(), site.context().timeZone())))
         .with(Flag.STABLE, Flag.GATEWAY_ONLY)
-        .since(FormatFeature.POSTGRESQL_18);
+        .newerThan15();
     registry.strict(
         "timezone(interval,timetz) timetz",
         (a, _) -> ZonedTimes.atOffset(integer(a, 1), Zones.offset(interval(a, 0))));

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.function.Arguments;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.text.Texts;
@@ -11,7 +12,6 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.DateTimes;
 import io.massifdb.expression.value.Numeric;
-import io.massifdb.kvapi.FormatFeature;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -59,24 +59,24 @@ public final class PartitionHash {
             hashfloat8(float8 hashbpchar(bpchar hashname(name hash_numeric(numeric time_hash(time
             timestamp_hash(timestamp uuid_hash(uuid
             """)) {
-      registerHash(registry, call, FormatFeature.BASE);
+      registerHash(registry, call, Function.Flag.ADDED);
     }
     for (String call :
         Texts.words(
             "hashbool(bool hashbytea(bytea hashdate(date hashxid(xid"
                 + " timestamptz_hash(timestamptz")) {
-      registerHash(registry, call, FormatFeature.POSTGRESQL_18);
+      registerHash(registry, call, Function.Flag.ADDED, Function.Flag.NEWER_THAN_15);
     }
   }
 
   /// @param call the name and the type, as in `hashint2(int2`
-  private static void registerHash(FunctionRegistry registry, String call, FormatFeature feature) {
+  private static void registerHash(FunctionRegistry registry, String call, Function.Flag... flags) {
     registry
         .strict(
             call + ") int4",
             (a, site) ->
                 (long) (int) of(Arguments.value(a, 0), site.arguments().getFirst().kind(), 0))
-        .since(feature);
+        .with(flags);
     registry
         .strict(
             call.replace("(", call.contains("_") ? "_extended(" : "extended(") + ",int8) int8",
@@ -85,7 +85,7 @@ public final class PartitionHash {
                     Arguments.value(a, 0),
                     site.arguments().getFirst().kind(),
                     Arguments.integer(a, 1)))
-        .since(feature);
+        .with(flags);
   }
 
   public static boolean accepts(SqlType type) {

@@ -24,7 +24,7 @@ public final class JsonPathFunctions {
     register(registry, false);
     for (FunctionRegistry.Entry zoned : register(registry, true)) {
       // A range knows the session's zone, but not the date that gives a time of day its offset.
-      zoned.with(Flag.STABLE, Flag.GATEWAY_ONLY).yielding();
+      zoned.with(Flag.STABLE, Flag.GATEWAY_ONLY).added();
     }
     registry.strict("@?(jsonb,jsonpath) bool", (a, site) -> steps(a, site, false).exists(true));
     registry.strict("@@(jsonb,jsonpath) bool", (a, site) -> steps(a, site, false).match(true));

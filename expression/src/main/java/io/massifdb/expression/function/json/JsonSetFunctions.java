@@ -12,7 +12,6 @@ import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.json.JsonText;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.RecordValue;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.admission.Work;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -34,9 +33,7 @@ public final class JsonSetFunctions {
             return type.equals("json") ? kept : JsonText.canonical(kept);
           };
       registry.strict(type + "_strip_nulls(" + type + ") " + type, strip);
-      registry
-          .strict(type + "_strip_nulls(" + type + ",bool) " + type, strip)
-          .since(FormatFeature.POSTGRESQL_18);
+      registry.strict(type + "_strip_nulls(" + type + ",bool) " + type, strip).newerThan15();
 
       registry.strict(
           type + "_object(text[]) " + type, (a, _) -> object(array(a, 0), type.equals("jsonb")));

@@ -28,7 +28,7 @@ public record JsonTerms(boolean withKeys) implements TermScheme {
 
   @Override
   public void terms(Object value, SqlType type, Consumer<byte[]> terms) {
-    Object document = JsonText.parse((String) value);
+    Object document = JsonText.stored((String) value);
     scalars(document, ROOT, terms);
     if (withKeys) {
       Iterable<?> names =

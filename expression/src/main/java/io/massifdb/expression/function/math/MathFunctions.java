@@ -8,6 +8,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.call.Function.Flag;
 import io.massifdb.expression.datatype.Comparisons;
 import io.massifdb.expression.function.Arguments;
@@ -108,9 +109,12 @@ public final class MathFunctions {
   private static void registerPowers(FunctionRegistry registry) {
     for (String name : List.of("power", "pow", "^")) {
       registry.strict(name + "(float8,float8) float8", (a, _) -> power(real(a, 0), real(a, 1)));
-      registry.strict(
-          name + "(numeric,numeric) numeric",
-          (a, _) -> NumericArithmetic.power(numeric(a, 0), numeric(a, 1)));
+      // A node of format version 15 computes other digits, so no range is given this function.
+      registry
+          .strict(
+              name + "(numeric,numeric) numeric",
+              (a, _) -> NumericArithmetic.power(numeric(a, 0), numeric(a, 1)))
+          .with(Function.Flag.GATEWAY_ONLY);
     }
     for (String name : List.of("sqrt", "|/")) {
       registry.strict(

@@ -10,7 +10,6 @@ import io.massifdb.expression.call.Function;
 import io.massifdb.expression.call.Function.Flag;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.value.Numeric;
-import io.massifdb.kvapi.FormatFeature;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
@@ -52,7 +51,7 @@ public final class RandomFunctions {
     registry
         .strict(signature, code)
         .with(Flag.VOLATILE, Flag.NO_EFFECT, Flag.GATEWAY_ONLY)
-        .since(FormatFeature.POSTGRESQL_18);
+        .newerThan15();
   }
 
   /// Draws a number from 0 to the unsigned bound, both included, without bias.

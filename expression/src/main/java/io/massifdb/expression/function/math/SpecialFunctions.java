@@ -7,7 +7,6 @@ import static java.math.BigDecimal.TWO;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.value.CheckedArithmetic;
 import io.massifdb.expression.value.Transcendental;
-import io.massifdb.kvapi.FormatFeature;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -62,7 +61,7 @@ public final class SpecialFunctions {
         .strict(
             name + "(float8) float8",
             (a, _) -> Double.isNaN(real(a, 0)) ? Double.NaN : code.applyAsDouble(real(a, 0)))
-        .since(FormatFeature.POSTGRESQL_18);
+        .newerThan15();
   }
 
   private static double erf(double x) {

@@ -15,7 +15,6 @@ import io.massifdb.expression.json.JsonText;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.RecordValue;
-import io.massifdb.kvapi.FormatFeature;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Iterator;
@@ -56,8 +55,7 @@ public enum SqlJsonFunctions {
     for (SqlJsonFunctions each : values()) {
       for (Dependence dependence : Dependence.values()) {
         FunctionRegistry.Entry entry =
-            each.add(registry, each.variant(dependence) + each.parameters)
-                .since(FormatFeature.POSTGRESQL_18);
+            each.add(registry, each.variant(dependence) + each.parameters).newerThan15();
         if (dependence != Dependence.NONE) {
           entry.with(Function.Flag.STABLE, Function.Flag.GATEWAY_ONLY);
         }

@@ -16,7 +16,6 @@ import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.text.LongTexts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.CheckedArithmetic;
-import io.massifdb.kvapi.FormatFeature;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -46,7 +45,7 @@ public final class BinaryFunctions {
     registry.strict("decode(text,text) bytea", (a, _) -> decode(text(a, 0), text(a, 1)));
     Encodings.register(registry);
     registerRandomUuid(registry, "gen_random_uuid");
-    registerRandomUuid(registry, "uuidv4").since(FormatFeature.POSTGRESQL_18);
+    registerRandomUuid(registry, "uuidv4").newerThan15();
     registry.extension(Extension.UUID_OSSP, it -> registerRandomUuid(it, "uuid_generate_v4"));
   }
 
@@ -133,7 +132,7 @@ public final class BinaryFunctions {
     registry.strict("crc32(bytea) int8", (a, _) -> checksum(new CRC32(), bytes(a, 0)));
     registry
         .strict("crc32c(bytea) int8", (a, _) -> checksum(new CRC32C(), bytes(a, 0)))
-        .since(FormatFeature.POSTGRESQL_18);
+        .newerThan15();
   }
 
   private static long checksum(Checksum sum, byte[] bytes) {

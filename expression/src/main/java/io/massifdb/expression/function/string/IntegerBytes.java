@@ -7,7 +7,6 @@ import io.massifdb.expression.codec.BinaryFormat;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.CheckedArithmetic;
-import io.massifdb.kvapi.FormatFeature;
 import java.util.List;
 
 /// The casts between integers and `bytea`: two's complement, the most significant byte first.
@@ -18,10 +17,8 @@ public final class IntegerBytes {
     for (SqlType type : List.of(SqlType.INT2, SqlType.INT4, SqlType.INT8)) {
       registry
           .cast(type, SqlType.BYTEA, (a, _) -> BinaryFormat.encode(value(a, 0), type))
-          .since(FormatFeature.POSTGRESQL_18);
-      registry
-          .cast(SqlType.BYTEA, type, (a, _) -> integer(bytes(a, 0), type))
-          .since(FormatFeature.POSTGRESQL_18);
+          .newerThan15();
+      registry.cast(SqlType.BYTEA, type, (a, _) -> integer(bytes(a, 0), type)).newerThan15();
     }
   }
 

@@ -23,7 +23,6 @@ import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
-import io.massifdb.kvapi.FormatFeature;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
 import java.util.ArrayList;
@@ -326,9 +325,7 @@ public final class StringFunctions {
     registry.strict("upper(text) text", (a, site) -> upper(text(a, 0), site));
     registry.strict("lower(text) text", (a, site) -> lower(text(a, 0), site));
     registry.strict("initcap(text) text", (a, site) -> initcap(text(a, 0), site));
-    registry
-        .strict("casefold(text) text", (a, site) -> casefold(text(a, 0), site))
-        .since(FormatFeature.POSTGRESQL_18);
+    registry.strict("casefold(text) text", (a, site) -> casefold(text(a, 0), site)).newerThan15();
   }
 
   /// The C library cannot fold, so under its locales PostgreSQL gives the lower case.
@@ -465,16 +462,16 @@ public final class StringFunctions {
     registry.strict("to_hex(int8) text", (a, _) -> Long.toHexString(Arguments.integer(a, 0)));
     registry
         .strict("to_oct(int4) text", (a, _) -> Integer.toOctalString(small(a, 0)))
-        .since(FormatFeature.POSTGRESQL_18);
+        .newerThan15();
     registry
         .strict("to_oct(int8) text", (a, _) -> Long.toOctalString(Arguments.integer(a, 0)))
-        .since(FormatFeature.POSTGRESQL_18);
+        .newerThan15();
     registry
         .strict("to_bin(int4) text", (a, _) -> Integer.toBinaryString(small(a, 0)))
-        .since(FormatFeature.POSTGRESQL_18);
+        .newerThan15();
     registry
         .strict("to_bin(int8) text", (a, _) -> Long.toBinaryString(Arguments.integer(a, 0)))
-        .since(FormatFeature.POSTGRESQL_18);
+        .newerThan15();
     registry.strict("unistr(text) text", (a, _) -> unescape(text(a, 0)));
     registry.strict("normalize(text) text", (a, _) -> normalize(text(a, 0), "NFC"));
     registry.strict(
@@ -556,12 +553,12 @@ public final class StringFunctions {
             (a, _) ->
                 ArrayValue.of(
                     SqlType.TEXT, Quoting.parseIdentifier(text(a, 0), Arguments.truth(a, 1))))
-        .yielding();
+        .added();
     registry
         .strict(
             "nameconcatoid(name,oid) name",
             (a, _) -> withSuffix(text(a, 0), "_" + Arguments.integer(a, 1)))
-        .yielding();
+        .added();
   }
 
   /// Shortens the name, so that the ASCII suffix always fits.

@@ -5,7 +5,6 @@ import static io.massifdb.expression.function.Arguments.text;
 import com.ibm.icu.lang.UCharacter;
 import com.ibm.icu.util.VersionInfo;
 import io.massifdb.expression.function.FunctionRegistry;
-import io.massifdb.kvapi.FormatFeature;
 import java.util.List;
 
 /// The functions that say which characters this release knows.
@@ -14,13 +13,13 @@ public final class UnicodeFunctions {
 
   public static void register(FunctionRegistry registry) {
     for (String name : List.of("unicode_version", "icu_unicode_version")) {
-      registry.strict(name + "() text", (_, _) -> version()).since(FormatFeature.POSTGRESQL_18);
+      registry.strict(name + "() text", (_, _) -> version()).newerThan15();
     }
     registry
         .strict(
             "unicode_assigned(text) bool",
             (a, _) -> text(a, 0).codePoints().allMatch(UCharacter::isDefined))
-        .since(FormatFeature.POSTGRESQL_18);
+        .newerThan15();
   }
 
   private static String version() {

@@ -2,7 +2,6 @@ package io.massifdb.expression.function.system;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
@@ -15,7 +14,6 @@ import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.type.TypeSpelling;
-import io.massifdb.kvapi.FormatFeature;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -218,7 +216,7 @@ public final class CatalogFunctionSignatures {
           .strict(
               signature, (a, site) -> site.context().catalog().call(name, Arrays.asList(a.clone())))
           .with(Flag.STABLE, Flag.GATEWAY_ONLY)
-          .yielding();
+          .added();
     }
     registry
         .rows(
@@ -226,7 +224,7 @@ public final class CatalogFunctionSignatures {
             (_, site) ->
                 site.context().catalog().rows("pg_get_catalog_foreign_keys", List.of()).iterator())
         .with(Flag.STABLE, Flag.GATEWAY_ONLY)
-        .yielding();
+        .added();
     // The first form takes the string types, and literals and parameters without a type.
     registerTenantNode(registry, "text");
     registerTenantNode(registry, "anyelement");
@@ -293,7 +291,7 @@ public final class CatalogFunctionSignatures {
                   .iterator();
             })
         .with(Flag.STABLE, Flag.GATEWAY_ONLY)
-        .since(FormatFeature.TENANT_GROUPS);
+        .added();
   }
 
   private static void registerSet(FunctionRegistry registry, String signature) {
@@ -313,12 +311,9 @@ public final class CatalogFunctionSignatures {
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
   }
 
-  /// From PostgreSQL 16 on, `to_regclass` and the like take a number for an oid, and give NULL for
-  /// a name that is malformed or ambiguous.
+  /// `to_regclass` and the like take a number for an oid, and give NULL for a name that is
+  /// malformed or ambiguous.
   private static @Nullable Object find(TypeKind kind, String name, EvaluationContext context) {
-    if (!context.postgresVersion().isAtLeast(PostgresVersion.V18)) {
-      return context.catalog().lookUp(kind, name);
-    }
     try {
       return !name.isEmpty() && name.chars().allMatch(it -> it >= '0' && it <= '9')
           ? TextParser.parse(name, SqlType.OID, context)

@@ -45,7 +45,7 @@ public final class CatalogSetSignatures {
     registry.strict("pg_size_pretty(int8) text", (a, _) -> pretty(Arguments.integer(a, 0)));
     registry
         .strict("pg_size_pretty(numeric) text", (a, _) -> pretty(Arguments.numeric(a, 0)))
-        .yielding();
+        .added();
     registry
         .rows(
             "pg_timezone_names() record",

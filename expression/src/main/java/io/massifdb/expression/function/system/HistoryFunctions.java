@@ -20,13 +20,13 @@ public final class HistoryFunctions {
             (a, site) ->
                 site.context().history().rowVersions(Arguments.integer(a, 0), key(a, site)))
         .with(Function.Flag.VOLATILE, Function.Flag.GATEWAY_ONLY)
-        .yielding();
+        .added();
     registry
         .rows(
             "massif_table_changes(regclass) record",
             (a, site) -> site.context().history().tableChanges(Arguments.integer(a, 0)))
         .with(Function.Flag.VOLATILE, Function.Flag.GATEWAY_ONLY)
-        .yielding();
+        .added();
   }
 
   /// The key's columns may have had other types, so each version reads the values from their text.

@@ -9,7 +9,6 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Function.Flag;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.value.ArrayValue;
-import io.massifdb.kvapi.FormatFeature;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -81,9 +80,9 @@ public final class InformationFunctions {
       }
     }
     signatures.forEach(it -> registerOfCatalog(registry, it));
-    OF_CATALOG_18.forEach(it -> registerOfCatalog(registry, it).since(FormatFeature.POSTGRESQL_18));
+    OF_CATALOG_18.forEach(it -> registerOfCatalog(registry, it).newerThan15());
     OF_VIEWS.forEach(name -> registerOfView(registry, name));
-    registerOfView(registry, "pg_get_wait_events").since(FormatFeature.POSTGRESQL_18);
+    registerOfView(registry, "pg_get_wait_events").newerThan15();
     registry
         .rows(
             "pg_tablespace_databases(oid) oid",
@@ -98,7 +97,7 @@ public final class InformationFunctions {
             (a, site) ->
                 site.context().catalog().rows("pg_get_publication_tables", List.of(a)).iterator())
         .with(Flag.STABLE, Flag.GATEWAY_ONLY)
-        .since(FormatFeature.POSTGRESQL_18);
+        .newerThan15();
     registerFacts(registry);
     registry.strict(
         "@>(aclitem[],aclitem) bool", (a, _) -> aclContains(array(a, 0), item(text(a, 1))));
@@ -134,11 +133,8 @@ public final class InformationFunctions {
     registry
         .strict("pg_column_toast_chunk_id(any) oid", (_, _) -> null)
         .with(Flag.STABLE)
-        .since(FormatFeature.POSTGRESQL_18);
-    registry
-        .strict("pg_numa_available() bool", (_, _) -> false)
-        .with(Flag.STABLE)
-        .since(FormatFeature.POSTGRESQL_18);
+        .newerThan15();
+    registry.strict("pg_numa_available() bool", (_, _) -> false).with(Flag.STABLE).newerThan15();
     registry.strict("pg_jit_available() bool", (_, _) -> false).with(Flag.VOLATILE);
   }
 

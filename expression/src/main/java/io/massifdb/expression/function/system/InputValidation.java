@@ -12,7 +12,6 @@ import io.massifdb.expression.eval.DomainChecks;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.RecordValue;
-import io.massifdb.kvapi.FormatFeature;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.function.Supplier;
@@ -28,13 +27,13 @@ public final class InputValidation {
             "pg_input_is_valid(text,text) bool",
             (a, site) -> fault(text(a, 0), text(a, 1), site.context()) == null)
         .with(Flag.STABLE, Flag.GATEWAY_ONLY)
-        .since(FormatFeature.POSTGRESQL_18);
+        .newerThan15();
     registry
         .strict(
             "pg_input_error_info(text,text) record",
             (a, site) -> described(fault(text(a, 0), text(a, 1), site.context())))
         .with(Flag.STABLE, Flag.GATEWAY_ONLY)
-        .since(FormatFeature.POSTGRESQL_18);
+        .newerThan15();
   }
 
   private static @Nullable SqlException fault(

@@ -16,7 +16,6 @@ import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.Lsns;
 import io.massifdb.expression.value.Numeric;
 import io.massifdb.expression.value.RecordValue;
-import io.massifdb.kvapi.FormatFeature;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
@@ -62,7 +61,7 @@ public final class ReplicationFunctions {
                   }
                   return row(a, slots(site).create(text(a, 0), text(a, 1), flag(a, 2), flag(a, 3)));
                 })
-            .since(FormatFeature.POSTGRESQL_18));
+            .newerThan15());
     acts(
         registry.rows(
             "pg_replication_slot_advance(name,pg_lsn) record",
@@ -120,8 +119,8 @@ public final class ReplicationFunctions {
         .with(Flag.GATEWAY_ONLY);
     registry
         .strict("+(numeric,pg_lsn) pg_lsn", (a, _) -> datum(unsigned(a, 1).add(whole(a, 0))))
-        .yielding();
-    registry.strict("pg_lsn(numeric) pg_lsn", (a, _) -> datum(whole(a, 0))).yielding();
+        .added();
+    registry.strict("pg_lsn(numeric) pg_lsn", (a, _) -> datum(whole(a, 0))).added();
     registry
         .strict("pg_lsn(text) pg_lsn", (a, _) -> Lsns.datum(Lsns.parse(text(a, 0))))
         .with(Flag.GATEWAY_ONLY);

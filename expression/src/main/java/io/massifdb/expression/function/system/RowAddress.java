@@ -1,51 +1,63 @@
 package io.massifdb.expression.function.system;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.call.Function;
-import io.massifdb.expression.datatype.TextFormat;
-import io.massifdb.expression.datatype.TextParser;
+import io.massifdb.expression.codec.RowCodec;
+import io.massifdb.expression.codec.RowColumn;
+import io.massifdb.expression.codec.RowLayout;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.Tids;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Computes `ctid` from a row's storage key and stamp, and the key from a `ctid` (ADR 0158).
+/// Computes `ctid` from a row's storage key and stamp, and the key from a `ctid` (ADR 0169).
 ///
-/// A key of one integer is that number without its sign. Of any other key, each value's text
-/// follows a separator, and the bytes of it all are the number. The stamp follows in the lowest 32
-/// bits, so `ctid` changes when the row does.
+/// A row number is no secret and has the order of insertion, so it stands in the `ctid` as it is,
+/// before the 64 bits of the stamp. Any other key is *sealed*: it is encrypted with its table's id
+/// and the stamp. Such a `ctid` has no order.
 ///
 /// @param types those of the key's columns
-public record RowAddress(List<SqlType> types) implements Function.Scalar {
+/// @param numbered whether the key is a hidden row number
+/// @param tables the ids of the tables that store the rows. A sealed key of another table stays
+///   closed, or whoever owns a table could probe it with rows of their own.
+public record RowAddress(List<SqlType> types, boolean numbered, Set<Long> tables)
+    implements Function.Scalar {
   public static final SqlType TYPE = SqlType.of(TypeKind.TID);
 
-  /// No text contains a zero byte, and a number cannot begin with one.
-  private static final String SEPARATOR = "\1\0";
+  /// A sealed key is padded to a multiple of this, so that its length tells little.
+  private static final int PADDED_BYTES = 24;
 
-  private static final int BYTES_MAX = 8_000;
+  /// The stamp, the table's oid, the hash of the types and the length of the key.
+  private static final int HEAD_BYTES = Long.BYTES + Integer.BYTES + 2 * Short.BYTES;
 
-  /// Keeps small keys from fitting into the binary form, which would fail only when a table grows.
-  private static final BigInteger FIRST = BigInteger.ONE.shiftLeft(Tids.OFFSET_BITS);
+  private static final int KEY_BYTES_MAX = 8_000;
 
   public RowAddress {
     types = List.copyOf(types);
+    tables = Set.copyOf(tables);
   }
 
-  /// Takes the key's columns and then `xmin`, and returns `ctid`.
+  /// Whether the number of a `tid` is too large for a row number and a stamp.
+  static boolean isSealed(BigInteger number) {
+    return number.bitLength() > 2 * Long.SIZE;
+  }
+
+  /// Takes the key's columns, the stamp and `tableoid`, and returns `ctid`.
   public Function function() {
     List<SqlType> arguments = new ArrayList<>(types);
-    arguments.add(SqlType.XID);
+    arguments.addAll(List.of(SqlType.INT8, SqlType.OID));
     return function("ctid", arguments, TYPE, this);
   }
 
@@ -65,6 +77,7 @@ public record RowAddress(List<SqlType> types) implements Function.Scalar {
         new Parts(part));
   }
 
+  /// It is stable so that no plan, and so no EXPLAIN, holds an opened key.
   private static Function function(
       String name, List<SqlType> arguments, SqlType result, Function.Scalar implementation) {
     return new Function(
@@ -74,73 +87,80 @@ public record RowAddress(List<SqlType> types) implements Function.Scalar {
         result,
         Function.Kind.SCALAR,
         false,
-        Set.of(Function.Flag.STRICT, Function.Flag.GATEWAY_ONLY),
+        Set.of(Function.Flag.STRICT, Function.Flag.STABLE, Function.Flag.GATEWAY_ONLY),
         implementation);
-  }
-
-  private boolean isInteger() {
-    return types.size() == 1 && types.getFirst().kind().isInteger();
   }
 
   @Override
   public Object call(@Nullable Object[] row, Function.CallSite site) {
-    BigInteger stamp = BigInteger.valueOf((Long) requireNonNull(row[types.size()]));
-    return Tids.datum(number(row).add(FIRST).shiftLeft(Integer.SIZE).or(stamp));
-  }
-
-  private BigInteger number(@Nullable Object[] key) {
-    if (isInteger()) {
-      return new BigInteger(Long.toUnsignedString((Long) requireNonNull(key[0])));
+    long stamp = (Long) requireNonNull(row[types.size()]);
+    if (numbered) {
+      // One is added so that no row has a number that fits PostgreSQL's form.
+      long number = (Long) requireNonNull(row[0]) + 1;
+      return Tids.datum(
+          new BigInteger(
+              1, ByteBuffer.allocate(2 * Long.BYTES).putLong(number).putLong(stamp).array()));
     }
-    StringBuilder text = new StringBuilder();
-    for (int i = 0; i < types.size(); i++) {
-      text.append(SEPARATOR)
-          .append(TextFormat.format(requireNonNull(key[i]), types.get(i), EvaluationContext.NONE));
-    }
-    byte[] bytes = text.toString().getBytes(UTF_8);
-    if (bytes.length > BYTES_MAX) {
+    byte[] key = RowCodec.encode(layout(), Arrays.asList(row).subList(0, types.size()));
+    if (key.length > KEY_BYTES_MAX) {
       throw new SqlException(
           SqlState.PROGRAM_LIMIT_EXCEEDED,
-          "a row whose key has more than " + BYTES_MAX + " bytes has no ctid");
+          "a row whose key has more than " + KEY_BYTES_MAX + " bytes has no ctid");
     }
-    return new BigInteger(1, bytes);
+    byte[] plain =
+        ByteBuffer.allocate(HEAD_BYTES + Math.ceilDiv(key.length, PADDED_BYTES) * PADDED_BYTES)
+            .putLong(stamp)
+            .putInt(((Long) requireNonNull(row[types.size() + 1])).intValue())
+            .putShort(typesHash())
+            .putShort((short) key.length)
+            .put(key)
+            .array();
+    byte[] sealed = site.context().addressCipher().seal(plain);
+    // The leading bit keeps leading zeros of the bytes.
+    return Tids.datum(new BigInteger(1, sealed).setBit(sealed.length * Byte.SIZE));
   }
 
   /// Returns null if the number is the address of no possible row.
-  private @Nullable Object @Nullable [] key(BigInteger number) {
-    List<String> texts =
-        isInteger()
-            ? List.of("", Long.toString(number.longValue()))
-            : Arrays.asList(new String(number.toByteArray(), UTF_8).split(SEPARATOR, -1));
-    if (texts.size() != types.size() + 1) {
+  private @Nullable Object @Nullable [] key(BigInteger number, EvaluationContext context) {
+    if (numbered) {
+      return new Object[] {number.shiftRight(Long.SIZE).longValue() - 1};
+    }
+    byte[] bytes = number.toByteArray();
+    byte[] opened =
+        isSealed(number)
+            ? context.addressCipher().open(Arrays.copyOfRange(bytes, 1, bytes.length))
+            : null;
+    if (opened == null) {
       return null;
     }
-    @Nullable Object[] key = new @Nullable Object[types.size()];
-    try {
-      for (int i = 0; i < key.length; i++) {
-        key[i] = TextParser.parse(texts.get(i + 1), types.get(i), EvaluationContext.NONE);
-      }
-    } catch (SqlException e) {
-      if (e.state().code().startsWith("57")) {
-        throw e; // The statement was cancelled, which says nothing of the number.
-      }
+    ByteBuffer plain = ByteBuffer.wrap(opened).position(Long.BYTES);
+    if (!tables.contains(Integer.toUnsignedLong(plain.getInt()))
+        || plain.getShort() != typesHash()) {
       return null;
     }
-    return number(key).equals(number) ? key : null;
+    return RowCodec.decode(
+        layout(), Arrays.copyOfRange(opened, HEAD_BYTES, HEAD_BYTES + plain.getShort()));
+  }
+
+  private RowLayout layout() {
+    List<RowColumn> columns = new ArrayList<>();
+    types.forEach(type -> columns.add(new RowColumn(columns.size() + 1, type)));
+    return new RowLayout(columns);
+  }
+
+  /// Tells the table's present key from one that it had before an ALTER TABLE.
+  private short typesHash() {
+    return (short) Each.map(types, SqlType::oid).hashCode();
   }
 
   private record Part(RowAddress address, int place) implements Function.Scalar {
     @Override
     public @Nullable Object call(@Nullable Object[] arguments, Function.CallSite site) {
-      return of(arguments[0]);
+      return of(arguments[0], site.context());
     }
 
-    @Nullable Object of(@Nullable Object tid) {
-      if (tid == null) {
-        return null;
-      }
-      @Nullable Object[] key =
-          address.key(Tids.number((byte[]) tid).shiftRight(Integer.SIZE).subtract(FIRST));
+    @Nullable Object of(@Nullable Object tid, EvaluationContext context) {
+      @Nullable Object[] key = tid == null ? null : address.key(Tids.number((byte[]) tid), context);
       return key == null ? null : key[place];
     }
   }
@@ -149,7 +169,9 @@ public record RowAddress(List<SqlType> types) implements Function.Scalar {
     @Override
     public Object call(@Nullable Object[] arguments, Function.CallSite site) {
       List<@Nullable Object> values = new ArrayList<>();
-      ((ArrayValue) requireNonNull(arguments[0])).values().forEach(it -> values.add(part.of(it)));
+      ((ArrayValue) requireNonNull(arguments[0]))
+          .values()
+          .forEach(it -> values.add(part.of(it, site.context())));
       return ArrayValue.of(site.result().elementType(), values);
     }
   }

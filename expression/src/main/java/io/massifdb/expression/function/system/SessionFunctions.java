@@ -17,7 +17,6 @@ import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.Interval;
-import io.massifdb.kvapi.FormatFeature;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToDoubleBiFunction;
@@ -62,7 +61,7 @@ public final class SessionFunctions {
     registry
         .strict("system_user() text", (_, site) -> site.context().systemUser())
         .with(Flag.STABLE, Flag.GATEWAY_ONLY)
-        .since(FormatFeature.POSTGRESQL_18);
+        .newerThan15();
     for (String name : List.of("current_database", "current_catalog")) {
       registry
           .strict(name + "() name", (_, site) -> site.context().currentDatabase())
@@ -205,7 +204,7 @@ public final class SessionFunctions {
               (_, site) ->
                   site.context().hasTransactionId() ? (Long) site.context().transactionId() : null)
           .with(Flag.STABLE, Flag.GATEWAY_ONLY)
-          .yielding();
+          .added();
     }
   }
 

@@ -6,7 +6,6 @@ import io.massifdb.expression.call.Function.CallSite;
 import io.massifdb.expression.call.Function.Flag;
 import io.massifdb.expression.call.NamedValue;
 import io.massifdb.expression.function.FunctionRegistry;
-import io.massifdb.kvapi.FormatFeature;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -34,8 +33,8 @@ public final class StatisticsImportFunctions {
             (a, site) ->
                 site.context().catalog().call(name, inPairs ? pairs(a, site) : positional(a, site)))
         .with(Flag.VOLATILE, Flag.GATEWAY_ONLY)
-        .since(FormatFeature.POSTGRESQL_18)
-        .yielding();
+        .newerThan15()
+        .added();
   }
 
   private static List<@Nullable Object> positional(@Nullable Object[] arguments, CallSite site) {

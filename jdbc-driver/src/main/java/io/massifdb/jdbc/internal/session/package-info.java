@@ -1,5 +1,4 @@
-/// Finds out what a statement does to its session, so that the driver can restore the session on
-/// another node.
+/// What the server reports of a session, and which statements of a text end its transaction.
 ///
 /// This package is not API: its classes are public only for the driver's other packages, and any
 /// release may change or remove them.

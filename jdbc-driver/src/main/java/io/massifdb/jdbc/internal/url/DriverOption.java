@@ -90,7 +90,7 @@ public enum DriverOption {
       "massif.postgresqlVersion",
       "",
       "Embedded only, short form postgresqlVersion: the version of PostgreSQL that a new database"
-          + " reports, 15 or 18; by default that of the folder, else 15"),
+          + " reports, 15 or 18; by default that of the folder, else 18"),
   NODE("massif.node", "", "Embedded only, short form node: the node to connect to while it runs"),
   KEEP_OPEN(
       "massif.keepOpen",

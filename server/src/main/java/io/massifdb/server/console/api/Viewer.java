@@ -10,10 +10,10 @@ import java.util.List;
 /// A console user, and how they authenticated.
 public record Viewer(String user, Authentication authentication) {
   /// Anybody, where the cluster asks for no passwords.
-  public static final Viewer TRUSTED = new Viewer("massif", new Authentication.Trust());
+  public static final Viewer TRUSTED = new Viewer("massif", new Authentication.Internal());
 
   public Rights rights(CatalogSnapshot catalog) {
-    return Rights.of(catalog, user, authentication instanceof Authentication.Trust);
+    return Rights.of(catalog, user, authentication instanceof Authentication.Internal);
   }
 
   /// The databases that the viewer may connect to, `massif` and then the oldest first.

@@ -86,6 +86,16 @@ public final class BorrowedEngine implements Engine {
   }
 
   @Override
+  public void reclaim(Family family, byte[] lower, byte[] upper, long deadBytes) {
+    engine.reclaim(family, lower, upper, deadBytes);
+  }
+
+  @Override
+  public void fitCompactions(long availableBytes, long reserveBytes) {
+    engine.fitCompactions(availableBytes, reserveBytes);
+  }
+
+  @Override
   public long approximateBytes(Family family, byte[] lower, byte[] upper) {
     return engine.approximateBytes(family, lower, upper);
   }

@@ -2,12 +2,15 @@ package io.massifdb.server.seam.archive;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import io.massifdb.cluster.repair.RepairSettings;
 import io.massifdb.kvapi.archive.ArchiveException;
 import io.massifdb.kvapi.archive.ArchiveException.Kind;
 import io.massifdb.kvapi.archive.Destination;
 import io.massifdb.kvapi.archive.FileNames;
 import io.massifdb.kvapi.archive.StoredFile;
+import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.server.seam.FileFailures;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -58,7 +61,26 @@ final class DirectoryDestination implements Destination {
 
   private boolean write(String name, byte[] content, boolean replace) {
     return attempt(
-        "write", name, () -> DurableFiles.write(parentOf(name), lastPart(name), content, replace));
+        "write",
+        name,
+        () -> {
+          Path parent = parentOf(name);
+          requireRoom(parent, content.length);
+          return DurableFiles.write(parent, lastPart(name), content, replace);
+        });
+  }
+
+  /// The directory may share its disk with any node, so a backup stops before that counts as full.
+  private static void requireRoom(Path directory, int bytes) throws IOException {
+    File existing = directory.toFile();
+    while (!existing.exists() && existing.getParentFile() != null) {
+      existing = existing.getParentFile();
+    }
+    long capacity = existing.getTotalSpace();
+    long reserve = RepairSettings.reserveBytes(capacity, ClusterSettings.standalone());
+    if (capacity > 0 && existing.getUsableSpace() - bytes < reserve + reserve / 4) {
+      throw new IOException("backups leave the reserve of a disk free: No space left on device");
+    }
   }
 
   @Override

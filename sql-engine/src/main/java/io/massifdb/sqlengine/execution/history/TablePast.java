@@ -57,6 +57,9 @@ final class TablePast {
               + " gc.ttl.");
     }
     this.last = found;
+    if (!withRights(found, rights -> rights.isHistoryOpen(found.table()))) {
+      throw Rights.withHistoryHint(Rights.denied("the history of table", found.table().name()));
+    }
   }
 
   /// When the relation's descriptor was last written or deleted, if that is still known.

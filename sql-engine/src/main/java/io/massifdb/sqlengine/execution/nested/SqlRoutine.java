@@ -35,9 +35,6 @@ final class SqlRoutine implements CompiledRoutine {
   private final List<ParsedStatement> parsed;
   private final List<NestedStatement> statements;
 
-  /// Empty unless the body is a standard one that is kept as written.
-  private final List<List<String>> tableNames;
-
   /// Turns inlining off, so that a body depends only on what it names and not on the bodies of the
   /// functions that it calls.
   private record AsWritten(Variables names) implements Variables {
@@ -61,7 +58,6 @@ final class SqlRoutine implements CompiledRoutine {
     this.nested = nested;
     this.parsed = SqlBodies.statements(routine.body());
     parsed.forEach(this::check);
-    this.tableNames = routine.body().keepsSearchPath() ? SqlBodies.tableNames(parsed) : List.of();
     this.statements = Each.map(parsed, nested::prepare);
   }
 
@@ -110,8 +106,8 @@ final class SqlRoutine implements CompiledRoutine {
   }
 
   private void runAll(@Nullable Object[] arguments, Consumer<@Nullable Object> sink, boolean all) {
-    if (!tableNames.isEmpty()) {
-      executor.routines().requireOwnTables(routine, tableNames);
+    if (routine.body().keepsSearchPath()) {
+      executor.routines().requireOwnObjects(routine, parsed);
     }
     Bindings bindings = bindings(arguments);
     boolean readOnly = routine.options().volatility() != RoutineOptions.Volatility.VOLATILE;

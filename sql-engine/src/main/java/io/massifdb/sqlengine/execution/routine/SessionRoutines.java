@@ -26,6 +26,7 @@ import io.massifdb.sqlengine.state.settings.SettingDefinition;
 import io.massifdb.sqlengine.transaction.CatalogView;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlfrontend.bind.context.SqlBodies;
+import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -208,6 +209,9 @@ public final class SessionRoutines implements RoutinePort {
     if (depth >= DEPTH_MAX) {
       throw Limits.tooDeep();
     }
+    if (session.user().isUnasked()) {
+      session.user().foreignCode().requireOwn(routine);
+    }
     List<DefaultSetting> settings = settings(routine);
     Supplier<T> set = settings.isEmpty() ? work : () -> session.settings().during(settings, work);
     depth++;
@@ -239,11 +243,22 @@ public final class SessionRoutines implements RoutinePort {
         : settings;
   }
 
-  /// Refuses the call if a table name in the body now means another table. A standard body that is
-  /// stored as written does not follow renames.
-  public void requireOwnTables(RoutineDescriptor routine, List<List<String>> names) {
+  /// Refuses the call if a name in the body may now mean another table or function. A standard body
+  /// that is stored as written does not keep its objects.
+  public void requireOwnObjects(RoutineDescriptor routine, List<ParsedStatement> statements) {
+    CatalogSnapshot catalog = catalogView.catalog();
+    RoutineDescriptor hidden = SqlBodies.hiddenRoutine(routine, statements, catalog);
+    if (hidden != null) {
+      throw new SqlException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "%s calls %s, whose name a built-in function now has too"
+              .formatted(routine.signature(), hidden.signature()),
+          null,
+          "Define the routine again with CREATE OR REPLACE, and give the call a schema.");
+    }
     Relation other =
-        SqlBodies.replacedTable(routine, names, catalogView.catalog(), session.searchPath().all());
+        SqlBodies.replacedTable(
+            routine, SqlBodies.tableNames(statements), catalog, session.searchPath().all());
     if (other != null) {
       throw new SqlException(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,

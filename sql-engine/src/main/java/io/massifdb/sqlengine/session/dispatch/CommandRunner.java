@@ -11,6 +11,8 @@ import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlengine.execution.plan.PreparedStatement;
 import io.massifdb.sqlengine.execution.portal.Arguments;
 import io.massifdb.sqlengine.execution.portal.Portal;
+import io.massifdb.sqlengine.execution.retry.RepeatGuard;
+import io.massifdb.sqlengine.session.resources.CarriedSettings;
 import io.massifdb.sqlengine.session.resources.SessionResources;
 import io.massifdb.sqlengine.state.audit.AuditEvent.Kind;
 import io.massifdb.sqlengine.state.audit.SessionAudit;
@@ -33,6 +35,7 @@ import io.massifdb.sqlengine.statement.job.ShowJobsCommand;
 import io.massifdb.sqlengine.statement.prepared.StatementPreparer;
 import io.massifdb.sqlengine.transaction.BlockStatus;
 import io.massifdb.sqlengine.transaction.KvTransaction;
+import io.massifdb.sqlengine.transaction.Repetition;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.JobStatement;
@@ -58,6 +61,8 @@ public final class CommandRunner {
   private final KvTransaction kv;
   private final SessionAudit audit;
   private final SessionResources resources;
+  private final RepeatGuard repeats;
+  private final CarriedSettings carried;
   private final DdlContexts contexts;
   private final DdlRunner ddl;
   private final StatementPreparer preparer;
@@ -81,6 +86,8 @@ public final class CommandRunner {
       KvTransaction kv,
       SessionAudit audit,
       SessionResources resources,
+      RepeatGuard repeats,
+      CarriedSettings carried,
       DdlContexts contexts,
       DdlRunner ddl,
       StatementPreparer preparer,
@@ -102,6 +109,8 @@ public final class CommandRunner {
     this.kv = kv;
     this.audit = audit;
     this.resources = resources;
+    this.repeats = repeats;
+    this.carried = carried;
     this.contexts = contexts;
     this.ddl = ddl;
     this.preparer = preparer;
@@ -122,6 +131,7 @@ public final class CommandRunner {
 
   /// @param describeRows no Describe message came before, so the command describes its rows itself
   void run(ParsedStatement parsed, Arguments arguments, boolean describeRows) {
+    repeats.admit(parsed.statement());
     if (parsed.statement() instanceof Ddl statement
         && !(statement instanceof Ddl.CreateDatabase create && jobs.clones(create))) {
       Kind kind = ddl.handler(statement).audit();
@@ -296,8 +306,16 @@ public final class CommandRunner {
   }
 
   private void set(Utility.SetVariable set) {
-    clusterSettings.warnIfNamed(set.name());
-    settings.set(set);
+    List<String> values = set.values();
+    String value = values == null ? "" : String.join(",", values);
+    switch (set.name()) {
+      case Repetition.SETTING -> status.repetition().turn(value);
+      case CarriedSettings.SETTING -> carried.adopt(value);
+      default -> {
+        clusterSettings.warnIfNamed(set.name());
+        settings.set(set);
+      }
+    }
   }
 
   private void explain(

@@ -2,7 +2,6 @@ package io.massifdb.sqlengine.session.protocol;
 
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.codec.BinaryFormat;
-import io.massifdb.expression.datatype.NewerValues;
 import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.type.SqlType;
@@ -37,7 +36,7 @@ public final class ParameterDecoder {
       TextEncoding encoding,
       EvaluationContext evaluation) {
     return format == 1
-        ? NewerValues.admitted(BinaryFormat.decode(value, type, encoding), type, evaluation)
+        ? BinaryFormat.decode(value, type, encoding)
         : TextParser.parse(encoding.decode(value), type, evaluation);
   }
 }

@@ -14,8 +14,9 @@ import io.massifdb.expression.call.SequenceAccess;
 import io.massifdb.expression.call.SlotAccess;
 import io.massifdb.expression.call.TextStyle;
 import io.massifdb.expression.datetime.TimeZoneSetting;
-import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.ignored.IgnoredOptions;
+import io.massifdb.expression.value.AddressCipher;
+import io.massifdb.expression.value.RowStamps;
 import io.massifdb.expression.zone.Zone;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.admission.WaitEvent;
@@ -51,6 +52,7 @@ public final class SessionEvaluation implements EvaluationContext {
   private @Nullable CatalogFunctionImplementations catalogFunctions;
   private String zoneName = "";
   private @Nullable Zone zone;
+  private long rowStamp = RowStamps.NONE;
 
   public SessionEvaluation(
       SessionContext session,
@@ -266,11 +268,15 @@ public final class SessionEvaluation implements EvaluationContext {
   public String changeSetting(String name, @Nullable String value, boolean local) {
     if (SettingDefinition.namesUser(name)) {
       session.user().set(name, value, local);
+    } else if (SettingDefinition.isTransactionMode(name)) {
+      if (value == null) {
+        throw new SqlException(
+            SqlState.FEATURE_NOT_SUPPORTED, "parameter \"" + name + "\" cannot be reset");
+      }
+      transaction.characteristics().set(name, value, true);
     } else {
       session.settings().set(name, value, local);
-      if (value != null && !session.settings().maySet(name)) {
-        resources.report(Ignored.SUPERUSER_SETTING.of("parameter", name));
-      } else if (value != null) {
+      if (value != null) {
         IgnoredOptions.setting(name, value).ifPresent(resources::report);
       }
     }
@@ -279,7 +285,15 @@ public final class SessionEvaluation implements EvaluationContext {
 
   @Override
   public long rowStamp() {
-    return transaction.kv().rowStamp(random);
+    if (rowStamp == RowStamps.NONE) {
+      rowStamp = resources.nextRowStamp();
+    }
+    return rowStamp;
+  }
+
+  @Override
+  public AddressCipher addressCipher() {
+    return resources.addressCipher();
   }
 
   @Override

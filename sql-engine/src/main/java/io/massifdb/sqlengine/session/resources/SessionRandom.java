@@ -31,6 +31,10 @@ final class SessionRandom {
     seeded = true;
   }
 
+  boolean isSeeded() {
+    return seeded;
+  }
+
   /// At least 0, less than 1.
   double next() {
     return (nextLong() >>> 12) * 0x1.0p-52;

@@ -1,10 +1,13 @@
 package io.massifdb.sqlengine.session.resources;
 
 import io.massifdb.catalog.name.CatalogExtensions;
+import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.expression.call.ConnectionEnds;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.call.HistoryAccess;
 import io.massifdb.expression.ignored.IgnoredNotice;
+import io.massifdb.expression.value.AddressCipher;
+import io.massifdb.expression.value.RowStamps;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.execution.SessionView;
@@ -40,6 +43,7 @@ import org.jspecify.annotations.Nullable;
 public final class SessionResources implements SessionView {
   private final SessionContext session;
   private final SqlServices services;
+  private @Nullable AddressCipher addressCipher;
   private final MessageWriter writer;
   private final SessionTransaction transaction;
   private final int processId;
@@ -286,6 +290,26 @@ public final class SessionResources implements SessionView {
   public SessionLocks advisoryLocks() {
     round.preventRetry();
     return locks;
+  }
+
+  /// Returns the stamp of the rows that a statement writes. Each call counts as a statement.
+  long nextRowStamp() {
+    long stamp = transaction.kv().nextRowStamp(services.random());
+    return services.version().isActive(FormatFeature.STATEMENT_STAMPS)
+        ? stamp
+        : RowStamps.xmin(stamp);
+  }
+
+  AddressCipher addressCipher() {
+    if (addressCipher == null) {
+      addressCipher =
+          new AddressCipher(
+              services
+                  .catalog()
+                  .entries()
+                  .secret(CatalogKeys.ROW_ADDRESS_SECRET, services.random()));
+    }
+    return addressCipher;
   }
 
   boolean isActive(FormatFeature feature) {

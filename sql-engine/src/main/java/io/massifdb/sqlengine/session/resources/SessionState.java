@@ -28,10 +28,12 @@ import io.massifdb.systemcatalog.state.SubscriptionStatus;
 import io.massifdb.systemcatalog.state.SystemState;
 import io.massifdb.systemcatalog.state.TtlStatus;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -55,6 +57,9 @@ public final class SessionState implements SystemState {
 
   /// When and how each named statement was prepared.
   private final Map<String, Origin> origins = new LinkedHashMap<>();
+
+  /// Kept apart, because a driver may have hundreds of its own and asks after each statement.
+  private final Set<String> namesOfPrepare = new HashSet<>();
 
   private record Origin(String text, long micros, boolean fromSql) {}
 
@@ -117,7 +122,16 @@ public final class SessionState implements SystemState {
     if (!name.isEmpty()) {
       origins.put(name, new Origin(text, nowMicros.getAsLong(), fromSql));
       origins.keySet().retainAll(statements.keySet());
+      var _ = fromSql ? namesOfPrepare.add(name) : namesOfPrepare.remove(name);
     }
+  }
+
+  /// Whether a statement exists that PREPARE created.
+  boolean hasStatementOfPrepare() {
+    if (!namesOfPrepare.isEmpty()) {
+      namesOfPrepare.retainAll(statements.keySet());
+    }
+    return !namesOfPrepare.isEmpty();
   }
 
   @Override

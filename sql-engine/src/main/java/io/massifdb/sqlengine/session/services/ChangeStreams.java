@@ -32,6 +32,8 @@ public interface ChangeStreams {
     /// Starts the replication protocol on the session's connection.
     Commands commands(StatementLifecycle lifecycle, StreamingClient client);
 
+    boolean hasTemporarySlot();
+
     void close();
   }
 

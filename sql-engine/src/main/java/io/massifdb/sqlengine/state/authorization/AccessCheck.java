@@ -1,6 +1,7 @@
 package io.massifdb.sqlengine.state.authorization;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.InstalledExtension;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
@@ -8,6 +9,8 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.grant.Privilege;
+import io.massifdb.catalog.name.CatalogExtensions;
 import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
@@ -32,6 +35,7 @@ public final class AccessCheck {
             now.schema(schemaId)
                 .or(() -> catalog.schema(schemaId))
                 .ifPresent(schema -> requireUsage(schema, user));
+        case Access.OnFunction it -> requireExecute(it, now, user);
         case Access.OnPolicies _ -> {} // the plan itself applies the policies
         case Access.LargeObjectWrite _, Access.WithoutIdentity _ -> {} // these are no privileges
         case Access.InPast _ -> {} // the caller checks these under their own catalog
@@ -78,6 +82,14 @@ public final class AccessCheck {
     }
   }
 
+  private static void requireExecute(Access.OnFunction call, CatalogSnapshot now, Rights user) {
+    List<Privilege> held =
+        new CatalogExtensions(now, call.databaseId()).installations().privileges(call.function());
+    if (!user.may("execute", InstalledExtension.FUNCTION_OWNER, held)) {
+      throw Rights.denied("function", call.function().name());
+    }
+  }
+
   private static void requireUsage(SchemaDescriptor schema, Rights user) {
     if (!user.mayUse(schema)) {
       throw Rights.denied("schema", schema.name());
@@ -96,10 +108,11 @@ public final class AccessCheck {
     }
     if (!may(access, relation, owner == null ? user : user.ofViewOwner(owner))) {
       SqlException denied = Rights.denied(relation.kindName(), relation.name());
-      throw user.isOpen(relation)
-          ? denied
-          : denied.withDetail(
-              "It was dropped or redefined since, so only its owner may use it as it was.");
+      if (!user.isOpen(relation)) {
+        throw denied.withDetail(
+            "It was dropped or redefined since, so only its owner may use it as it was.");
+      }
+      throw user.isHistoryOpen(relation) ? denied : Rights.withHistoryHint(denied);
     }
     long schemaId = user.governing(relation).schemaId();
     if (owner == null && schemaId != relation.schemaId()) {

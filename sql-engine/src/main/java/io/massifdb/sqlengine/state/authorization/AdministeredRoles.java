@@ -8,9 +8,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The rules from PostgreSQL 16 on: CREATEROLE manages only the roles on which it has the admin
-/// option, and passes on only the attributes that it has.
-record AdministeredRoles(Rights rights) implements RoleManagement {
+/// Decides which roles a role other than a superuser may manage. CREATEROLE manages only those on
+/// which it has the admin option, and passes on only the attributes that it has. Each method throws
+/// 42501.
+record AdministeredRoles(Rights rights) {
   /// The attributes that a role needs in order to give them to another.
   @SuppressWarnings("ImmutableEnumChecker") // method references
   private enum Attribute {
@@ -28,8 +29,7 @@ record AdministeredRoles(Rights rights) implements RoleManagement {
     }
   }
 
-  @Override
-  public void create(RoleOptions options) {
+  void create(RoleOptions options) {
     if (!rights.mayCreateRoles()) {
       throw denied("create role", "Only roles with the CREATEROLE attribute may create roles.");
     }
@@ -40,8 +40,7 @@ record AdministeredRoles(Rights rights) implements RoleManagement {
     }
   }
 
-  @Override
-  public void alter(RoleDescriptor role, RoleOptions options) {
+  void alter(RoleDescriptor role, RoleOptions options) {
     requireRank("alter", role);
     if (options.superuser() != null) {
       throw denied("alter role", onlyWith(Attribute.SUPERUSER, "change"));
@@ -66,16 +65,16 @@ record AdministeredRoles(Rights rights) implements RoleManagement {
     }
   }
 
-  @Override
-  public void alterSettings(RoleDescriptor role) {
+  void alterSettings(RoleDescriptor role) {
     requireRank("alter", role);
     if (!manages(role) && role.id() != rights.id()) {
       throw notManaged("alter", role);
     }
   }
 
-  @Override
-  public void manage(String verb, @Nullable RoleDescriptor role) {
+  /// @param verb `rename`, `drop` or `comment on`
+  /// @param role null if it does not exist, which the statement reports itself
+  void manage(String verb, @Nullable RoleDescriptor role) {
     if (verb.equals("drop") && !rights.mayCreateRoles()) {
       throw denied(
           "drop role",
@@ -109,8 +108,10 @@ record AdministeredRoles(Rights rights) implements RoleManagement {
     }
   }
 
-  @Override
-  public void administer(String verb, RoleDescriptor role) {
+  /// Checks a change of the role's members.
+  ///
+  /// @param verb `grant` or `revoke`
+  void administer(String verb, RoleDescriptor role) {
     String action = verb + " role \"" + role.name() + "\"";
     if (role.superuser()) {
       throw denied(action, onlyWith(Attribute.SUPERUSER, verb + " roles with"));

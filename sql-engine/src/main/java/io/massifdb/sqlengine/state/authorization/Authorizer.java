@@ -9,7 +9,6 @@ import io.massifdb.catalog.grant.Privilege;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.grant.GrantAuthority;
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.tree.Utility;
@@ -51,11 +50,9 @@ public final class Authorizer {
   }
 
   /// The warning about a table that ANALYZE or VACUUM may not work on.
-  public static String skipping(Rights user, TableDescriptor table, boolean vacuum) {
-    return user.catalog().postgresVersion() == PostgresVersion.V15
-        ? "skipping \"" + table.name() + "\" --- only table or database owner can analyze it"
-        : "permission denied to %s \"%s\", skipping it"
-            .formatted(vacuum ? "vacuum" : "analyze", table.name());
+  public static String skipping(TableDescriptor table, boolean vacuum) {
+    return "permission denied to %s \"%s\", skipping it"
+        .formatted(vacuum ? "vacuum" : "analyze", table.name());
   }
 
   /// A job's statement and error can contain values from its table, so they are restricted.
@@ -163,24 +160,15 @@ public final class Authorizer {
   }
 
   public static void checkLock(Rights rights, Utility.LockTable lock, TableDescriptor table) {
-    boolean at15 = rights.catalog().postgresVersion() == PostgresVersion.V15;
     List<String> anyOf =
         switch (lock.mode()) {
-          // From PostgreSQL 16 on, the privilege for a mode also allows the weaker ones.
-          case "access share" ->
-              at15
-                  ? List.of("select")
-                  : List.of("select", "insert", "update", "delete", "truncate");
-          case "row share" ->
-              at15
-                  ? List.of("update", "delete", "truncate")
-                  : List.of("insert", "update", "delete", "truncate");
-          case "row exclusive" -> List.of("insert", "update", "delete", "truncate");
+          // The privilege for a mode also allows the weaker ones.
+          case "access share" -> List.of("select", "insert", "update", "delete", "truncate");
+          case "row share", "row exclusive" -> List.of("insert", "update", "delete", "truncate");
           default -> List.of("update", "delete", "truncate");
         };
-    // At version 15 an owner that has revoked its own privileges cannot lock its table.
-    boolean maintains = at15 ? rights.isMaintainer(table) : rights.may(Privilege.MAINTAIN, table);
-    if (!maintains && anyOf.stream().noneMatch(privilege -> rights.may(privilege, table))) {
+    if (!rights.may(Privilege.MAINTAIN, table)
+        && anyOf.stream().noneMatch(privilege -> rights.may(privilege, table))) {
       throw Rights.denied(table.kindName(), table.name());
     }
   }

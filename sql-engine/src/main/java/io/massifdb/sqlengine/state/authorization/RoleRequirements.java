@@ -6,7 +6,6 @@ import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.privilege.Ownership;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.DdlContext;
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Ddl.RoleOptions;
 import java.util.List;
@@ -17,16 +16,12 @@ import org.apache.calcite.sql.SqlIdentifier;
 public final class RoleRequirements {
   private final DdlContext context;
   private final Rights rights;
-  private final RoleManagement management;
+  private final AdministeredRoles management;
 
   RoleRequirements(DdlContext context) {
     this.context = context;
     this.rights = context.rights();
-    this.management = isAt15() ? new EveryRole(rights) : new AdministeredRoles(rights);
-  }
-
-  private boolean isAt15() {
-    return context.catalog().postgresVersion() == PostgresVersion.V15;
+    this.management = new AdministeredRoles(rights);
   }
 
   public void create(SqlIdentifier name, RoleOptions options) {
@@ -98,18 +93,12 @@ public final class RoleRequirements {
     return context.role(context.roleName(name));
   }
 
-  /// Checks FOR ROLE of ALTER DEFAULT PRIVILEGES. PostgreSQL 15 also lets a member pass that would
-  /// first have to SET ROLE.
+  /// Checks FOR ROLE of ALTER DEFAULT PRIVILEGES.
   public void changeDefaults(List<SqlIdentifier> roles) {
     for (SqlIdentifier name : roles) {
-      RoleDescriptor role = role(name);
-      if (rights.has(role.id())) {
-        continue;
-      }
-      if (!isAt15()) {
+      if (!rights.has(role(name).id())) {
         throw refusal("permission denied to change default privileges");
       }
-      rights.requireToBecome(role);
     }
   }
 
@@ -119,7 +108,6 @@ public final class RoleRequirements {
     if (newOwner != null) {
       // A view reads with its owner's rights, so giving one away would borrow those rights.
       privilegesOf(newOwner, "reassign");
-      rights.requireToBecome(role(newOwner));
     }
   }
 

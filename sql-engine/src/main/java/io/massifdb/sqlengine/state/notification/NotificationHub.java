@@ -40,6 +40,10 @@ public final class NotificationHub {
 
     /// Called in the order of the commits; must not block.
     void receive(List<Notification> notifications);
+
+    /// Called if the log has deleted notifications that this node has not read; must not block.
+    /// Their databases and channels are unknown.
+    void missed();
   }
 
   /// @param tellOthers makes the other nodes call [#wakeUp]; may fail silently
@@ -124,6 +128,9 @@ public final class NotificationHub {
     boolean more = !listeners.isEmpty();
     while (more) {
       NotificationLog.Read read = log.after(position);
+      if (read.hasGap()) {
+        listeners.forEach(Listener::missed);
+      }
       for (NotificationBatch batch : read.batches()) {
         for (Listener listener : listeners) {
           if (listener.databaseId() == batch.databaseId()) {

@@ -58,7 +58,8 @@ final class NotificationLog {
     }
   }
 
-  /// Reads a bounded number of batches after a position, skipping those that were already deleted.
+  /// Reads a bounded number of batches after a position, and says whether some were already
+  /// deleted.
   Read after(long position) {
     Transaction reader = transactions.begin(IsolationLevel.SERIALIZABLE, true);
     try {
@@ -77,7 +78,7 @@ final class NotificationLog {
           }
         }
       }
-      return new Read(Math.max(position, to), last > to, batches);
+      return new Read(Math.max(position, to), last > to, batches.size() < keys.size(), batches);
     } finally {
       reader.rollback();
     }
@@ -85,7 +86,8 @@ final class NotificationLog {
 
   /// @param position where the next read continues
   /// @param more whether further batches already exist
-  record Read(long position, boolean more, List<NotificationBatch> batches) {}
+  /// @param hasGap whether batches are missing before these
+  record Read(long position, boolean more, boolean hasGap, List<NotificationBatch> batches) {}
 
   private static Key batchKey(long number) {
     return Keys.append(BATCHES, bytes(number));

@@ -73,6 +73,10 @@ public final class NotificationRequests {
     return text.getBytes(StandardCharsets.UTF_8).length;
   }
 
+  public boolean hasListen() {
+    return !requests.isEmpty() && requests.stream().anyMatch(Request.Listen.class::isInstance);
+  }
+
   public List<Request> all() {
     return List.copyOf(requests);
   }

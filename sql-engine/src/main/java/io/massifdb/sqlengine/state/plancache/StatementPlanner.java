@@ -218,12 +218,12 @@ public final class StatementPlanner {
         .during(() -> new Planner(PlannerSettings.DEFAULT).indexedLayout(table, catalog));
   }
 
-  public void requireFixedConstants(
+  public void requireSessionFree(
       TableDescriptor table, ColumnDescriptor column, CatalogSnapshot catalog) {
     var _ =
         casts(catalog, table.databaseId())
             .during(() -> {
-              new Planner(PlannerSettings.DEFAULT).requireFixedConstants(table, column, catalog);
+              new Planner(PlannerSettings.DEFAULT).requireSessionFree(table, column, catalog);
               return column;
             });
   }

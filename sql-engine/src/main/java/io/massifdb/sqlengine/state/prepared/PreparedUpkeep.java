@@ -14,7 +14,6 @@ import io.massifdb.txnlayer.TransactionToken;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,17 +27,15 @@ public final class PreparedUpkeep implements MetricSource, AutoCloseable {
   private final PreparedTransactions prepared;
   private final Clock clock;
   private final LeaseView lease;
-  private final BooleanSupplier isActive;
+
   private final PeriodicTask task;
   private volatile List<PreparedList.Listed> seen = List.of();
 
-  /// @param isActive whether the cluster's format version allows prepared transactions
-  public PreparedUpkeep(
-      PreparedTransactions prepared, Clock clock, LeaseView lease, BooleanSupplier isActive) {
+  public PreparedUpkeep(PreparedTransactions prepared, Clock clock, LeaseView lease) {
     this.prepared = prepared;
     this.clock = clock;
     this.lease = lease;
-    this.isActive = isActive;
+
     this.task =
         new PeriodicTask(
             "prepared-transactions",
@@ -53,9 +50,7 @@ public final class PreparedUpkeep implements MetricSource, AutoCloseable {
   }
 
   private void round() {
-    if (!isActive.getAsBoolean()) {
-      return;
-    }
+
     Set<TransactionToken> before = Set.copyOf(Each.map(seen, it -> it.entry().token()));
     seen = prepared.listed();
     for (PreparedList.Listed each : seen) {

@@ -68,6 +68,6 @@ public final class SavedPositions {
   }
 
   private byte @Nullable [] entry(SequenceDescriptor sequence) {
-    return entries.get(CatalogKeys.sequence(sequence.id()));
+    return SequenceEntry.current(sequence, entries.get(CatalogKeys.sequence(sequence.id())));
   }
 }

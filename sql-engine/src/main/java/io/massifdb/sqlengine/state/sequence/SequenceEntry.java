@@ -2,6 +2,7 @@ package io.massifdb.sqlengine.state.sequence;
 
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.SequencePosition;
+import io.massifdb.catalog.descriptor.SequenceRestart;
 import io.massifdb.ddl.store.CatalogKeys;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -55,8 +56,23 @@ final class SequenceEntry {
         : ByteBuffer.wrap(entry).getLong(Long.BYTES);
   }
 
-  static long afterSet(long epoch) {
-    return epoch + (1L << Integer.SIZE);
+  static int sets(long epoch) {
+    return (int) (epoch >> Integer.SIZE);
+  }
+
+  /// The count wraps, and then skips the value at which the last restart would hold again.
+  static long afterSet(SequenceDescriptor sequence, long epoch) {
+    long next = epoch + (1L << Integer.SIZE);
+    SequenceRestart restart = sequence.restart();
+    return restart != null && restart.sets() == sets(next) ? afterSet(sequence, next) : next;
+  }
+
+  /// Returns the entry that holds: the stored one, unless a committed restart has not reached it.
+  static byte @Nullable [] current(SequenceDescriptor sequence, byte @Nullable [] stored) {
+    SequenceRestart restart = sequence.restart();
+    return restart == null || restart.sets() != sets(epoch(stored))
+        ? stored
+        : encode(sequence, restart.position(), afterSet(sequence, epoch(stored)));
   }
 
   /// The lower half wraps without a carry, since a carry would look like a set.
@@ -65,6 +81,6 @@ final class SequenceEntry {
   }
 
   static boolean wasSetBetween(long earlierEpoch, long laterEpoch) {
-    return (int) (laterEpoch >> Integer.SIZE) - (int) (earlierEpoch >> Integer.SIZE) > 0;
+    return sets(laterEpoch) - sets(earlierEpoch) > 0;
   }
 }

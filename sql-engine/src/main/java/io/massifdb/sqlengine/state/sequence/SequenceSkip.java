@@ -11,13 +11,14 @@ public final class SequenceSkip {
 
   private SequenceSkip() {}
 
-  /// The next stored entry; `entry` is null for a sequence that has none.
-  public static byte[] after(SequenceDescriptor sequence, byte @Nullable [] entry) {
+  /// The next stored entry; `stored` is null for a sequence that has none.
+  public static byte[] after(SequenceDescriptor sequence, byte @Nullable [] stored) {
+    byte[] entry = SequenceEntry.current(sequence, stored);
     SequencePosition position = SequenceEntry.position(sequence, entry);
     long steps = Math.min(VALUES, position.room(sequence) / 16);
     return SequenceEntry.encode(
         sequence,
         new SequencePosition(position.value() + steps * sequence.increment(), true),
-        SequenceEntry.afterSet(SequenceEntry.epoch(entry)));
+        SequenceEntry.afterSet(sequence, SequenceEntry.epoch(entry)));
   }
 }

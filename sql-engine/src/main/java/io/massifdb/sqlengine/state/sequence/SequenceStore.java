@@ -2,11 +2,13 @@ package io.massifdb.sqlengine.state.sequence;
 
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.SequencePosition;
+import io.massifdb.catalog.descriptor.SequenceRestart;
 import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.MetaCounter;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -90,8 +92,10 @@ public final class SequenceStore {
   private void serve(Waiters waiters, SequenceDescriptor sequence) {
     Key key = CatalogKeys.sequence(sequence.id());
     byte[] expected = waiters.entry;
-    if (expected == null || SequenceEntry.position(sequence, expected).room(sequence) == 0) {
-      expected = entries.get(key); // a guess must not report that the sequence is exhausted
+    if (expected == null
+        || !Arrays.equals(expected, SequenceEntry.current(sequence, expected))
+        || SequenceEntry.position(sequence, expected).room(sequence) == 0) {
+      expected = settled(sequence); // a guess must not report that the sequence is exhausted
     }
     SequencePosition position = SequenceEntry.position(sequence, expected);
     long first = position.next(sequence);
@@ -162,11 +166,11 @@ public final class SequenceStore {
   public void set(SequenceDescriptor sequence, SequencePosition position) {
     Key key = CatalogKeys.sequence(sequence.id());
     MetaCounter anywhere = new MetaCounter(Long.MIN_VALUE, Long.MAX_VALUE, false);
-    byte[] present = entries.get(key);
+    byte[] present = settled(sequence);
     long began = SequenceEntry.epoch(present);
     // If another session set it in the meantime, this call counts as having come just before.
     while (!SequenceEntry.wasSetBetween(began, SequenceEntry.epoch(present))) {
-      long epoch = SequenceEntry.afterSet(SequenceEntry.epoch(present));
+      long epoch = SequenceEntry.afterSet(sequence, SequenceEntry.epoch(present));
       byte[] entry = SequenceEntry.encode(sequence, position, epoch);
       if (entries.update(key, present, entry, anywhere).applied()) {
         waiters(sequence).entry = entry;
@@ -180,7 +184,7 @@ public final class SequenceStore {
   public void advance(SequenceDescriptor sequence, long value) {
     Key key = CatalogKeys.sequence(sequence.id());
     while (true) {
-      byte[] present = entries.get(key);
+      byte[] present = settled(sequence);
       SequencePosition position = SequenceEntry.position(sequence, present);
       boolean beyond =
           position.value() == value
@@ -195,7 +199,30 @@ public final class SequenceStore {
   }
 
   public SequencePosition position(SequenceDescriptor sequence) {
-    return SequenceEntry.position(sequence, entries.get(CatalogKeys.sequence(sequence.id())));
+    byte[] stored = entries.get(CatalogKeys.sequence(sequence.id()));
+    return SequenceEntry.position(sequence, SequenceEntry.current(sequence, stored));
+  }
+
+  /// Returns the descriptor that restarts the sequence when it commits. The caller keeps all others
+  /// from using the sequence until then.
+  public SequenceDescriptor restarted(SequenceDescriptor sequence, SequencePosition position) {
+    int sets = SequenceEntry.sets(SequenceEntry.epoch(settled(sequence)));
+    return sequence.withRestart(new SequenceRestart(sets, position));
+  }
+
+  /// Reads the entry, and first stores a committed restart that has not reached it. Of several
+  /// nodes that try, one succeeds.
+  private byte @Nullable [] settled(SequenceDescriptor sequence) {
+    Key key = CatalogKeys.sequence(sequence.id());
+    while (true) {
+      byte[] stored = entries.get(key);
+      byte[] current = SequenceEntry.current(sequence, stored);
+      if (current == null
+          || Arrays.equals(stored, current)
+          || entries.compareAndSet(key, stored, current)) {
+        return current;
+      }
+    }
   }
 
   /// The last value that any node took; null if none since the start or restart.

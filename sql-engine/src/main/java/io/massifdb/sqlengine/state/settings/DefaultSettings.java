@@ -7,15 +7,13 @@ import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.database.Databases;
-import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
-import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.ignored.PostgresSetting;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /// The default settings that a session gets at login, and the statements that set them. In order of
 /// precedence: the client's request, the role in this database, the role, the database.
@@ -30,10 +28,11 @@ public final class DefaultSettings {
       return Databases.set(statement, null, null, context);
     }
     SettingDefinition definition = SettingDefinition.find(name);
-    if (definition == null && !name.contains(".")) {
-      throw new SqlException(
-          SqlState.UNDEFINED_OBJECT, "unrecognized configuration parameter \"" + name + "\"");
+    // A stored default can be reset even if its setting no longer exists.
+    if (statement.values() != null || !isStored(name, context.catalog())) {
+      SettingDefinition.requireKnown(name);
     }
+    PostgresSetting.requirePermission(name, context.rights()::isUnrestricted);
     List<String> values = statement.values();
     String value =
         values == null
@@ -42,16 +41,15 @@ public final class DefaultSettings {
     if (value != null && definition != null && !SettingDefinition.namesUser(name)) {
       var _ = definition.normalise(value);
     }
-    if (!context.rights().isUnrestricted()) {
-      PostgresSetting.requireNoReplicaRole(name, value);
-    }
-    if (PostgresSetting.needsSuperuser(name) && !context.rights().isUnrestricted()) {
-      Ignored kind = Ignored.SUPERUSER_SETTING;
-      String message = kind.of("parameter", name).subject() + " " + kind.predicate();
-      return SchemaChange.of(context.catalog())
-          .with(new SchemaChange.Notice("01000", message, kind.reason()));
-    }
     return Databases.set(statement, definition == null ? name : definition.name(), value, context);
+  }
+
+  private static boolean isStored(String name, CatalogSnapshot catalog) {
+    return Stream.concat(
+            catalog.databases().stream().map(DatabaseDescriptor::settings),
+            catalog.roles().stream().map(RoleDescriptor::settings))
+        .flatMap(List::stream)
+        .anyMatch(it -> it.name().equals(name));
   }
 
   /// Returns the defaults of a new session, by name.

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -35,6 +36,7 @@ public final class SessionSettings {
   private PostgresVersion postgresVersion = PostgresVersion.DEFAULT;
   private Supplier<Long> maxPrepared = () -> 0L;
   private long version;
+  private long committedVersion;
   private TextStyle textStyle = TextStyle.DEFAULT;
   private long textStyleVersion;
 
@@ -52,6 +54,7 @@ public final class SessionSettings {
   /// Sets a value from the start-up message, to which RESET returns.
   public void startWith(String name, String value) {
     SettingDefinition definition = definition(name);
+    SettingDefinition.requireKnown(name);
     String shown = definition == null ? value : definition.normalise(value);
     startup.put(key(name), shown);
     values.put(key(name), shown);
@@ -68,7 +71,7 @@ public final class SessionSettings {
   public String get(String name) {
     String value = find(name);
     if (value == null) {
-      throw unknown(name);
+      throw SettingDefinition.unknown(name);
     }
     return value;
   }
@@ -165,23 +168,20 @@ public final class SessionSettings {
     searchConfigurations = qualified;
   }
 
-  private void requireAllowed(String name, @Nullable String value) {
-    if (key(name).equals("session_replication_role") && !superuser.getAsBoolean()) {
-      PostgresSetting.requireNoReplicaRole(name, value);
-    }
+  /// Refuses an unknown setting, and one that the current user may not change.
+  public void requireSettable(String name) {
+    SettingDefinition.requireKnown(name);
+    PostgresSetting.requirePermission(name, superuser);
   }
 
   /// A null value restores the default or start-up value.
   public void set(String name, @Nullable String value, boolean local) {
+    requireSettable(name);
+    assign(name, value, local);
+  }
+
+  private void assign(String name, @Nullable String value, boolean local) {
     SettingDefinition definition = definition(name);
-    if (definition == null && !name.contains(".")) {
-      throw unknown(name);
-    }
-    requireAllowed(name, value);
-    if (value != null && definition != null && !maySet(name)) {
-      var _ = definition.normalise(value);
-      return;
-    }
     String key = key(name);
     String before = values.get(key);
     String after;
@@ -202,7 +202,7 @@ public final class SessionSettings {
     } else {
       onCommit.remove(key);
     }
-    change(key, after);
+    restore(key, after);
   }
 
   /// Checks the SET clause of a routine, and returns it under the setting's canonical name.
@@ -210,15 +210,12 @@ public final class SessionSettings {
   /// @param given empty for the current value
   public DefaultSetting checked(String name, List<String> given) {
     SettingDefinition definition = definition(name);
-    if (definition == null && !name.contains(".")) {
-      throw unknown(name);
-    }
-    if (!maySet(name)) {
+    requireSettable(name);
+    if (!given.isEmpty() && SettingDefinition.isTransactionMode(name)) {
       throw new SqlException(
-          SqlState.INSUFFICIENT_PRIVILEGE, "permission denied to set parameter \"" + name + "\"");
+          SqlState.FEATURE_NOT_SUPPORTED, "a routine cannot set parameter \"" + name + "\"");
     }
     String value = given.isEmpty() ? get(name) : joined(name, given);
-    requireAllowed(name, value);
     if (definition != null) {
       var _ = definition.normalise(value);
     }
@@ -247,7 +244,7 @@ public final class SessionSettings {
             onCommit.remove(key);
           }
           if (setLocally || value.equals(values.get(key))) {
-            change(key, before == null && definition == null ? "" : before);
+            restore(key, before);
           }
         });
       }
@@ -257,18 +254,12 @@ public final class SessionSettings {
     }
   }
 
-  /// Whether the user may change the setting. If not, [#set] only checks the value, and its caller
-  /// warns.
-  public boolean maySet(String name) {
-    return !PostgresSetting.needsSuperuser(name) || superuser.getAsBoolean();
-  }
-
   public void resetAll() {
     for (String name : Map.copyOf(values).keySet()) {
       SettingDefinition definition = definition(name);
       boolean changes = definition == null || definition.kind() != SettingDefinition.Kind.FIXED;
       if (changes && !SettingDefinition.namesUser(name)) {
-        set(name, null, false);
+        assign(name, null, false);
       }
     }
   }
@@ -278,7 +269,7 @@ public final class SessionSettings {
     Map<String, String> then = Map.copyOf(values);
     Map<String, @Nullable String> local = new LinkedHashMap<>(onCommit);
     return () -> {
-      onRollback.keySet().forEach(key -> change(key, then.get(key)));
+      onRollback.keySet().forEach(key -> restore(key, then.get(key)));
       onCommit.clear();
       onCommit.putAll(local);
     };
@@ -286,10 +277,58 @@ public final class SessionSettings {
 
   /// Outside a transaction block, each statement ends a transaction.
   public void transactionEnded(boolean committed) {
+    if (committed && changeAtCommit()) {
+      committedVersion++;
+    }
     Map<String, @Nullable String> restore = new LinkedHashMap<>(committed ? onCommit : onRollback);
     onCommit.clear();
     onRollback.clear();
-    restore.forEach(this::change);
+    restore.forEach(this::restore);
+  }
+
+  /// Whether a commit would leave other values than a rollback.
+  public boolean changeAtCommit() {
+    if (onRollback.isEmpty()) {
+      return false;
+    }
+    for (Map.Entry<String, @Nullable String> before : onRollback.entrySet()) {
+      String key = before.getKey();
+      String after = onCommit.containsKey(key) ? onCommit.get(key) : values.get(key);
+      if (!Objects.equals(before.getValue(), after)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /// Returns the values that a rollback would leave, by name. It omits the built-in defaults and
+  /// what describes the node or one transaction.
+  public Map<String, String> committed() {
+    Map<String, String> committed = new TreeMap<>(values);
+    onRollback.forEach((key, before) -> committed.compute(key, (_, _) -> before));
+    committed.remove(
+        SettingDefinition.SLOW_STATEMENTS, startup.get(SettingDefinition.SLOW_STATEMENTS));
+    committed.remove(SettingDefinition.ROLE, "none");
+    committed.keySet().removeIf(key -> isFixed(key) || SettingDefinition.isTransactionMode(key));
+    return committed;
+  }
+
+  private static boolean isFixed(String key) {
+    SettingDefinition definition = definition(key);
+    return definition != null && definition.kind() == SettingDefinition.Kind.FIXED;
+  }
+
+  /// Grows whenever the result of [#committed] may have changed.
+  public long committedVersion() {
+    return committedVersion;
+  }
+
+  /// Like a RESET, but also passes over the defaults of the database and the role.
+  public void clear(String name) {
+    set(name, null, false);
+    if (!key(name).equals(SettingDefinition.SLOW_STATEMENTS)) {
+      change(key(name), null);
+    }
   }
 
   /// Whether `client_min_messages` lets a message of this severity through.
@@ -326,6 +365,13 @@ public final class SessionSettings {
     return textStyle;
   }
 
+  /// As in PostgreSQL, a name of the client's own stays known once it was set, with an empty value.
+  private void restore(String key, @Nullable String value) {
+    boolean staysEmpty = value == null && definition(key) == null;
+    committedVersion += staysEmpty ? 1 : 0;
+    change(key, staysEmpty ? "" : value);
+  }
+
   private void change(String key, @Nullable String value) {
     version++;
     if (value == null) {
@@ -356,10 +402,5 @@ public final class SessionSettings {
 
   private static String key(String name) {
     return name.toLowerCase(Locale.ROOT);
-  }
-
-  private static SqlException unknown(String name) {
-    return new SqlException(
-        SqlState.UNDEFINED_OBJECT, "unrecognized configuration parameter \"" + name + "\"");
   }
 }

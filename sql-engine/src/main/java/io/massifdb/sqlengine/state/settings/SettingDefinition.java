@@ -8,6 +8,7 @@ import io.massifdb.expression.datetime.DateStyle;
 import io.massifdb.expression.datetime.IntervalStyle;
 import io.massifdb.expression.datetime.TimeZoneSetting;
 import io.massifdb.expression.function.trigram.Similarity;
+import io.massifdb.expression.ignored.IgnoredOptions;
 import io.massifdb.expression.ignored.PostgresSetting;
 import io.massifdb.expression.ignored.StorageParameter;
 import io.massifdb.expression.nearest.VectorClasses;
@@ -21,6 +22,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// A run-time setting that SET, SHOW and `pg_settings` know.
@@ -49,6 +51,8 @@ public record SettingDefinition(
   public static final String SCRAM_ITERATIONS = "scram_iterations";
   public static final String TRACE_PARENT = "traceparent";
 
+  private static final Pattern RESERVED_PREFIX = Pattern.compile("(?i)(hnsw|ivfflat)\\.");
+
   enum Kind {
     TEXT("string"),
     BOOLEAN("bool"),
@@ -62,6 +66,11 @@ public record SettingDefinition(
     FRACTION("real"),
     FLOAT_DIGITS("integer"),
     ISOLATION("enum"),
+    MESSAGE_LEVEL("enum"),
+    COMMIT_LEVEL("enum"),
+    XML_OPTION("enum"),
+    TABLESPACE("string"),
+    ACCESS_METHOD("string"),
     TRACE_PARENT("string"),
     TENANT_GROUP("string"),
     MEMBERSHIP_OPTIONS("string"),
@@ -120,6 +129,13 @@ public record SettingDefinition(
         null,
         "Off: a backslash escapes in every string that the client sends");
     define(
+        "transform_null_equals",
+        Kind.BOOLEAN,
+        "off",
+        false,
+        null,
+        "On: x = NULL means x IS NULL in the statements that the client sends");
+    define(
         "default_transaction_read_only",
         Kind.BOOLEAN,
         "off",
@@ -152,7 +168,7 @@ public record SettingDefinition(
         "Schemas searched for unqualified names");
     define(
         "client_min_messages",
-        Kind.TEXT,
+        Kind.MESSAGE_LEVEL,
         "notice",
         false,
         null,
@@ -233,9 +249,10 @@ public record SettingDefinition(
         false,
         null,
         "When off, a statement that policies would restrict fails");
-    define("synchronous_commit", Kind.TEXT, "on", false, null, "Commits are always durable");
-    define("xmloption", Kind.TEXT, "content", false, null, "No effect");
-    define("default_tablespace", Kind.TEXT, "", false, null, "No effect");
+    define(
+        "synchronous_commit", Kind.COMMIT_LEVEL, "on", false, null, "Commits are always durable");
+    define("xmloption", Kind.XML_OPTION, "content", false, null, "What text is valid as xml");
+    define("default_tablespace", Kind.TABLESPACE, "", false, null, "No effect");
     define(
         DEFAULT_TENANT_GROUP,
         Kind.TENANT_GROUP,
@@ -250,7 +267,7 @@ public record SettingDefinition(
         false,
         null,
         "Options, of set and inherit, with which a role joins the roles that it creates");
-    define("default_table_access_method", Kind.TEXT, "heap", false, null, "No effect");
+    define("default_table_access_method", Kind.ACCESS_METHOD, "heap", false, null, "No effect");
     define(
         "work_mem",
         Kind.INTEGER,
@@ -345,7 +362,6 @@ public record SettingDefinition(
         false,
         null,
         "Plain reads in a transaction lock rows that are likely to be changed next");
-    define("range_split_bytes", Kind.INTEGER, "67108864", false, null, "No effect");
     for (PostgresSetting setting : PostgresSetting.all()) {
       String description =
           setting.supported() == null ? "No effect" : "Other behaviour is not supported";
@@ -433,10 +449,9 @@ public record SettingDefinition(
     return found != null ? found : BY_SPELLING.get(name.toLowerCase(Locale.ROOT));
   }
 
-  /// A pooler acts on a reported setting, so version 15 reports no more than it did.
   boolean isReportedAt(PostgresVersion version) {
     return reported
-        || (version != PostgresVersion.V15
+        || (version.reportsLaterSettings()
             && (key.equals("search_path") || key.equals(SCRAM_ITERATIONS)));
   }
 
@@ -462,7 +477,18 @@ public record SettingDefinition(
       case TENANT_GROUP -> value.isEmpty() ? value : StorageParameter.groupName(name, value);
       case MEMBERSHIP_OPTIONS -> membershipOptions(value);
       case BOOLEAN -> bool(value);
-      case INTEGER -> integer(value);
+      case INTEGER -> notNegative(value);
+      case MESSAGE_LEVEL ->
+          value.matches("(?i)debug[1-5]")
+              ? value.toLowerCase(Locale.ROOT)
+              : oneOf(value, "debug", "log", "info", "notice", "warning", "error");
+      case COMMIT_LEVEL ->
+          value.matches("(?i)true|false|yes|no|1|0")
+              ? bool(value)
+              : oneOf(value, "on", "off", "local", "remote_write", "remote_apply");
+      case XML_OPTION -> oneOf(value, "content", "document");
+      case TABLESPACE -> tablespace(value);
+      case ACCESS_METHOD -> oneOf(value, "heap");
       case POSTGRES -> postgres().normalise(value);
       case ENCODING -> encoding(value);
       case TRACE_PARENT -> traceParent(value);
@@ -483,13 +509,31 @@ public record SettingDefinition(
 
   private String bool(String value) {
     return switch (value.toLowerCase(Locale.ROOT)) {
-      case "on", "true", "yes", "1", "t", "y" -> "on";
-      case "off", "false", "no", "0", "f", "n" -> "off";
+      case "on", "true", "tru", "tr", "t", "yes", "ye", "y", "1" -> "on";
+      case "off", "of", "false", "fals", "fal", "fa", "f", "no", "n", "0" -> "off";
       default ->
           throw new SqlException(
               SqlState.INVALID_PARAMETER_VALUE,
               "parameter \"" + name + "\" requires a Boolean value");
     };
+  }
+
+  private String tablespace(String value) {
+    if (!value.isEmpty() && !value.equals(IgnoredOptions.TABLESPACE)) {
+      throw invalid(value)
+          .withDetail("Tablespace \"" + value + "\" does not exist.")
+          .withHint(IgnoredOptions.TABLESPACE_HINT);
+    }
+    return value;
+  }
+
+  /// A negative timeout or limit would count as none.
+  private String notNegative(String value) {
+    String number = integer(value);
+    if (number.startsWith("-")) {
+      throw invalid(value).withDetail("The value cannot be negative.");
+    }
+    return number;
   }
 
   private String integer(String value) {
@@ -602,6 +646,38 @@ public record SettingDefinition(
     return new SqlException(
         SqlState.INVALID_PARAMETER_VALUE,
         "invalid value for parameter \"" + name + "\": \"" + value + "\"");
+  }
+
+  /// Refuses a name that is neither a setting nor the application's own. Those have a dot, and not
+  /// the prefix of the settings of vector indexes.
+  static void requireKnown(String name) {
+    if (find(name) != null) {
+      return;
+    }
+    if (!name.contains(".")) {
+      throw unknown(name);
+    }
+    if (RESERVED_PREFIX.matcher(name).lookingAt()) {
+      throw new SqlException(
+              SqlState.INVALID_NAME, "invalid configuration parameter name \"" + name + "\"")
+          .withDetail("\"" + name.substring(0, name.indexOf('.')) + "\" is a reserved prefix.");
+    }
+  }
+
+  static SqlException unknown(String name) {
+    return new SqlException(
+        SqlState.UNDEFINED_OBJECT, "unrecognized configuration parameter \"" + name + "\"");
+  }
+
+  /// Reads a value of a Boolean setting.
+  public static boolean isOn(String name, String value) {
+    return Objects.requireNonNull(find(name)).bool(value).equals("on");
+  }
+
+  /// Whether a setting only shows a mode of the running transaction.
+  public static boolean isTransactionMode(String name) {
+    return name.equalsIgnoreCase("transaction_isolation")
+        || name.equalsIgnoreCase("transaction_read_only");
   }
 
   /// Whether a setting is one of those that say who the user is.

@@ -23,6 +23,7 @@ import io.massifdb.kvapi.task.PeriodicTask;
 import io.massifdb.sqlengine.state.StatementErrors;
 import io.massifdb.sqlengine.state.plancache.StatementPlanner;
 import io.massifdb.sqlengine.state.statistics.StatisticsStore;
+import io.massifdb.systemcatalog.dependency.IndexZoneRules;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.LockNotAvailableException;
 import io.massifdb.txnlayer.Transaction;
@@ -228,6 +229,9 @@ public final class VectorUpkeep implements AutoCloseable {
       own.beginStatement();
       TableDescriptor table = CatalogReader.table(own, tableId).orElse(null);
       if (table == null || !vectorIndexes(table).contains(indexId)) {
+        return true;
+      }
+      if (IndexZoneRules.differ(table, table.findIndex(indexId).orElseThrow(), catalog.latest())) {
         return true;
       }
       TableLayout layout = planner.indexedLayout(table, catalog.latest());

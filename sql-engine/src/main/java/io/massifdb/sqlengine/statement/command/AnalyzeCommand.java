@@ -6,6 +6,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockName;
 import io.massifdb.expression.SqlException;
@@ -80,6 +81,12 @@ public final class AnalyzeCommand {
                 : PartitionTree.subtree(catalog, table));
       }
     }
+    for (Utility.Analyze.Columns listed : analyze.columns()) {
+      if (!isSystemTable(listed.table())) {
+        TableDescriptor table = session.searchPath().table(listed.table());
+        listed.names().forEach(it -> DdlContext.column(table, it));
+      }
+    }
     if (analyze.tables().isEmpty()) {
       tables.addAll(catalog.tables(session.databaseId()));
     }
@@ -88,7 +95,7 @@ public final class AnalyzeCommand {
     List<Long> analyzed = new ArrayList<>();
     for (TableDescriptor table : tables) {
       if (!Authorizer.mayAnalyze(rights, table)) {
-        results.notice("WARNING", "01000", Authorizer.skipping(rights, table, analyze.vacuum()));
+        results.notice("WARNING", "01000", Authorizer.skipping(table, analyze.vacuum()));
         continue;
       }
       int mark = locks.owner().mark();

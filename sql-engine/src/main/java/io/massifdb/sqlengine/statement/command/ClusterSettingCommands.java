@@ -144,7 +144,9 @@ public final class ClusterSettingCommands {
     int active = clusterVersion.active();
     for (int version = active; version <= VersionRange.THIS_BUILD.newest(); version++) {
       if (Integer.toString(version).equals(value)) {
+        List<String> leftovers = version > active ? clusterVersion.leftovers() : List.of();
         clusterVersion.finalizeUpgrade(version);
+        leftovers.forEach(it -> results.notice("WARNING", SqlState.WARNING.code(), it));
         return;
       }
     }

@@ -3,7 +3,6 @@ package io.massifdb.sqlengine.statement.command;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.statement.MaintenanceTargets;
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.execution.portal.TextRows;
 import io.massifdb.sqlengine.state.authorization.Authorizer;
@@ -58,10 +57,7 @@ public final class MaintenanceCommands {
   public void upkeep(Utility.Upkeep upkeep) {
     if (!upkeep.tables().isEmpty()) {
       DdlContext context = contexts.current();
-      // These do nothing, and at version 15 every role may run them.
-      if (context.catalog().postgresVersion() != PostgresVersion.V15) {
-        upkeep.tables().forEach(name -> checkRights(upkeep, name, context));
-      }
+      upkeep.tables().forEach(name -> checkRights(upkeep, name, context));
       MaintenanceTargets.check(upkeep, context);
     }
     String index = upkeep.index();
@@ -75,7 +71,7 @@ public final class MaintenanceCommands {
       if (upkeep.command().equals("CLUSTER")) {
         context.requireMaintenance(table);
       } else if (!Authorizer.mayAnalyze(context.rights(), table)) {
-        results.notice("WARNING", "01000", Authorizer.skipping(context.rights(), table, true));
+        results.notice("WARNING", "01000", Authorizer.skipping(table, true));
       }
     }
   }

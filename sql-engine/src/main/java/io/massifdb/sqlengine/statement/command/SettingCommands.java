@@ -1,10 +1,7 @@
 package io.massifdb.sqlengine.statement.command;
 
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.ignored.Ignored;
-import io.massifdb.pgwire.ResultSink;
 import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlengine.execution.portal.TextRows;
 import io.massifdb.sqlengine.state.settings.SessionSettings;
@@ -24,7 +21,6 @@ public final class SettingCommands {
   private static final Set<String> MODES =
       Set.of("transaction_isolation", "transaction_read_only", "transaction_deferrable");
 
-  private final ResultSink results;
   private final TextRows rows;
   private final BlockStatus status;
   private final Characteristics characteristics;
@@ -33,14 +29,12 @@ public final class SettingCommands {
   private final TransactionTokens tokens;
 
   public SettingCommands(
-      ResultSink results,
       TextRows rows,
       BlockStatus status,
       Characteristics characteristics,
       SessionSettings settings,
       SessionUser user,
       TransactionTokens tokens) {
-    this.results = results;
     this.rows = rows;
     this.status = status;
     this.characteristics = characteristics;
@@ -61,28 +55,16 @@ public final class SettingCommands {
     }
     switch (set.name().toLowerCase(Locale.ROOT)) {
       case SettingDefinition.ROLE, SettingDefinition.SESSION -> setUser(set);
-      case "transaction_isolation" -> {
+      case "transaction_isolation", "transaction_read_only" -> {
         if (values != null) {
-          characteristics.setModes(new Utility.TransactionModes(values.getFirst(), null, null));
+          characteristics.set(set.name(), values.getFirst(), false);
         }
       }
-      case "transaction_read_only" -> {
-        if (values != null) {
-          boolean only =
-              List.of("on", "true", "yes", "1")
-                  .contains(values.getFirst().toLowerCase(Locale.ROOT));
-          characteristics.setModes(new Utility.TransactionModes(null, only, null));
-        }
-      }
-      default -> {
-        settings.set(
-            set.name(),
-            values == null ? null : SessionSettings.joined(set.name(), values),
-            set.local());
-        if (values != null && !settings.maySet(set.name())) {
-          results.ignored(Ignored.SUPERUSER_SETTING.of("parameter", set.name()));
-        }
-      }
+      default ->
+          settings.set(
+              set.name(),
+              values == null ? null : SessionSettings.joined(set.name(), values),
+              set.local());
     }
   }
 
@@ -117,9 +99,8 @@ public final class SettingCommands {
   }
 
   /// A reset would pass by the rules for changing the modes of a running transaction.
-  private void requireResettable(String name) {
-    if (settings.postgresVersion() != PostgresVersion.V15
-        && MODES.contains(name.toLowerCase(Locale.ROOT))) {
+  private static void requireResettable(String name) {
+    if (MODES.contains(name.toLowerCase(Locale.ROOT))) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED, "parameter \"" + name + "\" cannot be reset");
     }

@@ -4,7 +4,6 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.privilege.Rights;
-import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.ddl.lock.LockName;
 import io.massifdb.ddl.lock.LockOwner;
 import io.massifdb.ddl.prepared.PreparedEntry;
@@ -14,7 +13,6 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.admission.StopSignal;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
@@ -44,7 +42,7 @@ public final class TwoPhaseCommands {
   private final SessionContext session;
   private final PreparedTransactions prepared;
   private final CatalogStore catalogStore;
-  private final ClusterVersion version;
+
   private final Clock clock;
   private final ResultSink results;
   private final SessionTransaction transaction;
@@ -56,7 +54,6 @@ public final class TwoPhaseCommands {
       SessionContext session,
       PreparedTransactions prepared,
       CatalogStore catalogStore,
-      ClusterVersion version,
       Clock clock,
       ResultSink results,
       SessionTransaction transaction,
@@ -66,7 +63,7 @@ public final class TwoPhaseCommands {
     this.session = session;
     this.prepared = prepared;
     this.catalogStore = catalogStore;
-    this.version = version;
+
     this.clock = clock;
     this.results = results;
     this.transaction = transaction;
@@ -111,7 +108,7 @@ public final class TwoPhaseCommands {
   }
 
   private void prepareAs(String user, String gid) {
-    version.require(FormatFeature.PREPARED_TRANSACTIONS, "PREPARE TRANSACTION");
+
     deferred.run();
     requirePreparable();
     int max = requireValid(gid);

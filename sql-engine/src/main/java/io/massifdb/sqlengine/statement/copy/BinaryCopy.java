@@ -3,9 +3,7 @@ package io.massifdb.sqlengine.statement.copy;
 import static io.massifdb.sqlengine.statement.copy.CopyLines.malformed;
 
 import io.massifdb.expression.SqlException;
-import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.codec.BinaryFormat;
-import io.massifdb.expression.datatype.NewerValues;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
@@ -43,7 +41,7 @@ public final class BinaryCopy implements CopyReader {
   private final List<SqlType> types;
   private final CopyTarget target;
   private final TextEncoding encoding;
-  private final EvaluationContext evaluation;
+
   private final Sink sink;
   private long line = 1;
   private List<@Nullable Object> row = new ArrayList<>();
@@ -51,9 +49,8 @@ public final class BinaryCopy implements CopyReader {
   private int wantedBytes = HEADER_BYTES;
   private ByteBuffer wanted = ByteBuffer.allocate(HEADER_BYTES);
 
-  public BinaryCopy(
-      CopyTarget target, TextEncoding encoding, EvaluationContext evaluation, Sink sink) {
-    this.evaluation = evaluation;
+  public BinaryCopy(CopyTarget target, TextEncoding encoding, Sink sink) {
+
     this.types = target.types().stream().map(SqlType::withoutModifiers).toList();
     this.target = target;
     this.encoding = encoding;
@@ -151,7 +148,7 @@ public final class BinaryCopy implements CopyReader {
       case FIELD -> {
         SqlType type = types.get(row.size());
         Object value = BinaryFormat.decode(first(whole, whole.remaining()), type, encoding);
-        takeField(NewerValues.admitted(value, type, evaluation));
+        takeField(value);
       }
       case END -> throw malformed("received copy data after EOF marker");
     }

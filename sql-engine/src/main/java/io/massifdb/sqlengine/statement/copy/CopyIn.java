@@ -62,7 +62,7 @@ public final class CopyIn implements CopyReader.Sink, AutoCloseable {
             : null;
     this.records =
         options.binary()
-            ? new BinaryCopy(target, options.encoding(), evaluation, this)
+            ? new BinaryCopy(target, options.encoding(), this)
             : new CopyRecords(
                 options,
                 target,

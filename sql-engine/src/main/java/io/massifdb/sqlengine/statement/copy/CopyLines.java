@@ -1,12 +1,10 @@
 package io.massifdb.sqlengine.statement.copy;
 
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.text.TextEncoding;
 import java.util.Arrays;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Splits text or CSV input into decoded lines by the rules of PostgreSQL: the first line decides
@@ -31,7 +29,7 @@ final class CopyLines {
   }
 
   private final CopyOptions options;
-  private final Supplier<PostgresVersion> version;
+  private final boolean markerMayBeRow;
   private final Consumer<String> warnings;
 
   /// The bytes at which the scan must stop.
@@ -50,9 +48,9 @@ final class CopyLines {
   private boolean markerSeen;
   private boolean warnedOfRest;
 
-  CopyLines(CopyOptions options, Supplier<PostgresVersion> version, Consumer<String> warnings) {
+  CopyLines(CopyOptions options, int columns, Consumer<String> warnings) {
     this.options = options;
-    this.version = version;
+    this.markerMayBeRow = options.csv() && columns == 1;
     this.warnings = warnings;
     special['\n'] = true;
     special['\r'] = true;
@@ -232,24 +230,25 @@ final class CopyLines {
     } else if (options.csv()) {
       return false;
     } else {
-      throw malformed("end-of-copy marker corrupt");
+      throw malformed("end-of-copy marker is not alone on its line");
     }
     if (lineEnd != kind && lineEnd != LineEnd.UNKNOWN) {
+      if (options.csv()) {
+        return false;
+      }
       throw malformed("end-of-copy marker does not match previous newline style");
     }
     return endsData(backslash, at + (kind == LineEnd.CRLF ? 2 : 1));
   }
 
-  /// PostgreSQL 18 wants the marker alone on its line, and has none in CSV. As the last line it
-  /// still counts there, because psql before 18 sends it.
+  /// The marker must be alone on its line, and within CSV it is data. A psql before 18 sends it
+  /// after CSV too, so a last line that cannot be a row still counts as the marker.
   private boolean endsData(int backslash, int after) {
-    if (version.get() != PostgresVersion.V15) {
-      if (backslash != start) {
-        throw malformed("end-of-copy marker is not alone on its line");
-      }
-      if (options.csv() && after < end) {
-        return false;
-      }
+    if (backslash != start) {
+      throw malformed("end-of-copy marker is not alone on its line");
+    }
+    if (markerMayBeRow || (options.csv() && after < end)) {
+      return false;
     }
     scanned = after;
     return true;

@@ -46,7 +46,7 @@ public final class CopyRecords implements CopyReader {
     this.types = target.types().stream().map(SqlType::asRead).toList();
     this.evaluation = evaluation;
     this.sink = sink;
-    this.lines = new CopyLines(options, evaluation::postgresVersion, sink::warn);
+    this.lines = new CopyLines(options, types.size(), sink::warn);
     this.fields = new CopyFields(options, target.columns());
     this.headerDue = options.header();
   }

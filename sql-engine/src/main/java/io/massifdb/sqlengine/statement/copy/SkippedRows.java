@@ -9,7 +9,6 @@ import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.state.activity.StatementProgress;
 import java.util.ArrayList;
@@ -93,10 +92,7 @@ final class SkippedRows {
   /// @throws SqlException 22P02 if this row is one too many
   void add(long line, int column, @Nullable String text) {
     count++;
-    // An older node could not read a report that has this count.
-    if (evaluation.isActive(FormatFeature.POSTGRESQL_18)) {
-      progress.addSkipped();
-    }
+    progress.addSkipped();
     if (options.verbosity() == ErrorOptions.Verbosity.VERBOSE) {
       notice(
           "skipping row due to data type incompatibility at line %d for column \"%s\"%s"

@@ -3,6 +3,8 @@ package io.massifdb.sqlengine.statement.ddl;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.DescriptorChange;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.cluster.job.Job;
 import io.massifdb.cluster.job.JobDefinition;
@@ -11,6 +13,7 @@ import io.massifdb.cluster.job.JobRun;
 import io.massifdb.cluster.job.JobRunner;
 import io.massifdb.cluster.job.JobStoppedException;
 import io.massifdb.cluster.job.Jobs;
+import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.lease.CatalogLease;
 import io.massifdb.ddl.lease.ChangedTables;
@@ -23,6 +26,7 @@ import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.execution.spill.SpillSpace;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.admission.StopSignal;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlengine.execution.PlanExecutor;
@@ -33,6 +37,7 @@ import io.massifdb.sqlengine.statement.ddl.job.DetachSteps;
 import io.massifdb.sqlengine.statement.ddl.job.IndexSteps;
 import io.massifdb.sqlengine.transaction.SchemaWork;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.TransactionSchema;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlengine.transaction.usage.NodeUsage;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
@@ -50,6 +55,7 @@ public final class DdlCommit {
   private final StatementPlanner planner;
   private final NodeUsage usage;
   private final SequenceStore sequences;
+  private final ClusterVersion version;
   private final SpillSpace spill;
   private final Jobs jobs;
   private final SessionTransaction transaction;
@@ -62,6 +68,7 @@ public final class DdlCommit {
       StatementPlanner planner,
       NodeUsage usage,
       SequenceStore sequences,
+      ClusterVersion version,
       SpillSpace spill,
       Jobs jobs,
       SessionTransaction transaction,
@@ -72,18 +79,21 @@ public final class DdlCommit {
     this.planner = planner;
     this.usage = usage;
     this.sequences = sequences;
+    this.version = version;
     this.spill = spill;
     this.jobs = jobs;
     this.transaction = transaction;
     this.executor = executor;
   }
 
-  /// Waits for the transactions that rely on a partition list that this transaction extends.
+  /// Records the restarts of sequences, and waits for the transactions that rely on a partition
+  /// list that this transaction extends.
   public void beforeCommit() {
     CatalogSnapshot before = transaction.schema().catalogBefore();
     if (before == null) {
       return;
     }
+    recordRestarts(before);
     transaction.schema().requireNoConflict();
     LockOwner owner = transaction.locks().owner();
     transaction
@@ -103,6 +113,26 @@ public final class DdlCommit {
                 .toList());
   }
 
+  private void recordRestarts(CatalogSnapshot before) {
+    TransactionSchema schema = transaction.schema();
+    for (DescriptorChange change : schema.catalog().changesSince(before)) {
+      SchemaWork.Restart restart = schema.restartOf(change.descriptor().id());
+      if (restart != null
+          && change.after() instanceof SequenceDescriptor sequence
+          && version.confirmActive(FormatFeature.SEQUENCE_RESTARTS)) {
+        schema.change(
+            schema.catalog().with(sequences.restarted(sequence, restart.position())), List.of());
+      }
+    }
+  }
+
+  /// Whether the commit has carried the restart in the sequence's descriptor.
+  private static boolean isRecorded(SchemaWork.Restart restart, CatalogCommit commit) {
+    return commit.after().relation(restart.sequence().id()).orElse(null)
+            instanceof SequenceDescriptor sequence
+        && sequence.restart() != null;
+  }
+
   /// Publishes the committed catalog and runs the remaining work. An error leaves the catalog
   /// consistent.
   public void afterCommit(SessionTransaction.Committed committed) {
@@ -120,7 +150,7 @@ public final class DdlCommit {
       // Restart sequences first, because publishing may wait for other transactions or be
       // cancelled.
       for (SchemaWork item : committed.work()) {
-        if (item instanceof SchemaWork.Restart restart) {
+        if (item instanceof SchemaWork.Restart restart && !isRecorded(restart, commit)) {
           sequences.set(restart.sequence(), restart.position());
         }
       }

@@ -143,7 +143,6 @@ public final class DdlDispatcher {
       case Ddl.DefinePolicy(var it) ->
           new DdlHandler(
               role -> role.ownRelation(it.table()), context -> Policies.define(it, context));
-      // Earlier releases accepted these from any role, so a role that may not gets a warning.
       case Ddl.DefineStatistics(var it) ->
           new DdlHandler(ITEM_BY_ITEM, context -> StatisticsDeclarations.define(it, context))
               .locking(SHARE_UPDATE_EXCLUSIVE);
@@ -254,9 +253,10 @@ public final class DdlDispatcher {
     return Views.createView(create, names(query), DdlValues.storable(query.types()), context);
   }
 
-  private static DdlHandler reindex(Ddl.Reindex reindex) {
+  private DdlHandler reindex(Ddl.Reindex reindex) {
     return new DdlHandler(
-            role -> role.reindex(reindex), context -> Reindexing.reindex(reindex, context))
+            role -> role.reindex(reindex),
+            context -> Reindexing.reindex(reindex, status.inBlock(), context))
         .waitingFor(
             switch (reindex.scope()) {
               case TABLE, INDEX -> List.of(Objects.requireNonNull(reindex.name()));

@@ -12,6 +12,7 @@ import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.collation.CollationRefresh;
+import io.massifdb.ddl.column.ColumnTypes;
 import io.massifdb.ddl.column.VirtualColumnRules;
 import io.massifdb.ddl.database.Schemas;
 import io.massifdb.ddl.declaration.DeclarationUpkeep;
@@ -27,11 +28,11 @@ import io.massifdb.ddl.table.NotNullUpkeep;
 import io.massifdb.ddl.table.Truncation;
 import io.massifdb.ddl.type.DroppedFields;
 import io.massifdb.ddl.type.TableRowTypes;
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.value.ArrayValue;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.execution.OwnerWork;
 import io.massifdb.sqlengine.execution.PlanExecutor;
@@ -54,6 +55,7 @@ import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.RoutineChange;
+import io.massifdb.systemcatalog.dependency.IndexZoneRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -181,8 +183,8 @@ public final class DdlRunner {
     rowsWritten = oids.size();
   }
 
-  /// Marks the index that CLUSTER names. At version 15 any role may run CLUSTER, also in a
-  /// read-only transaction, but only one with MAINTAIN changes the catalog by it.
+  /// Marks the index that CLUSTER names. CLUSTER also runs in a read-only transaction, and then
+  /// leaves the catalog alone.
   public void markClustered(SqlIdentifier table, String index) {
     transaction.status().ensure();
     DdlContext context = contexts.current();
@@ -225,7 +227,7 @@ public final class DdlRunner {
 
   private void changeCatalog(
       Ddl statement, boolean onlyStatement, String sql, Arguments arguments) {
-    CatalogSnapshot before = withDefinitionsResolved();
+    CatalogSnapshot before = transaction.schema().catalog();
     session.user().requireRole(before);
     DdlContext context = contexts.of(before);
     DdlHandler handler = handler(statement);
@@ -242,10 +244,7 @@ public final class DdlRunner {
     }
     change =
         Definitions.resolveChanged(PartitionUpkeep.propagate(change, statement, context), context);
-    DroppedFields fields = DroppedFields.of(statement, change.catalog(), context);
-    for (SchemaChange.Notice warning : fields.warnings()) {
-      change = change.with(warning);
-    }
+    DroppedFields fields = DroppedFields.of(change.catalog(), context);
     change = withConsequences(statement, change, context);
     if (change.catalog() == before) {
       lockNamed.run();
@@ -256,6 +255,9 @@ public final class DdlRunner {
       OwnerWork.requireNoTemporary(before, change.catalog());
     }
     executor.triggers().requireIdle(statement.tag(), before, change.catalog());
+    if (context.values().isActive(FormatFeature.INDEX_ZONE_RULES)) {
+      change = change.then(SchemaChange.of(IndexZoneRules.recordedSince(before, change.catalog())));
+    }
 
     apply(
         statement,
@@ -410,20 +412,9 @@ public final class DdlRunner {
       transaction.schema().change(executor.routines().validated(before, after), List.of());
       locks(statement, false, context).reading().take();
     }
+    ColumnTypes.requireNamedRows(before, after);
     planGeneratedColumns(before, after);
     rows.adapt(statement, change, before, builds, moving, concurrent);
-  }
-
-  /// Returns the catalog to change. The first DDL in a database from an earlier release resolves
-  /// the names in its definitions, before any of them can change meaning.
-  private CatalogSnapshot withDefinitionsResolved() {
-    CatalogSnapshot found = transaction.schema().catalog();
-    CatalogSnapshot resolved = Definitions.migrated(contexts.of(found));
-    if (resolved.changesSince(found).isEmpty()) {
-      return found;
-    }
-    transaction.schema().change(resolved, List.of());
-    return transaction.schema().catalog();
   }
 
   /// Only the planner sees whether a new generated value would depend on the session.
@@ -440,20 +431,17 @@ public final class DdlRunner {
                     table.isMaterializedView() ? after.with(table.asTable()) : after,
                     "INSERT INTO " + Names.qualified(table, after) + " DEFAULT VALUES");
         for (ColumnDescriptor column : table.columns()) {
-          if (needsFixedConstants(column, old, after) && !table.isPartition()) {
-            planner.requireFixedConstants(table, column, after);
+          if (isNewExpression(column, old) && !table.isPartition()) {
+            planner.requireSessionFree(table, column, after);
           }
         }
       }
     }
   }
 
-  /// Earlier releases let stored values and indexes convert constants by the session's time zone.
-  /// That stays allowed at version 15, and in the definitions that exist.
-  private static boolean needsFixedConstants(
-      ColumnDescriptor column, List<ColumnDescriptor> old, CatalogSnapshot catalog) {
+  /// A definition that exists is not judged again, so that its table can still be altered.
+  private static boolean isNewExpression(ColumnDescriptor column, List<ColumnDescriptor> old) {
     return column.isGenerated()
-        && (column.isComputedOnRead() || catalog.postgresVersion().isAtLeast(PostgresVersion.V18))
         && !Each.any(old, it -> Objects.equals(it.defaultSql(), column.defaultSql()));
   }
 

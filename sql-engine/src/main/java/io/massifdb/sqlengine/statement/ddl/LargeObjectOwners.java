@@ -51,6 +51,7 @@ public record LargeObjectOwners(History history, KvTransaction kv) {
           if (newOwner == null) {
             objects.remove(oid, entry.length());
           } else {
+            context.requireMember(context.roleName(newOwner));
             objects.put(oid, owned(entry, context.roleName(newOwner), context.catalog()));
           }
         });

@@ -27,10 +27,10 @@ record DeclaredTypes(PlEnvironment runtime) {
     return resolve(variable, variable.type());
   }
 
-  SqlType collated(SqlType type, String collation) {
+  SqlType collated(SqlType type, List<String> collation) {
     Collation named = Collation.named(collation);
     SqlType found = inCatalog(type.withCollation(named));
-    return BuiltInCollations.listedName(collation).isEmpty()
+    return BuiltInCollations.listedName(named.name()).isEmpty()
         ? found
         : CollationDerivation.apply(named, found);
   }

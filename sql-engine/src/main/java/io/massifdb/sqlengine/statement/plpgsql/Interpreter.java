@@ -1,6 +1,5 @@
 package io.massifdb.sqlengine.statement.plpgsql;
 
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;
@@ -166,12 +165,8 @@ final class Interpreter {
     frame.line = new Command.Line(variable.line(), "", block);
     frame.phase = "during statement block local variable initialization";
     frame.define(variable.slot(), new Datum(null, type(variable, frame)));
-    // From PostgreSQL 16 on, a bound cursor is not named after its variable, so that calls can
-    // nest.
-    Sql initial =
-        variable.cursor() != null && frame.evaluation().postgresVersion() != PostgresVersion.V15
-            ? null
-            : variable.initial();
+    // A bound cursor is not named after its variable, so that calls can nest.
+    Sql initial = variable.cursor() != null ? null : variable.initial();
     frame.assign(
         variable.slot(), initial == null ? Datum.ofText(null) : expressions.evaluate(initial));
     frame.phase = "";

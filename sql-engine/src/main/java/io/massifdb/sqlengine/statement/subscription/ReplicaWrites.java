@@ -114,7 +114,12 @@ public final class ReplicaWrites {
   /// Runs work with the rights of the table's owner. It can leave nothing in the session.
   public <T extends @Nullable Object> T asOwnerOf(TableDescriptor table, Supplier<T> work) {
     return new OwnerWork(session, transaction.deferred().references())
-        .get(RunAs.ownerOf(table, catalog()), work);
+        .get(
+            RunAs.ownerOf(table, catalog()),
+            () -> {
+              session.user().foreignCode().requireNoneInReplica(table);
+              return work.get();
+            });
   }
 
   /// Runs work, and undoes it if it returns false.

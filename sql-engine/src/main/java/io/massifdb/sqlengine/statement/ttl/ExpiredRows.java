@@ -99,6 +99,7 @@ public final class ExpiredRows {
     this.planner = planner;
     this.subscriptions = subscriptions;
     this.usualPath = session.settings().get("search_path");
+    session.user().markUnasked();
   }
 
   /// Reads the next entries. Empty if the table is locked or has changed.
@@ -297,6 +298,7 @@ public final class ExpiredRows {
           throw Rights.denied("function", routine.name());
         }
       }
+      session.user().foreignCode().requireOwnRoutines(expression);
       String sql = PartitionTree.text(table, expression.text(), leaf);
       this.version = catalog.version();
       this.table = table;

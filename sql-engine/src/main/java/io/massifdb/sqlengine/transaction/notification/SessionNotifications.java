@@ -1,5 +1,7 @@
 package io.massifdb.sqlengine.transaction.notification;
 
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Notifications;
 import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.state.StatementErrors;
@@ -19,6 +21,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -90,12 +93,17 @@ public final class SessionNotifications implements Notifications, NotificationHu
     if (requests.isEmpty()) {
       return;
     }
+    boolean begins =
+        channels.isEmpty() && requests.stream().anyMatch(Request.Listen.class::isInstance);
+    if (begins) {
+      leave(); // A LISTEN whose commit failed may have left the session registered.
+    }
     for (Request request : requests) {
       if (request instanceof Request.Listen(String channel)) {
         wanted.add(channel);
       }
     }
-    if (channels.isEmpty() && requests.stream().anyMatch(Request.Listen.class::isInstance)) {
+    if (begins) {
       hub.add(this);
     }
     List<Notification> sent = sent(requests);
@@ -197,19 +205,34 @@ public final class SessionNotifications implements Notifications, NotificationHu
     onArrival.run();
   }
 
+  @Override
+  public void missed() {
+    arrived.lose("Its node fell too far behind the others.");
+    onArrival.run();
+  }
+
+  /// Returns the error that must end the session because it has missed notifications, or null.
+  public @Nullable SqlException loss() {
+    String why = channels.isEmpty() ? null : arrived.loss();
+    return why == null
+        ? null
+        : new SqlException(
+            SqlState.PROGRAM_LIMIT_EXCEEDED,
+            "terminating connection because it has missed notifications",
+            why,
+            "Connect and LISTEN again, and then read the present state from the tables.");
+  }
+
   /// Sends the client the notifications that have arrived on its channels.
   public void deliver(ResultSink results) {
-    long dropped = arrived.takeDropped();
-    if (dropped > 0) {
-      results.notice(
-          "WARNING",
-          "54000",
-          dropped + " notifications were dropped because this session did not take them in time");
-    }
     for (Notification next = arrived.poll(); next != null; next = arrived.poll()) {
       if (channels.contains(next.channel())) {
         results.notification(next.processId(), next.channel(), next.payload());
       }
+    }
+    if (loss() != null) {
+      // The error must wait for ReadyForQuery, or the client would take its commit as failed.
+      onArrival.run();
     }
   }
 

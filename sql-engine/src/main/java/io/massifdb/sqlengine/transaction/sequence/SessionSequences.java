@@ -109,6 +109,15 @@ public final class SessionSequences implements SequenceAccess {
   /// DISCARD SEQUENCES.
   public void discard() {
     reservations.discardAll();
+    forgetValues();
+  }
+
+  /// Whether `currval` has an answer for any sequence.
+  public boolean hasValues() {
+    return !obtained.isEmpty();
+  }
+
+  public void forgetValues() {
     obtained.clear();
     lastSequence = 0;
   }

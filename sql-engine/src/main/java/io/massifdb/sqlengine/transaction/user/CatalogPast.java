@@ -49,6 +49,11 @@ public final class CatalogPast implements PastRead.Source {
   }
 
   @Override
+  public boolean isRecent() {
+    return kv.readsRecentPast();
+  }
+
+  @Override
   public CatalogSnapshot beforeDropOf(Relation relation) {
     return beforeDrops.computeIfAbsent(
         relation.id(),

@@ -8,6 +8,7 @@ import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlengine.state.authorization.Authorizer;
+import io.massifdb.sqlengine.state.authorization.ForeignCode;
 import io.massifdb.sqlengine.state.settings.SessionSettings;
 import io.massifdb.sqlengine.state.settings.SettingDefinition;
 import java.util.HashMap;
@@ -19,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 /// The identity under which a session acts. SET SESSION AUTHORIZATION overrides the login user, and
 /// SET ROLE overrides that. Both are settings, and so follow the transaction.
 ///
-/// If the server trusts every user, a user without a role may do everything under the login name
-/// for as long as the session lasts. Confined to the session's thread.
+/// Only the server's own sessions may lack a role, when they work for a stored owner whose name no
+/// role has. They are trusted with everything. Confined to the session's thread.
 public final class SessionUser {
 
   static final String NONE = "none";
@@ -40,6 +41,14 @@ public final class SessionUser {
   private @Nullable String definer;
   private boolean restricted;
   private long currentVersion = -1;
+
+  /// Whether the session is a job's, in which nobody has asked for the code that runs.
+  private boolean unasked;
+
+  /// The checks of [#foreignCode] under [#checkedCatalog], by role.
+  private final Map<String, ForeignCode> checks = new HashMap<>();
+
+  private @Nullable CatalogSnapshot checkedCatalog;
 
   private @Nullable Rights rights;
   private @Nullable CatalogSnapshot rightsCatalog;
@@ -84,6 +93,19 @@ public final class SessionUser {
 
   /// Runs a SECURITY DEFINER routine in the name of its owner.
   public <T extends @Nullable Object> T as(Owner owner, Supplier<T> work) {
+    if (!unasked || foreignCode().trusts(owner)) {
+      return switchedTo(owner, work);
+    }
+    // The other role must leave nothing in the session that changes what the job's code does.
+    Runnable restoreSettings = settings.restorer();
+    try {
+      return restrictedAs(owner, work);
+    } finally {
+      restoreSettings.run();
+    }
+  }
+
+  private <T extends @Nullable Object> T switchedTo(Owner owner, Supplier<T> work) {
     String before = definer;
     definer = owner.name(catalog.get());
     try {
@@ -93,12 +115,32 @@ public final class SessionUser {
     }
   }
 
+  /// Makes this the session of a job, which runs no role's code with another's rights.
+  public void markUnasked() {
+    unasked = true;
+  }
+
+  public boolean isUnasked() {
+    return unasked;
+  }
+
+  /// Returns the check of the code that would run as the current user.
+  @SuppressWarnings("ReferenceEquality") // compares the snapshot by identity
+  public ForeignCode foreignCode() {
+    Rights user = rights();
+    if (checkedCatalog != user.catalog()) {
+      checkedCatalog = user.catalog();
+      checks.clear();
+    }
+    return checks.computeIfAbsent(user.user(), _ -> new ForeignCode(user));
+  }
+
   /// Like [#as], for routines that the session's user has not chosen to call.
   public <T extends @Nullable Object> T restrictedAs(Owner owner, Supplier<T> work) {
     boolean before = restricted;
     restricted = true;
     try {
-      return as(owner, work);
+      return switchedTo(owner, work);
     } finally {
       restricted = before;
     }

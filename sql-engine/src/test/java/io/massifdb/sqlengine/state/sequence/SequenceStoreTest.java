@@ -81,6 +81,30 @@ class SequenceStoreTest {
   }
 
   @Test
+  void aRestartHoldsExactlyForThoseWhoHaveItsDescriptorAndOnlyOnce() {
+    here.set(SEQUENCE, new SequencePosition(100, true));
+    assertThat(there.reserve(SEQUENCE, 1, 1).next()).isEqualTo(101);
+    SequenceDescriptor committed = here.restarted(SEQUENCE, new SequencePosition(7, false));
+    assertThat(there.position(SEQUENCE)).isEqualTo(new SequencePosition(101, true));
+
+    // The restarting node does nothing more, as if it had died in the commit.
+    assertThat(there.position(committed)).isEqualTo(new SequencePosition(7, false));
+    assertThat(there.reserve(committed, 1, 1).next()).isEqualTo(7);
+    assertThat(here.reserve(committed, 1, 1).next()).isEqualTo(8);
+    assertThat(new SequenceStore(entries).reserve(committed, 1, 1).next()).isEqualTo(9);
+  }
+
+  @Test
+  void aSetvalAndAnotherRestartComeAfterARestartThatNobodyHasUsed() {
+    SequenceDescriptor first = here.restarted(SEQUENCE, new SequencePosition(7, false));
+    SequenceDescriptor second = here.restarted(first, new SequencePosition(20, true));
+    assertThat(there.position(first)).isEqualTo(new SequencePosition(7, false));
+    assertThat(there.position(second)).isEqualTo(new SequencePosition(20, true));
+    there.set(second, new SequencePosition(50, true));
+    assertThat(here.reserve(second, 1, 1).next()).isEqualTo(51);
+  }
+
+  @Test
   void aSetvalWhoseAnswerIsLostIsNotAppliedTwice() {
     losingAnAnswer(true, () -> assertThat(takeOneAndReturnTheRest()).isEqualTo(101))
         .set(SEQUENCE, new SequencePosition(100, true));

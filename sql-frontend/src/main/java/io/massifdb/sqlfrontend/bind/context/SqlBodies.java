@@ -7,7 +7,9 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.routine.RoutineBody;
 import io.massifdb.catalog.routine.RoutineParameter;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.FromItem;
@@ -75,6 +77,26 @@ public final class SqlBodies {
             it -> it instanceof TableDescriptor && !routine.body().references().contains(it.id()))
         .findFirst()
         .orElse(null);
+  }
+
+  /// For a standard body that is stored as written, returns a routine that it calls without a
+  /// schema although a built-in function of that name was added later, or null.
+  public static @Nullable RoutineDescriptor hiddenRoutine(
+      RoutineDescriptor routine, List<ParsedStatement> statements, CatalogSnapshot catalog) {
+    return routine.body().references().stream()
+        .flatMap(id -> catalog.routine(id).stream())
+        .filter(called ->
+            statements.stream()
+                .flatMap(it -> Trees.parts(it.statement()).stream())
+                .anyMatch(part -> Trees.any(part, it -> callsAddedFunction(it, called.name()))))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private static boolean callsAddedFunction(Node node, String name) {
+    return node instanceof Expr.Call call
+        && call.name().equals(List.of(name))
+        && (call.json() != null || Each.any(FunctionLibrary.functions(name), Function::isAdded));
   }
 
   /// Null unless the body is one query.

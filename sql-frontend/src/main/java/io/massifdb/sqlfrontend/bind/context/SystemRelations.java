@@ -21,10 +21,12 @@ public interface SystemRelations extends SystemRowTypes {
     return relation(schema, name, version).map(SystemRelation::namedRowType);
   }
 
-  /// Returns the schemas to search for a relation. The position of `pg_catalog` depends on whether
-  /// its table of that name yields to users' relations.
+  /// Returns the schemas to search for a relation.
   default List<String> schemas(List<String> name, SearchOrder order) {
-    if (name.size() > 1 && name.getLast().startsWith(Extension.PG_STAT_STATEMENTS.sqlName())) {
+    if (!name.getLast().startsWith(Extension.PG_STAT_STATEMENTS.sqlName())) {
+      return order.schemas(name);
+    }
+    if (name.size() > 1) {
       // Monitoring tools qualify its views by the schema that `pg_extension` shows.
       List<String> named = order.schemas(name);
       String home =
@@ -34,10 +36,6 @@ public interface SystemRelations extends SystemRowTypes {
           ? List.of(named.getFirst(), SystemSchemas.PG_CATALOG)
           : named;
     }
-    return relation(SystemSchemas.PG_CATALOG, name.getLast(), order.catalog().postgresVersion())
-            .filter(SystemRelation::yields)
-            .isPresent()
-        ? order.schemasForAddedRelation(name)
-        : order.schemas(name);
+    return order.schemasForExtensionView(name);
   }
 }

@@ -116,17 +116,20 @@ final class Assignments {
   private List<? extends @Nullable Value> given(
       Statement.Assignment assignment, List<ColumnDescriptor> columns) {
     Expr value = assignment.value();
-    // Released versions take `(a) = 1`, and `a = ROW(1)` for a column that is no row.
-    boolean listed = assignment.listed() || columns.getFirst().type().row() == null;
+    // A stored routine may have `(a) = 1`, and `a = ROW(1)` for a column that is no row.
+    boolean lenient = binding.isLenient();
+    boolean listed = assignment.listed() || (lenient && columns.getFirst().type().row() == null);
     if (listed && value instanceof Expr.Row row) {
       return counted(InsertedRow.bind(row.fields(), expressions), columns, value);
     }
-    if (columns.size() == 1) {
+    boolean queried =
+        value instanceof Expr.SubQuery query && query.kind() == Expr.SubQuery.Kind.SCALAR;
+    if (columns.size() == 1 && (!assignment.listed() || queried || lenient)) {
       return Collections.singletonList(
           value instanceof Expr.Default ? null : expressions.bind(value));
     }
-    if (value instanceof Expr.SubQuery query && query.kind() == Expr.SubQuery.Kind.SCALAR) {
-      return fields(query, columns);
+    if (queried) {
+      return fields((Expr.SubQuery) value, columns);
     }
     throw Errors.at(
         value.position(),

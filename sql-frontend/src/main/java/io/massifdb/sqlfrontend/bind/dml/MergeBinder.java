@@ -5,12 +5,10 @@ import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableTriggers;
 import io.massifdb.catalog.partition.PartitionTree;
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.algebra.MergeChoice;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
@@ -86,15 +84,11 @@ final class MergeBinder {
     // RETURNING comes before the clauses, whose policies depend on whether it reads the target.
     this.returning =
         merge.returning().isEmpty() ? null : new MergeReturning(merge, target, join, action, scope);
-    if (returning != null
-        || target.named().isView()
-        || Each.any(merge.clauses(), it -> it.match() == Statement.MergeMatch.TARGET_ONLY)) {
-      binding.resolutions().noteFeature(FormatFeature.POSTGRESQL_18);
-    }
   }
 
   BoundStatement bind() {
     Rows chosen = join.rows().extend(Map.of(action, join.choose(this::clauses)));
+    target.policies().complete();
     actions.sort(Comparator.comparingInt(Action::rank));
     List<RexNode> values = new ArrayList<>(Each.map(oldRow, Column::read));
     values.add(action.read());
@@ -186,14 +180,10 @@ final class MergeBinder {
     return choose(alternatives);
   }
 
-  /// At version 15, what follows an unconditional clause of the two older kinds is ignored, as in
-  /// released versions.
   private void requireLastOfKind(int place) {
     List<Statement.MergeClause> rest = merge.clauses().subList(place, merge.clauses().size());
     Statement.MergeMatch match = rest.getFirst().match();
-    if ((match == Statement.MergeMatch.TARGET_ONLY
-            || binding.context().catalog().postgresVersion() != PostgresVersion.V15)
-        && Each.filter(rest, it -> it.match() == match).size() > 1) {
+    if (Each.filter(rest, it -> it.match() == match).size() > 1) {
       throw new SqlException(
           SqlState.SYNTAX_ERROR,
           "unreachable WHEN clause specified after unconditional WHEN clause");
@@ -218,6 +208,7 @@ final class MergeBinder {
   private int add(Statement.MergeAction kind, int number, Scope inside) {
     switch (kind) {
       case Statement.MergeAction.Nothing _ -> {
+        target.policies().noteRead();
         return 0;
       }
       case Statement.MergeAction.Delete _ -> {

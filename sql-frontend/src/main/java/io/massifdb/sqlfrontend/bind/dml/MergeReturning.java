@@ -71,7 +71,7 @@ final class MergeReturning {
   private RexNode stamp(RexNode remains, RangeEntry old) {
     RexNode before = requireNonNull(requireNonNull(old.relation()).stamp()).get();
     return binding.call(
-        SqlType.XID,
+        SqlType.INT8,
         SqlStdOperatorTable.CASE,
         List.of(remains, SystemColumns.ownStamp(binding), before));
   }

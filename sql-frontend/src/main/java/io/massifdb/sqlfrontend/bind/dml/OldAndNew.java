@@ -2,10 +2,8 @@ package io.massifdb.sqlfrontend.bind.dml;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.expression.SystemColumns;
 import io.massifdb.sqlfrontend.bind.query.Output;
@@ -75,9 +73,7 @@ final class OldAndNew {
     }
     Namespace rows =
         implied.stream().map(OldAndNew::qualifiedOnly).reduce(Namespace.EMPTY, Namespace::beside);
-    // PostgreSQL 15 has no such rows, so there the names keep meaning a routine's variables.
-    boolean yields = !binding.context().catalog().postgresVersion().isAtLeast(PostgresVersion.V18);
-    return scope.seeing(yields ? rows.asLastResort() : rows).defining(Map.of()).seeing(names);
+    return scope.seeing(rows).defining(Map.of()).seeing(names);
   }
 
   private static Namespace qualifiedOnly(RangeEntry entry) {
@@ -117,11 +113,7 @@ final class OldAndNew {
   }
 
   private @Nullable FromItem ifUsed(@Nullable FromItem item, @Nullable SqlIdentifier alias) {
-    if (item == null || (alias == null && !binding.resolutions().isRead(item))) {
-      return null;
-    }
-    binding.resolutions().noteFeature(FormatFeature.POSTGRESQL_18);
-    return item;
+    return item != null && (alias != null || binding.resolutions().isRead(item)) ? item : null;
   }
 
   /// Returns the item that stands for the row, or null if RETURNING cannot mean it.

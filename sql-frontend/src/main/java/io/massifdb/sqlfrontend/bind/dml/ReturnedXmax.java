@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.bind.dml;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
+import io.massifdb.sqlfrontend.bind.expression.SystemColumns;
 import io.massifdb.sqlfrontend.bind.scope.AccessLog;
 import io.massifdb.sqlfrontend.bind.scope.Attribute;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
@@ -20,7 +21,7 @@ import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 
 /// `xmax` in RETURNING, by which programs tell the rows that an upsert inserted from those that it
 /// updated. As in PostgreSQL it is 0 unless the row was deleted or replaced by ON CONFLICT; then it
-/// is a number of the transaction.
+/// is the `xmin` of the rows that the transaction writes.
 enum ReturnedXmax {
   NONE,
   ZERO,
@@ -57,13 +58,7 @@ enum ReturnedXmax {
     Binding binding = scope.binding();
     ExpressionBinder constants = new ExpressionBinder(Scope.root(binding, AccessLog.NONE));
     RexNode zero = constants.bind(TableExpressions.parse("'0'::xid")).rex();
-    RexNode own =
-        constants
-            .bind(
-                TableExpressions.parse(
-                    "(pg_catalog.txid_current() % 4294967293 +"
-                        + " 3)::pg_catalog.text::pg_catalog.xid"))
-            .rex();
+    RexNode own = SystemColumns.ownXmax(binding);
     return switch (this) {
       case NONE, ZERO -> zero;
       case OF_TRANSACTION -> own;

@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.bind.dml;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.algebra.Scans;
 import io.massifdb.sqlfrontend.algebra.StoredRows;
+import io.massifdb.sqlfrontend.bind.expression.SystemValueUses;
 import io.massifdb.sqlfrontend.bind.query.Ctes;
 import io.massifdb.sqlfrontend.bind.query.QueryBinder;
 import io.massifdb.sqlfrontend.bind.result.BoundQuery;
@@ -34,6 +35,12 @@ public final class StatementBinder implements Ctes.Steps {
   }
 
   public static BoundStatement bind(Statement statement, Scope scope) {
+    BoundStatement bound = unchecked(statement, scope);
+    SystemValueUses.check(bound, scope.binding());
+    return bound;
+  }
+
+  private static BoundStatement unchecked(Statement statement, Scope scope) {
     if (statement instanceof Utility.DeclareCursor cursor) {
       return new BoundStatement.Select(QueryBinder.ofCursor(cursor.query().node(), scope));
     }

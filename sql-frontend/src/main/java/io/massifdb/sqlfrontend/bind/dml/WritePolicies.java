@@ -37,18 +37,20 @@ final class WritePolicies {
     this.scope = scope;
   }
 
-  /// The rows that the command may change. They are none until [#complete] is called.
+  /// The rows that the command may change, or with SELECT those that a MERGE may match. They are
+  /// none until [#complete] is called.
   Rows visible(Rows all, Command command) {
     TablePolicies known = policies;
     if (known == null) {
       return all;
     }
-    if (command == Command.SELECT) {
-      return all.over(new SecurityBarrier(known.visible(all, List.of(command)).node()));
-    }
     SecurityBarrier barrier =
         new SecurityBarrier(all.filter(scope.binding().rex().makeLiteral(false)).node());
-    completion = () -> barrier.replaceInput(0, known.visible(all, withReading(command)).node());
+    completion =
+        () -> {
+          List<Command> commands = command == Command.SELECT ? reading() : withReading(command);
+          barrier.replaceInput(0, (commands.isEmpty() ? all : known.visible(all, commands)).node());
+        };
     return all.over(barrier);
   }
 
@@ -57,8 +59,12 @@ final class WritePolicies {
     completion.run();
   }
 
+  private List<Command> reading() {
+    return reads || access.hasRead() ? List.of(Command.SELECT) : List.of();
+  }
+
   private List<Command> withReading(Command command) {
-    boolean readsRow = (reads || access.hasRead()) && !(insertsUnread && command == Command.INSERT);
+    boolean readsRow = !reading().isEmpty() && !(insertsUnread && command == Command.INSERT);
     return readsRow ? List.of(command, Command.SELECT) : List.of(command);
   }
 

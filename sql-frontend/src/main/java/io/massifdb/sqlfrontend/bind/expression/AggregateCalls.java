@@ -13,19 +13,23 @@ import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.bind.scope.Column;
 import io.massifdb.sqlfrontend.bind.scope.ColumnRewriter;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
+import io.massifdb.sqlfrontend.bind.scope.ExpressionSummary;
 import io.massifdb.sqlfrontend.bind.scope.QueryLevel;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.bind.scope.Value;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.SortItem;
+import io.massifdb.sqlfrontend.tree.Trees;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexFieldCollation;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlAggFunction;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +59,11 @@ final class AggregateCalls {
       throw error(
           SqlState.WRONG_OBJECT_TYPE, "WITHIN GROUP is required for ordered-set aggregate " + name);
     }
-    return of(arguments, keys());
+    // DISTINCT also sorts the values, and its keys must be among them.
+    boolean sorts = call.has(Expr.Call.Flag.DISTINCT) && !name.equals("count");
+    DatabaseOrder order = new DatabaseOrder(binding);
+    return order.result(
+        name, arguments, of(sorts ? Each.map(arguments, order::distinctKey) : arguments, keys()));
   }
 
   /// `percentile_cont(0.5) WITHIN GROUP (ORDER BY x)` is `percentile_cont(0.5, x ORDER BY x)`.
@@ -90,7 +98,10 @@ final class AggregateCalls {
   }
 
   private List<Value> keys() {
-    return expressions.bind(Each.map(call.order(), SortItem::key));
+    DatabaseOrder order = new DatabaseOrder(binding);
+    return Each.map(
+        expressions.bind(Each.map(call.order(), SortItem::key)),
+        call.has(Expr.Call.Flag.DISTINCT) ? order::distinctKey : order::sortKey);
   }
 
   private @Nullable RexNode filter() {
@@ -118,7 +129,9 @@ final class AggregateCalls {
       function = SqlStdOperatorTable.COUNT;
       result = binding.types().type(SqlType.INT8, false);
     } else {
-      ResolvedFunction resolved = Comparisons.resolve(name, types, call.position());
+      ResolvedFunction resolved =
+          Comparisons.resolve(
+              name, new DatabaseOrder(binding).types(name, arguments, types), call.position());
       binding.resolutions().noteFunction(null, resolved.function());
       types = resolved.arguments();
       function = new AggregateOperator(name);
@@ -143,6 +156,14 @@ final class AggregateCalls {
       order.add(SortKeys.of(coercion.resolveUnknown(keys.get(i)), call.order().get(i)));
     }
     boolean distinct = call.has(Expr.Call.Flag.DISTINCT);
+    for (int i = 0; distinct && !binding.isLenient() && i < order.size(); i++) {
+      if (!isAmong(order.get(i).left, operands)) {
+        throw Errors.at(
+            Trees.start(call.order().get(i).key()),
+            SqlState.INVALID_COLUMN_REFERENCE,
+            "in an aggregate with DISTINCT, ORDER BY expressions must appear in argument list");
+      }
+    }
     RexNode filter = filter();
     int direct =
         ORDERED_SET.contains(name) && call.has(Expr.Call.Flag.WITHIN_GROUP)
@@ -157,6 +178,19 @@ final class AggregateCalls {
               return new QueryLevel.AggregateUse(function, distinct, all, order, filter);
             }),
         result);
+  }
+
+  /// An operand may have been converted to the aggregate's type. Two bindings of one sub-query are
+  /// never equal, so a key that has one passes.
+  private static boolean isAmong(RexNode key, List<RexNode> operands) {
+    return ExpressionSummary.of(key).hasSubQuery()
+        || Each.any(
+            operands,
+            it ->
+                it.equals(key)
+                    || (it instanceof RexCall cast
+                        && cast.isA(SqlKind.CAST)
+                        && cast.getOperands().getFirst().equals(key)));
   }
 
   private void requireFewArguments(List<Value> arguments) {

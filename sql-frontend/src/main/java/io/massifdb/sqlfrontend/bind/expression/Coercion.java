@@ -38,6 +38,9 @@ public final class Coercion {
     }
     if (!value.type().sameKind(to)) {
       binding.resolutions().noteConversion(value.source(), to);
+      if (to.isCollatable()) {
+        binding.resolutions().noteConversion(value.collatedConstant(), to);
+      }
     }
     RexNode operand = typed(value, to, 0);
     return TypeFactory.sqlType(operand.getType()).sameKind(to) ? operand : cast(operand, to);

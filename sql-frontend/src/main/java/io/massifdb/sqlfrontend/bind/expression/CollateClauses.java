@@ -5,6 +5,7 @@ import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.type.CollationDerivation;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.bind.scope.NamedCollations;
@@ -53,10 +54,16 @@ final class CollateClauses {
     }
     Collation collation =
         NamedCollations.meant(
-                Errors.withPosition(clause.position(), () -> known.resolve(clause.collation())),
+                Errors.withPosition(
+                    clause.position(),
+                    () ->
+                        DatabaseOrder.locale(binding)
+                            .meaning(NamedCollations.resolve(clause, binding.context()))),
                 scope)
             .withExplicit(true);
-    binding.resolutions().noteFeature(collation.feature());
+    if (binding.resolutions().areKept() && known.isHiddenBuiltIn(collation)) {
+      binding.resolutions().noteFeature(FormatFeature.QUALIFIED_COLLATIONS);
+    }
     SqlType type = operand.type();
     if (collation.isByCodePoints() && type.collation() == null) {
       return type.isCollatable() || operand.isUnknown()

@@ -41,6 +41,9 @@ public final class ColumnNames {
   }
 
   public @Nullable Attribute find(Expr.ColumnRef name) {
+    if (name.parts().size() == 1 && systemOwner(name) != null) {
+      return null;
+    }
     Attribute found = find(name, false);
     return found != null
             || !hasLastResort()
@@ -115,21 +118,14 @@ public final class ColumnNames {
     Attribute attribute = find(name);
     if (attribute != null) {
       Value column = Value.of(attribute.read(position));
-      if (name.parts().size() == 1 && SystemColumns.includes(name)) {
-        SystemColumns system = new SystemColumns(name, scope);
-        RangeEntry nearer = system.ownerInsteadOf(attribute, column);
-        if (nearer != null) {
-          return system.of(nearer);
-        }
-      }
       binding.resolutions().noteColumns(name, List.of(attribute));
       return column;
     }
     List<String> qualifier = name.parts().subList(0, name.parts().size() - 1);
     String last = name.parts().getLast();
-    Value system = systemColumn(name, qualifier);
-    if (system != null) {
-      return system;
+    RangeEntry table = systemOwner(name);
+    if (table != null) {
+      return new SystemColumns(name, scope).of(table);
     }
     Value hidden = qualifier.isEmpty() ? null : hiddenColumn(qualifier, last, position);
     if (hidden != null) {
@@ -167,7 +163,7 @@ public final class ColumnNames {
   }
 
   private boolean isColumn(Expr.ColumnRef name) {
-    return find(name) != null || isWholeRow(name);
+    return find(name) != null || systemOwner(name) != null || isWholeRow(name);
   }
 
   private boolean isWholeRow(Expr.ColumnRef name) {
@@ -256,13 +252,18 @@ public final class ColumnNames {
         List.of(new Comparisons(binding).and(missing), binding.nullOf(type), value));
   }
 
-  private @Nullable Value systemColumn(Expr.ColumnRef name, List<String> qualifier) {
+  /// Returns the table whose system column the name can mean, or null.
+  private @Nullable RangeEntry systemOwner(Expr.ColumnRef name) {
+    List<String> parts = name.parts();
     if (!SystemColumns.includes(name)) {
       return null;
     }
-    SystemColumns system = new SystemColumns(name, scope);
-    RangeEntry table = qualifier.isEmpty() ? system.owner() : required(qualifier, name.position());
-    return table != null && SystemColumns.hasThem(table) ? system.of(table) : null;
+    if (parts.size() == 1) {
+      return new SystemColumns(name, scope).owner();
+    }
+    List<String> qualifier = parts.subList(0, parts.size() - 1);
+    Found found = entry(qualifier, name.position(), !new VariableNames(scope).has(name));
+    return found != null && SystemColumns.hasThem(found.entry) ? found.entry : null;
   }
 
   private record Found(Namespace names, RangeEntry entry) {}

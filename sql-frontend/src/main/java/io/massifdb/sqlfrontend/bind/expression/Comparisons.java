@@ -8,7 +8,6 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.AsciiFunctions;
 import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.call.Function;
-import io.massifdb.expression.call.VersionedFunctions;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.DataTypes;
 import io.massifdb.expression.function.system.MonitoringFunctions;
@@ -59,39 +58,42 @@ public final class Comparisons {
       return rows(symbol, requireNonNull(left.fields()), requireNonNull(right.fields()), position);
     }
     List<Value> values = List.of(left, right);
-    if (binding.systemColumns().readsCtid() && symbol.matches("[<>]=?")) {
-      CtidConditions.refuseBound(left, right);
-    }
     String name = symbol.equals("-") && areLogPositions(left, right) ? "pg_wal_lsn_diff" : symbol;
-    ResolvedFunction resolved = resolve(name, operandTypes(left, right), position);
+    ResolvedFunction resolved =
+        resolve(
+            name,
+            new DatabaseOrder(binding).types(name, values, operandTypes(symbol, left, right)),
+            position);
     binding.resolutions().noteFunction(left.source(), resolved.function());
     requireInstalled(resolved, Value.types(values), position);
-    List<RexNode> operands = new Coercion(binding).implicit(values, resolved.arguments());
+    List<RexNode> operands =
+        new TidOperands(binding)
+            .checked(symbol, new Coercion(binding).implicit(values, resolved.arguments()));
     // Geometric `=` compares areas; Calcite would mistake it for equality of values.
     SqlOperator known =
         DataTypes.of(resolved.arguments().getFirst().kind()).isOrdered()
             ? Operators.binary(name)
             : null;
     Function function =
-        AsciiFunctions.under(
-            binding.codePointCollations().of(values),
-            VersionedFunctions.at(
-                binding.context().catalog().postgresVersion(), resolved.function()));
+        AsciiFunctions.under(new DatabaseOrder(binding).letters(values), resolved.function());
     return known == null
         ? binding.call(resolved.result(), true, new ResolvedOperator(function), operands)
         : binding.call(resolved.result(), known, operands);
   }
 
-  /// An untyped operand beside a vector is a vector too. Release 0.2.0 read it as an array, so a
-  /// literal in braces still is one.
-  private static List<SqlType> operandTypes(Value left, Value right) {
-    return List.of(operandType(left, right.type()), operandType(right, left.type()));
+  /// An untyped operand beside a vector is a vector too. It is an array if it is appended, and in a
+  /// stored definition, where earlier releases accepted one with any operator.
+  private static List<SqlType> operandTypes(String symbol, Value left, Value right) {
+    return left.type().isVector() || right.type().isVector()
+        ? List.of(operandType(symbol, left, right.type()), operandType(symbol, right, left.type()))
+        : Value.types(List.of(left, right));
   }
 
-  private static SqlType operandType(Value operand, SqlType other) {
+  private static SqlType operandType(String symbol, Value operand, SqlType other) {
     return other.isVector()
             && operand.isUnknown()
             && operand.source() instanceof Expr.Literal literal
+            && (symbol.equals("||") || literal.stored())
             && literal.text().contains("{")
         ? SqlType.array(other.elementType())
         : operand.type();
@@ -175,12 +177,12 @@ public final class Comparisons {
       return negated ? and(tests) : or(tests);
     }
     List<Value> values = List.of(left, right);
-    List<SqlType> types = resolve("=", operandTypes(left, right), position).arguments();
+    List<SqlType> types = resolve("=", operandTypes("=", left, right), position).arguments();
     return binding.call(
         SqlType.BOOLEAN,
         false,
         negated ? SqlStdOperatorTable.IS_NOT_DISTINCT_FROM : SqlStdOperatorTable.IS_DISTINCT_FROM,
-        new Coercion(binding).implicit(values, types));
+        new TidOperands(binding).checked("=", new Coercion(binding).implicit(values, types)));
   }
 
   /// `left symbol ANY (array)`, or ALL.
@@ -192,7 +194,13 @@ public final class Comparisons {
     }
     SqlType element =
         array.isUnknown() ? elementFor(symbol, left, position) : array.type().elementType();
-    ResolvedFunction resolved = resolve(symbol, List.of(left.type(), element), position);
+    Value item = new Value(array.rex(), element, null, null);
+    ResolvedFunction resolved =
+        resolve(
+            symbol,
+            new DatabaseOrder(binding)
+                .types(symbol, List.of(left, array), Value.types(List.of(left, item))),
+            position);
     binding.resolutions().noteFunction(left.source(), resolved.function());
     // Released versions take the other operators of pg_trgm here without the extension.
     if (symbol.equals("%")) {
@@ -215,8 +223,9 @@ public final class Comparisons {
         new QuantifiedOperator(
             symbol,
             all,
-            isComparison(symbol) ? "" : binding.codePointCollations().of(List.of(left, array))),
-        new Coercion(binding).implicit(List.of(left, array), types));
+            isComparison(symbol) ? "" : new DatabaseOrder(binding).letters(List.of(left, array))),
+        new TidOperands(binding)
+            .checked(symbol, new Coercion(binding).implicit(List.of(left, array), types)));
   }
 
   /// Infers the element type of an untyped array.
@@ -253,14 +262,13 @@ public final class Comparisons {
     return negated ? not(condition) : condition;
   }
 
-  /// Recognizes the subtraction of WAL positions given as text. Earlier releases used text instead
-  /// of `pg_lsn`, and programs may still subtract such values. Other texts cannot be subtracted, so
-  /// positions are recognized by their spelling.
-  private static boolean areLogPositions(Value left, Value right) {
+  /// Recognizes the subtraction of WAL positions in a definition that was stored when they were
+  /// text and not `pg_lsn`.
+  private boolean areLogPositions(Value left, Value right) {
     return mayBeText(left)
         && mayBeText(right)
         && !(left.isUnknown() && right.isUnknown())
-        && (looksLikeLogPosition(left) || looksLikeLogPosition(right));
+        && (binding.isLenient() || looksLikeLogPosition(left) || looksLikeLogPosition(right));
   }
 
   private static boolean mayBeText(Value value) {
@@ -268,11 +276,8 @@ public final class Comparisons {
   }
 
   private static boolean looksLikeLogPosition(Value value) {
-    return switch (value.source()) {
-      case Expr.Literal literal -> MonitoringFunctions.isPosition(literal.text());
-      case Expr.ColumnRef column -> column.parts().getLast().endsWith("_lsn");
-      case Expr.Call call -> call.name().getLast().endsWith("_lsn");
-      case null, default -> false;
-    };
+    return value.source() instanceof Expr.Literal literal
+        && literal.stored()
+        && MonitoringFunctions.isPosition(literal.text());
   }
 }

@@ -1,20 +1,15 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
 import com.google.common.collect.ImmutableList;
-import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.system.RowAddress;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.algebra.Operators;
 import io.massifdb.sqlfrontend.algebra.QuantifiedOperator;
 import io.massifdb.sqlfrontend.algebra.ResolvedOperator;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.ExpressionSummary;
-import io.massifdb.sqlfrontend.bind.scope.Value;
-import io.massifdb.sqlfrontend.tree.Expr;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -34,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// Adds to conditions on `ctid` those that they imply for the storage key, by which the planner
 /// finds rows without reading the whole table. The result only serves to filter rows.
 final class CtidConditions {
-  /// A `ctid`, with the key columns from which it is computed. Its last operand is the stamp.
+  /// A `ctid`, with the key columns from which it is computed.
   private record Ctid(RowAddress address, List<RexNode> key) {
     static @Nullable Ctid of(RexNode node) {
       return node instanceof RexCall call
@@ -53,23 +48,8 @@ final class CtidConditions {
     this.logic = new Comparisons(binding);
   }
 
-  /// Refuses `ctid < '(1000,0)'`. Programs divide a table by such bounds, which they compute from
-  /// its number of pages, and would miss rows here.
-  static void refuseBound(Value left, Value right) {
-    if (isBound(left, right) || isBound(right, left)) {
-      throw new SqlException(
-              SqlState.FEATURE_NOT_SUPPORTED, "a range of ctid with given bounds is not supported")
-          .withHint(
-              "ctid is derived from the row's key, not from a page. Divide the table by its"
-                  + " primary key, or use ctid IN (SELECT ctid ... LIMIT n).");
-    }
-  }
-
-  private static boolean isBound(Value column, Value other) {
-    ExpressionSummary bound = ExpressionSummary.of(other.rex());
-    return column.type().kind() == TypeKind.TID
-        && !ExpressionSummary.of(column.rex()).isClosed()
-        && ((bound.isClosed() && !bound.hasSubQuery()) || other.source() instanceof Expr.Cast);
+  static boolean isCtid(RexNode value) {
+    return Ctid.of(value) != null;
   }
 
   RexNode byKey(RexNode condition) {
@@ -214,7 +194,7 @@ final class CtidConditions {
     return RexSubQuery.in(project(query, wanted), keys.build());
   }
 
-  private static RelNode project(RelNode query, List<RexNode> values) {
+  static RelNode project(RelNode query, List<RexNode> values) {
     return LogicalProject.create(query, List.of(), values, (List<String>) null, Set.of());
   }
 }

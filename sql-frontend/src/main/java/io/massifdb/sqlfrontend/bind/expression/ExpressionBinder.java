@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
+import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.type.RowType;
@@ -177,6 +178,9 @@ public final class ExpressionBinder {
               new ArrayValues(this).vectorText(array, type);
           default -> bind(cast.operand());
         };
+    binding()
+        .codePointCollations()
+        .note(cast, CatalogTypes.codePointCollation(type, binding().context().catalog()));
     return Value.of(
         coercion().explicit(operand, CollateClauses.target(type, operand), cast.position()));
   }

@@ -70,8 +70,7 @@ final class FunctionCalls {
     if (send != null) {
       return bindAs(call, send);
     }
-    List<Value> arguments =
-        expressions.bind(NamedArguments.positional(call, binding.resolutions()));
+    List<Value> arguments = expressions.bind(NamedArguments.positional(call));
     Expr size = binding.resolutions().areKept() ? RewrittenCalls.prettySize(call, arguments) : null;
     return size != null ? bindAs(call, size) : builtIn(call, arguments);
   }
@@ -118,7 +117,7 @@ final class FunctionCalls {
     ResolvedFunction resolved =
         Comparisons.resolve(
             call.has(Expr.Call.Flag.VARIADIC) ? FunctionLibrary.overArray(name) : name,
-            Value.types(arguments),
+            new DatabaseOrder(binding).types(name, arguments, Value.types(arguments)),
             call.position());
     if (!provides(call, resolved.function()) || FunctionLibrary.isInternal(name)) {
       throw Errors.at(
@@ -130,6 +129,7 @@ final class FunctionCalls {
       extensions().home(Extension.of(resolved.function())).ifPresent(expressions.scope()::uses);
     }
     binding.resolutions().noteFunction(call, resolved.function());
+    binding.noteFunction(resolved.function());
     if (WRITING.contains(name)) {
       binding.noteWritingFunction();
     } else if (QueryingFunctions.includes(resolved.function())) {
@@ -138,7 +138,7 @@ final class FunctionCalls {
     List<RexNode> operands = expressions.coercion().implicit(arguments, resolved.arguments());
     Function function =
         AsciiFunctions.under(
-            binding.codePointCollations().of(arguments),
+            new DatabaseOrder(binding).letters(arguments),
             VersionedFunctions.at(
                 binding.context().catalog().postgresVersion(), resolved.function()));
     return function.kind() == Function.Kind.SET_RETURNING
@@ -146,7 +146,11 @@ final class FunctionCalls {
             new ResolvedFunction(function, resolved.arguments(), resolved.result()),
             operands,
             call.position())
-        : binding.call(result(resolved), true, new ResolvedOperator(function), operands);
+        : new DatabaseOrder(binding)
+            .result(
+                name,
+                arguments,
+                binding.call(result(resolved), true, new ResolvedOperator(function), operands));
   }
 
   /// Whether the call has the name of a user's type, and means a cast that needs no function. A
@@ -162,9 +166,7 @@ final class FunctionCalls {
       return false;
     }
     Value value = arguments.getFirst();
-    // A function of a later version does not take a call that has meant the cast.
-    if (Each.any(
-        candidates(call), it -> !it.isNewerThan15() || !binding.context().order().yields(it))) {
+    if (!candidates(call).isEmpty()) {
       return value.isUntypedConstant() && CatalogTypes.listed(call.simpleName()) != null;
     }
     return value.isUnknown()

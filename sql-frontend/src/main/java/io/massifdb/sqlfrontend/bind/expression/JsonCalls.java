@@ -8,7 +8,6 @@ import io.massifdb.expression.function.sqljson.Dependence;
 import io.massifdb.expression.function.sqljson.SqlJsonFunctions;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.bind.scope.Value;
@@ -45,7 +44,7 @@ final class JsonCalls {
       binding.resolutions().noteConversion(value.isUnknown() ? value.source() : null, SqlType.JSON);
       return operands.cast(value, SqlType.JSON, value.position()).rex();
     }
-    binding.resolutions().noteFeature(FormatFeature.POSTGRESQL_18);
+
     return switch (syntax) {
       case JsonSyntax.Test test -> test(test, arguments.getFirst()).rex();
       case Constructor constructor -> constructor(constructor, arguments).rex();

@@ -8,7 +8,6 @@ import io.massifdb.expression.function.sqljson.SqlJsonFunctions;
 import io.massifdb.expression.registry.ResolvedFunction;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Column;
@@ -53,7 +52,7 @@ public final class JsonTableCall {
     arguments.add(operands.constant(level(table.root()).text()));
     arguments.add(operands.constant(table.raises()));
     arguments.addAll(passed);
-    binding.resolutions().noteFeature(FormatFeature.POSTGRESQL_18);
+
     binding.resolutions().noteType(call, rowOf(columns));
     ResolvedFunction function =
         new ResolvedFunction(

@@ -8,9 +8,7 @@ import io.massifdb.expression.registry.PostgresSignature;
 import io.massifdb.expression.registry.PostgresSignature.Parameter;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
-import io.massifdb.sqlfrontend.bind.scope.Resolutions;
 import io.massifdb.sqlfrontend.tree.Expr;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,7 +32,7 @@ final class NamedArguments {
 
   private NamedArguments() {}
 
-  static List<Expr> positional(Expr.Call call, Resolutions resolutions) {
+  static List<Expr> positional(Expr.Call call) {
     if (!Each.any(call.arguments(), Expr.NamedArgument.class::isInstance)) {
       return call.arguments();
     }
@@ -42,10 +40,7 @@ final class NamedArguments {
       for (List<Parameter> parameters : overloads(call.simpleName(), version)) {
         List<Expr> ordered = ordered(call.arguments(), parameters);
         if (ordered != null) {
-          if (version.isAtLeast(PostgresVersion.V18)) {
-            // A stored definition keeps the names, and older nodes do not know these.
-            resolutions.noteFeature(FormatFeature.POSTGRESQL_18);
-          }
+
           return ordered;
         }
       }

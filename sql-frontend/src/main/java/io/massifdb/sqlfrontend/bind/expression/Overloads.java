@@ -71,7 +71,7 @@ final class Overloads {
     }
     List<Match> all = List.copyOf(matches);
     matches.removeIf(it -> Each.any(all, other -> hides(other, it, all)));
-    List<Function> functions = new ArrayList<>(Each.filter(builtIn, it -> !order.yields(it)));
+    List<Function> functions = new ArrayList<>(builtIn);
     for (Function function : List.copyOf(functions)) {
       // One function with optional arguments stands for several of PostgreSQL's.
       int declared = function.arguments().size();

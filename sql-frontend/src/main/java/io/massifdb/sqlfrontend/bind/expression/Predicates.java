@@ -1,18 +1,27 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.CommonType;
 import io.massifdb.expression.datatype.DataTypes;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.Operators;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
+import io.massifdb.sqlfrontend.bind.scope.ColumnRewriter;
 import io.massifdb.sqlfrontend.bind.scope.Value;
 import io.massifdb.sqlfrontend.tree.Expr;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.jspecify.annotations.Nullable;
 
 /// AND, OR, IS …, BETWEEN, IN and ANY over arrays.
 final class Predicates {
@@ -92,27 +101,78 @@ final class Predicates {
             operators.binary("<=", value, to, position)));
   }
 
+  /// As in PostgreSQL, the items that read no column of the query get one type if there are
+  /// several. Each other item is compared by the `=` of its own type.
   RexNode in(Expr.InList in) {
-    List<Value> all = new ArrayList<>(List.of(expressions.bind(in.operand())));
-    all.addAll(expressions.bind(in.values()));
-    OperatorCalls.requireBuiltIn(
-        "IN", in.negated() ? "<>" : "=", all.getFirst(), all.getLast(), expressions.scope());
-    SqlType common =
-        Comparisons.isConstructor(all.getFirst()) ? null : CommonType.of(Value.types(all));
-    if (common != null && DataTypes.of(common.kind()).isOrdered()) {
+    Value operand = expressions.bind(in.operand());
+    List<Value> items = expressions.bind(in.values());
+    for (Value item : items) {
+      OperatorCalls.requireBuiltIn(
+          "IN", in.negated() ? "<>" : "=", operand, item, expressions.scope());
+    }
+    boolean alike = areAlike(operand, items);
+    Map<Boolean, List<Value>> listed =
+        items.stream().collect(Collectors.partitioningBy(it -> alike || !readsOwnColumn(it)));
+    List<Value> together = requireNonNull(listed.get(true));
+    SqlType common = listType(operand, together);
+    List<Value> single = common == null ? items : requireNonNull(listed.get(false));
+    SharedOperands shared = new SharedOperands(binding);
+    Value left = shared.of(operand, single.size() + (common == null ? 0 : 1));
+    List<RexNode> tests = new ArrayList<>();
+    if (common != null) {
       var _ = Comparisons.resolve("=", List.of(common, common), in.position());
+      List<Value> all = withFirst(left, together);
       List<RexNode> operands =
           expressions.coercion().implicit(all, Collections.nCopies(all.size(), common));
-      return operators.negatedIf(
-          in.negated(), binding.call(SqlType.BOOLEAN, Operators.IN_LIST, operands));
+      tests.add(
+          binding.call(
+              SqlType.BOOLEAN, Operators.IN_LIST, new TidOperands(binding).checked("=", operands)));
+      noteCompared(together, common);
     }
-    SharedOperands shared = new SharedOperands(binding);
-    Value left = shared.of(all.getFirst(), in.values().size());
-    List<RexNode> tests = new ArrayList<>();
-    for (Value value : all.subList(1, all.size())) {
-      tests.add(operators.binary("=", left, value, in.position()));
+    for (Value item : single) {
+      tests.add(operators.binary("=", left, item, in.position()));
+      if (binding.resolutions().areKept() && !Comparisons.isConstructor(left)) {
+        List<SqlType> types = Value.types(List.of(left, item));
+        noteCompared(
+            List.of(item), Comparisons.resolve("=", types, in.position()).arguments().getFirst());
+      }
     }
     return operators.negatedIf(in.negated(), shared.around(operators.or(tests)));
+  }
+
+  private void noteCompared(List<Value> items, SqlType operandType) {
+    items.forEach(it -> binding.resolutions().noteComparedAs(it.source(), operandType));
+  }
+
+  /// Whether one list gives the same answers as a comparison with each item.
+  private static boolean areAlike(Value operand, List<Value> items) {
+    SqlType type = operand.type();
+    return !operand.isUnknown()
+        && Each.all(
+            items,
+            it ->
+                it.type().equals(SqlType.UNKNOWN)
+                    || (it.type().sameKind(type)
+                        && Objects.equals(it.type().statedCollation(), type.statedCollation()))
+                    || (it.type().kind().isInteger() && type.kind().isInteger()));
+  }
+
+  private boolean readsOwnColumn(Value item) {
+    int depth = expressions.scope().level().depth();
+    return Each.any(ColumnRewriter.references(item.rex()), it -> it.column().depth() == depth);
+  }
+
+  /// Returns the type in which the operand is looked up among the items, or null if there is none.
+  private static @Nullable SqlType listType(Value operand, List<Value> items) {
+    if (items.size() < 2 || Comparisons.isConstructor(operand)) {
+      return null;
+    }
+    SqlType common = CommonType.of(Value.types(withFirst(operand, items)));
+    return common != null && DataTypes.of(common.kind()).isOrdered() ? common : null;
+  }
+
+  private static List<Value> withFirst(Value first, List<Value> rest) {
+    return Stream.concat(Stream.of(first), rest.stream()).toList();
   }
 
   RexNode quantified(Expr.QuantifiedArray test) {

@@ -8,7 +8,6 @@ import io.massifdb.catalog.descriptor.RoutineOptions;
 import io.massifdb.catalog.descriptor.RoutineOptions.Volatility;
 import io.massifdb.catalog.name.CatalogRoutines;
 import io.massifdb.catalog.routine.RoutineParameter;
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.AsciiFunctions;
@@ -81,11 +80,7 @@ final class RoutineCalls {
             || (call.name().size() == 1 && !StoredText.isReference(call.simpleName()));
     Overloads overloads = new Overloads(call, names, Value.types(arguments));
     List<Function> rivals = named || procedure ? List.of() : library;
-    // At version 15 a routine takes every call with named arguments that it can.
-    if (named
-        && !procedure
-        && !library.isEmpty()
-        && context.catalog().postgresVersion().isAtLeast(PostgresVersion.V18)) {
+    if (named && !procedure && !library.isEmpty()) {
       rivals = overloads.builtInByNames();
     }
     Overloads.Match match = overloads.choose(routines, rivals, context.order());
@@ -138,7 +133,9 @@ final class RoutineCalls {
 
     Collation stated = CollationDerivation.of(Value.types(arguments), false);
     Collation collation =
-        stated == null || stated.isByCodePoints() ? null : stated.withExplicit(false);
+        stated == null || stated.isByCodePoints() || stated.isDefault()
+            ? null
+            : stated.withExplicit(false);
     // The collations in a standard body were settled when it was defined.
     boolean settled = routine.body().isStandard();
     String codePoints = settled ? "" : binding.codePointCollations().of(arguments);

@@ -109,10 +109,17 @@ final class SubQueries {
     ImmutableList.Builder<RexNode> operands = ImmutableList.builder();
     List<RexNode> columns = new ArrayList<>();
     for (int i = 0; i < sides.size(); i++) {
-      List<SqlType> given = List.of(sides.get(i).type(), found.get(i).type());
+      List<Value> compared = List.of(sides.get(i), found.get(i));
+      List<SqlType> given =
+          new DatabaseOrder(binding).types(symbol, compared, Value.types(compared));
       List<SqlType> types = Comparisons.resolve(test.symbol(), given, test.position()).arguments();
-      operands.add(expressions.coercion().implicit(sides.get(i), types.getFirst()));
-      columns.add(expressions.coercion().implicit(found.get(i), types.getLast()));
+      List<RexNode> pair =
+          new TidOperands(binding)
+              .checked(
+                  symbol,
+                  expressions.coercion().implicit(List.of(sides.get(i), found.get(i)), types));
+      operands.add(pair.getFirst());
+      columns.add(pair.getLast());
     }
     RelNode node =
         columns.equals(rows.readAll())

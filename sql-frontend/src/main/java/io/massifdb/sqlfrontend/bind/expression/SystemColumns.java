@@ -13,14 +13,13 @@ import io.massifdb.expression.call.Function;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.system.RowAddress;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.expression.type.TypeKind;
-import io.massifdb.kvapi.FormatFeature;
+import io.massifdb.expression.value.RowStamps;
 import io.massifdb.sqlfrontend.algebra.Operators;
 import io.massifdb.sqlfrontend.algebra.ResolvedOperator;
-import io.massifdb.sqlfrontend.bind.scope.Attribute;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Column;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
+import io.massifdb.sqlfrontend.bind.scope.Namespace;
 import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.bind.scope.Value;
@@ -32,22 +31,24 @@ import java.util.function.Supplier;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 
-/// Binds `tableoid`, `ctid` and `xmin` (ADR 0158). Earlier releases let columns have these names,
-/// so a column of a table wins.
+/// Binds `tableoid`, `ctid` and `xmin` (ADR 0169). A table's own column of such a name wins.
 public final class SystemColumns {
   private static final Set<String> NAMES =
       Set.of("tableoid", "ctid", "xmin", "xmax", "cmin", "cmax", StoredText.ROW_NUMBER);
 
   private static final Function OWN_STAMP =
       new Function(
-          "own_xmin",
+          "own_stamp",
           List.of(),
           0,
-          SqlType.XID,
+          SqlType.INT8,
           Function.Kind.SCALAR,
           false,
           Set.of(Function.Flag.STABLE, Function.Flag.GATEWAY_ONLY),
           (Function.Scalar) (_, site) -> site.context().rowStamp());
+
+  static final Function XMIN = ofStamp("xmin");
+  static final Function XMAX = ofStamp("xmax");
 
   private final Scope scope;
   private final Binding binding;
@@ -61,9 +62,27 @@ public final class SystemColumns {
     this.word = name.parts().getLast();
   }
 
-  /// Returns `xmin` of the rows that the transaction writes.
+  private static Function ofStamp(String name) {
+    return new Function(
+        name,
+        List.of(SqlType.INT8),
+        0,
+        SqlType.XID,
+        Function.Kind.SCALAR,
+        false,
+        Set.of(Function.Flag.STRICT, Function.Flag.GATEWAY_ONLY),
+        (Function.Scalar) (stamp, _) -> RowStamps.xmin((Long) requireNonNull(stamp[0])));
+  }
+
+  /// Returns the stamp of the rows that the statement writes.
   public static RexNode ownStamp(Binding binding) {
-    return binding.call(SqlType.XID, new ResolvedOperator(OWN_STAMP), List.of());
+    return binding.call(SqlType.INT8, new ResolvedOperator(OWN_STAMP), List.of());
+  }
+
+  /// Returns `xmax` of the rows that the statement deletes or replaces.
+  public static RexNode ownXmax(Binding binding) {
+    binding.systemColumns().noteXmax();
+    return binding.call(SqlType.XID, new ResolvedOperator(XMAX), List.of(ownStamp(binding)));
   }
 
   /// Whether the name is that of a system column that describes one version of a row.
@@ -75,54 +94,31 @@ public final class SystemColumns {
     return NAMES.contains(name.parts().getLast());
   }
 
-  /// Returns the table that a bare name means, if no column has the name.
+  /// Returns the table whose system column a bare name means, or null. As in PostgreSQL, that
+  /// column hides those of outer queries, and competes with those of its own query.
   @Nullable RangeEntry owner() {
     for (Scope around = scope; around != null; around = around.parent()) {
-      RangeEntry table = ownerIn(around);
-      if (table != null) {
-        return table;
-      }
-    }
-    return null;
-  }
-
-  /// Returns the table whose system column hides a column that the bare name has found, or null. A
-  /// query that selects `ctid` has such a column, and comparing that with itself would match all
-  /// rows.
-  @Nullable RangeEntry ownerInsteadOf(Attribute column, Value value) {
-    TypeKind kind = value.type().kind();
-    if (!(word.equals("ctid") && kind == TypeKind.TID)
-        && !(word.equals("xmin") && kind == TypeKind.XID)) {
-      return null;
-    }
-    for (Scope around = scope; around != null; around = around.parent()) {
-      RangeEntry table = ownerIn(around);
-      boolean hasTable =
-          table != null && table.table() != null && !table.attributes().contains(column);
-      if (around.names().columns().contains(column)) {
-        if (hasTable) {
-          throw ColumnNames.ambiguous(name);
-        }
+      Namespace names = around.names();
+      List<RangeEntry> tables = Each.filter(names.unjoined(), SystemColumns::hasThem);
+      if (Each.any(tables, it -> !names.find(it.attributes(), word).isEmpty())) {
         return null;
       }
-      if (hasTable) {
-        return table;
+      int columns = names.isLastResort() ? 0 : names.find(names.columns(), word).size();
+      if (!tables.isEmpty() && tables.size() + columns > 1) {
+        throw ColumnNames.ambiguous(name);
+      }
+      if (tables.size() + columns > 0) {
+        return tables.isEmpty() ? null : tables.getFirst();
       }
     }
     return null;
-  }
-
-  private @Nullable RangeEntry ownerIn(Scope around) {
-    List<RangeEntry> tables = Each.filter(around.names().entries(), SystemColumns::hasThem);
-    if (tables.size() > 1) {
-      throw ColumnNames.ambiguous(name);
-    }
-    return tables.isEmpty() ? null : tables.getFirst();
   }
 
   static boolean hasThem(RangeEntry entry) {
+    RangeEntry.Stored relation = entry.relation();
     TableDescriptor table = entry.table();
-    return entry.relation() != null && !(table != null && table.isView());
+    return relation != null
+        && !(table != null ? table.isView() : requireNonNull(relation.system()).view());
   }
 
   Value of(RangeEntry entry) {
@@ -140,18 +136,21 @@ public final class SystemColumns {
       return Value.of(tableOid(entry, relation));
     }
     if (table == null) {
-      throw unsupported("of a system table or a sequence");
+      throw unsupported("of a system table or a sequence", "Compare the row's other columns.");
     }
     switch (scope.clause()) {
       case CHECK, GENERATED, INDEX, INDEX_PREDICATE, POLICY, TRIGGER_WHEN, TTL ->
-          throw unsupported("in the definition of a table");
-      default -> binding.resolutions().noteFeature(FormatFeature.POSTGRESQL_18);
+          throw unsupported("in the definition of a table", "Use a column of the table.");
+      default -> {}
     }
     return Value.of(
         switch (word) {
           case "ctid" -> ctid(entry, table, stamp(relation));
-          case "xmin" -> xmin(relation);
-          default -> throw unsupported("here");
+          case "xmin" ->
+              binding.call(SqlType.XID, new ResolvedOperator(XMIN), List.of(stamp(relation)));
+          default ->
+              throw unsupported(
+                  "here", "Rows have tableoid, ctid and xmin, and RETURNING also has xmax.");
         });
   }
 
@@ -177,10 +176,17 @@ public final class SystemColumns {
     binding.systemColumns().noteCtid();
     List<RexNode> operands = new ArrayList<>(Each.map(key, it -> read(entry, table, it)));
     operands.add(stamp);
-    return binding.call(
-        RowAddress.TYPE,
-        new ResolvedOperator(new RowAddress(Each.map(key, ColumnDescriptor::type)).function()),
-        operands);
+    operands.add(tableOid(entry, requireNonNull(entry.relation())));
+    List<TableDescriptor> leaves =
+        table.isPartitioned()
+            ? PartitionTree.leaves(binding.context().catalog(), table)
+            : List.of(table);
+    RowAddress address =
+        new RowAddress(
+            Each.map(key, ColumnDescriptor::type),
+            key.size() == 1 && key.getFirst().hidden(),
+            Set.copyOf(Each.map(leaves, TableDescriptor::id)));
+    return binding.call(RowAddress.TYPE, new ResolvedOperator(address.function()), operands);
   }
 
   /// A row must have the same `ctid` whether it is read through its partition or through a parent.
@@ -193,7 +199,8 @@ public final class SystemColumns {
                 .toList()
             : List.of();
     if (keys.size() > 1) {
-      throw unsupported("of a table whose partitions are stored by different keys");
+      throw unsupported(
+          "of a table whose partitions are stored by different keys", "Query each partition.");
     }
     return keys.isEmpty()
         ? Each.map(table.primary().columnIds(), table::column)
@@ -203,23 +210,16 @@ public final class SystemColumns {
   private RexNode stamp(RangeEntry.Stored relation) {
     Supplier<RexNode> stamp = relation.stamp();
     if (stamp == null) {
-      throw unsupported("here");
+      throw unsupported("here", "Read it from the table, or from the rows of RETURNING.");
     }
     return stamp.get();
   }
 
-  private RexNode xmin(RangeEntry.Stored relation) {
-    if (binding.systemColumns().namesTransactionId()) {
-      throw unsupported("beside the id of a transaction")
-          .withHint("xmin tells the versions of a row apart, but is not a transaction's id.");
-    }
-    return stamp(relation);
-  }
-
-  private SqlException unsupported(String where) {
+  private SqlException unsupported(String where, String hint) {
     return Errors.at(
-        name.position(),
-        SqlState.FEATURE_NOT_SUPPORTED,
-        "system column \"" + word + "\" is not supported " + where);
+            name.position(),
+            SqlState.FEATURE_NOT_SUPPORTED,
+            "system column \"" + word + "\" is not supported " + where)
+        .withHint(hint);
   }
 }

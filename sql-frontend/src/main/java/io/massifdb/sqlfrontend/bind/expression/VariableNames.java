@@ -71,10 +71,11 @@ final class VariableNames {
       if (row == null || row.indexOf(name.get(i)) < 0) {
         if (row != null && row.isNamed() && SystemColumns.isVersioning(name.get(i))) {
           throw Errors.at(
-              position,
-              SqlState.FEATURE_NOT_SUPPORTED,
-              "system column \"%s\" is not supported in the variable \"%s\""
-                  .formatted(name.get(i), name.get(i - 1)));
+                  position,
+                  SqlState.FEATURE_NOT_SUPPORTED,
+                  "system column \"%s\" is not supported in the variable \"%s\""
+                      .formatted(name.get(i), name.get(i - 1)))
+              .withHint("Select it from the table, by the row's key.");
         }
         throw Errors.at(
             position,

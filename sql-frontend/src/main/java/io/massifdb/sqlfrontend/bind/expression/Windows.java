@@ -43,8 +43,12 @@ public final class Windows {
     this.coercion = new Coercion(binding);
   }
 
-  /// Defines the windows of the WINDOW clause in dependency order.
+  /// Defines the windows of the WINDOW clause. Only in a lenient pass may one build on a later one.
   public void define(List<WindowSpec> windows) {
+    if (!binding.isLenient()) {
+      windows.forEach(this::define);
+      return;
+    }
     List<WindowSpec> open = new ArrayList<>(windows);
     while (!open.isEmpty()) {
       Map<String, WindowSpec> defined = scope.level().namedWindows();
@@ -111,9 +115,10 @@ public final class Windows {
     List<RexNode> partition =
         keys.bind(window.partition()).stream().map(coercion::resolveUnknown).toList();
     List<RexFieldCollation> order = new ArrayList<>();
-    window
-        .order()
-        .forEach(it -> order.add(SortKeys.of(coercion.resolveUnknown(keys.bind(it.key())), it)));
+    for (SortItem item : window.order()) {
+      Value key = new DatabaseOrder(scope.binding()).sortKey(keys.bind(item.key()));
+      order.add(SortKeys.of(coercion.resolveUnknown(key), item));
+    }
     WindowSpec.Frame frame = window.frame();
     if (frame == null) {
       return over(function, operands, type, partition, order);

@@ -2,7 +2,6 @@ package io.massifdb.sqlfrontend.bind.query;
 
 import io.massifdb.catalog.name.CatalogRoutines;
 import io.massifdb.expression.SqlState;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.bind.context.BindContext;
 import io.massifdb.sqlfrontend.bind.result.BoundQuery;
 import io.massifdb.sqlfrontend.bind.result.Heading;
@@ -153,9 +152,7 @@ public final class Ctes {
           Errors.INVALID_RECURSION,
           "recursive query \"" + cte.name() + "\" must not contain data-modifying statements");
     }
-    if (cte.statement() instanceof Statement.Merge) {
-      scope.binding().resolutions().noteFeature(FormatFeature.POSTGRESQL_18);
-    }
+
     NamedQuery step = steps.run(cte, scope, isVolatile && !recursive);
     if (step != null) {
       return position -> named(cte, step.read(position));

@@ -87,7 +87,7 @@ public final class FromBinder {
     Source right = item(join.right(), before.beside(left.names()), inside);
     Source joined = new Joins(scope, before).bind(join, left, right);
     if (alias == null) {
-      return joined;
+      return new Source(joined.rows(), joined.names().withColumns(joined.names().columns()));
     }
     List<Attribute> columns =
         joined.names().columns().stream()

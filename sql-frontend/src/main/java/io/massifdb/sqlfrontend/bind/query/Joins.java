@@ -48,7 +48,7 @@ public final class Joins {
     Namespace both = left.names().plus(right.names());
     if (join.natural() || !join.using().isEmpty()) {
       UsingColumns using = new UsingColumns(join, left.names(), right.names(), scope);
-      Rows rows = rows(left.rows(), right.rows(), using.condition(), type);
+      Rows rows = joined(left, right, using.condition(), type);
       String alias = join.usingAlias();
       if (alias != null) {
         List<Attribute> merged = using.columns().subList(0, join.using().size());
@@ -58,7 +58,14 @@ public final class Joins {
     }
     Expr on = join.on();
     RexNode condition = on == null ? binding.rex().makeLiteral(true) : condition(on, both);
-    return new Source(rows(left.rows(), right.rows(), condition, type), both);
+    return new Source(joined(left, right, condition, type), both);
+  }
+
+  private Rows joined(Source left, Source right, RexNode condition, JoinRelType type) {
+    if (type == JoinRelType.INNER) {
+      RowLocks.noteFilter(condition, scope.level());
+    }
+    return rows(left.rows(), right.rows(), condition, type);
   }
 
   /// A whole row is NULL where an outer join finds none. If an entry's own columns cannot tell that
@@ -74,12 +81,12 @@ public final class Joins {
     return new Source(side.rows().extend(Map.of(marker, present)), side.names());
   }
 
-  /// PostgreSQL's ON sees the two sides alone. Released versions also let it see earlier items of
-  /// FROM, which here come after outer queries and variables.
+  /// ON sees the two sides alone. In a lenient pass it also sees the earlier items of FROM, after
+  /// outer queries and variables.
   public RexNode condition(Expr on, Namespace sides) {
     Scope around = scope.in(Clause.JOIN);
     Scope inner =
-        before.entries().isEmpty()
+        before.entries().isEmpty() || !binding.isLenient()
             ? around
             : around.seeing(before.asLastResort()).defining(Map.of());
     return new ExpressionBinder(inner.seeing(sides)).condition(on, "JOIN/ON");

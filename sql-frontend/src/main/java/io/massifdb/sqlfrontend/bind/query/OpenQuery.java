@@ -6,6 +6,7 @@ import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.expression.Coercion;
 import io.massifdb.sqlfrontend.bind.result.BoundQuery;
 import io.massifdb.sqlfrontend.bind.result.Heading;
+import io.massifdb.sqlfrontend.bind.scope.CodePointCollations;
 import io.massifdb.sqlfrontend.bind.scope.Column;
 import io.massifdb.sqlfrontend.bind.scope.Rows;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
@@ -51,7 +52,7 @@ public record OpenQuery(Scope scope, Rows rows, List<Output> outputs) {
     for (Output output : outputs) {
       SqlType type = TypeFactory.sqlType(values.get(headings.size()).getType());
       String collation =
-          type.isCollatable() && type.collation() == null
+          type.isCollatable() && !CodePointCollations.hasOwn(type)
               ? scope.binding().codePointCollations().of(List.of(output.value()))
               : "";
       headings.add(new Heading(output.name(), type, output.origin(), collation));

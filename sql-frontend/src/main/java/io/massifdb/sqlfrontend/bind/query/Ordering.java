@@ -9,6 +9,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.expression.Coercion;
 import io.massifdb.sqlfrontend.bind.expression.Comparisons;
+import io.massifdb.sqlfrontend.bind.expression.DatabaseOrder;
 import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
 import io.massifdb.sqlfrontend.bind.expression.SortKeys;
 import io.massifdb.sqlfrontend.bind.expression.Windows;
@@ -58,6 +59,9 @@ final class Ordering {
   /// Keyed by position in the target list.
   private final Map<Integer, SortItem> order = new LinkedHashMap<>();
 
+  /// The keys of `order` that sort by another collation than their type has.
+  private final Map<Integer, SqlType> sortTypes = new LinkedHashMap<>();
+
   private final Set<Integer> distinctOn = new LinkedHashSet<>();
   private final @Nullable RexNode offset;
   private final @Nullable RexNode limit;
@@ -78,6 +82,14 @@ final class Ordering {
             "for SELECT DISTINCT, ORDER BY expressions must appear in select list");
       }
       order.putIfAbsent(place, item);
+      Output output = targets.all().get(place);
+      DatabaseOrder locale = new DatabaseOrder(binding);
+      SqlType type = locale.sortType(output.value());
+      if (type != null) {
+        sortTypes.put(place, type);
+      } else if (item.key() instanceof Expr.Row) {
+        targets.all().set(place, output.with(locale.sortKey(output.value())));
+      }
     }
     distinctKeys.forEach(key -> distinctOn.add(key(key, "DISTINCT ON")));
     requireKeysFirst(distinctKeys);
@@ -98,29 +110,17 @@ final class Ordering {
     return place;
   }
 
-  /// No other column may come before a key of DISTINCT ON in the order. Released versions let
-  /// expressions do so, and their programs must go on working.
+  /// Nothing else may come before a key of DISTINCT ON in the order.
   private void requireKeysFirst(List<Expr> keys) {
     Set<Integer> open = new HashSet<>(distinctOn);
-    boolean columns =
-        Each.all(keys, it -> it instanceof Expr.ColumnRef || it instanceof Expr.Literal);
     for (int place : order.keySet()) {
-      RexNode value = targets.all().get(place).value().rex();
-      if (!open.remove(place) && !open.isEmpty()) {
-        if (columns && isColumn(value) && Each.all(open, it -> isColumn(targets.settle(it)))) {
-          throw Errors.at(
-              keys.getFirst().position(),
-              SqlState.INVALID_COLUMN_REFERENCE,
-              "SELECT DISTINCT ON expressions must match initial ORDER BY expressions");
-        }
-        return;
+      if (!open.remove(place) && !open.isEmpty() && !binding.isLenient()) {
+        throw Errors.at(
+            Trees.start(keys.getFirst()),
+            SqlState.INVALID_COLUMN_REFERENCE,
+            "SELECT DISTINCT ON expressions must match initial ORDER BY expressions");
       }
     }
-  }
-
-  private static boolean isColumn(RexNode value) {
-    Column.Reference it = Column.referenceIn(value);
-    return it != null && it.column().kind() == Column.Kind.PLAIN;
   }
 
   /// Null for no limit.
@@ -211,8 +211,13 @@ final class Ordering {
 
   private List<RexFieldCollation> keys(List<RexNode> values) {
     List<RexFieldCollation> keys = new ArrayList<>();
-    order.forEach((place, item) -> keys.add(SortKeys.of(values.get(place), item)));
+    order.forEach((place, item) -> keys.add(SortKeys.of(sortKey(place, values.get(place)), item)));
     return keys;
+  }
+
+  private RexNode sortKey(int place, RexNode value) {
+    SqlType type = sortTypes.get(place);
+    return type == null ? value : new Coercion(binding).implicit(Value.of(value), type);
   }
 
   /// Keeps the rows whose rank within their partition satisfies `comparison` with `last`.
@@ -251,8 +256,13 @@ final class Ordering {
     }
     List<RelFieldCollation> collation = new ArrayList<>();
     for (Map.Entry<Integer, SortItem> key : order.entrySet()) {
-      RexNode column = rows.columns().get(key.getKey()).read();
-      collation.add(SortKeys.at(key.getKey(), SortKeys.of(column, key.getValue())));
+      int place = key.getKey();
+      RexNode column = sortKey(place, rows.columns().get(place).read());
+      if (sortTypes.containsKey(place)) {
+        place = rows.columns().size();
+        rows = rows.extend(Map.of(scope.column("key", column.getType()), column));
+      }
+      collation.add(SortKeys.at(place, SortKeys.of(column, key.getValue())));
     }
     rows = rows.over(LogicalSort.create(rows.node(), RelCollations.of(collation), skipped, taken));
     return queried.isEmpty()

@@ -79,7 +79,12 @@ public final class QueryBinder {
   private static OpenQuery body(QueryExpr query, Scope scope, RowLocks locks) {
     return switch (query.body()) {
       case QueryBody.Select select -> new SelectBinder(query, select, scope, locks).bind(true);
-      case QueryBody.Values values -> ordered(query, ValuesBinder.bind(values, scope), "*VALUES*");
+      case QueryBody.Values values -> {
+        if (!query.locks().isEmpty() && !scope.binding().isLenient()) {
+          throw RowLocks.inapplicable(query.locks().getFirst().lock(), "VALUES");
+        }
+        yield ordered(query, ValuesBinder.bind(values, scope), "*VALUES*");
+      }
       case QueryBody.SetOperation operation -> {
         locks.refuse(true, "UNION/INTERSECT/EXCEPT");
         yield ordered(query, SetOperations.bind(operation, scope), "");
@@ -101,6 +106,16 @@ public final class QueryBinder {
                 Namespace.of(RangeEntry.of(name, null, finished.columns(), rows.rows().columns())))
             .in(Clause.VALUES);
     TargetList targets = new TargetList(scope, rows.outputs());
-    return new Ordering(query, false, List.of(), targets, scope).apply(rows.rows());
+    Ordering ordering = new Ordering(query, false, List.of(), targets, scope);
+    if (query.body() instanceof QueryBody.SetOperation
+        && targets.all().size() > targets.shown()
+        && !scope.binding().isLenient()) {
+      throw new SqlException(
+              SqlState.FEATURE_NOT_SUPPORTED, "invalid UNION/INTERSECT/EXCEPT ORDER BY clause")
+          .withDetail("Only result column names can be used, not expressions or functions.")
+          .withHint(
+              "Add the expression/function to every SELECT, or move the UNION into a FROM clause.");
+    }
+    return ordering.apply(rows.rows());
   }
 }

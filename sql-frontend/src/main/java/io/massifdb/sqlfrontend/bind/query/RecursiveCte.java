@@ -97,6 +97,25 @@ final class RecursiveCte {
     return iterate(union, Ctes.named(cte, SetOperations.combine(union, seeds)), shared);
   }
 
+  /// Only a modifier, such as a length, may be lost between the seed and the whole.
+  private void requireSameKinds(List<SqlType> ofSeed, List<SqlType> overall) {
+    for (int i = 0; i < ofSeed.size(); i++) {
+      if (!ofSeed.get(i).sameKind(overall.get(i)) && !binding.isLenient()) {
+        throw Errors.at(
+            cte.position(),
+            new SqlException(
+                    SqlState.DATATYPE_MISMATCH,
+                    "recursive query \"%s\" column %d has type %s in non-recursive term but type %s overall"
+                        .formatted(
+                            cte.name(),
+                            i + 1,
+                            ofSeed.get(i).displayName(),
+                            overall.get(i).displayName()))
+                .withHint("Cast the output of the non-recursive term to the correct type."));
+      }
+    }
+  }
+
   private BoundQuery iterate(QueryBody.SetOperation union, BoundQuery seed, Scope shared) {
     QueryExpr written = union.operands().getLast();
     SearchAndCycle extras = new SearchAndCycle(cte, seed.names(), shared);
@@ -128,6 +147,7 @@ final class RecursiveCte {
     List<SqlType> types = SetOperations.types(union, both).subList(0, seed.columns().size());
     OpenQuery first = OpenQuery.of(shared, seed);
     if (!types.equals(Value.types(first.values())) && widenings++ < WIDENINGS_MAX) {
+      requireSameKinds(Value.types(first.values()), types);
       List<RexNode> values = new ArrayList<>();
       Coercion coercion = new Coercion(binding);
       first.values().forEach(it -> values.add(coercion.explicit(it, types.get(values.size()), 0)));

@@ -17,6 +17,7 @@ import io.massifdb.sqlfrontend.bind.expression.TableEntries;
 import io.massifdb.sqlfrontend.bind.result.Access;
 import io.massifdb.sqlfrontend.bind.result.BoundQuery;
 import io.massifdb.sqlfrontend.bind.result.Heading;
+import io.massifdb.sqlfrontend.bind.scope.AccessLog;
 import io.massifdb.sqlfrontend.bind.scope.Attribute;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.NamedQuery;
@@ -168,17 +169,18 @@ public final class Relations {
   }
 
   private BoundQuery view(TableDescriptor view, @Nullable RowLock lock) {
-    Scope inside =
-        Scope.root(binding, scope.access().through(TablePolicies.currentDescriptor(view, binding)));
+    AccessLog access = scope.access().through(TablePolicies.currentDescriptor(view, binding));
     RowLocks locks = new RowLocks(lock, List.of());
     Supplier<BoundQuery> query =
-        () -> QueryBinder.bind(definition(view), inside, locks, Ctes.Steps.NONE).finish();
+        () ->
+            QueryBinder.bind(definition(view), Scope.root(binding, access), locks, Ctes.Steps.NONE)
+                .finish();
     if (lock != null) {
       return query.get();
     }
     NamedQuery reused = binding.views().get(view.id());
     if (reused == null) {
-      reused = ReusedQuery.ofView(view.name(), query, binding);
+      reused = ReusedQuery.ofView(view.name(), () -> binding.ofStored(query), binding);
       binding.views().put(view.id(), reused);
     }
     return reused.read(0);

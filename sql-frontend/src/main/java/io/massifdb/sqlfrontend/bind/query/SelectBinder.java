@@ -50,7 +50,8 @@ final class SelectBinder {
     new Windows(scope).define(select.windows());
     List<Output> outputs = TargetList.bind(select.targets(), scope.in(Clause.SELECT));
 
-    Rows rows = from.rows().filter(condition(select.where(), scope.in(Clause.WHERE), "WHERE"));
+    RexNode where = condition(select.where(), scope.in(Clause.WHERE), "WHERE");
+    Rows rows = from.rows().filter(where);
     RexNode having = condition(select.having(), scope.in(Clause.HAVING), "HAVING");
     if (givesKeys) {
       outputs = new ArrayList<>(outputs);
@@ -61,6 +62,14 @@ final class SelectBinder {
         new Ordering(
             query, select.distinct(), select.distinctOn(), targets, scope.in(Clause.ORDER_BY));
 
+    if (!locks.equals(RowLocks.NONE) && !scope.binding().isLenient()) {
+      RowLocks.noteFilter(where, scope.level());
+      if (query.locks().isEmpty()) {
+        // The lock is that of an outer query, whose conditions may reject the padded rows.
+        scope.level().noteFilterOfPadding();
+      }
+      locks.requireLockableRows(scope.level());
+    }
     boolean groups =
         !select.groupBy().isEmpty()
             || select.having() != null

@@ -82,9 +82,12 @@ final class SetOperations {
       for (OpenQuery operand : operands) {
         column.add(operand.outputs().get(i).value());
       }
-      types.add(
-          new Coercion(operands.getFirst().scope().binding())
-              .columnType(operation.kind().toString(), column));
+      Coercion coercion = new Coercion(operands.getFirst().scope().binding());
+      // PostgreSQL resolves two operands at a time, so the first two settle on text if untyped.
+      if (column.size() > 2 && column.get(0).isUnknown() && column.get(1).isUnknown()) {
+        column.set(0, Value.of(coercion.resolveUnknown(column.get(0))));
+      }
+      types.add(coercion.columnType(operation.kind().toString(), column));
     }
     return types;
   }

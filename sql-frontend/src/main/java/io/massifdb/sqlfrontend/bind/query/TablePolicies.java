@@ -28,6 +28,7 @@ import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
 import io.massifdb.sqlfrontend.bind.scope.Rows;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.tree.Expr;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -303,8 +304,8 @@ public final class TablePolicies {
       Scope inside =
           new Scope(
               binding, null, scope.level(), Namespace.of(entry), Map.of(), Clause.POLICY, access);
-      return new ExpressionBinder(inside)
-          .condition(SqlParser.parseExpression(sql).node(), "POLICY");
+      Expr condition = SqlParser.parseExpression(sql).node();
+      return binding.ofStored(() -> new ExpressionBinder(inside).condition(condition, "POLICY"));
     } finally {
       binding.openPolicies().remove(policy.id());
     }

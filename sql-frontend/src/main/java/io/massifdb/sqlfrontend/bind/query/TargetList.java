@@ -125,6 +125,9 @@ public final class TargetList {
         switch (key) {
           case Expr.Literal number when number.kind() == Expr.Literal.Kind.INTEGER ->
               numbered(number, clause);
+          case Expr.Literal other when !other.stored() && !scope.binding().isLenient() ->
+              throw Errors.at(
+                  other.position(), SqlState.SYNTAX_ERROR, "non-integer constant in " + clause);
           case Expr.ColumnRef name when name.parts().size() == 1 -> named(name, clause);
           default -> -1;
         };

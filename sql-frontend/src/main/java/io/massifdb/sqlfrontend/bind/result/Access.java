@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.bind.result;
 
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Publication;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.call.HistoryAccess;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,9 @@ public sealed interface Access {
 
   /// Naming or searching a schema requires USAGE.
   record OnSchema(long schemaId) implements Access {}
+
+  /// Calling a function of an extension requires EXECUTE, also inside a view.
+  record OnFunction(long databaseId, Function function) implements Access {}
 
   /// Writing a large object requires a read-write transaction.
   record LargeObjectWrite() implements Access {}

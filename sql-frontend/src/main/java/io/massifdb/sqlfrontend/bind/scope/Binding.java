@@ -1,6 +1,10 @@
 package io.massifdb.sqlfrontend.bind.scope;
 
 import io.massifdb.expression.Limits;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.Extension;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.context.BindContext;
@@ -79,14 +83,35 @@ public final class Binding {
     return parameters;
   }
 
-  /// Whether the pass accepts two things that PostgreSQL rejects but released versions accepted: an
-  /// all-NULL column stays untyped, and an ORDER BY expression may name a result column.
+  /// Whether to accept the few forms that PostgreSQL refuses but that a stored definition may have,
+  /// such as an all-NULL column that is used as a number.
   public boolean isLenient() {
     return lenient;
   }
 
-  public void setLenient(boolean value) {
-    lenient = value;
+  /// Binds the text of a stored definition: by PostgreSQL's rules if it follows them, and otherwise
+  /// [leniently](#isLenient). A view must stay readable, whenever it was created.
+  public <T> T ofStored(Supplier<T> work) {
+    try {
+      return work.get();
+    } catch (SqlException e) {
+      if (lenient || !isRefusal(e)) {
+        throw e;
+      }
+      resolutions.forgetConversions();
+      lenient = true;
+      try {
+        return work.get();
+      } catch (SqlException second) {
+        throw isRefusal(second) ? e : second;
+      } finally {
+        lenient = false;
+      }
+    }
+  }
+
+  private static boolean isRefusal(SqlException e) {
+    return e.state().code().startsWith("42") || e.state().equals(SqlState.FEATURE_NOT_SUPPORTED);
   }
 
   /// The first root is that of the statement's own text.
@@ -119,6 +144,14 @@ public final class Binding {
   /// volatility.
   public void noteRoutine() {
     callsWritingFunction = true;
+  }
+
+  /// Records the call of a function of the library, which needs a privilege if it is an
+  /// extension's.
+  public void noteFunction(Function function) {
+    if (Extension.of(function) != null) {
+      accesses.add(new Access.OnFunction(context.databaseId(), function));
+    }
   }
 
   public void noteWritingFunction() {

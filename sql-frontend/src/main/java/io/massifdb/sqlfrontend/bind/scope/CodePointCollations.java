@@ -4,6 +4,7 @@ import io.massifdb.expression.call.AsciiFunctions;
 import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.tree.Expr;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -25,6 +26,10 @@ public final class CodePointCollations {
     ignored = true;
   }
 
+  public boolean areIgnored() {
+    return ignored;
+  }
+
   /// Returns the collation of an operation on these values. COLLATE overrides that of a column.
   public String of(List<Value> values) {
     if (ignored) {
@@ -38,9 +43,13 @@ public final class CodePointCollations {
       }
       implied = implied.isEmpty() ? implied(value) : implied;
     }
-    return implied.isEmpty() || Each.any(values, it -> it.type().collation() != null)
-        ? ""
-        : implied;
+    return implied.isEmpty() || Each.any(values, it -> hasOwn(it.type())) ? "" : implied;
+  }
+
+  /// Whether the type has a collation that overrides "C". That of the database does not.
+  public static boolean hasOwn(SqlType type) {
+    Collation stated = type.statedCollation();
+    return type.collation() != null && stated != null && !stated.isDefault();
   }
 
   private String implied(Value value) {
@@ -53,7 +62,8 @@ public final class CodePointCollations {
 
   /// Notes the collation of an expression whose operands have been bound and noted.
   public void derive(Expr expression, Value value) {
-    if (!value.type().isCollatable() || value.type().statedCollation() != null) {
+    Collation stated = value.type().statedCollation();
+    if (!value.type().isCollatable() || (stated != null && !stated.isDefault())) {
       return;
     }
     note(expression, implied(value));

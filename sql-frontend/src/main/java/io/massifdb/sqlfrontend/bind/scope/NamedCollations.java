@@ -4,8 +4,10 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.name.CatalogCollations;
 import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.collation.Collation;
+import io.massifdb.sqlfrontend.bind.context.BindContext;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Trees;
@@ -67,6 +69,15 @@ public final class NamedCollations {
   public static boolean areStale(TableDescriptor table, CatalogSnapshot catalog) {
     return !table.properties().collationVersion().equals(Collation.actualVersion())
         && !withRoutines(table, catalog).isEmpty();
+  }
+
+  /// Looks up the name of a COLLATE clause; 42704 when there is no such collation.
+  public static Collation resolve(Expr.Collate clause, BindContext context) {
+    CatalogCollations known = new CatalogCollations(context.catalog(), context.databaseId());
+    Collation written = Collation.named(clause.name());
+    return clause.stored()
+        ? known.resolveStored(written)
+        : known.resolve(written, context.searchPath());
   }
 
   /// Returns the collation that a COLLATE clause means in the scope. In a table's own definition it

@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.bind.scope;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.tree.FromItem;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -13,29 +14,35 @@ import java.util.stream.Collectors;
 /// The names that a FROM clause, or part of one, makes visible: entries for qualified names, and
 /// columns for bare names in the order of `*`.
 public final class Namespace {
-  public static final Namespace EMPTY = new Namespace(List.of(), List.of());
+  public static final Namespace EMPTY = new Namespace(List.of(), List.of(), List.of());
 
   /// Longer lists of columns are searched by an index.
   private static final int SCANNED_MAX = 64;
 
   private final List<RangeEntry> entries;
   private final List<Attribute> columns;
+  private final List<RangeEntry> unjoined;
   private final boolean lastResort;
   private final IdentityHashMap<List<Attribute>, Map<String, List<Attribute>>> indexes =
       new IdentityHashMap<>(0);
 
-  private Namespace(List<RangeEntry> entries, List<Attribute> columns) {
-    this(entries, columns, false);
+  private Namespace(List<RangeEntry> entries, List<Attribute> columns, List<RangeEntry> unjoined) {
+    this(entries, columns, unjoined, false);
   }
 
-  private Namespace(List<RangeEntry> entries, List<Attribute> columns, boolean lastResort) {
+  private Namespace(
+      List<RangeEntry> entries,
+      List<Attribute> columns,
+      List<RangeEntry> unjoined,
+      boolean lastResort) {
+    this.unjoined = unjoined;
     this.lastResort = lastResort;
     this.entries = entries;
     this.columns = columns;
   }
 
   public static Namespace of(RangeEntry entry) {
-    return new Namespace(List.of(entry), entry.attributes());
+    return new Namespace(List.of(entry), entry.attributes(), List.of(entry));
   }
 
   public List<RangeEntry> entries() {
@@ -46,10 +53,15 @@ public final class Namespace {
     return columns;
   }
 
+  /// The entries whose system columns a bare name finds. A JOIN passes none of them on.
+  public List<RangeEntry> unjoined() {
+    return unjoined;
+  }
+
   /// Returns a copy that is searched only if a name resolves nowhere else, not even in an outer
   /// query.
   public Namespace asLastResort() {
-    return new Namespace(entries, columns, true);
+    return new Namespace(entries, columns, List.of(), true);
   }
 
   public boolean isLastResort() {
@@ -78,7 +90,10 @@ public final class Namespace {
   public Namespace beside(Namespace right) {
     return entries.isEmpty()
         ? right
-        : new Namespace(Rows.concat(entries, right.entries), Rows.concat(columns, right.columns));
+        : new Namespace(
+            Rows.concat(entries, right.entries),
+            Rows.concat(columns, right.columns),
+            Rows.concat(unjoined, right.unjoined));
   }
 
   private static boolean areDifferentTables(RangeEntry first, RangeEntry second) {
@@ -95,12 +110,13 @@ public final class Namespace {
     int width = entries.getFirst().attributes().size();
     return new Namespace(
         Rows.concat(List.of(entry), entries.subList(1, entries.size())),
-        Rows.concat(entry.attributes(), columns.subList(width, columns.size())));
+        Rows.concat(entry.attributes(), columns.subList(width, columns.size())),
+        Each.map(unjoined, it -> it.equals(entries.getFirst()) ? entry : it));
   }
 
-  /// The same entries with other columns for bare names: USING merges some.
+  /// The same entries, of which bare names find only these columns, and no system column.
   public Namespace withColumns(List<Attribute> others) {
-    return new Namespace(entries, others);
+    return new Namespace(entries, others, List.of());
   }
 
   /// The columns of that name among these: the namespace's own, or those of one of its entries.

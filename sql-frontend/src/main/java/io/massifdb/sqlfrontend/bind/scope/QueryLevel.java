@@ -89,6 +89,7 @@ public final class QueryLevel {
   private final Map<Object, List<Integer>> volatileCalls = new HashMap<>();
 
   private @Nullable RexNode mergeAction;
+  private boolean filtersPadding;
 
   QueryLevel(int depth) {
     this.depth = depth;
@@ -116,6 +117,15 @@ public final class QueryLevel {
 
   public void setMergeAction(RexNode action) {
     mergeAction = action;
+  }
+
+  /// Whether WHERE or an inner join tests a column on the nullable side of an outer join.
+  public boolean filtersPadding() {
+    return filtersPadding;
+  }
+
+  public void noteFilterOfPadding() {
+    filtersPadding = true;
   }
 
   /// The number of enclosing queries.

@@ -52,6 +52,7 @@ public final class Resolutions {
       new IdentityHashMap<>();
   private final IdentityHashMap<Expr, SqlType> types = new IdentityHashMap<>();
   private final IdentityHashMap<Expr, SqlType> conversions = new IdentityHashMap<>();
+  private final IdentityHashMap<Expr, SqlType> comparedAs = new IdentityHashMap<>();
   private final IdentityHashMap<Expr, List<Attribute>> columns = new IdentityHashMap<>();
   private final IdentityHashMap<Expr, RangeEntry> wholeRows = new IdentityHashMap<>();
   private final IdentityHashMap<Expr, Integer> results = new IdentityHashMap<>();
@@ -108,6 +109,15 @@ public final class Resolutions {
     if (keeps) {
       conversions.clear();
     }
+  }
+
+  /// The type that the left side of IN takes for its comparison with this item of the list.
+  public @Nullable SqlType comparedAs(Expr item) {
+    return comparedAs.get(item);
+  }
+
+  public void noteComparedAs(@Nullable Expr item, SqlType type) {
+    put(comparedAs, item, type.withCollation(null));
   }
 
   /// The one column of a name, or all of an expanded star.

@@ -1,11 +1,11 @@
 package io.massifdb.sqlfrontend.bind.scope;
 
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Trees;
-import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rex.RexDynamicParam;
 import org.apache.calcite.rex.RexLiteral;
@@ -23,10 +23,27 @@ public record Value(
     return new Value(rex, TypeFactory.sqlType(rex.getType()), null, null);
   }
 
+  /// Returns the types by which to resolve an operation on the values. A string constant with
+  /// COLLATE counts as text, but still takes the type of a string that compares by other rules.
   public static List<SqlType> types(List<Value> values) {
-    List<SqlType> types = new ArrayList<>(values.size());
-    values.forEach(value -> types.add(value.type));
-    return types;
+    boolean adapts =
+        Each.any(
+            values, it -> it.type.kind() == TypeKind.CHAR || it.type.kind() == TypeKind.CITEXT);
+    return Each.map(
+        values,
+        it ->
+            adapts && it.collatedConstant() != null
+                ? SqlType.UNKNOWN.withCollation(it.type.statedCollation())
+                : it.type);
+  }
+
+  /// Returns the string constant if the value is one with a COLLATE clause, else null.
+  public @Nullable Expr collatedConstant() {
+    return source instanceof Expr.Collate clause
+            && clause.operand() instanceof Expr.Literal literal
+            && literal.kind() == Expr.Literal.Kind.STRING
+        ? literal
+        : null;
   }
 
   public boolean isUnknown() {

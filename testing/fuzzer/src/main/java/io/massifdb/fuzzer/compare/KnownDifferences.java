@@ -28,13 +28,6 @@ public final class KnownDifferences {
                       && !says(answers.expected(), "FROM-clause entry")
                       && answers.failedHere("42P01", "missing FROM-clause entry for table")),
           new Rule(
-              "names across a comma",
-              (_, answers) ->
-                  answers.expected() instanceof Failure failure
-                      && failure.state().equals("42P01")
-                      && failure.message().contains("invalid reference to FROM-clause entry")
-                      && !says(answers.actual(), "FROM-clause entry")),
-          new Rule(
               "arrays of varchar and of text",
               (_, answers) ->
                   says(answers.expected(), "character varying[]")

@@ -26,6 +26,7 @@ public final class Server implements AutoCloseable {
   private final Properties properties;
   private @Nullable Connection connection;
   private @Nullable Statement statement;
+  private boolean reports18;
 
   public Server(String url, Properties properties) {
     this(url, properties, SCHEMA);
@@ -47,7 +48,13 @@ public final class Server implements AutoCloseable {
 
   /// Whether the server reports version 18, so that cases may use the SQL of PostgreSQL 16 to 18.
   public boolean knowsNewerSql() throws SQLException {
-    return open().getConnection().getMetaData().getDatabaseMajorVersion() >= 18;
+    var _ = open();
+    return reports18;
+  }
+
+  /// As [#knowsNewerSql], for a server that has been connected to.
+  public boolean reports18() {
+    return reports18;
   }
 
   /// Whether `CREATE EXTENSION vector` would work.
@@ -86,6 +93,10 @@ public final class Server implements AutoCloseable {
       String state = Objects.requireNonNullElse(e.getSQLState(), "");
       if (state.startsWith("08")) {
         close();
+      }
+      if (state.equals("23001") && !reports18) {
+        // MassifDB always gives RESTRICT this code of its own, which PostgreSQL 15 lacks.
+        state = "23503";
       }
       return new Outcome.Failure(state, Objects.requireNonNullElse(e.getMessage(), ""));
     }
@@ -132,6 +143,7 @@ public final class Server implements AutoCloseable {
   private Statement open() throws SQLException {
     if (statement == null || connection == null || connection.isClosed()) {
       connection = DriverManager.getConnection(url, properties);
+      reports18 = connection.getMetaData().getDatabaseMajorVersion() >= 18;
       statement = connection.createStatement();
       statement.execute("SET search_path = " + searchPath);
       statement.execute("SET statement_timeout = '10s'");

@@ -121,12 +121,6 @@ final class CrossAllowances {
               failure -> concernsARow(failure) || isInvalidDdl(failure),
               Effect.CHANGE),
           new Leniency(
-              "PostgreSQL refuses to reindex a partitioned table in a transaction block",
-              "REINDEX .*",
-              "25001 .*",
-              _ -> false,
-              Effect.CHANGE),
-          new Leniency(
               "PostgreSQL prunes no partition without a replica identity by a parameter",
               "(CALL|SELECT|EXECUTE) .*",
               ".*_p\\w+\" because it does not have a replica identity.*",
@@ -138,9 +132,6 @@ final class CrossAllowances {
               "(23505|23P01) .*",
               _ -> false,
               Effect.KEYS_TO_CHECK));
-
-  private static final Pattern TRIGGER_MODE =
-      Pattern.compile("ALTER TABLE (\\w+) (DISABLE|ENABLE ALWAYS) TRIGGER \\w+");
 
   private static final Pattern REFERENCED = Pattern.compile("Table \"(\\w+)\" references");
 
@@ -198,10 +189,7 @@ final class CrossAllowances {
                   + " triggers",
               Effect.CHANGE));
     }
-    Matcher mode = TRIGGER_MODE.matcher(sql);
-    return mode.matches() && first.state().equals("42704") && hasNoTriggers(mode.group(1), massif)
-        ? Optional.of(new Allowance("MassifDB only warns of a missing trigger", Effect.NONE))
-        : Optional.empty();
+    return Optional.empty();
   }
 
   /// PostgreSQL's error does not name the privilege, and MassifDB must still demand the other one.
@@ -221,12 +209,6 @@ final class CrossAllowances {
             + "'::regclass"
             + " AND pg_get_constraintdef(oid) NOT LIKE '%NOT ENFORCED%'";
     return CrossDifference.require(massif, query).isEmpty();
-  }
-
-  private static boolean hasNoTriggers(String table, Server massif) throws CrossDifference {
-    return CrossDifference.require(
-            massif, "SELECT tgname FROM pg_trigger WHERE tgrelid = '" + table + "'::regclass")
-        .isEmpty();
   }
 
   /// A statement that breaks several rules may report any of them.

@@ -68,6 +68,11 @@ final class CrossDraft {
     return has(feature) && choices.percent(percent);
   }
 
+  /// Whether the other server is PostgreSQL 18.
+  boolean isBeside18() {
+    return newerSql;
+  }
+
   /// Whether to use the SQL of PostgreSQL 16 to 18 here. A case without it draws nothing, so its
   /// seed gives the same steps as ever.
   boolean usesNewerSql(int percent) {

@@ -163,8 +163,11 @@ final class CrossRules {
   }
 
   private String log(String detail) {
-    return "INSERT INTO %s VALUES (TG_NAME || ' ' || TG_TABLE_NAME, TG_OP, current_user, %s);"
-        .formatted(audit(), detail);
+    // PostgreSQL 15 runs an AFTER trigger as the role that is current when it fires.
+    String role =
+        draft.isBeside18() ? "current_user" : "CASE WHEN TG_WHEN <> 'AFTER' THEN current_user END";
+    return "INSERT INTO %s VALUES (TG_NAME || ' ' || TG_TABLE_NAME, TG_OP, %s, %s);"
+        .formatted(audit(), role, detail);
   }
 
   /// A BEFORE trigger may not read the generated columns of NEW.
@@ -279,7 +282,11 @@ final class CrossRules {
           revoke + NEXT + "GRANT SELECT (id, k, n), UPDATE (n) ON " + relation + " TO " + role;
       case 3 -> "GRANT " + privilege + " ON " + relation + " TO " + choices.any(role, "PUBLIC");
       case 4 -> "GRANT " + group() + " TO " + choices.any("fuzz_bob", "fuzz_eve");
-      case 5 -> "ALTER ROLE " + role + choices.any(" BYPASSRLS", " NOINHERIT");
+      // In PostgreSQL 15, NOINHERIT also changes the memberships that exist.
+      case 5 ->
+          "ALTER ROLE "
+              + role
+              + choices.any(" BYPASSRLS", draft.isBeside18() ? " NOINHERIT" : " NOBYPASSRLS");
       case 6 -> "REASSIGN OWNED BY " + role + " TO " + draft.role();
       case 7 -> grantChain(relation, role);
       default -> "ALTER TABLE " + relation + " OWNER TO " + role;

@@ -38,6 +38,15 @@ final class CrossTtl {
       ORDER BY 1\
       """;
 
+  /// A job refuses a routine that another role owns, so a superuser takes them over for the step.
+  private static final String OWNERS =
+      """
+      SELECT format('%s OWNER TO %s', oid::regprocedure, proowner::regrole) FROM pg_proc
+      WHERE prokind = 'f' AND NOT prosecdef
+        AND proowner IN (SELECT oid FROM pg_roles WHERE NOT rolsuper)
+      ORDER BY 1\
+      """;
+
   private final CrossServers servers;
   private final Consumer<String> printLine;
 
@@ -78,8 +87,12 @@ final class CrossTtl {
       printLine.accept(step);
       List<String> routines = require(postgres, ROUTINES);
       alter(routines, "SET search_path = public", postgres, massif);
+      List<String> owners = require(postgres, OWNERS);
+      List<String> taken = owners.stream().map(it -> it.replaceFirst("\\w+$", "")).toList();
+      alter(taken, "CURRENT_USER", postgres, massif);
       delete(postgres, table, condition, owner.getFirst());
       expire(massif, table, condition);
+      alter(owners, "", postgres, massif);
       alter(routines, "RESET search_path", postgres, massif);
       return true;
     }

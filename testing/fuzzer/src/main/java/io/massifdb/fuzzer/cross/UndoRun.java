@@ -207,7 +207,7 @@ final class UndoRun {
     for (String change : List.of("'open' TO 'x'", "'closed' TO 'open'", "'x' TO 'closed'")) {
       run("ALTER TYPE level RENAME VALUE " + change);
     }
-    run("CREATE ROLE " + UndoCampaign.READER + "; SET ROLE " + UndoCampaign.READER);
+    run("CREATE ROLE %s IN ROLE pg_read_history; SET ROLE %1$s".formatted(UndoCampaign.READER));
     String query = "SELECT n FROM graded";
     String past = query + CrossPast.clause("moment");
     script.append(query).append(NEXT).append(past).append(NEXT);

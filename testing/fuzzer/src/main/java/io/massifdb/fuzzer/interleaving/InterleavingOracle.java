@@ -26,6 +26,10 @@ final class InterleavingOracle {
   private static final String NOWAIT =
       "steps cut because PostgreSQL waits for a row despite NOWAIT";
 
+  /// PostgreSQL 18 and MassifDB let such a request pass a waiter that its session blocks anyway.
+  private static final String OWN_WAITER =
+      "steps cut because PostgreSQL 15 fails behind a waiter that it blocks";
+
   private sealed interface Attempt {}
 
   private record Decided(InterleavingTrace trace) implements Attempt {}
@@ -69,6 +73,12 @@ final class InterleavingOracle {
                 1,
                 (waits, millis) ->
                     millis > 0 && waits.values().stream().noneMatch(it -> it.blockers().isEmpty()));
+        Step last = play.lastStep();
+        if (!postgres.observer().reports18()
+            && last.sql().matches("LOCK TABLE .* NOWAIT|.*try_advisory.*")
+            && before.values().stream().anyMatch(it -> it.blockers().contains(last.connection()))) {
+          return new Cut(play.latestOf(Set.of(last.connection())), OWN_WAITER);
+        }
         Set<Integer> racing = racing(before, after, tested.replacesRelation(play.lastStep()));
         if (!racing.isEmpty()) {
           return new Cut(play.latestOf(racing), RACE);

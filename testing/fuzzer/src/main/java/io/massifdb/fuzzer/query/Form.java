@@ -29,6 +29,10 @@ public enum Form {
   VIEWS_AND_DDL,
   /// Values that are equal but differ in form, and conditions that tell them apart.
   EQUAL_VALUES,
+  /// IN lists of columns and constants whose types differ.
+  MIXED_COMPARISONS,
+  /// Names, order and lifetime of `ctid`, `xmin` and `tableoid`.
+  SYSTEM_COLUMNS,
   /// Infinite intervals, the provider `builtin`, and searches under nondeterministic collations.
   NEWER_VALUES,
   /// The constructors and query functions of SQL/JSON, and JSON_TABLE.

@@ -51,6 +51,8 @@ public final class FormGenerator {
           case POLICIES -> new PolicyForm(choices, queries, table, tables).statements();
           case ROUTINES -> new RoutineForm(choices, queries, table, row).statements();
           case TYPES -> new TypeForm(choices).statements();
+          case MIXED_COMPARISONS -> new MixedComparisonForm(choices).statements();
+          case SYSTEM_COLUMNS -> new SystemColumnForm(choices).statements();
           case RECORDS -> records();
           case TRIGGERS -> new TriggerForm(choices).statements();
           case PARTITIONS -> new PartitionForm(choices, queries, table).statements();

@@ -43,6 +43,14 @@ final class PolicyForm {
         sql(
             choices.any("DELETE FROM guarded", "UPDATE guarded SET id = id + 1000"),
             Tree.option(" WHERE ", condition())));
+    if (choices.percent(30)) {
+      // Policies for SELECT apply only if the MERGE reads a column.
+      statements.add(
+          sql(
+              "MERGE INTO guarded USING (VALUES (1)) s ON "
+                  + choices.any("true", "id IS NOT NULL")
+                  + " WHEN MATCHED THEN DELETE"));
+    }
     statements.add(sql("SELECT * FROM guarded", Tree.option(" WHERE ", condition())));
     return statements;
   }

@@ -142,6 +142,8 @@ class HistoryRestoreTest {
         "GRANT SELECT ON secret, open TO @");
     String then = moment();
     sql(admin, "REVOKE SELECT ON secret FROM @", "UPDATE open SET a = 2");
+    refused(owner, "42501", "CREATE DATABASE @_2 TEMPLATE @" + then);
+    sql(admin, "GRANT pg_read_history TO @");
     sql(owner, "CREATE DATABASE @_2 TEMPLATE @" + then);
     try (Connection clone = open("@", "@_2")) {
       refused(clone, "42501", "TABLE secret");

@@ -111,6 +111,10 @@ class RestoreClusterTest {
       String oid = "SELECT 'accounts'::regclass::oid";
       assertThat(rows(target, oid)).isNotEqualTo(rows(source, oid));
       assertThat(rows(target, "SELECT relname FROM pg_class WHERE relname = 'fleeting'")).isEmpty();
+      try (Connection german = TARGET.connect(0, "massif", "german")) {
+        assertThat(rows(german, "SELECT word FROM words WHERE word < 'c' ORDER BY word"))
+            .containsExactly("Äpfel", "birne");
+      }
       compareDefinitions();
       compareDumps();
       use(target);
@@ -118,12 +122,14 @@ class RestoreClusterTest {
   }
 
   private static void fill(Connection source) throws SQLException, IOException {
-    String[] parts = Files.readString(FIXTURES.resolve("objects.sql")).split("\\\\connect other");
+    String[] parts = Files.readString(FIXTURES.resolve("objects.sql")).split("\\\\connect \\w+");
     runScript(source, parts[0]);
     run(source, MORE.toArray(String[]::new));
-    try (Connection other = SOURCE.connect(0, "massif", "other");
+    try (Connection german = SOURCE.connect(0, "massif", "german");
+        Connection other = SOURCE.connect(0, "massif", "other");
         Connection defined = SOURCE.connect(0, "massif", "defined")) {
-      runScript(other, parts[1]);
+      runScript(german, parts[1]);
+      runScript(other, parts[2]);
       run(other, "SELECT lo_from_bytea(0, 'elsewhere')");
       defined.setAutoCommit(false);
       run(defined, Files.readString(Path.of("src/test/resources/postgresql/definition-texts.sql")));
@@ -146,7 +152,10 @@ class RestoreClusterTest {
                 .filter(line -> line.startsWith("SELECT") && !line.contains(":past"))
                 .filter(line -> !line.contains("FROM late") && !line.contains("massif_jobs"))
                 // A restored database must not read the slot of the original.
-                .filter(line -> !line.contains("FROM pg_subscription")),
+                .filter(line -> !line.contains("FROM pg_subscription"))
+                // A restored row has a ctid of its own, which a view must show too.
+                .map(line -> line.replace("address::text", "address = places.ctid"))
+                .map(line -> line.replace("(SELECT name FROM towns WHERE ctid = place)", "place")),
             READS.stream())
         .toList();
   }

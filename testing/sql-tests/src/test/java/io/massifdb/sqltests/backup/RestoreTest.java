@@ -326,7 +326,7 @@ class RestoreTest {
   }
 
   @Test
-  void aRenamedTableBindsToLiveTablesAndSequences() throws SQLException {
+  void aTableBindsToLiveTablesAndSequences() throws SQLException {
     run(
         session,
         "CREATE SEQUENCE shared",
@@ -336,22 +336,93 @@ class RestoreTest {
         "INSERT INTO parent VALUES (1)",
         "INSERT INTO child (p) VALUES (1), (1)");
     backUp("");
-    String beside = "RESTORE TABLE child" + latest + " WITH new_table_name = ";
+    String restore = "RESTORE TABLE child" + latest;
     run(
         session,
-        "TRUNCATE parent CASCADE",
+        "DROP TABLE child",
+        "TRUNCATE parent",
         "ALTER SEQUENCE shared RESTART",
         "ALTER TABLE parent ALTER id TYPE bigint");
-    refused("23503", "Key (p)=(1)", beside + "'old'");
-    refused("0A000", "detached", beside + "'old', detached");
-    run(session, beside + "'loose', skip_missing_foreign_keys", "INSERT INTO parent VALUES (1)");
+    refused("23503", "Key (p)=(1)", restore);
+    refused("0A000", "detached", restore + " WITH detached");
+    run(session, restore + " WITH new_table_name = 'loose'", "INSERT INTO parent VALUES (1)");
     assertThat(rows(session, "SELECT nextval('shared'), setval('shared', 50)"))
         .containsExactly("3|50");
-    run(session, beside + "'old'");
-    assertThat(rows(session, "INSERT INTO old (p) VALUES (1) RETURNING id, n"))
+    run(session, restore);
+    assertThat(rows(session, "INSERT INTO child (p) VALUES (1) RETURNING id, n"))
         .containsExactly("3|51");
-    refused("23503", "\"old\"", "DELETE FROM parent");
-    refused("23505", "old_pkey", "INSERT INTO old (id) VALUES (1)");
+    refused("23503", "\"child\"", "DELETE FROM parent");
+    refused("23505", "loose_pkey", "INSERT INTO loose (id) VALUES (1)");
+  }
+
+  @Test
+  void aTypeComesWithTheTableWhoseRowTypeItUses() throws SQLException {
+    run(
+        session,
+        "CREATE TABLE address (city text)",
+        "CREATE TYPE delivery AS (place address, day int)",
+        "CREATE TABLE parcel (d delivery)",
+        "INSERT INTO parcel VALUES (ROW(ROW('Oslo'), 2))");
+    backUp("");
+    run(session, "DROP TABLE parcel", "RESTORE TABLE parcel" + latest);
+    run(session, "DROP TABLE parcel", "DROP TYPE delivery", "RESTORE TABLE parcel" + latest);
+    run(session, "DROP TABLE parcel", "DROP TYPE delivery", "ALTER TABLE address ADD zip int");
+    refused("42704", "another row type", "RESTORE TABLE parcel" + latest);
+    run(session, "DROP TABLE address");
+    refused("42704", "needs table \"public.address\"", "RESTORE TABLE parcel" + latest);
+    run(session, "RESTORE TABLE parcel, address" + latest);
+    String then = rows(session, "SELECT massif_cluster_time()").getFirst();
+    run(session, "DROP TABLE parcel", "RESTORE TABLE parcel AS OF SYSTEM TIME '" + then + "'");
+    run(session, "ALTER TABLE address RENAME city TO town");
+    assertThat(rows(session, "SELECT ((d).place).town FROM parcel")).containsExactly("Oslo");
+    refused("2BP01", "address", "DROP TABLE address");
+  }
+
+  @Test
+  void aRestartThatNobodyHasUsedIsInTheBackup() throws SQLException {
+    run(
+        session,
+        "CREATE SEQUENCE used; CREATE SEQUENCE unused",
+        "SELECT setval('used', 500), setval('unused', 500)",
+        """
+        BEGIN; ALTER SEQUENCE used RESTART 7; SELECT nextval('used');
+        ALTER SEQUENCE unused RESTART; COMMIT\
+        """,
+        "ALTER SEQUENCE used CACHE 1");
+    backUp("");
+    String next = "SELECT nextval('used'), nextval('unused')";
+    assertThat(rows(session, next)).containsExactly("8|1");
+    run(session, "DROP SEQUENCE used, unused", "RESTORE TABLE used, unused" + latest);
+    assertThat(rows(session, next)).containsExactly("8|1");
+  }
+
+  @Test
+  void aRenamedCopyKeepsOnlyTheKeysToItself() throws SQLException {
+    run(
+        session,
+        "CREATE TABLE parent (id int PRIMARY KEY)",
+        """
+        CREATE TABLE child (id int PRIMARY KEY, above int REFERENCES child,
+          gone int REFERENCES parent ON DELETE CASCADE,
+          blank int REFERENCES parent ON DELETE SET NULL, held int REFERENCES parent)
+          PARTITION BY RANGE (id)\
+        """,
+        "CREATE TABLE child_all PARTITION OF child DEFAULT",
+        "INSERT INTO parent VALUES (1)",
+        "INSERT INTO child VALUES (1, 1, 1, 1, 1)");
+    backUp("");
+    String then = rows(session, "SELECT massif_cluster_time()").getFirst();
+    run(
+        session,
+        "RESTORE TABLE child" + latest + " WITH new_table_name = 'saved'",
+        "RESTORE TABLE child AS OF SYSTEM TIME '" + then + "' WITH new_table_name = 'past'",
+        "DELETE FROM child",
+        "DELETE FROM parent",
+        "TRUNCATE parent CASCADE");
+    for (String copy : List.of("saved", "past")) {
+      assertThat(rows(session, "TABLE " + copy)).containsExactly("1|1|1|1|1");
+      refused("23503", "(above)=(7)", "INSERT INTO " + copy + " VALUES (2, 7)");
+    }
   }
 
   @Test

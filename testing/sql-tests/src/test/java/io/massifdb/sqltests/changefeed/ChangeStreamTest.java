@@ -233,7 +233,7 @@ class ChangeStreamTest {
   }
 
   @Test
-  void theRewritesThatAnOlderReleaseRecordedAreStillSent() throws Exception {
+  void theRowsThatAnOlderReleaseRecordedForARewriteAreNotSent() throws Exception {
     createSlot();
     long id = Long.parseLong(rows(admin, "SELECT 't'::regclass::oid").getFirst());
     var services = FeedReading.node(CLUSTER, 0).services();
@@ -252,7 +252,7 @@ class ChangeStreamTest {
     new JournalStep(put, writer.id(), 2)
         .write(primary.storageId(), JournalEntry.of(JournalEntry.Kind.RELOAD, List.of()));
     writer.commit();
-    assertThat(changes()).containsExactly("U t N[1, new]", "T0 t");
+    assertThat(changes()).containsExactly("T0 t");
   }
 
   @Test

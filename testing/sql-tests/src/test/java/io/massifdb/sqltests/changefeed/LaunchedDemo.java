@@ -20,6 +20,7 @@ public record LaunchedDemo(Process process, int port) implements AutoCloseable {
                 "demo",
                 "--no-shell",
                 "--nodes=1",
+                "--postgresql-version=15",
                 "--sql-port=" + port,
                 "--http-port=" + freePort())
             .redirectErrorStream(true)

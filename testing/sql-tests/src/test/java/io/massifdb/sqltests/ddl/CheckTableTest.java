@@ -162,7 +162,7 @@ class CheckTableTest {
   void findsOrphansOverlapsAndDuplicatesOfDeferrableKeys() throws SQLException {
     run(
         sql,
-        "CREATE TABLE kp (code char(3) PRIMARY KEY, n int UNIQUE)",
+        "CREATE TABLE kp (code char(3) PRIMARY KEY, n real UNIQUE)",
         "CREATE TABLE kc (id int PRIMARY KEY, code text CONSTRAINT by_code REFERENCES kp, n float8"
             + " CONSTRAINT by_n REFERENCES kp (n))",
         "INSERT INTO kp VALUES ('a', 1)",
@@ -307,7 +307,8 @@ class CheckTableTest {
         "CREATE TABLE o (id int UNIQUE)",
         "CREATE VIEW ov AS TABLE o",
         "CREATE ROLE other",
-        "GRANT ALL ON o TO other");
+        "GRANT ALL ON o TO other",
+        "REVOKE MAINTAIN ON o FROM other");
     fails("CHECK TABLE ov", "42809");
     fails("CHECK TABLE nosuch", "42P01");
     fails("REINDEX TABLE ov", "42809");

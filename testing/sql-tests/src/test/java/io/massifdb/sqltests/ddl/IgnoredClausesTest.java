@@ -2,12 +2,14 @@ package io.massifdb.sqltests.ddl;
 
 import static io.massifdb.sqltests.TestCluster.rows;
 import static io.massifdb.sqltests.TestCluster.run;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.sqltests.TestCluster;
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -22,7 +24,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// Nothing is accepted and dropped without a word.
 class IgnoredClausesTest {
@@ -64,19 +65,13 @@ class IgnoredClausesTest {
           """
           00000 | CREATE UNLOGGED TABLE u (a int)
           00000 | CREATE TABLE f (a int) WITH (fillfactor = 100)
-          01000 | CREATE TABLE e (a int) WITH (retention = '1 day')
-          01000 | CREATE TABLE s (a int) TABLESPACE fast
           00000 | CREATE INDEX ON t (b text_pattern_ops)
-          01000 | CREATE TABLE lasting (a int) ON COMMIT DELETE ROWS
-          01000 | CREATE DATABASE german LC_COLLATE 'de_DE.UTF-8'
-          01000 | ALTER TABLE t DISABLE TRIGGER unknown
-          00000 | ALTER TABLE t ENABLE RULE unknown
+          none  | CREATE DATABASE german LC_COLLATE 'de_DE.UTF-8'
           00000 | ALTER TABLE t RESET (fillfactor)
           00000 | ALTER TABLE t ALTER b SET STATISTICS -1
           none  | COMMENT ON SCHEMA public IS 'kept'
           00000 | COMMENT ON LANGUAGE plpgsql IS 'lost'
           00000 | COMMENT ON LARGE OBJECT 7 IS 'lost'
-          01000 | COMMENT ON SEQUENCE nosuch IS 'lost'
           00000 | VACUUM FULL t
           00000 | VACUUM (ANALYZE) pg_catalog.pg_class
           00000 | CLUSTER t USING t_pkey
@@ -88,7 +83,6 @@ class IgnoredClausesTest {
           00000 | CHECKPOINT
           00000 | CREATE OR REPLACE PROCEDURAL LANGUAGE plpgsql
           00000 | CREATE STATISTICS pairs ON a, b FROM t
-          01000 | SET quote_all_identifiers = true
           none  | CREATE USER mapping
           00000 | EXPLAIN (BUFFERS) SELECT 1
           00000 | SET enable_seqscan = off
@@ -97,10 +91,8 @@ class IgnoredClausesTest {
           00000 | SET random_page_cost = 1.1
           00000 | SET log_statement = 'all'
           00000 | CREATE USER empty PASSWORD ''
-          01000 | SET temp_tablespaces = fast
           none  | SET lc_time = 'C'
           none  | SET session_replication_role = origin
-          none  | CREATE ROLE twice LOGIN LOGIN
           none  | SET synchronize_seqscans TO off
           none  | SET default_tablespace = ''
           none  | CREATE DATABASE plain TEMPLATE template0 ENCODING 'UTF8' LC_COLLATE 'C'
@@ -126,8 +118,15 @@ class IgnoredClausesTest {
           0A000 | CREATE TRUSTED LANGUAGE plperl
           55000 | ALTER TABLE t ALTER b SET EXPRESSION AS (1)
           42601 | ALTER TABLE t SET nonsense
+          0A000 | SET quote_all_identifiers = on
+          0A000 | SET temp_tablespaces = fast
+          0A000 | CREATE DATABASE latin TEMPLATE template0 ENCODING 'LATIN1' LOCALE 'C'
+          0A000 | CREATE TABLE n (a int GENERATED ALWAYS AS IDENTITY (RESTART 5))
+          0A000 | CREATE FUNCTION f() RETURNS int SET transaction_read_only = on RETURN 1
+          0A000 | SELECT lo_create(1); SELECT count(*) FROM pg_largeobject
+          42602 | SET hnsw.ef_serch = 100
           0A000 | SET lc_numeric = 'de_DE.UTF-8'
-          0A000 | ALTER ROLE massif SET transform_null_equals = on
+          0A000 | ALTER ROLE massif SET array_nulls = off
           55000 | ALTER ROLE massif NOSUPERUSER VALID UNTIL '2020-01-01'
           55000 | ALTER ROLE massif NOLOGIN
           42809 | CHECK TABLE pg_class
@@ -150,35 +149,11 @@ class IgnoredClausesTest {
     }
   }
 
-  /// Earlier releases accepted these unchecked, and a dump must not repeat them.
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "CREATE TABLE low (a int) WITH (fillfactor = 5)",
-        "CREATE TABLE vague (a int) WITH (autovacuum_enabled = perhaps)",
-        "CREATE TABLE whole (a int) PARTITION BY LIST (a) WITH (fillfactor = 50)",
-        "CREATE INDEX ON t (a) WITH (fastupdate = on)",
-        "CREATE INDEX ON t (a text_pattern_ops)",
-        "CREATE INDEX ON t (b nosuch_ops)",
-        "ALTER TABLE t ALTER nosuch SET STATISTICS 5",
-        "ALTER TABLE t ALTER a SET COMPRESSION pglz",
-        "ALTER TABLE t ALTER a SET (n_distinct = -2)",
-        "ALTER TABLE t CLUSTER ON nosuch",
-        "CREATE STATISTICS lonely ON a FROM t"
-      })
-  void aDeclarationThatPostgresqlRefusesGivesAWarning(String sql) throws SQLException {
-    try (Connection connection = CLUSTER.connect(0)) {
-      assertThat(notices(connection, sql)).containsExactly(NOTICE, WARNING);
-    }
-  }
-
   @Test
   void vacuumAnalyzeMeasuresAndOtherFiguresAreNull() throws SQLException {
     try (Connection connection = CLUSTER.connect(0, "massif", "massif?preferQueryMode=simple")) {
       run(connection, "CREATE TABLE counted AS SELECT generate_series(1, 7) AS a");
       assertThat(notices(connection, "VACUUM ANALYZE counted")).containsExactly(NOTICE);
-      assertThat(notices(connection, "ALTER TABLE counted SET TABLESPACE fast"))
-          .containsExactly(WARNING);
       assertThat(
               rows(
                   connection,
@@ -252,9 +227,7 @@ class IgnoredClausesTest {
     try (Connection connection = CLUSTER.connect(0)) {
       for (String sql :
           List.of(
-              "CREATE VIEW unchecked AS SELECT DISTINCT a FROM t WITH CHECK OPTION",
-              "ALTER VIEW v SET (check_option = local)",
-              "CREATE DOMAIN code AS text COLLATE \"C\"",
+              "CREATE DOMAIN code AS text COLLATE \"C\" CHECK (lower(VALUE) = VALUE)",
               "CREATE DOMAIN slug AS text CHECK (VALUE COLLATE \"C\" ~ '^\\w+$')",
               "ALTER DOMAIN slug ADD CHECK (upper(VALUE COLLATE \"C\") = VALUE)",
               "CREATE TYPE coded AS (code text COLLATE \"POSIX\")")) {
@@ -273,20 +246,43 @@ class IgnoredClausesTest {
     }
   }
 
-  @Test
-  void unknownStartUpParametersAndUntrackedTablesWarn() throws SQLException {
-    try (Connection connection = CLUSTER.connect(0, "massif", "massif?options=-c%20nosuch=1")) {
-      assertThat(states(connection.getWarnings())).containsExactly(WARNING);
-      assertThat(notices(connection, "SELECT * FROM pg_largeobject")).containsExactly(WARNING);
-    }
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          42704 | -c default_transaction_readonly=on
+          42704 | --default-transaction-readonly=on
+          42601 | default_transaction_read_only=on
+          42601 | -c default_transaction_read_only
+          42601 | -c
+          22023 | -c default_transaction_read_only=always
+          22023 | -c statement_timeout=-1
+          22023 | -c client_min_messages=quiet
+          22023 | -c traceparent=none
+          42602 | -c ivfflat.probe=10
+          0A000 | -c lc_time=de
+          0A000 | -c array_nulls=off
+          """)
+  void aStartUpOptionThatCannotBeHonouredRefusesTheLogin(String state, String options) {
+    assertThatThrownBy(() -> startWith(options))
+        .isInstanceOfSatisfying(
+            SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo(state));
   }
 
   @Test
-  void anUnsupportedValueAtStartUpKeepsNobodyOut() throws SQLException {
-    try (Connection connection = CLUSTER.connect(0, "massif", "massif?options=-c%20lc_time=de")) {
-      assertThat(states(connection.getWarnings())).containsExactly(WARNING);
-      assertThat(rows(connection, "SHOW lc_time")).containsExactly("C.UTF-8");
+  void aHyphenCountsAsAnUnderscoreOnlyInTheNameOfAStartUpOption() throws SQLException {
+    try (Connection connection = startWith("-c default-transaction-read-only=t --app.id=a-b")) {
+      assertThat(
+              rows(
+                  connection,
+                  "SELECT current_setting('transaction_read_only'), current_setting('app.id')"))
+          .containsExactly("on|a-b");
     }
+  }
+
+  private static Connection startWith(String options) throws SQLException {
+    return CLUSTER.connect(0, "massif", "massif?options=" + URLEncoder.encode(options, UTF_8));
   }
 
   @Test
@@ -295,7 +291,7 @@ class IgnoredClausesTest {
       assertThat(states(connection.getWarnings())).isEmpty();
       run(connection, "SET client_min_messages = warning");
       assertThat(notices(connection, "VACUUM")).isEmpty();
-      assertThat(notices(connection, "ALTER TABLE t SET TABLESPACE fast")).containsExactly(WARNING);
+      assertThat(notices(connection, "COMMENT ON DATABASE absent IS 'x'")).containsExactly(WARNING);
       assertThat(
               rows(
                   connection, "SELECT setting FROM pg_settings WHERE name = 'client_min_messages'"))

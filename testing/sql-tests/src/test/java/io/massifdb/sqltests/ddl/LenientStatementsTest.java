@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What PostgreSQL refuses and released versions took goes on working.
+/// A query that PostgreSQL refuses fails, unless it is part of a stored definition.
 final class LenientStatementsTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
 
@@ -26,9 +26,7 @@ final class LenientStatementsTest {
         Statement statement = one.createStatement()) {
       statement.execute("CREATE TABLE t (id int PRIMARY KEY, a int)");
       statement.execute("INSERT INTO t VALUES (1, 10), (2, 20)");
-      statement.execute(
-          "CREATE VIEW v AS SELECT a AS k FROM t, (SELECT NULL AS x) q WHERE coalesce(x, 1) = 1"
-              + " ORDER BY -k");
+      statement.execute("CREATE ROLE reader; GRANT SELECT ON t TO reader");
     }
   }
 
@@ -38,31 +36,28 @@ final class LenientStatementsTest {
       quoteCharacter = '`',
       textBlock =
           """
-          SELECT a + 1 AS k FROM t ORDER BY -k => 21 11
-          SELECT count(*) AS n FROM t GROUP BY a ORDER BY n + 1 => 1 1
-          SELECT * FROM v => 20 10
-          SELECT id FROM t UNION SELECT a FROM t ORDER BY -id => 20 10 2 1
-          SELECT id FROM t ORDER BY 'x', id => 1 2
-          SELECT DISTINCT ON (a % 10) id FROM t ORDER BY id DESC => 2
-          SELECT coalesce(x, 1) FROM (SELECT NULL AS x) q => 1
-          SELECT count(*) FROM t WHERE id IN (SELECT NULL UNION SELECT NULL) => 0
-          SELECT count(x + 1) FROM (VALUES (NULL), (NULL)) q (x) => 0
-          INSERT INTO t SELECT 3, NULL UNION ALL SELECT 4, NULL RETURNING id => 3 4
-          UPDATE t SET a = x FROM (VALUES (1, NULL)) q (i, x) WHERE id = i RETURNING a => null
-          UPDATE t SET (a) = 1 WHERE id = 1 RETURNING a => 1
-          WITH RECURSIVE r (n) AS (SELECT 1 UNION ALL SELECT n + 0.5 FROM r WHERE n < 2) TABLE r => 1 1.5 2.0
-          WITH RECURSIVE r (p, n) AS (SELECT NULL, 1 UNION ALL SELECT n, n + 1 FROM r WHERE n < 3) TABLE r => null 1 2
-          WITH RECURSIVE r (s) AS (SELECT 'a'::varchar(1) UNION SELECT left(s || 'b', 3) FROM r) TABLE r => a ab abb
-          SELECT sum(a) OVER w FROM t WINDOW w AS (b ORDER BY id), b AS () ORDER BY 1 => 10 30
-          SELECT percentile_cont(0.5 ORDER BY a) FROM t => 15
-          SELECT x.id FROM (t) x ORDER BY 1 => 1 2
-          SELECT count(*) FROM t, t u JOIN t w ON w.id = t.id => 4
+          SELECT id AS k FROM t ORDER BY -k LIMIT 1 => 42703 => 2
+          SELECT id FROM t UNION SELECT 0 ORDER BY -id LIMIT 1 => 0A000 => 2
+          SELECT id FROM t ORDER BY 'x', id LIMIT 1 => 42601 => 1
+          SELECT DISTINCT ON (a % 10) id FROM t ORDER BY id DESC => 42P10 => 2
+          SELECT coalesce(x, 1) FROM (SELECT NULL AS x) q => 42804 => 1
+          WITH RECURSIVE r (n) AS (SELECT 0 UNION ALL SELECT n + 0.5 FROM r WHERE n < 1) TABLE r => 42804 => 1
+          SELECT count(*) OVER w FROM t WINDOW w AS (b ORDER BY id), b AS () => 42704 => 1 2
+          SELECT t.id FROM t, t u JOIN t w ON w.id = t.id + 1 => 42P01 => 1
           """)
-  void answers(String sql, String firstColumn) throws SQLException {
+  void onlyAStoredDefinitionMayHave(String query, String state, String ids) throws SQLException {
     try (Connection one = CLUSTER.connect(0);
         Statement statement = one.createStatement()) {
+      for (String sql : List.of(query, "CREATE VIEW refused AS " + query)) {
+        assertThatThrownBy(() -> statement.execute(sql), "%s", sql)
+            .hasFieldOrPropertyWithValue("SQLState", state);
+      }
       one.setAutoCommit(false);
-      assertThat(column(statement, sql)).isEqualTo(firstColumn);
+      statement.execute("CREATE TABLE guarded AS SELECT id AS key FROM t");
+      statement.execute("CREATE POLICY p ON guarded USING (key IN (" + query + "))");
+      statement.execute("ALTER TABLE guarded ENABLE ROW LEVEL SECURITY");
+      statement.execute("GRANT SELECT ON guarded TO reader; SET LOCAL ROLE reader");
+      assertThat(column(statement, "SELECT key FROM guarded ORDER BY 1")).isEqualTo(ids);
       one.rollback();
     }
   }
@@ -73,18 +68,12 @@ final class LenientStatementsTest {
       quoteCharacter = '`',
       textBlock =
           """
-          SELECT a + 1 AS k FROM t ORDER BY -k => 21 11
-          SELECT count(*) AS n FROM t GROUP BY a ORDER BY n + 1 => 1 1
-          SELECT id FROM t UNION SELECT a FROM t ORDER BY -id => 20 10 2 1
-          SELECT id AS k FROM t UNION SELECT a FROM t EXCEPT SELECT 2 ORDER BY -k => 20 10 1
           (SELECT id FROM t LIMIT 5) ORDER BY -id => 2 1
           VALUES (1), (2) ORDER BY -column1 => 2 1
-          SELECT id FROM t ORDER BY 'x', id DESC => 2 1
           SELECT id, 1 AS k FROM t ORDER BY k, id DESC => 2 1
           SELECT count(*), 1 AS k FROM t GROUP BY k => 2
-          SELECT coalesce(x, 1) FROM (SELECT NULL AS x) q => 1
-          SELECT count(*) FROM t WHERE id IN (SELECT NULL UNION SELECT NULL) => 0
-          SELECT count(x + 1) FROM (VALUES (NULL), (NULL)) q (x) => 0
+          SELECT id, true AS k, NULL AS l FROM t ORDER BY k, l, id DESC => 2 1
+          WITH RECURSIVE r (s) AS (SELECT 'a'::varchar(1) UNION SELECT left(s || 'b', 3) FROM r) TABLE r => a ab abb
           SELECT t FROM t ORDER BY id => (1,10) (2,20)
           """)
   void viewsAnswerAlikeAfterTwoDumps(String query, String firstColumn) throws SQLException {

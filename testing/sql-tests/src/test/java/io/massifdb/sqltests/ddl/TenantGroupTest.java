@@ -186,7 +186,7 @@ class TenantGroupTest {
         "CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE division_by_zero;"
             + " END'",
         "CREATE TRIGGER f BEFORE INSERT OR DELETE ON t FOR EACH ROW EXECUTE FUNCTION f()",
-        "CREATE ROLE mover",
+        "CREATE ROLE mover LOGIN",
         "GRANT USAGE ON SCHEMA public TO mover",
         "ALTER TABLE t OWNER TO mover");
     String past = rows(c, "SELECT now()").getFirst();

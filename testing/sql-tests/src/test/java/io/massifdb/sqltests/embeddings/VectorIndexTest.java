@@ -513,10 +513,8 @@ class VectorIndexTest {
     for (String wrong : List.of("lists = 4", "max_cell_size = 0", "m = 64", "mm = 1")) {
       fails("CREATE INDEX ON odd USING hnsw (v vector_l2_ops) WITH (" + wrong + ")", "22023");
     }
+    fails("SET hnsw.ef_serch = 10", "42602");
     try (Statement statement = sql.createStatement()) {
-      statement.execute("SET hnsw.ef_serch = 10");
-      assertThat(statement.getWarnings().getMessage())
-          .isEqualTo("parameter \"hnsw.ef_serch\" has no effect");
       statement.execute("CREATE INDEX odd_v ON odd USING hnsw (v vector_ip_ops) WITH (m = 24)");
       assertThat(statement.getWarnings().getMessage())
           .isEqualTo("storage parameter \"m\" has no effect");

@@ -4,6 +4,7 @@ import static io.massifdb.sqltests.input.ByteClient.utf8;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.sqltests.input.ByteClient.Answer;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 final class CopyInputTest {
-  @RegisterExtension static final Servers SERVERS = new Servers();
+  @RegisterExtension static final Servers SERVERS = new Servers(PostgresVersion.V18);
 
   private static final String TABLE = "CREATE TEMPORARY TABLE t (a text, b text)";
   private static final String CSV = "COPY t FROM STDIN (FORMAT csv, HEADER)";
@@ -59,10 +60,11 @@ final class CopyInputTest {
   void dataAfterTheEndMarkerGivesAWarning() throws IOException {
     try (ByteClient client = SERVERS.massif()) {
       client.values(TABLE);
-      assertThat(client.copy(CSV, "a,b\n1,2\n\\.\n\n").notices()).isEmpty();
+      assertThat(client.copy("COPY t FROM STDIN", "1\t2\n\\.\n\n").notices()).isEmpty();
       assertThat(client.copy(CSV, "a,b\n1,2\n\\.").error()).isEmpty();
-      assertThat(client.copy(CSV, "a,b\n1,2\n\\.\n3,4\n", 1).notices())
-          .containsExactly("01000 skipped the data after the end-of-copy marker on line 3");
+      assertThat(client.copy("COPY t FROM STDIN", "1\t2\n\\.\n3\t4\n", 1).notices())
+          .containsExactly("01000 skipped the data after the end-of-copy marker on line 2");
+      assertThat(client.copy(CSV, "a,b\n1,2\n\\.\n3,4\n").state()).isEqualTo("22P04");
       assertThat(client.values("SELECT a FROM t")).containsExactly("1", "1", "1");
     }
   }

@@ -50,8 +50,7 @@ final class KeyWordsTest {
   private static final Set<String> OWN_MEANING =
       Set.of("current_schema", "event_trigger", "serial", "bigserial", "smallserial");
 
-  /// The parser cannot tell a call of these from SQL/JSON, so the binder looks for a user's
-  /// routine.
+  /// Without a schema, a call of these is SQL/JSON at either version.
   private static final Set<String> SQL_JSON =
       Set.of(
           "json",
@@ -167,10 +166,11 @@ final class KeyWordsTest {
             BEGIN;
             CREATE FUNCTION @(int, int = 0) RETURNS int IMMUTABLE RETURN 7;
             CREATE PROCEDURE @(bool) BEGIN ATOMIC END;
-            CALL @(true);
+            CALL public.@(true);
             CREATE TABLE t (a int);
-            CREATE INDEX ON t (@(a));
-            CREATE VIEW v AS SELECT @(1) + @(1, 2) + f + r FROM @(1) f, ROWS FROM (@(1)) r
+            CREATE INDEX ON t (public.@(a));
+            CREATE VIEW v AS SELECT "@"(1) + public.@(1, 2) + f + r
+              FROM public.@(1) f, ROWS FROM ("@"(1)) r
             """;
         assertThat(massif.query(script.replace("@", word)).error()).as(word).isEmpty();
         assertThat(massif.values("TABLE v")).as(word).containsExactly("28");

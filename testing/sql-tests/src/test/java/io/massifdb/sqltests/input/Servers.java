@@ -20,7 +20,7 @@ final class Servers implements BeforeAllCallback, AfterAllCallback {
   private @Nullable ThrowawayPostgres postgres;
 
   Servers() {
-    this(PostgresVersion.DEFAULT);
+    this(PostgresVersion.V15);
   }
 
   Servers(PostgresVersion version) {

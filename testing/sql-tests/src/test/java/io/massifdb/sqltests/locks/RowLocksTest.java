@@ -100,7 +100,7 @@ class RowLocksTest {
           [];     WITH q AS (SELECT * FROM t) SELECT * FROM q FOR UPDATE
           [8, 9]; SELECT * FROM v FOR UPDATE
           [1];    UPDATE t SET indexed = 0 WHERE to_char(plain, 'FM9') = '4'
-          [3];    SELECT tableoid FROM t JOIN (VALUES (3)) x (id) USING (id) FOR UPDATE OF t
+          [3];    SELECT t.tableoid FROM t JOIN (VALUES (3)) x (id) USING (id) FOR UPDATE OF t
           [4];    INSERT INTO u SELECT id, 0 FROM t WHERE id = 4 FOR SHARE
           [4];    UPDATE u SET ref = (SELECT plain FROM t WHERE id = 4 FOR UPDATE)
           [1];    UPDATE t SET plain = (SELECT max(plain) FROM t) WHERE id = 1

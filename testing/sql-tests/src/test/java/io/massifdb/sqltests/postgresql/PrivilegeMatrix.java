@@ -1,6 +1,5 @@
 package io.massifdb.sqltests.postgresql;
 
-import io.massifdb.expression.PostgresVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -18,19 +18,13 @@ import org.jspecify.annotations.Nullable;
 record PrivilegeMatrix(Path file, Path objects, List<String> lines, List<Row> rows) {
   private static final Path FOLDER = Path.of("src/test/resources/privileges");
   private static final String DIFFERS = "# differs: ";
-  private static final String AT_18 = "# at 18: ";
   private static final String BAR = " | ";
   private static final List<String> ROLES =
       List.of("m_owner", "m_grantee", "m_member", "m_stranger", "massif");
 
   /// @param line index in the file
   /// @param differs the outcomes are MassifDB's own and are not recorded
-  /// @param at18 the outcomes at version 18, if they are others
-  record Row(int line, String outcomes, String text, boolean differs, @Nullable String at18) {
-    String outcomesAt(PostgresVersion version) {
-      return version == PostgresVersion.V15 || at18 == null ? outcomes : at18;
-    }
-
+  record Row(int line, String outcomes, String text, boolean differs) {
     List<String> statements() {
       return List.of(text.split(" UNDO ", -1)[0].split("; ", -1));
     }
@@ -59,15 +53,12 @@ record PrivilegeMatrix(Path file, Path objects, List<String> lines, List<Row> ro
       String line = lines.get(i);
       if (!line.isBlank() && !line.startsWith("#")) {
         int bar = line.indexOf(BAR);
-        String above = lines.get(i - 1);
-        boolean has18 = above.startsWith(AT_18);
         rows.add(
             new Row(
                 i,
                 line.substring(0, bar).strip().replaceAll(" +", " "),
                 line.substring(bar + BAR.length()),
-                lines.get(has18 ? i - 2 : i - 1).startsWith(DIFFERS),
-                has18 ? above.substring(AT_18.length()) : null));
+                lines.get(i - 1).startsWith(DIFFERS)));
       }
     }
     return new PrivilegeMatrix(FOLDER.resolve(name), FOLDER.resolve(objects), lines, rows);
@@ -81,23 +72,6 @@ record PrivilegeMatrix(Path file, Path objects, List<String> lines, List<Row> ro
     Files.write(file, changed);
   }
 
-  /// Writes the outcomes of this PostgreSQL 18 above the rows that have others.
-  void recordAt18(int port) throws IOException {
-    List<String> changed = new ArrayList<>(lines);
-    recorded(port)
-        .reversed()
-        .forEach((row, given) -> {
-          String words = words(given, "%s");
-          if (!words.equals(row.outcomes())) {
-            changed.add(row.line(), AT_18 + words);
-          }
-          if (row.at18() != null) {
-            changed.remove(row.line() - 1);
-          }
-        });
-    Files.write(file, changed);
-  }
-
   private SequencedMap<Row, List<Outcome>> recorded(int port) throws IOException {
     List<Row> recorded = rows.stream().filter(row -> !row.differs()).toList();
     List<List<Outcome>> outcomes = run(recorded, port);
@@ -108,13 +82,13 @@ record PrivilegeMatrix(Path file, Path objects, List<String> lines, List<Row> ro
     return byRow;
   }
 
-  List<String> differences(int port, PostgresVersion version) throws IOException {
+  List<String> differences(int port) throws IOException {
     List<List<Outcome>> outcomes = run(rows, port);
     List<String> differences = new ArrayList<>();
     for (int i = 0; i < rows.size(); i++) {
       Row row = rows.get(i);
       String actual = words(outcomes.get(i), "%s");
-      if (!actual.equals(row.outcomesAt(version))) {
+      if (!actual.equals(row.outcomes())) {
         List<String> errors =
             outcomes.get(i).stream()
                 .map(Outcome::error)
@@ -122,8 +96,7 @@ record PrivilegeMatrix(Path file, Path objects, List<String> lines, List<Row> ro
                 .distinct()
                 .toList();
         differences.add(
-            "%s%n  expected %s, got %s %s"
-                .formatted(row.text(), row.outcomesAt(version), actual, errors));
+            "%s%n  expected %s, got %s %s".formatted(row.text(), row.outcomes(), actual, errors));
       }
     }
     return differences;
@@ -148,6 +121,12 @@ record PrivilegeMatrix(Path file, Path objects, List<String> lines, List<Row> ro
           require(administrator, "SELECT pg_my_temp_schema()::regnamespace::text")
               .get(1)
               .substring(2);
+      String version =
+          require(administrator, "SELECT left(current_setting('server_version'), 2)")
+              .get(1)
+              .substring(2);
+      UnaryOperator<String> filled =
+          sql -> sql.replace("$TEMP", foreign).replace("$VERSION", version);
       for (String role : ROLES) {
         clients.add(new WireClient("127.0.0.1", port, role, "massif"));
       }
@@ -155,7 +134,7 @@ record PrivilegeMatrix(Path file, Path objects, List<String> lines, List<Row> ro
       for (Row row : rows) {
         List<Outcome> outcomes = new ArrayList<>();
         for (WireClient client : clients) {
-          outcomes.add(run(row, client, administrator, foreign));
+          outcomes.add(run(row, client, administrator, filled));
         }
         all.add(outcomes);
       }
@@ -167,7 +146,8 @@ record PrivilegeMatrix(Path file, Path objects, List<String> lines, List<Row> ro
     }
   }
 
-  private static Outcome run(Row row, WireClient client, WireClient administrator, String foreign)
+  private static Outcome run(
+      Row row, WireClient client, WireClient administrator, UnaryOperator<String> filled)
       throws IOException {
     List<String> undo = row.undo();
     if (undo == null) {
@@ -175,7 +155,7 @@ record PrivilegeMatrix(Path file, Path objects, List<String> lines, List<Row> ro
     }
     Outcome outcome = new Outcome("ok", "");
     for (String sql : row.statements()) {
-      outcome = outcome(client.query(sql.replace("$TEMP", foreign), List.of()).lines());
+      outcome = outcome(client.query(filled.apply(sql), List.of()).lines());
       if (!outcome.error().isEmpty()) {
         break;
       }

@@ -23,23 +23,20 @@ import org.junit.jupiter.api.Test;
 
 /// Runs every kind of statement as five roles, at both versions that a cluster can report, and
 /// compares the outcomes with PostgreSQL's. `-Dmassif.record=true` first records those again from a
-/// PostgreSQL 15 and a PostgreSQL 18 that the test starts.
+/// PostgreSQL 18 that the test starts.
 final class PrivilegeMatrixTest {
   @BeforeAll
   static void record() throws IOException {
     if (Boolean.getBoolean("massif.record")) {
-      try (ThrowawayPostgres postgres = ThrowawayPostgres.start(15).orElseThrow()) {
-        PrivilegeMatrix.common().record(postgres.port());
-      }
       try (ThrowawayPostgres postgres = ThrowawayPostgres.start(18).orElseThrow()) {
-        PrivilegeMatrix.common().recordAt18(postgres.port());
+        PrivilegeMatrix.common().record(postgres.port());
         PrivilegeMatrix.newer().record(postgres.port());
       }
     }
   }
 
   @Test
-  void outcomesAreThoseOfPostgresql() throws IOException {
+  void outcomesAtVersion15AreThoseOfPostgresql18() throws IOException {
     compare(PostgresVersion.V15);
   }
 
@@ -55,7 +52,7 @@ final class PrivilegeMatrixTest {
       assertThat(client.query(version.statement(), List.of()).text()).doesNotContain("ERROR");
       List<String> differences = new ArrayList<>();
       for (PrivilegeMatrix matrix : List.of(PrivilegeMatrix.common(), PrivilegeMatrix.newer())) {
-        differences.addAll(matrix.differences(cluster.sqlPort(0), version));
+        differences.addAll(matrix.differences(cluster.sqlPort(0)));
       }
       assertThat(String.join("\n", differences)).isEmpty();
     }

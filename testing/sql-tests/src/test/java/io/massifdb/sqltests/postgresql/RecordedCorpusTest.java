@@ -43,7 +43,7 @@ final class RecordedCorpusTest {
 
   @Test
   @Tag("slow")
-  void theSqlOfPostgresql18WorksAtTheDefaultVersion() throws IOException {
+  void aClusterAtVersion15BehavesAsPostgresql18() throws IOException {
     replayAll(OF_18, 15, Answers.Protocol.EXTENDED);
   }
 

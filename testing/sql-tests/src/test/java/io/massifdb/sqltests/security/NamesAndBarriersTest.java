@@ -91,7 +91,11 @@ class NamesAndBarriersTest {
   void aRoleCannotRedefineABuiltInCollationForOthers() throws SQLException {
     try (Connection session = CLUSTER.connect(0)) {
       run(session, "CREATE ROLE sorter", "CREATE SCHEMA AUTHORIZATION sorter", "SET ROLE sorter");
-      fails(session, "CREATE COLLATION \"en-x-icu\" (provider = icu, locale = 'sv')", "42710");
+      run(session, "CREATE COLLATION \"en-x-icu\" (provider = icu, locale = 'sv')");
+      String order = "SELECT 'ä' < 'z' COLLATE \"en-x-icu\", 'ä' < 'z' COLLATE sorter.\"en-x-icu\"";
+      assertThat(rows(session, order)).containsExactly("t|f");
+      run(session, "RESET ROLE");
+      assertThat(rows(session, order)).containsExactly("t|f");
     }
   }
 

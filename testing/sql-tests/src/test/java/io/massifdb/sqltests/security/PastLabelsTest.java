@@ -22,7 +22,8 @@ class PastLabelsTest {
 
   private static final String OBJECTS =
       """
-      CREATE ROLE reader; CREATE TYPE level AS ENUM ('open', 'internal', 'secret');
+      CREATE ROLE reader IN ROLE pg_read_history;
+      CREATE TYPE level AS ENUM ('open', 'internal', 'secret');
       CREATE DOMAIN grade AS level; CREATE TYPE levels AS RANGE (subtype = level);
       CREATE TYPE pair AS (a int, b int);
       CREATE TABLE seed (id int, l level, ls level[], g grade, p pair);
@@ -148,7 +149,11 @@ class PastLabelsTest {
   @Test
   void aNameThatWasPassedOnOpensNothing() throws SQLException {
     try (Connection first = CLUSTER.connect(0)) {
-      run(first, "CREATE DATABASE reused", "CREATE ROLE ann", "CREATE ROLE bob");
+      run(
+          first,
+          "CREATE DATABASE reused",
+          "CREATE ROLE ann",
+          "CREATE ROLE bob IN ROLE pg_read_history");
     }
     try (Connection admin = CLUSTER.connect(0, "massif", "reused")) {
       run(

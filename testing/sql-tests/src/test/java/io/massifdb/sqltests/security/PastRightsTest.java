@@ -176,7 +176,7 @@ class PastRightsTest {
         admin,
         "DROP SCHEMA IF EXISTS s CASCADE; DROP TABLE IF EXISTS sink",
         "DROP ROLE IF EXISTS ann, bob, readers",
-        "CREATE ROLE ann; CREATE ROLE bob; CREATE ROLE readers",
+        "CREATE ROLE ann; CREATE ROLE bob; CREATE ROLE readers; GRANT pg_read_history TO ann, bob",
         "CREATE SCHEMA s; SET search_path = s; GRANT USAGE ON SCHEMA s TO ann, bob",
         "CREATE TABLE t (id int PRIMARY KEY, who text, pin text)",
         "INSERT INTO t VALUES (1, 'ann', 'one'), (2, 'bob', 'two'), (3, 'eve', 'three')",
@@ -191,8 +191,8 @@ class PastRightsTest {
         Connection user = CLUSTER.connect(0)) {
       run(
           admin,
-          "CREATE ROLE eve; CREATE TABLE gone AS SELECT 1; CREATE TABLE members AS SELECT 'eve'"
-              + " who",
+          "CREATE ROLE eve IN ROLE pg_read_history",
+          "CREATE TABLE gone AS SELECT 1; CREATE TABLE members AS SELECT 'eve' who",
           "CREATE TABLE guarded (id int PRIMARY KEY); INSERT INTO guarded VALUES (1)",
           "ALTER TABLE guarded ENABLE ROW LEVEL SECURITY",
           "CREATE POLICY member ON guarded USING (current_user IN (SELECT who FROM members))",

@@ -130,12 +130,20 @@ class PrivilegesAcrossSessionsTest {
   }
 
   @Test
-  void whereAnyUserIsTrustedWhoHasNoRoleMayDoEverything() throws SQLException {
-    try (Connection anybody = connect(0, "anybody")) {
-      run(anybody, "CREATE TABLE free (id int PRIMARY KEY)", "INSERT INTO free VALUES (1)");
-      assertThat(count(anybody, "SELECT id FROM free")).isEqualTo(1);
-      run(anybody, "CREATE ROLE free_role", "GRANT SELECT ON free TO free_role");
-      run(anybody, "DROP TABLE free", "DROP ROLE free_role");
+  void withoutPasswordsOnlyARoleWithLoginGetsIn() throws SQLException {
+    try (Connection owner = connect(0, "massif")) {
+      run(owner, "CREATE ROLE barred", "CREATE USER left_us", "DROP ROLE left_us");
+      for (String name : List.of("anybody", "barred", "left_us", "pg_monitor", "Massif")) {
+        // The role is checked before the database, which psql names after the user.
+        for (String database : List.of("massif", name)) {
+          assertThatThrownBy(() -> CLUSTER.connect(1, name, database))
+              .as(name)
+              .isInstanceOfSatisfying(
+                  SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("28000"));
+        }
+      }
+      run(owner, "ALTER ROLE barred LOGIN VALID UNTIL '2001-01-01'");
+      connect(1, "barred").close();
     }
   }
 

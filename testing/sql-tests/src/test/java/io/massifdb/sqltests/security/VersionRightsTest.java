@@ -15,8 +15,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// The rights of PostgreSQL 16 and 17 in a cluster at version 15, and when it moves to 18. No
-/// PostgreSQL can answer for that.
+/// Rights follow PostgreSQL 18 in a cluster that reports 15, whose system tables cannot show all of
+/// them. No PostgreSQL can answer for that.
 @Tag("slow")
 class VersionRightsTest {
   private EmbeddedCluster cluster;
@@ -59,22 +59,22 @@ class VersionRightsTest {
   }
 
   @Test
-  void allGivesNoMaintainAt15NorAfterTheMove() throws SQLException {
+  void allGivesMaintainThoughVersion15DoesNotShowIt() throws SQLException {
     run(admin, "GRANT ALL ON t TO ann", "ALTER DEFAULT PRIVILEGES GRANT ALL ON TABLES TO ann");
     String acl = "SELECT relacl::text FROM pg_class WHERE relname = 't'";
     assertThat(value(acl)).isEqualTo("{team=arwdDxt/team,ann=arwdDxt/team}");
+    as("ann", "REINDEX TABLE t");
 
     run(admin, PostgresVersion.V18.statement(), "CREATE TABLE later (id int PRIMARY KEY)");
 
-    assertThat(value(acl)).isEqualTo("{team=arwdDxtm/team,ann=arwdDxt/team}");
-    fails("ann", "REINDEX TABLE t", "42501");
-    fails("ann", "REINDEX TABLE later", "42501");
+    assertThat(value(acl)).isEqualTo("{team=arwdDxtm/team,ann=arwdDxtm/team}");
+    as("ann", "REINDEX TABLE later");
   }
 
   @Test
-  void anOwnerThatRevokedAllAt15KeepsExactlyWhatItHad() throws SQLException {
+  void anOwnerThatRevokedAllLosesMaintain() throws SQLException {
     run(admin, "REVOKE ALL ON t FROM team");
-    as("team", "REINDEX TABLE t");
+    fails("team", "REINDEX TABLE t", "42501");
     fails("team", "DO 'BEGIN LOCK t; END'", "42501");
   }
 
@@ -82,7 +82,7 @@ class VersionRightsTest {
   void aMaintainerMarksTheClusteredIndex() throws SQLException {
     run(admin, "CREATE INDEX \"By id\" ON t (id)", "GRANT MAINTAIN ON t TO ann");
     String marked = "SELECT count(*) FROM pg_index WHERE indisclustered";
-    as("bob", "CLUSTER t USING \"By id\"");
+    fails("bob", "CLUSTER t USING \"By id\"", "42501");
     assertThat(value(marked)).isEqualTo("0");
     as("ann", "CLUSTER t USING \"By id\"");
     assertThat(value(marked)).isEqualTo("1");
@@ -103,33 +103,34 @@ class VersionRightsTest {
   }
 
   @Test
-  void aMembershipFollowsTheAttributeOnlyAt15() throws SQLException {
+  void aMembershipKeepsTheInheritanceOfItsGrant() throws SQLException {
     run(admin, "GRANT team TO ann", "GRANT team TO bob WITH INHERIT TRUE");
     String inherit =
         "SELECT pg_has_role('ann', 'team', 'USAGE'), pg_has_role('bob', 'team', 'USAGE')";
     run(admin, "ALTER ROLE ann NOINHERIT", "ALTER ROLE bob NOINHERIT");
-    assertThat(value(inherit)).isEqualTo("f|t");
-
-    run(admin, PostgresVersion.V18.statement(), "ALTER ROLE ann INHERIT");
-
-    assertThat(value(inherit)).isEqualTo("f|t");
+    assertThat(value(inherit)).isEqualTo("t|t");
   }
 
   @Test
-  void membershipsOfVersion15DependOnNoGrantor() throws SQLException {
-    as("hr", "CREATE ROLE made; GRANT team TO ann WITH ADMIN OPTION");
-    as("ann", "GRANT team TO bob, made");
+  void createRoleReachesOnlyTheRolesThatItAdministers() throws SQLException {
+    as("hr", "CREATE ROLE made; ALTER ROLE made LOGIN; GRANT made TO ann");
+    fails("hr", "GRANT pg_read_all_data TO hr", "42501");
+    fails("hr", "CREATE ROLE spy IN ROLE team", "42501");
+    fails("hr", "ALTER ROLE ann PASSWORD 'taken'", "42501");
+    fails("hr", "DROP ROLE bob", "42501");
+  }
+
+  @Test
+  void aDumpOfVersion15NeedsNoGrantorToComeFirst() throws SQLException {
+    run(admin, "GRANT team TO bob WITH ADMIN OPTION");
+    as("bob", "GRANT team TO ann");
+    String grantor = "SELECT grantor::regrole FROM pg_auth_members WHERE member = 'ann'::regrole";
+    assertThat(value(grantor)).isEqualTo("massif");
+    fails("massif", "REVOKE team FROM bob", "2BP01");
 
     run(admin, PostgresVersion.V18.statement());
 
-    fails("hr", "ALTER ROLE made LOGIN", "42501");
-    as("ann", "REVOKE team FROM made");
-    run(admin, "DROP ROLE hr", "REVOKE team FROM ann");
-    String members =
-        "SELECT member::regrole::text, grantor FROM pg_auth_members WHERE roleid = 'team'::regrole";
-    assertThat(value(members)).isEqualTo("bob|10");
-    run(admin, "REVOKE team FROM bob");
-    assertThat(value(members)).isEmpty();
+    assertThat(value(grantor)).isEqualTo("bob");
   }
 
   @Test

@@ -5,12 +5,17 @@ import static io.massifdb.sqltests.TestCluster.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.pgwire.auth.Authentication;
 import io.massifdb.server.seam.archive.NodeDestinations;
+import io.massifdb.sqlengine.session.Session;
+import io.massifdb.sqlengine.session.services.SqlServices;
 import io.massifdb.sqltests.TestCluster;
 import io.massifdb.testkit.SimulatedDestinations;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,7 +40,10 @@ class WhoseRightsTest {
   @BeforeEach
   void connect() throws SQLException {
     try (Connection first = CLUSTER.connect(0)) {
-      run(first, "CREATE DATABASE " + name, "CREATE ROLE " + name + " LOGIN");
+      run(
+          first,
+          "CREATE DATABASE " + name,
+          "CREATE ROLE " + name + " LOGIN IN ROLE pg_read_history");
     }
     admin = CLUSTER.connect(0, "massif", name);
     user = CLUSTER.connect(0, name, name);
@@ -172,17 +180,38 @@ class WhoseRightsTest {
     denied(user, "SELECT * FROM moved" + then);
   }
 
+  /// Makes objects whose owner has no role, as an older catalog may hold them. Only the server's
+  /// own sessions can work under such a name.
+  private void withoutRole(String owner, String... statements) {
+    SqlServices services = CLUSTER.running().nodes().getFirst().node().services();
+    Session session =
+        new Session(
+            services,
+            new MessageWriter((_, _) -> {}),
+            services.backends().local().newProcessId(),
+            1,
+            Map.of("user", owner, "database", name),
+            new Authentication.Internal());
+    try {
+      for (String statement : statements) {
+        try (var _ = session.serve(false)) {
+          session.simpleQuery(statement);
+        }
+      }
+    } finally {
+      session.close();
+    }
+  }
+
   @Test
   void anOwnerWithoutARoleLendsOnlyItsOwnTables() throws SQLException {
-    try (Connection guest = CLUSTER.connect(0, "guest", name)) {
-      run(
-          guest,
-          "CREATE TABLE own AS TABLE t",
-          "CREATE VIEW of_own AS TABLE own",
-          "CREATE VIEW of_other AS TABLE t",
-          "GRANT SELECT ON of_own, of_other TO PUBLIC");
-      assertThat(rows(guest, "TABLE of_other")).hasSize(2);
-    }
+    withoutRole(
+        "guest",
+        "CREATE TABLE own AS TABLE t",
+        "CREATE VIEW of_own AS TABLE own",
+        "CREATE VIEW of_other AS TABLE t",
+        "GRANT SELECT ON of_own, of_other TO PUBLIC");
+    assertThat(rows(admin, "TABLE of_other")).hasSize(2);
     assertThat(rows(user, "TABLE of_own")).hasSize(2);
     denied(user, "TABLE of_other");
   }
@@ -348,22 +377,21 @@ class WhoseRightsTest {
             "CREATE ROLE @x IN ROLE pg_database_owner",
             "CREATE ROLE @x ROLE pg_database_owner")) {
       assertThatThrownBy(() -> administer(sql), "%s", sql)
-          .hasFieldOrPropertyWithValue("SQLState", "0LP01");
+          .hasFieldOrPropertyWithValue("SQLState", "0A000");
     }
   }
 
   @Test
-  void revokingFromAnExtensionWarns() throws SQLException {
-    administer("ALTER DEFAULT PRIVILEGES REVOKE EXECUTE ON FUNCTIONS FROM PUBLIC");
-    for (String sql :
-        List.of(
-            "CREATE EXTENSION pg_trgm",
-            "REVOKE EXECUTE ON ALL FUNCTIONS IN SCHEMA public FROM PUBLIC")) {
-      try (var statement = admin.createStatement()) {
-        statement.execute(sql);
-        assertThat((Throwable) statement.getWarnings())
-            .hasMessageContaining("of extensions have no effect");
-      }
+  void theFunctionsOfAnExtensionKeepTheirPrivilegesInAClone() throws SQLException {
+    administer(
+        "CREATE EXTENSION pg_trgm",
+        "REVOKE EXECUTE ON ALL FUNCTIONS IN SCHEMA public FROM PUBLIC",
+        "GRANT EXECUTE ON FUNCTION show_trgm(text) TO @",
+        "CREATE DATABASE @copy TEMPLATE @");
+    try (Connection copy = CLUSTER.connect(0, "massif", name + "copy")) {
+      run(copy, "SET ROLE " + name);
+      assertThat(rows(copy, "SELECT show_trgm('')")).containsExactly("{}");
+      denied(copy, "SELECT similarity('a', 'b')");
     }
   }
 
@@ -401,9 +429,7 @@ class WhoseRightsTest {
 
   @Test
   void aNewRoleGetsNoLargeObjectByItsName() throws SQLException {
-    try (Connection visitor = CLUSTER.connect(0, "visitor", name)) {
-      run(visitor, "SELECT lo_create(1)");
-    }
+    withoutRole("visitor", "SELECT lo_create(1)");
     administer("CREATE ROLE visitor", "SET ROLE visitor");
     denied(admin, "SELECT lo_get(1)");
   }
@@ -477,10 +503,8 @@ class WhoseRightsTest {
 
   @Test
   void onlyASuperuserGivesARoleTheObjectsOfATrustedUser() throws SQLException {
-    try (Connection trusted = CLUSTER.connect(0, "roleless", name)) {
-      run(trusted, "CREATE TABLE left_behind AS SELECT 1");
-    }
-    administer("ALTER ROLE @ CREATEROLE", "CREATE ROLE @_a");
+    withoutRole("roleless", "CREATE TABLE left_behind AS SELECT 1");
+    administer("ALTER ROLE @ CREATEROLE", "CREATE ROLE @_a ADMIN @");
     denied(user, "CREATE ROLE roleless");
     denied(user, "ALTER ROLE " + name + "_a RENAME TO roleless");
     administer("CREATE ROLE roleless", "SET ROLE roleless");
@@ -499,7 +523,7 @@ class WhoseRightsTest {
     administer("ALTER DATABASE @ OWNER TO @");
     assertThat(rows(admin, query)).containsExactly("$1.00 0");
     administer("ALTER ROLE @ SUPERUSER");
-    assertThat(rows(admin, query)).containsExactly("$1.00 1");
+    assertThat(rows(admin, query)).containsExactly("$1.00 0");
     administer("ALTER ROLE @ NOSUPERUSER");
     assertThat(rows(admin, query)).containsExactly("$1.00 0");
   }

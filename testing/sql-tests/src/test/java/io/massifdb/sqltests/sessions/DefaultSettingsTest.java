@@ -77,15 +77,15 @@ class DefaultSettingsTest {
 
   @Test
   void theLastSuperuserThatCanLogInStays() throws SQLException {
-    try (Connection trusted = CLUSTER.connect(0, "nobody", "massif")) {
-      run(trusted, "CREATE USER heir SUPERUSER", "ALTER ROLE massif NOLOGIN");
+    try (Connection administrator = CLUSTER.connect(0)) {
+      run(administrator, "CREATE USER heir SUPERUSER", "ALTER ROLE massif NOLOGIN");
       try {
-        assertThatThrownBy(() -> run(trusted, "DROP ROLE heir"))
+        assertThatThrownBy(() -> run(administrator, "DROP ROLE heir"))
             .hasMessageContaining("last superuser that can log in");
       } finally {
-        run(trusted, "ALTER ROLE massif LOGIN");
+        run(administrator, "ALTER ROLE massif LOGIN");
       }
-      run(trusted, "DROP ROLE heir");
+      run(administrator, "DROP ROLE heir");
     }
   }
 

@@ -2,6 +2,7 @@ package io.massifdb.sqltests.sessions;
 
 import static io.massifdb.sqltests.TestCluster.run;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.sqltests.TestCluster;
 import java.sql.Connection;
@@ -150,7 +151,7 @@ class NotificationsTest {
 
   @Test
   @Tag("slow")
-  void aListenerThatStaysInATransactionIsToldWhatItMissed() throws SQLException {
+  void aListenerThatStaysInATransactionCommitsAndThenEnds() throws SQLException {
     try (Connection sender = CLUSTER.connect(0);
         Connection listener = CLUSTER.connect(0);
         Statement commit = listener.createStatement()) {
@@ -163,9 +164,9 @@ class NotificationsTest {
             "SELECT pg_notify('flood', g || repeat(' ', 7892)) FROM generate_series(101, 500) g");
       }
       commit.execute("COMMIT");
-      assertThat((Throwable) commit.getWarnings())
-          .hasMessageStartingWith("412 notifications were dropped");
-      assertThat(heard(listener, 8388).size()).isEqualTo(8388);
+      assertThatThrownBy(() -> heard(listener, 8800))
+          .hasFieldOrPropertyWithValue("SQLState", "54000")
+          .hasMessageContaining("has missed notifications");
     }
   }
 }

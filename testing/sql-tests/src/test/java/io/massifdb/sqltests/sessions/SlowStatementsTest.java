@@ -9,7 +9,6 @@ import io.massifdb.sqlengine.statement.telemetry.SlowStatements;
 import io.massifdb.sqltests.TestCluster;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Logger;
@@ -97,30 +96,22 @@ class SlowStatementsTest {
     assertThat(log).anyMatch(line -> line.contains("CREATE ROLE a PASSWORD '***'"));
   }
 
-  private static void assertWarns(Connection connection, String sql) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute(sql);
-      assertThat(statement.getWarnings().getMessage())
-          .as(sql)
-          .isEqualTo("parameter \"" + SETTING + "\" has no effect");
-    }
-  }
-
   @Test
   void onlyASuperuserSetsIt() throws SQLException {
     try (Connection owner = CLUSTER.connect(0)) {
       run(owner, "CREATE ROLE app LOGIN", "ALTER ROLE app SET " + SETTING + " = '2h'");
     }
     try (Connection app = CLUSTER.connect(0, "app", "massif")) {
-      assertWarns(app, "SET " + SETTING + " = -1");
-      assertWarns(app, "SELECT set_config('" + SETTING + "', '0', false)");
-      assertWarns(app, "ALTER ROLE app SET " + SETTING + " = 0");
-      assertWarns(app, "ALTER ROLE app RESET " + SETTING);
-      assertFails(app, "SET " + SETTING + " = banana", "22023");
+      assertFails(app, "SET " + SETTING + " = -1", "42501");
+      assertFails(app, "SELECT set_config('" + SETTING + "', '0', false)", "42501");
+      assertFails(app, "ALTER ROLE app SET " + SETTING + " = 0", "42501");
+      assertFails(app, "ALTER ROLE app RESET " + SETTING, "42501");
       assertThat(rows(app, "SHOW " + SETTING)).containsExactly("2h");
       run(app, "RESET ALL", "ALTER ROLE app RESET ALL");
     }
-    try (Connection app = CLUSTER.connect(0, "app", "massif?options=-c%20" + SETTING + "=0")) {
+    assertThatThrownBy(() -> CLUSTER.connect(0, "app", "massif?options=-c%20" + SETTING + "=0"))
+        .hasMessageContaining("permission denied to set parameter");
+    try (Connection app = CLUSTER.connect(0, "app", "massif")) {
       assertThat(rows(app, "SHOW " + SETTING)).containsExactly("2h");
     }
   }

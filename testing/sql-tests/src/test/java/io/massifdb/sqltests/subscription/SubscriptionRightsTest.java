@@ -52,8 +52,8 @@ class SubscriptionRightsTest {
   @Test
   void onlySuperusersControlItAndItWritesAsTheOwnerOfTheTable() throws Exception {
     try (Connection admin = CLUSTER.connect(0)) {
-      run(admin, "CREATE DATABASE rights", "CREATE ROLE ann; CREATE ROLE bob");
-      run(admin, "CREATE ROLE keeper SUPERUSER");
+      run(admin, "CREATE DATABASE rights", "CREATE ROLE ann LOGIN; CREATE ROLE bob LOGIN");
+      run(admin, "CREATE ROLE keeper LOGIN SUPERUSER");
     }
     try (SubscriptionPair pair =
             new SubscriptionPair(
@@ -102,6 +102,38 @@ class SubscriptionRightsTest {
       }
       pair.catchUp();
       assertThat(seen).contains("allowed", "denied", "stopped");
+    }
+  }
+
+  @Test
+  void theOwnerOfAPartitionGetsNoRightsOfTheTablesOwner() throws Exception {
+    try (Connection admin = CLUSTER.connect(0)) {
+      run(admin, "CREATE DATABASE whole", "CREATE DATABASE parted", "CREATE ROLE tenant");
+    }
+    try (SubscriptionPair pair =
+        new SubscriptionPair(
+            "parted",
+            "postgresql://massif@127.0.0.1:%d/whole".formatted(CLUSTER.running().sqlPort(0)),
+            CLUSTER.connect(0, "massif", "whole"),
+            CLUSTER.connect(0, "massif", "parted"))) {
+      run(pair.source(), "CREATE TABLE t (id int PRIMARY KEY)");
+      run(
+          pair.target(),
+          """
+          CREATE FUNCTION valid(int) RETURNS bool LANGUAGE plpgsql AS 'BEGIN RETURN $1 > 0; END';
+          CREATE TABLE t (id int PRIMARY KEY CHECK (valid(id))) PARTITION BY LIST (id);
+          CREATE TABLE part PARTITION OF t DEFAULT; ALTER TABLE part OWNER TO tenant\
+          """);
+      pair.subscribe("FOR TABLE t", "");
+      run(pair.source(), "INSERT INTO t VALUES (1)");
+      pair.assertSame("t");
+
+      run(pair.target(), "ALTER TABLE part ADD CONSTRAINT c CHECK (lo_create(0) > 0) NOT VALID");
+      run(pair.source(), "INSERT INTO t VALUES (2)");
+      assertThat(pair.awaitError("42501", "last_error")).contains("another role's code");
+      assertThat(rows(pair.target(), "SELECT oid FROM pg_largeobject_metadata")).isEmpty();
+      run(pair.target(), "ALTER TABLE part DROP CONSTRAINT c");
+      pair.assertSame("t");
     }
   }
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.PGConnection;
 
 /// What happens when a cluster moves from version 15 to 18, and to a backup in a cluster of the
-/// other version. Each test needs clusters of its own, since a version never falls.
+/// other version. Each test needs clusters of its own.
 @Tag("slow")
 class PostgresVersionTest {
   private static final String MOVE_UP = PostgresVersion.V18.statement();
@@ -53,7 +53,7 @@ class PostgresVersionTest {
       assertThat(rows(open, shape)).containsExactly("34");
       assertThat(rows(open, quoted)).containsExactly("\"json\"");
       assertThat(rows(open, "SELECT relname, seq_scan FROM used")).containsExactly("pg_stat_io|0");
-      assertThat(rows(open, "SELECT count(own) FROM pg_stat_io")).containsExactly("0");
+      assertThat(rows(open, "SELECT count(own) FROM public.pg_stat_io")).containsExactly("0");
       assertThat(
               rows(
                   open, "SELECT last_seq_scan > now() - interval '1 min' FROM pg_stat_user_tables"))
@@ -68,7 +68,7 @@ class PostgresVersionTest {
   }
 
   @Test
-  void theVersionNeverFallsAndChangesOnlyOutsideOfABlock() throws SQLException {
+  void theVersionChangesBothWaysButOnlyOutsideOfABlock() throws SQLException {
     try (EmbeddedCluster cluster = oneNode();
         Connection admin = connect(cluster, 0)) {
       assertFails(
@@ -77,9 +77,17 @@ class PostgresVersionTest {
       assertFails(admin, MOVE_UP, "25001", "transaction block");
       run(admin, "ROLLBACK");
       assertFails(admin, "DO $$BEGIN " + MOVE_UP + "; END$$", "25001", "SET CLUSTER SETTING");
-      run(admin, "RESET CLUSTER SETTING sql.postgresql_version", MOVE_UP, MOVE_UP);
-      assertFails(admin, PostgresVersion.V15.statement(), "55000", "cannot go back");
-      assertFails(admin, "RESET CLUSTER SETTING sql.postgresql_version", "55000", "cannot go back");
+      run(admin, MOVE_UP, MOVE_UP, "CREATE VIEW io AS TABLE pg_stat_io");
+      assertFails(admin, PostgresVersion.V15.statement(), "55000", "view public.io");
+      run(
+          admin,
+          "DROP VIEW io",
+          "CREATE TABLE sums (a int PRIMARY KEY, b int GENERATED ALWAYS AS (a + 1) STORED)",
+          "CREATE PUBLICATION whole FOR TABLE sums (a, b)");
+      assertFails(admin, PostgresVersion.V15.statement(), "55000", "publication whole");
+      run(admin, "DROP PUBLICATION whole", PostgresVersion.V15.statement());
+      assertThat(rows(admin, "SHOW server_version_num")).containsExactly("150020");
+      run(admin, "RESET CLUSTER SETTING sql.postgresql_version");
       run(admin, "ALTER RANGE default CONFIGURE ZONE USING num_replicas = 3");
       assertThat(rows(admin, SHOW)).containsExactly("18");
     }
@@ -126,7 +134,7 @@ class PostgresVersionTest {
   }
 
   @Test
-  void aClusterRisesToTheVersionOfItsBackupButNeverFalls() throws SQLException {
+  void aClusterTakesTheVersionOfItsBackup() throws SQLException {
     try (EmbeddedCluster cluster = oneNode();
         Connection source = connect(cluster, 0)) {
       run(source, "CREATE TABLE t AS SELECT 1 AS a", "BACKUP INTO " + uri("at15"));
@@ -135,15 +143,16 @@ class PostgresVersionTest {
     try (EmbeddedCluster cluster = oneNode();
         Connection target = connect(cluster, 0)) {
       assertThat(warningOf(target, "RESTORE FROM LATEST IN " + uri("at18")))
-          .contains("rises from 15");
+          .contains("changes from 15");
       assertThat(rows(target, SHOW)).containsExactly("18");
       assertThat(rows(target, "TABLE io")).isEmpty();
     }
     try (EmbeddedCluster cluster = oneNode();
         Connection target = connect(cluster, 0)) {
       run(target, MOVE_UP);
-      assertThat(warningOf(target, "RESTORE FROM LATEST IN " + uri("at15"))).contains("stays 18");
-      assertThat(rows(target, SHOW)).containsExactly("18");
+      assertThat(warningOf(target, "RESTORE FROM LATEST IN " + uri("at15")))
+          .contains("changes from 18");
+      assertThat(rows(target, SHOW)).containsExactly("15");
       assertThat(rows(target, "TABLE t")).containsExactly("1");
     }
   }
@@ -173,50 +182,48 @@ class PostgresVersionTest {
   }
 
   @Test
-  void indexedPowersStayAtTheirVersion() throws SQLException {
+  void indexedKeyWordsStayAtTheirVersion() throws SQLException {
     try (EmbeddedCluster cluster = oneNode();
         Connection admin = connect(cluster, 0)) {
       run(
           admin,
-          "CREATE TABLE rates (r numeric, cube numeric GENERATED ALWAYS AS (r ^ 3) STORED)",
-          "INSERT INTO rates VALUES (0.000002)",
+          "CREATE TABLE names (n text, quoted text GENERATED ALWAYS AS (quote_ident(n)) STORED)",
+          "CREATE INDEX quotes ON names (quote_ident(n))",
+          "BACKUP DATABASE massif INTO " + uri("quotes"),
+          "CREATE FUNCTION quoted(text) RETURNS text IMMUTABLE RETURN quote_ident($1)",
+          "CREATE FUNCTION indirect(text) RETURNS text IMMUTABLE LANGUAGE plpgsql AS $$ BEGIN"
+              + " -- It's quoted.\nRETURN Quoted($1); END $$",
+          "CREATE TABLE parts (n text) PARTITION BY LIST (indirect(n))",
+          "CREATE TABLE plain (n text CHECK (quote_ident(n) = n))",
+          "CREATE TABLE rates (r numeric)",
           "CREATE INDEX cubes ON rates ((r ^ 3))",
-          "BACKUP DATABASE massif INTO " + uri("powers"));
-      assertThat(rows(admin, "SELECT r ^ 3 = 0 FROM rates")).containsExactly("t");
-      run(
-          admin,
-          "CREATE FUNCTION cubed(numeric) RETURNS numeric IMMUTABLE RETURN $1 ^ 3",
-          "CREATE FUNCTION indirect(numeric) RETURNS numeric IMMUTABLE LANGUAGE plpgsql AS $$ BEGIN"
-              + " -- It's cubed.\nRETURN Cubed($1); END $$",
-          "CREATE FUNCTION starts(t text) RETURNS boolean IMMUTABLE RETURN t ~ '^a'",
-          "CREATE TABLE parts (r numeric) PARTITION BY LIST (indirect(r))",
-          "CREATE TABLE squares (r numeric CHECK (r ^ 2 > 0), t text)",
-          "CREATE INDEX large ON squares (r) WHERE pow(r, 2) > 1",
-          "CREATE INDEX ON squares (starts(t))");
+          "BACKUP TABLE rates INTO " + uri("powers"));
       assertFails(
           admin,
           MOVE_UP,
           "55000",
-          "index cubes of table public.rates",
-          "the partition key of table public.parts",
-          "index large of table public.squares");
-      run(admin, "DROP INDEX cubes, large", "DROP TABLE parts");
+          "index quotes of table public.names",
+          "the partition key of table public.parts");
+      run(admin, "DROP INDEX quotes", "DROP TABLE parts");
       try (Statement move = admin.createStatement()) {
         move.execute(MOVE_UP);
-        assertThat(move.getWarnings().getMessage()).startsWith("column cube of table public.rates");
+        assertThat(move.getWarnings().getMessage())
+            .startsWith("column quoted of table public.names");
         assertThat(move.getWarnings().getNextWarning().getMessage())
-            .startsWith("constraint squares_r_check of table public.squares");
+            .startsWith("constraint plain_n_check of table public.plain");
       }
 
-      assertThat(rows(admin, "SELECT r ^ 3 = 8e-18 AND cube = 0 FROM rates")).containsExactly("t");
       String restore =
-          "RESTORE DATABASE massif FROM LATEST IN " + uri("powers") + " WITH new_db_name = 'copy'";
-      assertFails(admin, restore, "55000", "index cubes of table public.rates");
+          "RESTORE DATABASE massif FROM LATEST IN " + uri("quotes") + " WITH new_db_name = 'copy'";
+      assertFails(admin, restore, "55000", "index quotes of table public.names");
+      run(admin, "DROP TABLE rates");
+      assertThat(warningOf(admin, "RESTORE TABLE rates FROM LATEST IN " + uri("powers")))
+          .contains("index cubes of table public.rates", "run REINDEX");
     }
   }
 
   @Test
-  void nowaitPassesItsOwnWaitersOnlyAt18() throws Exception {
+  void nowaitPassesItsOwnWaitersAtBothVersions() throws Exception {
     try (EmbeddedCluster cluster = oneNode();
         Connection holder = connect(cluster, 0);
         Connection waiter = connect(cluster, 0)) {
@@ -233,14 +240,7 @@ class PostgresVersionTest {
         await("the TRUNCATE waits")
             .until(() -> !rows(holder, "SELECT 1 FROM pg_locks WHERE NOT granted").isEmpty());
         for (String mode : List.of("ROW EXCLUSIVE", "SHARE")) {
-          String lock = "LOCK busy IN " + mode + " MODE NOWAIT";
-          run(holder, "SAVEPOINT s");
-          if (version.equals("15")) {
-            assertFails(holder, lock, "55P03", "busy");
-          } else {
-            run(holder, lock);
-          }
-          run(holder, "ROLLBACK TO s");
+          run(holder, "SAVEPOINT s", "LOCK busy IN " + mode + " MODE NOWAIT", "ROLLBACK TO s");
         }
         run(holder, "COMMIT");
         truncation.get();

@@ -314,11 +314,12 @@ class StatisticsViewsTest {
     }
     assertThat(rows(one, "SELECT pg_wal_lsn_diff('1/a', pg_lsn('0/2')), pg_lsn('0a/ffffffff')"))
         .containsExactly("4294967304|A/FFFFFFFF");
-    assertFails(one, "SELECT 'a'::text - 'b'", "42883");
+    assertFails(one, "SELECT '1/a'::text - '0/2'", "42883");
+    assertFails(one, "SELECT FROM pg_index WHERE indkey = '{1}'", "22P02");
   }
 
   @Test
-  void aNewViewDoesNotHideAUsersTable() throws SQLException {
+  void aSystemViewComesBeforeAUsersTable() throws SQLException {
     try (Connection user = CLUSTER.connect(0)) {
       String read = "SELECT * FROM pg_stat_wal";
       run(
@@ -328,18 +329,18 @@ class StatisticsViewsTest {
           read,
           "CREATE VIEW theirs AS SELECT wal_bytes FROM pg_stat_wal",
           "CREATE TABLE pg_stat_wal (ranges int)",
-          "INSERT INTO pg_stat_wal VALUES (1)",
-          "UPDATE pg_stat_wal SET ranges = ranges + 1",
-          "ANALYZE pg_stat_wal",
-          "CREATE VIEW mine AS " + read);
-      assertThat(rows(user, read)).containsExactly("2");
+          "INSERT INTO own.pg_stat_wal VALUES (1)",
+          "UPDATE own.pg_stat_wal SET ranges = ranges + 1",
+          "ANALYZE own.pg_stat_wal",
+          "CREATE VIEW mine AS TABLE own.pg_stat_wal");
+      assertThat(rows(user, "SELECT wal_bytes FROM pg_stat_wal")).containsExactly("null");
       assertThat(rows(user, "SELECT * FROM mine, theirs")).containsExactly("2|null");
       assertThat(
               rows(
                   user,
                   "SELECT reltuples, pg_table_is_visible(oid), 'pg_catalog.pg_stat_wal'::regclass"
-                      + " FROM pg_class WHERE oid = 'pg_stat_wal'::regclass"))
-          .containsExactly("1|t|pg_catalog.pg_stat_wal");
+                      + " FROM pg_class WHERE oid = 'own.pg_stat_wal'::regclass"))
+          .containsExactly("1|f|pg_stat_wal");
       run(user, "DROP SCHEMA own CASCADE");
     }
   }

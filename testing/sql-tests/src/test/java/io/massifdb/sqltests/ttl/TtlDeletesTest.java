@@ -240,23 +240,24 @@ class TtlDeletesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "by_key, n - 1, (p), 0",
-    "children_first, n + 1, (e), 2000",
-    "parents_first, n - 1, (e), 2000",
-    "descending, n - 1, (e DESC), 2000"
+    "by_key, n - 1, (p), 0, NO ACTION",
+    "restricted, n - 1, (p), 0, RESTRICT",
+    "children_first, n + 1, (e), 2000, NO ACTION",
+    "parents_first, n - 1, (e), 2000, NO ACTION",
+    "descending, n - 1, (e DESC), 2000, NO ACTION"
   })
-  void oneJobDeletesAChainOfReferences(String table, String parent, String index, int live)
-      throws SQLException {
+  void oneJobDeletesAChainOfReferences(
+      String table, String parent, String index, int live, String action) throws SQLException {
     run(
         sql,
         """
-        CREATE TABLE %1$s (id int PRIMARY KEY, p int REFERENCES %1$s, e timestamptz);
+        CREATE TABLE %1$s (id int PRIMARY KEY, p int REFERENCES %1$s ON DELETE %7$s, e timestamptz);
         CREATE INDEX ON %1$s %2$s;
         INSERT INTO %1$s SELECT n, CASE WHEN %3$s BETWEEN 1 AND 250 THEN %3$s END,
           %4$s + n * interval '1 s' FROM generate_series(1, 250) n;
         INSERT INTO %1$s SELECT 250 + n, NULL, %5$s FROM generate_series(1, %6$d) n\
         """
-            .formatted(table, index, parent, PAST, FUTURE, live));
+            .formatted(table, index, parent, PAST, FUTURE, live, action));
     TtlCounters counters = CLUSTER.running().nodes().getFirst().node().ttls().counters();
     long before = counters.read();
     awaitJob(table, "|succeeded|250|");

@@ -68,7 +68,10 @@ public final class IndexStates {
         ? table.withIndex(retired(index))
         : table
             .withoutIndex(old.id())
-            .withIndex(old.withId(index.id()).withPredicateChanged(index.predicateChanged()))
+            .withIndex(
+                old.withId(index.id())
+                    .withPredicateChanged(index.predicateChanged())
+                    .withZoneRules(index.zoneRules()))
             .withIndex(retired(old.asCopy(index.oid(), old.name())));
   }
 

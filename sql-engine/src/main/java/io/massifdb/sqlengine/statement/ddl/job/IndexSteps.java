@@ -33,6 +33,7 @@ import io.massifdb.sqlengine.state.StatementErrors;
 import io.massifdb.sqlengine.state.activity.IndexProgress;
 import io.massifdb.sqlengine.state.activity.StatementProgress;
 import io.massifdb.sqlengine.state.plancache.StatementPlanner;
+import io.massifdb.systemcatalog.dependency.IndexZoneRules;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionException;
@@ -300,6 +301,7 @@ public final class IndexSteps {
   }
 
   private TableLayout layout(TableDescriptor table, IndexDescriptor index) {
+    IndexZoneRules.requireSame(table, index, catalog.latest()); // The job may have moved here.
     return table.expressionsOf(index).isEmpty()
         ? TableLayout.of(table, "")
         : planner.indexedLayout(table, catalog.latest());

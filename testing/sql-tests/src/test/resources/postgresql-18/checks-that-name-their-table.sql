@@ -1,0 +1,15 @@
+CREATE TABLE stock (amount int);
+INSERT INTO stock VALUES (5);
+ALTER TABLE "stock" ADD CONSTRAINT positive CHECK ("stock"."amount" > 0);
+ALTER TABLE stock ADD CONSTRAINT large CHECK (public.stock.amount > 9);
+ALTER TABLE stock ADD CONSTRAINT whole CHECK (stock IS NOT NULL), ADD CHECK (stock.* IS NOT NULL);
+ALTER TABLE stock DROP CONSTRAINT whole, DROP CONSTRAINT stock_check;
+ALTER TABLE stock ADD price int DEFAULT 1 CHECK (stock.price > 1);
+ALTER TABLE stock ADD price int DEFAULT 2 CHECK (stock.price < stock.amount);
+ALTER TABLE stock ADD CHECK (other.amount > 0);
+ALTER TABLE stock ADD total int GENERATED ALWAYS AS (stock.price * 2) STORED;
+CREATE INDEX ON stock ((stock.amount + 1)) WHERE stock.amount > 0;
+ALTER TABLE stock ADD note int DEFAULT 3;
+ALTER TABLE stock ALTER note TYPE text USING 'n' || stock.note;
+INSERT INTO stock (amount, price) VALUES (-1, -2);
+SELECT * FROM stock;

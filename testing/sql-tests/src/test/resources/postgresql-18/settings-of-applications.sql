@@ -1,0 +1,21 @@
+-- A setting of the application's own stays known, as an empty text, once it was set.
+SELECT current_setting('app.local', true) IS NULL;
+BEGIN;
+SET LOCAL app.local = '7';
+COMMIT;
+BEGIN;
+SET app.undone = '7';
+SAVEPOINT one;
+SET app.partly = '7';
+ROLLBACK TO one;
+SELECT current_setting('app.partly');
+ROLLBACK;
+SET app.reset = '7';
+RESET app.reset;
+SELECT set_config('app.statement', '7', true);
+SET app.every = '7';
+RESET ALL;
+SELECT current_setting('app.' || name) FROM unnest('{local,undone,partly,reset,statement,every}'::text[]) name;
+SET app.discarded = '7';
+DISCARD ALL;
+SHOW app.discarded;

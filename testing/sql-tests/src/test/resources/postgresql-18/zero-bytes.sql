@@ -1,0 +1,25 @@
+-- No way puts a zero byte into text, which neither the protocol nor a dump could carry.
+CREATE TABLE raw (id int PRIMARY KEY, doc json, binary_doc jsonb);
+INSERT INTO raw VALUES (1, '{"unit": "m\u0000s"}', NULL), (2, '{"k\u0000": 1}', NULL), (3, '["\u0000"]', NULL);
+SELECT doc FROM raw ORDER BY id;
+SELECT doc ->> 'unit' FROM raw WHERE id = 1;
+SELECT doc #>> '{unit}' FROM raw WHERE id = 1;
+SELECT x.unit FROM raw, json_to_record(doc) x(unit text) WHERE id = 1;
+SELECT value FROM raw, json_each_text(doc) WHERE id = 1;
+SELECT json_object_keys(doc) FROM raw WHERE id = 2;
+SELECT json_array_elements_text(doc) FROM raw WHERE id = 3;
+SELECT to_tsvector('simple', doc) FROM raw WHERE id = 1;
+SELECT to_jsonb(doc) FROM raw WHERE id = 1;
+SELECT jsonb_build_array(doc) FROM raw WHERE id = 1;
+SELECT JSON_VALUE(doc::jsonb, '$.unit') FROM raw WHERE id = 1;
+UPDATE raw SET binary_doc = doc;
+INSERT INTO raw (id, binary_doc) VALUES (4, '"\u0000"');
+SELECT '"\\u0000"'::jsonb #>> '{}';
+SELECT '"\x00"'::jsonpath;
+SELECT '"\u{0}"'::jsonpath;
+SELECT chr(0);
+SELECT unistr('\0000');
+SELECT convert_from('\x610062', 'UTF8');
+SELECT convert_from('\x610062', 'LATIN1');
+SELECT convert_from('\x610062', 'SQL_ASCII');
+SELECT length(0::"char"::text), length('\000'::"char"::text), encode('\x00', 'escape');
