@@ -1,5 +1,7 @@
 package io.massifdb.catalog.layout;
 
+import java.util.Objects;
+import io.massifdb.kvapi.KeyValue;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
@@ -142,6 +144,13 @@ public record TableLayout(
       return Set.of();
     }
     return inverted == null ? Set.of(index.key(row)) : inverted.keys(row, primary.key(row));
+  }
+
+  /// Returns the key of the row to which an entry of one of the table's indexes belongs.
+  public Key rowKeyOf(IndexLayout index, KeyValue entry) {
+    @Nullable Object[] row = new @Nullable Object[columns.size()];
+    index.decode(entry.key().bytes(), Objects.requireNonNull(entry.value()), row);
+    return primary.key(row);
   }
 
   public IndexLayout index(int indexId) {

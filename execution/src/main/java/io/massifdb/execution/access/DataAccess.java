@@ -72,9 +72,9 @@ public interface DataAccess {
 
   /// Like [#arePresent], but calls `missing`, possibly later, with the index of each key that has
   /// no row.
-  default void requirePresent(List<Key> keys, IntConsumer missing) {
-    List<Boolean> found = arePresent(keys);
-    for (int i = 0; i < keys.size(); i++) {
+  default void requirePresent(Parents parents, IntConsumer missing) {
+    List<Boolean> found = arePresent(parents.keys());
+    for (int i = 0; i < found.size(); i++) {
       if (!found.get(i)) {
         missing.accept(i);
       }

@@ -1,5 +1,7 @@
 package io.massifdb.execution.access;
 
+import java.util.function.IntConsumer;
+import java.util.Objects;
 import io.massifdb.execution.flow.FlowTargets;
 import io.massifdb.execution.flow.Flows;
 import io.massifdb.execution.usage.TableUsage;
@@ -155,6 +157,25 @@ public record TransactionAccess(
   @Override
   public List<Boolean> arePresent(List<Key> keys) {
     return transaction.atPresent(() -> transaction.arePresent(keys));
+  }
+
+  @Override
+  public void requirePresent(Parents parents, IntConsumer missing) {
+    if (parents.locksRows(isReadCommitted())) {
+      List<Key> keys = parents.keys();
+      List<byte @Nullable []> entries =
+          transaction.atPresent(() -> transaction.withoutValidation(() -> transaction.get(keys)));
+      List<Key> rows =
+          KeyValue.ofPresent(keys, entries).stream()
+              .filter(Objects::nonNull)
+              .map(Objects.requireNonNull(parents.rowKeys()))
+              .sorted()
+              .toList();
+      if (!rows.isEmpty()) {
+        var _ = arePresent(rows);
+      }
+    }
+    DataAccess.super.requirePresent(parents, missing);
   }
 
   @Override

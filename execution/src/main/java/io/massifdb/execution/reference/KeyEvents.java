@@ -1,5 +1,6 @@
 package io.massifdb.execution.reference;
 
+import io.massifdb.execution.access.Parents;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.execution.spill.Workspace;
@@ -112,14 +113,14 @@ public final class KeyEvents implements AutoCloseable {
   public KeyEvents withoutParent(
       ReferenceCheck check,
       EvaluationContext evaluation,
-      BiConsumer<List<Key>, IntConsumer> lookUp) {
+      BiConsumer<Parents, IntConsumer> lookUp) {
     KeyEvents orphans = new KeyEvents(keyOid, kind, types, workspace);
     Consumer<Batch> search =
         rows -> {
           IntConsumer keep = row -> orphans.add(rows.datums(row));
           Map<Key, Integer> wanted = ParentKeys.of(check, rows, _ -> false, evaluation, keep);
           List<Integer> firstRows = List.copyOf(wanted.values());
-          List<Key> parents = List.copyOf(wanted.keySet());
+          Parents parents = ParentKeys.parents(check, rows, wanted, evaluation);
           lookUp.accept(parents, i -> keep.accept(firstRows.get(i)));
         };
     try {

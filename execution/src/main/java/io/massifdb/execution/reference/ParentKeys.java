@@ -1,5 +1,8 @@
 package io.massifdb.execution.reference;
 
+import static java.util.Objects.requireNonNull;
+import java.util.HashMap;
+import io.massifdb.execution.access.Parents;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.vector.Batch;
@@ -47,6 +50,20 @@ public final class ParentKeys {
       }
     }
     return wanted;
+  }
+
+  /// @param wanted what [#of] has returned for these rows
+  public static Parents parents(
+      ReferenceCheck check, Batch rows, Map<Key, Integer> wanted, EvaluationContext evaluation) {
+    List<Key> keys = List.copyOf(wanted.keySet());
+    if (!check.locksRowsApart()) {
+      return new Parents(keys, null);
+    }
+    Vector[] values = new Expressions(check.values()).evaluate(rows, evaluation);
+    Map<Key, List<@Nullable Object>> referenced = new HashMap<>();
+    wanted.forEach((key, row) -> referenced.put(key, valuesOf(values, rows.row(row))));
+    return new Parents(
+        keys, entry -> check.rowKeyOf(requireNonNull(referenced.get(entry.key())), entry));
   }
 
   /// The partitions in which the keys of the rows belong, each with the first such row, in the

@@ -108,7 +108,8 @@ public final class References {
     return key.indexIn(parent)
         .filter(_ -> key.enforced() && !key.period())
         .map(index -> {
-          IndexLayout target = TableLayout.of(parent, "").index(index.id());
+          TableLayout table = TableLayout.of(parent, "");
+          IndexLayout target = table.index(index.id());
           List<Expression> values = new ArrayList<>();
           for (int i = 0; i < index.columnIds().size(); i++) {
             int place = key.referencedColumnIds().indexOf(index.columnIds().get(i));
@@ -123,7 +124,8 @@ public final class References {
               key.matchFull(),
               key.timing(),
               target,
-              parent.name(),
+              table,
+              !target.primary() && !parent.readsLocally(),
               key.referencedColumnIds().stream().map(id -> parent.column(id).name()).toList(),
               parent.isPartitioned() ? partitions.apply(parent, index) : null);
         });

@@ -1,5 +1,6 @@
 package io.massifdb.planner.plan;
 
+import io.massifdb.kvapi.KeyValue;
 import com.google.common.base.Suppliers;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
@@ -21,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 /// leaves.
 public final class PartitionedKey {
   private final TableDescriptor table;
-  private final Supplier<IndexLayout> layout;
+  private final Supplier<TableLayout> layout;
+  private final int indexId;
 
   /// The positions of the partition key's columns within the unique key.
   private final List<Integer> places;
@@ -45,7 +47,8 @@ public final class PartitionedKey {
   private PartitionedKey(
       TableDescriptor table, IndexDescriptor index, IntFunction<PartitionedKey> partitions) {
     this.table = table;
-    this.layout = Suppliers.memoize(() -> TableLayout.of(table, "").index(index.id()));
+    this.layout = Suppliers.memoize(() -> TableLayout.of(table, ""));
+    this.indexId = index.id();
     this.places = Each.map(table.partitioning().keyColumnIds(), index.columnIds()::indexOf);
     this.partitions = partitions;
   }
@@ -75,7 +78,17 @@ public final class PartitionedKey {
   /// Returns the key that the entry would have. If no partition accepts the values, the key is in
   /// an index without entries.
   public Key keyOf(List<? extends @Nullable Object> values) {
-    return leafOf(values).layout.get().keyOf(values);
+    return leafOf(values).index().keyOf(values);
+  }
+
+  /// Returns the key of the row to which the entry for these values belongs.
+  Key rowKeyOf(List<? extends @Nullable Object> values, KeyValue entry) {
+    PartitionedKey leaf = leafOf(values);
+    return leaf.layout.get().rowKeyOf(leaf.index(), entry);
+  }
+
+  private IndexLayout index() {
+    return layout.get().index(indexId);
   }
 
   /// Returns the id of the table that [#keyOf] chooses.

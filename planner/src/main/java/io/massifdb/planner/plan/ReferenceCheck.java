@@ -1,5 +1,7 @@
 package io.massifdb.planner.plan;
 
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.kvapi.KeyValue;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.expression.tree.Expression;
@@ -13,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 /// @param keyOid the constraint's oid
 /// @param columns ordinals of the referencing columns, in the constraint's order
 /// @param values over the new table row: the key of `parent`, in its order and of its types
+/// @param parentTable the table of `parent`
+/// @param locksRowsApart whether the lock of an entry of `parent` leaves its row to be locked
 /// @param parentColumns names of the referenced columns, for messages
 /// @param partitions null unless the referenced table is partitioned
 public record ReferenceCheck(
@@ -23,13 +27,25 @@ public record ReferenceCheck(
     boolean matchFull,
     ForeignKey.Timing timing,
     IndexLayout parent,
-    String parentName,
+    TableLayout parentTable,
+    boolean locksRowsApart,
     List<String> parentColumns,
     @Nullable PartitionedKey partitions) {
   public ReferenceCheck {
     columns = List.copyOf(columns);
     values = List.copyOf(values);
     parentColumns = List.copyOf(parentColumns);
+  }
+
+  public String parentName() {
+    return parentTable.name();
+  }
+
+  /// Returns the key of the row to which the entry for `key` belongs.
+  public Key rowKeyOf(List<? extends @Nullable Object> key, KeyValue entry) {
+    return partitions == null
+        ? parentTable.rowKeyOf(parent, entry)
+        : partitions.rowKeyOf(key, entry);
   }
 
   public Key keyOf(List<? extends @Nullable Object> key) {

@@ -92,7 +92,7 @@ public record DeferredParents(
             evaluation,
             (parents, missing) -> {
               data.requirePresent(parents, missing);
-              isUnlocked[0] |= open.failIfGone(parents, gone);
+              isUnlocked[0] |= open.failIfGone(parents.keys(), gone);
             })) {
       if (isUnlocked[0]) {
         deferredReferences.unlocked().addCopy(keys);
@@ -115,8 +115,8 @@ public record DeferredParents(
             check,
             evaluation,
             (parents, missing) -> {
-              List<Boolean> present = kv.open().forgetGone(parents);
-              IntStream.range(0, parents.size()).filter(i -> !present.get(i)).forEach(missing);
+              List<Boolean> present = kv.open().forgetGone(parents.keys());
+              IntStream.range(0, present.size()).filter(i -> !present.get(i)).forEach(missing);
             })) {
       if (!orphans.isEmpty()) {
         unsettled.accept(orphans);

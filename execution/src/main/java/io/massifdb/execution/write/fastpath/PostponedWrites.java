@@ -1,5 +1,6 @@
 package io.massifdb.execution.write.fastpath;
 
+import io.massifdb.execution.access.Parents;
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.access.Journal;
 import io.massifdb.execution.usage.TableUsage;
@@ -34,7 +35,7 @@ public final class PostponedWrites implements DataAccess {
   private record Insert(List<KeyValue> entries, Function<Key, SqlException> taken)
       implements Step {}
 
-  private record Require(List<Key> keys, IntConsumer missing) implements Step {}
+  private record Require(Parents parents, IntConsumer missing) implements Step {}
 
   private record Touch(Key key) implements Step {}
 
@@ -80,10 +81,10 @@ public final class PostponedWrites implements DataAccess {
   /// Adds what [#applyTo] will read.
   ///
   /// @param checksAtCommit whether the commit finds out if inserted keys are free
-  public void addReads(List<KeyRead> reads, boolean checksAtCommit) {
+  public void addReads(List<KeyRead> reads, boolean checksAtCommit, boolean readCommitted) {
     for (Step step : steps) {
-      if (step instanceof Require require) {
-        require.keys().forEach(key -> reads.add(KeyRead.ofPresence(key)));
+      if (step instanceof Require require && !require.parents().locksRows(readCommitted)) {
+        require.parents().keys().forEach(key -> reads.add(KeyRead.ofPresence(key)));
       } else if (step instanceof Insert insert && !checksAtCommit) {
         insert
             .entries()
@@ -100,7 +101,7 @@ public final class PostponedWrites implements DataAccess {
         case Touch touch -> data.touch(touch.key());
         case Put put -> data.put(put.key(), put.value());
         case Insert insert -> data.insert(insert.entries(), insert.taken());
-        case Require require -> data.requirePresent(require.keys(), require.missing());
+        case Require require -> data.requirePresent(require.parents(), require.missing());
       }
     }
   }
@@ -149,9 +150,9 @@ public final class PostponedWrites implements DataAccess {
   }
 
   @Override
-  public void requirePresent(List<Key> parents, IntConsumer missing) {
+  public void requirePresent(Parents parents, IntConsumer missing) {
     steps.add(new Require(parents, missing));
-    keys += parents.size();
+    keys += parents.keys().size();
   }
 
   @Override

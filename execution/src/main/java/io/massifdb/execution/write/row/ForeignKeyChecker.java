@@ -1,5 +1,6 @@
 package io.massifdb.execution.write.row;
 
+import io.massifdb.execution.access.Parents;
 import io.massifdb.catalog.layout.TableColumn;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.context.ExecutionContext;
@@ -173,13 +174,13 @@ public final class ForeignKeyChecker {
     try {
       for (ReferenceCheck check : checks) {
         if (!defersParents(check)) {
-          parents.addAll(
-              ParentKeys.of(
-                      locked(check, rows, unchanged.apply(check), /* waits= */ false),
-                      rows,
-                      unchanged.apply(check),
-                      context.evaluation())
-                  .keySet());
+          ReferenceCheck present = locked(check, rows, unchanged.apply(check), /* waits= */ false);
+          Map<Key, Integer> wanted =
+              ParentKeys.of(present, rows, unchanged.apply(check), context.evaluation());
+          Parents own = ParentKeys.parents(present, rows, wanted, context.evaluation());
+          if (!own.locksRows(context.data().isReadCommitted())) {
+            parents.addAll(own.keys());
+          }
         }
       }
     } catch (SqlException _) {
@@ -235,9 +236,9 @@ public final class ForeignKeyChecker {
       context.data().withChecks(() -> wanted.values().forEach(row -> missing(check, rows, row)));
     } else if (!wanted.isEmpty()) {
       List<Integer> firstRows = List.copyOf(wanted.values());
-      List<Key> parents = List.copyOf(wanted.keySet());
+      Parents parents = ParentKeys.parents(check, rows, wanted, context.evaluation());
       context.data().requirePresent(parents, i -> missing(check, rows, firstRows.get(i)));
-      context.data().withChecks(() -> keepUnlocked(check, parents, rows, firstRows));
+      context.data().withChecks(() -> keepUnlocked(check, parents.keys(), rows, firstRows));
     }
   }
 

@@ -288,9 +288,9 @@ final class PostponedInserts {
     List<KeyRead> reads = new ArrayList<>();
     inserts
         .subList(current, inserts.size())
-        .forEach(insert -> insert.writes().addReads(reads, checksAtCommit));
+        .forEach(insert -> insert.writes().addReads(reads, checksAtCommit, data.isReadCommitted()));
     if (vector != null) {
-      vector.addReads(reads, checksAtCommit);
+      vector.addReads(reads, checksAtCommit, data.isReadCommitted());
     }
     open.beginStatement();
     transaction.kv().applyLockTimeout();

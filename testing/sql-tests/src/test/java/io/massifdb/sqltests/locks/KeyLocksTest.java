@@ -62,6 +62,7 @@ class KeyLocksTest {
           0000; UPDATE parent SET code = 11 WHERE id = 1
           0000; DELETE FROM parent WHERE id = 1
           1110; INSERT INTO child VALUES (1)
+          1110; 'SET TRANSACTION ISOLATION LEVEL READ COMMITTED; INSERT INTO child VALUES (NULL, 10)'
           1000; MERGE INTO parent USING lone ON parent.id = lone.id WHEN MATCHED THEN UPDATE SET balance = 3
           """)
   void modesConflictAsInPostgresql(String expected, String held) throws SQLException {
@@ -179,6 +180,40 @@ class KeyLocksTest {
       awaitWaiter(late);
       assertThat(List.of(state(one, "DELETE FROM parent WHERE id = 1"), late.get()))
           .containsExactlyInAnyOrder("ok", "40P01");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          plain; ''; ''
+          later; ''; DEFERRABLE INITIALLY DEFERRED
+          pieces; PARTITION BY HASH (code); ''
+          """)
+  void forUpdateKeepsOutTheChildrenOfASecondaryKey(String name, String parts, String timing)
+      throws Exception {
+    try (Connection one = CLUSTER.connect(0);
+        Connection two = CLUSTER.connect(1);
+        ExecutorService threads = Executors.newSingleThreadExecutor()) {
+      run(
+          one,
+          "CREATE TABLE %s (id int, code text COLLATE \"en-x-icu\" UNIQUE, PRIMARY KEY (id, code)) %s"
+              .formatted(name, parts),
+          "CREATE TABLE %1$s_entry (code text COLLATE \"en-x-icu\" REFERENCES %1$s (code) %2$s)"
+              .formatted(name, timing));
+      if (!parts.isEmpty()) {
+        run(one, "CREATE TABLE piece PARTITION OF pieces FOR VALUES WITH (MODULUS 1, REMAINDER 0)");
+      }
+      run(one, "INSERT INTO " + name + " VALUES (1, 'a')");
+      run(one, "BEGIN ISOLATION LEVEL READ COMMITTED", "SELECT FROM " + name + " FOR UPDATE");
+      run(two, "SET default_transaction_isolation = 'read committed'");
+      Future<String> late =
+          threads.submit(() -> state(two, "INSERT INTO " + name + "_entry VALUES ('a')"));
+      awaitWaiter(late);
+      run(one, "DELETE FROM " + name, "COMMIT");
+      assertThat(late.get()).isEqualTo("23503");
     }
   }
 
