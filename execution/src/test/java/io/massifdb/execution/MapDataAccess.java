@@ -189,7 +189,7 @@ public final class MapDataAccess implements DataAccess {
   private static Chunk evaluated(
       List<Map.Entry<Key, byte[]>> entries, byte[] program, long rowLimit) {
     ScanEvaluator.Evaluation evaluation =
-        new ScanProgramEvaluator(_ -> true).begin(program, rowLimit, rowLimit > 0);
+        new ScanProgramEvaluator().begin(program, rowLimit, rowLimit > 0);
     try {
       for (Map.Entry<Key, byte[]> entry : entries) {
         evaluation.accept(entry.getKey().bytes(), entry.getValue());

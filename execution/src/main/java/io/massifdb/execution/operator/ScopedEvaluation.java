@@ -55,11 +55,6 @@ public class ScopedEvaluation implements EvaluationContext {
   }
 
   @Override
-  public boolean isActive(FormatFeature feature) {
-    return session.isActive(feature);
-  }
-
-  @Override
   public void beforeVolatileCall() {
     session.beforeVolatileCall();
   }

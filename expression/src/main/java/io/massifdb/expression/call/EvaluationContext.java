@@ -35,11 +35,6 @@ public interface EvaluationContext {
     return TextStyle.DEFAULT;
   }
 
-  /// Whether all nodes can read the values that the feature brings. Without a cluster they can.
-  default boolean isActive(FormatFeature feature) {
-    return true;
-  }
-
   /// `now()`: µs since 1970.
   default long transactionMicros() {
     return 0;

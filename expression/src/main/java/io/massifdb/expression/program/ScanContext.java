@@ -1,6 +1,6 @@
 package io.massifdb.expression.program;
 
-import io.massifdb.expression.call.NodeContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.admission.Work;
 import java.util.concurrent.CancellationException;
@@ -8,11 +8,7 @@ import java.util.function.Predicate;
 
 /// The context of a program at a range. It has no session, and interrupting the request's thread
 /// cancels it.
-final class ScanContext extends NodeContext {
-  ScanContext(Predicate<FormatFeature> active) {
-    super(active);
-  }
-
+final class ScanContext implements EvaluationContext {
   @Override
   public void checkCancelled() {
     if (Thread.currentThread().isInterrupted()) {

@@ -1,7 +1,7 @@
 package io.massifdb.expression.program;
 
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.SqlException;
-import io.massifdb.expression.call.NodeContext;
 import io.massifdb.expression.codec.BatchCodec;
 import io.massifdb.expression.codec.SqlFailures;
 import io.massifdb.expression.nearest.NearestProgram;
@@ -20,18 +20,11 @@ import org.jspecify.annotations.Nullable;
 /// For it the filter is evaluated for the row alone (a batch of one); projections work on whole
 /// batches always.
 public final class ScanProgramEvaluator implements ScanEvaluator {
-  private final ProgramCache<WriteEvaluation> writes;
+  private final ProgramCache<WriteEvaluation> writes =
+      new ProgramCache<>(bytes -> new WriteEvaluation(WriteProgram.decode(bytes), EvaluationContext.NONE));
   private final ProgramCache<RowKeyProgram> rowKeys = new ProgramCache<>(RowKeyProgram::decode);
-  private final ProgramCache<ScanPool> scans;
-
-  /// @param active tells which features all nodes have, so that programs make no newer values
-  public ScanProgramEvaluator(Predicate<FormatFeature> active) {
-    NodeContext ofWrites = new NodeContext(active);
-    ScanContext ofScans = new ScanContext(active);
-    this.writes =
-        new ProgramCache<>(bytes -> new WriteEvaluation(WriteProgram.decode(bytes), ofWrites));
-    this.scans = new ProgramCache<>(bytes -> new ScanPool(ScanProgram.decode(bytes), ofScans));
-  }
+  private final ProgramCache<ScanPool> scans =
+ new ProgramCache<>(bytes -> new ScanPool(ScanProgram.decode(bytes), new ScanContext()));
 
   @Override
   public RowChange change(byte[] program, byte[] key, byte @Nullable [] value, long writer) {

@@ -81,7 +81,7 @@ class BlockColumnsTest {
     assertThat(ofBlock(program, narrow, 0, ROWS)).isEqualTo(ofRows(program, 0, ROWS));
     assertThat(ofBlock(program, narrow, 495, 497)).isEqualTo(ofRows(program, 495, 497));
     assertThat(begin(program(NEW, 0)).canRead(narrow)).isFalse();
-    assertThat(new ScanProgramEvaluator(_ -> true).begin(program.encode(), 5, true).canRead(narrow))
+    assertThat(new ScanProgramEvaluator().begin(program.encode(), 5, true).canRead(narrow))
         .isFalse();
 
     ScanProgram names =
@@ -117,7 +117,7 @@ class BlockColumnsTest {
   }
 
   private static ScanEvaluator.Evaluation begin(ScanProgram program) {
-    return new ScanProgramEvaluator(_ -> true).begin(program.encode(), 0, false);
+    return new ScanProgramEvaluator().begin(program.encode(), 0, false);
   }
 
   /// Rows whose number is at least so high.

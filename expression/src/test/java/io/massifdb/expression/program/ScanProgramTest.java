@@ -43,7 +43,7 @@ class ScanProgramTest {
 
   private static List<List<@Nullable Object>> run(ScanProgram program, long limit) {
     ScanEvaluator.Evaluation evaluation =
-        new ScanProgramEvaluator(_ -> true).begin(program.encode(), limit, limit > 0);
+        new ScanProgramEvaluator().begin(program.encode(), limit, limit > 0);
     for (long i = 0; i < 3000; i++) {
       evaluation.accept(
           KeyCodec.encode(StorageId.ungrouped(9), 1, KEY, List.of(i)),
@@ -87,7 +87,7 @@ class ScanProgramTest {
     Expression quotient = call("/", new Expression.Column(0, SqlType.INT8), key);
     Expression filter = call("<", key, new Expression.Constant(9L, SqlType.INT4));
     ScanProgram program = new ScanProgram(KEY, LAYOUT, COLUMNS, filter, List.of(quotient), -1);
-    ScanEvaluator programs = new ScanProgramEvaluator(_ -> true);
+    ScanEvaluator programs = new ScanProgramEvaluator();
     for (boolean rowByRow : List.of(false, true, false)) {
       Supplier<ScanEvaluator.Evaluation> begin =
           () -> programs.begin(program.encode(), 0, rowByRow);
@@ -107,7 +107,7 @@ class ScanProgramTest {
   void onlyAShortRunLeavesItsCompiledScan() {
     ScanPool pool =
         new ScanPool(
-            new ScanProgram(KEY, LAYOUT, COLUMNS, null, List.of(), -1), new ScanContext(_ -> true));
+            new ScanProgram(KEY, LAYOUT, COLUMNS, null, List.of(), -1), new ScanContext());
     CompiledScan spare = pool.take(false);
     pool.giveBack(spare, 0, 0, 0);
     offer(new ScanEvaluation(pool, 0, false), 1, 1L).finish();

@@ -160,12 +160,6 @@ public final class ConstantFolder {
 
     private int checks;
 
-    /// A value that older nodes cannot read is left to run time too, which knows the version.
-    @Override
-    public boolean isActive(FormatFeature feature) {
-      return feature == FormatFeature.BASE;
-    }
-
     @Override
     public void checkCancelled() {
       if (++checks > CHECKS_MAX) {

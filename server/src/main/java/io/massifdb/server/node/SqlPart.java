@@ -1,5 +1,6 @@
 package io.massifdb.server.node;
 
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.backup.BackupCommands;
 import io.massifdb.backup.export.BackupServices;
 import io.massifdb.backup.export.Backups;
@@ -25,7 +26,6 @@ import io.massifdb.execution.flow.Flows;
 import io.massifdb.execution.flow.worker.FragmentFlow;
 import io.massifdb.execution.memory.MemoryPool;
 import io.massifdb.execution.spill.SpillSpace;
-import io.massifdb.expression.call.NodeContext;
 import io.massifdb.expression.program.ScanProgramEvaluator;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
@@ -100,7 +100,7 @@ final class SqlPart {
         new NodeCopies(
             transactions,
             catalog,
-            new ScanProgramEvaluator(storage.version::isActive),
+            new ScanProgramEvaluator(),
             () -> Math.min(storage.clusterSettings.get(NodeCopies.MEMORY), memory.limitBytes() / 4),
             clock,
             scheduler);
@@ -174,7 +174,7 @@ final class SqlPart {
                 catalog,
                 streams.planner(),
                 tableStatistics,
-                new NodeContext(storage.version::isActive),
+                EvaluationContext.NONE,
                 storage.admission,
                 clock),
             usage,
@@ -193,7 +193,7 @@ final class SqlPart {
                 scheduler,
                 storage.admission,
                 transactions,
-                FragmentFlow.factory(memory, spill, usage.tables(), storage.version::isActive),
+                FragmentFlow.factory(memory, spill, usage.tables()),
                 storage.addresses::hosts,
                 span -> SpanCuts.of(seams.engine(), span, Flows.PIECE_BYTES),
                 seams.tracer()),
@@ -225,7 +225,7 @@ final class SqlPart {
             services.planner(),
             memory,
             spill,
-            new NodeContext(storage.version::isActive),
+            EvaluationContext.NONE,
             clock,
             storage.localRanges);
     RangePull pull =

@@ -218,7 +218,7 @@ final class StoragePart {
                     peers,
                     new LockReclaim(liveTransactions, transport, clock, addresses::all),
                     new LockLosses(sender)),
-                new ScanProgramEvaluator(clusterSettings::isActive),
+                new ScanProgramEvaluator(),
                 snapshots,
                 holds),
             failure);

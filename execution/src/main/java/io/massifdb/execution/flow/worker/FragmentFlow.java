@@ -19,7 +19,6 @@ import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
-import io.massifdb.expression.call.NodeContext;
 import io.massifdb.expression.codec.BatchCodec;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.FormatFeature;
@@ -62,8 +61,8 @@ public final class FragmentFlow extends Flow {
   private final EvaluationContext evaluation;
 
   public static Flow.Factory factory(
-      MemoryPool memory, SpillSpace spill, TableUsage usage, Predicate<FormatFeature> active) {
-    return (task, reader) -> new FragmentFlow(task, reader, memory, spill, usage, active);
+      MemoryPool memory, SpillSpace spill, TableUsage usage) {
+    return (task, reader) -> new FragmentFlow(task, reader, memory, spill, usage);
   }
 
   private FragmentFlow(
@@ -71,10 +70,9 @@ public final class FragmentFlow extends Flow {
       Transaction reader,
       MemoryPool memory,
       SpillSpace spill,
-      TableUsage usage,
-      Predicate<FormatFeature> active) {
+      TableUsage usage) {
     this.evaluation =
-        new NodeContext(active) {
+        new EvaluationContext() {
           @Override
           public void checkCancelled() {
             if (stopped) {

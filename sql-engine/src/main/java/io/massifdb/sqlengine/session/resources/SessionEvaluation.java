@@ -82,11 +82,6 @@ public final class SessionEvaluation implements EvaluationContext {
   }
 
   @Override
-  public boolean isActive(FormatFeature feature) {
-    return resources.isActive(feature);
-  }
-
-  @Override
   public TextStyle textStyle() {
     return session.settings().textStyle();
   }

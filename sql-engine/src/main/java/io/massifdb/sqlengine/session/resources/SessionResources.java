@@ -312,10 +312,6 @@ public final class SessionResources implements SessionView {
     return addressCipher;
   }
 
-  boolean isActive(FormatFeature feature) {
-    return services.version().confirmActive(feature);
-  }
-
   @Override
   public EvaluationContext evaluation(List<@Nullable Object> parameters) {
     return new SessionEvaluation(
