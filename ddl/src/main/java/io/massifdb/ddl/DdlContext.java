@@ -60,8 +60,8 @@ public record DdlContext(
     /// Evaluates an expression without columns, and returns its value as text, or null for NULL.
     @Nullable String text(String sql, SqlType type);
 
-    /// The type of an expression over a row of the table, as the transaction sees it now.
-    SqlType type(String sql, TableDescriptor table);
+    /// The type of an expression over a row of the table. The statement may be creating the table, and its schema.
+    SqlType type(String sql, TableDescriptor table, SchemaDescriptor schema);
 
     /// Binds a domain's condition, in which VALUE becomes column 0.
     Expression condition(String sql, SqlType type);
@@ -128,6 +128,11 @@ public record DdlContext(
 
   public Deparser deparser() {
     return values.deparser(catalog);
+  }
+
+  /// The type of an expression over a row of the table, as the transaction sees it now.
+  public SqlType typeOf(String sql, TableDescriptor table) {
+    return values.type(sql, table, catalog.schema(table.schemaId()).orElseThrow());
   }
 
   public Rights rights() {

@@ -120,7 +120,7 @@ public final class TestCatalog {
     }
 
     @Override
-    public SqlType type(String sql, TableDescriptor table) {
+    public SqlType type(String sql, TableDescriptor table, SchemaDescriptor schema) {
       throw new AssertionError(sql);
     }
 

@@ -51,7 +51,7 @@ public final class ExpressionColumns {
       }
     }
     ColumnDescriptor column =
-        next(table, context.values().type(sql, table).withoutTableNames(), virtual);
+        next(table, context.typeOf(sql, table).withoutTableNames(), virtual);
     GeneratedColumnRules.check(column.withDefault(sql), table.columns());
     return new Added(with(table, column.withDefault(stored)), column.withDefault(stored), !virtual);
   }

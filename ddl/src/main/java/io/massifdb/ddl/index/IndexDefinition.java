@@ -219,7 +219,7 @@ public final class IndexDefinition {
     }
     String key = element.expression().sql();
     SqlIdentifier named = element.column();
-    SqlType own = named == null ? context.values().type(key, table) : column(table, named).type();
+    SqlType own = named == null ? context.typeOf(key, table) : column(table, named).type();
     // An element is a plain column only if it has no COLLATE or a code point collation.
     boolean byCodePoints = named != null && element.expression().node() instanceof Expr.Collate;
     String type = OrderedClasses.comparedAs(element, byCodePoints ? own.withCollation(null) : own);

@@ -258,7 +258,7 @@ public final class ColumnTypeChange {
       boolean rowsAreRewritten,
       DdlContext context) {
 
-    SqlType type = context.values().type(Objects.requireNonNull(expression.defaultSql()), table);
+    SqlType type = context.typeOf(Objects.requireNonNull(expression.defaultSql()), table);
     TableDescriptor retyped = table.withColumn(expression.id(), it -> it.withType(type));
     if (rowsAreRewritten) {
       return context.store(retyped);

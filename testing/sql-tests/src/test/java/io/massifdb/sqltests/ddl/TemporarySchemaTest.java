@@ -35,6 +35,18 @@ class TemporarySchemaTest {
   }
 
   @Test
+  void itsFirstTableMayHaveExpressions() throws SQLException {
+    for (String rest :
+        List.of(") PARTITION BY RANGE ((a + 1))", ", EXCLUDE USING btree ((a + 1) WITH =))")) {
+      try (Connection session = CLUSTER.connect(0)) {
+        run(session, "CREATE TEMP TABLE first (a int" + rest);
+        assertThat(rows(session, "TABLE first")).isEmpty();
+        run(session, "DISCARD TEMP");
+      }
+    }
+  }
+
+  @Test
   void itsDefaultPrivilegesGoWithIt() throws SQLException {
     try (Connection session = CLUSTER.connect(0)) {
       run(

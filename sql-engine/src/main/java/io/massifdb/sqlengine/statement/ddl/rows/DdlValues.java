@@ -1,5 +1,6 @@
 package io.massifdb.sqlengine.statement.ddl.rows;
 
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -78,9 +79,10 @@ public record DdlValues(
   }
 
   @Override
-  public SqlType type(String sql, TableDescriptor table) {
-    // The table may be one that this statement creates.
-    CatalogSnapshot catalog = catalogView.catalog().with(table);
+  public SqlType type(String sql, TableDescriptor table, SchemaDescriptor schema) {
+    CatalogSnapshot present = catalogView.catalog();
+    CatalogSnapshot catalog =
+        (present.schema(schema.id()).isPresent() ? present : present.with(schema)).with(table);
     String query = "SELECT (" + sql + ") FROM " + Names.qualified(table, catalog);
     SqlType type = storable(ownStatements.types(query, catalog)).getFirst();
     return VectorClasses.hasDimensions(type) ? type : type.withoutModifiers();
