@@ -211,6 +211,22 @@ class SavedFilesTest {
   }
 
   @Test
+  void aCommandWithCopyIsOneTransaction() {
+    sql("insert into people values ('Ann', 'Oslo')");
+    String reload = "truncate people; copy people from stdin; insert into people values ('Cy')";
+    assertThat(script("Bob\tRome\ttoo much\n", "-c", reload).errors())
+        .contains("extra data")
+        .doesNotContain("aborted");
+    assertThat(sql("select name from people")).isEqualTo("Ann");
+    assertThat(script("Bob\tRome\n", "-c", reload).exitCode()).isZero();
+    assertThat(sql("select string_agg(name, ',' order by name) from people")).isEqualTo("Bob,Cy");
+
+    TestServer.Run two = run("-c", "select 1/0; vacuum; truncate people", "-c", "select 'next'");
+    assertThat(two.out()).contains("next");
+    assertThat(sql("select count(*) from people")).isEqualTo("2");
+  }
+
+  @Test
   void theRowsOfAFailedCopyAreNotRunAsStatements() {
     TestServer.Run run =
         script(

@@ -116,6 +116,8 @@ class ShellTest {
     String query = "select 1 as n, 'a\"b' as t, null as z";
     assertThat(run("--format", "json", "-e", query).out())
         .isEqualTo("[\n  {\"n\": 1, \"t\": \"a\\\"b\", \"z\": null}\n]\n");
+    assertThat(run("--format", "jsonl", "-e", "select true AS a, false AS b, 't' AS c").out())
+        .isEqualToIgnoringNewLines("{\"a\": true, \"b\": false, \"c\": \"t\"}");
     assertThat(run("--format", "jsonl", "-e", query).out())
         .isEqualTo("{\"n\": 1, \"t\": \"a\\\"b\", \"z\": null}\n");
     assertThat(run("--format", "tsv", "-e", query).out()).isEqualTo("n\tt\tz\n1\ta\"b\t\n");

@@ -148,9 +148,16 @@ public final class Link implements AutoCloseable {
           new ResultTable(
               "",
               Stream.of(fields).map(Field::getColumnLabel).toList(),
-              Stream.of(fields).map(field -> NUMBERS.contains(field.getOID())).toList(),
+              Stream.of(fields).map(Collector::kindOf).toList(),
               new Rows(tuples),
               null);
+    }
+
+    private static ResultTable.Kind kindOf(Field field) {
+      if (field.getOID() == Oid.BOOL) {
+        return ResultTable.Kind.BOOLEAN;
+      }
+      return NUMBERS.contains(field.getOID()) ? ResultTable.Kind.NUMBER : ResultTable.Kind.TEXT;
     }
 
     @Override

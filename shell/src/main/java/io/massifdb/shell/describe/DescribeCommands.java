@@ -1,5 +1,6 @@
 package io.massifdb.shell.describe;
 
+import java.util.Collections;
 import io.massifdb.shell.input.MetaArguments;
 import io.massifdb.shell.input.SqlToken;
 import io.massifdb.shell.output.Output;
@@ -170,7 +171,7 @@ public final class DescribeCommands {
         new ResultTable(
             "List of roles",
             List.of("Role name", "Attributes", "Member of"),
-            List.of(false, false, false),
+            Collections.nCopies(3, ResultTable.Kind.TEXT),
             rows,
             List.of()));
   }

@@ -1,5 +1,6 @@
 package io.massifdb.shell.describe;
 
+import java.util.Collections;
 import io.massifdb.shell.output.ResultTable;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -62,7 +63,7 @@ final class DescribeRelation {
     return new ResultTable(
         title(kind) + " \"" + name + "\"",
         heads,
-        heads.stream().map(head -> false).toList(),
+        Collections.nCopies(heads.size(), ResultTable.Kind.TEXT),
         rows,
         RelationFooters.of(catalog, oid, kind, plus));
   }

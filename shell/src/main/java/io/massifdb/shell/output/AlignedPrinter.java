@@ -161,7 +161,7 @@ final class AlignedPrinter {
       text.append(DisplayWidth.center(value, widths[column]));
     } else if (last && settings.border < 2 && past) {
       text.append(value); // Nothing follows that would need the blanks.
-    } else if (table.rightAligned().get(column)) {
+    } else if (table.isRightAligned(column)) {
       text.append(DisplayWidth.padLeft(value, widths[column]));
     } else if (last && settings.border < 2 && !more) {
       text.append(value);

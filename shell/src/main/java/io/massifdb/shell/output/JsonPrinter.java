@@ -4,7 +4,7 @@ import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/// JSON: numbers as numbers, NULL as null, everything else as a string.
+/// JSON: numbers and booleans as such, NULL as null, everything else as a string.
 final class JsonPrinter {
   private static final Pattern NUMBER =
       Pattern.compile("-?(0|[1-9]\\d*)(\\.\\d+)?([eE][+-]?\\d+)?");
@@ -35,8 +35,12 @@ final class JsonPrinter {
       if (value == null) {
         object.append("null");
       } else {
-        boolean number = table.rightAligned().get(column) && NUMBER.matcher(value).matches();
-        object.append(number ? value : string(value));
+        object.append(
+            switch (table.kinds().get(column)) {
+              case TEXT -> string(value);
+              case NUMBER -> NUMBER.matcher(value).matches() ? value : string(value);
+              case BOOLEAN -> Boolean.toString(value.equals("t"));
+            });
       }
     }
     return object.append('}').toString();

@@ -10,7 +10,8 @@ final class MarkupPrinter {
   static void markdown(ResultTable table, Settings settings, PrintWriter out) {
     out.println("| " + String.join(" | ", escapedPipes(table.columns())) + " |");
     StringBuilder rule = new StringBuilder("|");
-    for (boolean right : table.rightAligned()) {
+    for (int column = 0; column < table.columns().size(); column++) {
+ boolean right = table.isRightAligned(column);
       rule.append(right ? " ---: |" : " --- |");
     }
     out.println(rule);
@@ -44,7 +45,7 @@ final class MarkupPrinter {
     for (int row = 0; row < table.rows().size(); row++) {
       out.println("  <tr valign=\"top\">");
       for (int column = 0; column < table.columns().size(); column++) {
-        String align = table.rightAligned().get(column) ? "right" : "left";
+        String align = table.isRightAligned(column) ? "right" : "left";
         String value = escaped(table.value(row, column, settings.nullText));
         String cell = value.isBlank() ? "&nbsp; " : value;
         out.println("    <td align=\"" + align + "\">" + cell + "</td>");

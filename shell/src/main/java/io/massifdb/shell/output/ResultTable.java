@@ -6,22 +6,32 @@ import org.jspecify.annotations.Nullable;
 /// A result as texts, ready to be printed.
 ///
 /// @param title shown above, empty for none
-/// @param rightAligned of each column
+/// @param kinds of each column
 /// @param rows null is NULL
 /// @param footers shown below; null for the number of rows
 public record ResultTable(
     String title,
     List<String> columns,
-    List<Boolean> rightAligned,
+    List<Kind> kinds,
     List<List<@Nullable String>> rows,
     @Nullable List<String> footers) {
+  /// What the formats tell apart among the types of columns.
+  public enum Kind {
+    TEXT,
+    NUMBER,
+    BOOLEAN
+  }
+
+  boolean isRightAligned(int column) {
+    return kinds.get(column) == Kind.NUMBER;
+  }
 
   public ResultTable titled(String newTitle) {
-    return new ResultTable(newTitle, columns, rightAligned, rows, footers);
+    return new ResultTable(newTitle, columns, kinds, rows, footers);
   }
 
   public ResultTable withFooters(List<String> newFooters) {
-    return new ResultTable(title, columns, rightAligned, rows, List.copyOf(newFooters));
+    return new ResultTable(title, columns, kinds, rows, List.copyOf(newFooters));
   }
 
   public String value(int row, int column, String nullText) {

@@ -1,5 +1,6 @@
 package io.massifdb.shell.script;
 
+import java.util.List;
 import io.massifdb.shell.connection.Session;
 import io.massifdb.shell.connection.StatementEffect;
 import io.massifdb.shell.input.ArgumentLines;
@@ -39,6 +40,10 @@ public final class Interpreter {
   private String previousQuery = "";
   private long queryLine;
   private long errorsForgiven;
+
+  /// An error ends the text of `-c`, but not the input after it.
+  private long errorsTolerated = Long.MAX_VALUE;
+
   private boolean quit;
   private volatile boolean halted;
   private boolean singleTransaction;
@@ -56,16 +61,39 @@ public final class Interpreter {
 
   /// Runs the text of `-c` or `-e`; `atOnce` makes one transaction of it, as psql.
   public void runText(String text, boolean atOnce) {
+    LineSource lines = new ArgumentLines(text, context.standardInput());
+    if (!atOnce || SqlToken.all(text).stream().anyMatch(token -> token.is("\\"))) {
+      runAll(lines);
+      return;
+    }
+    List<List<String>> statements = SqlToken.statements(text);
+    boolean controls = StatementEffect.of(text) == StatementEffect.MIXED;
+    boolean standsAlone = StatementEffect.needsOwnTransaction(text);
+    // The shell takes part in COPY and in a change of the encoding, so it sends these alone.
     joinsStatements =
-        atOnce
-            && SqlToken.all(text).stream().noneMatch(token -> token.is("\\"))
-            && SqlToken.statements(text).stream()
+        statements.stream()
                 .noneMatch(
                     words -> words.getFirst().equals("COPY") || words.contains("CLIENT_ENCODING"))
-            && !StatementEffect.needsOwnTransaction(text)
-            && !(singleTransaction && StatementEffect.of(text) == StatementEffect.MIXED);
-    runAll(new ArgumentLines(text, context.standardInput()));
+            && !standsAlone
+            && !(singleTransaction && controls);
+    boolean opensBlock =
+        !joinsStatements
+            && statements.size() > 1
+            && !controls
+            && !standsAlone
+            && !session.inTransaction()
+            && variables.isOn("AUTOCOMMIT");
+    long errorsBefore = runner.errors();
+    if (opensBlock) {
+      control("BEGIN");
+    }
+    errorsTolerated = errorsBefore;
+    runAll(lines);
+    errorsTolerated = Long.MAX_VALUE;
     joinsStatements = false;
+    if (opensBlock && session.inTransaction()) {
+      control(runner.errors() == errorsBefore && !hasStopped() ? "COMMIT" : "ROLLBACK");
+    }
   }
 
   /// Runs a file; `-` is standard input.
@@ -446,6 +474,6 @@ public final class Interpreter {
 
   /// Whether nothing more of a script is to be run.
   public boolean stopped() {
-    return quit || hasStopped();
+    return quit || hasStopped() || runner.errors() > errorsTolerated;
   }
 }
