@@ -60,7 +60,8 @@ public record DdlContext(
     /// Evaluates an expression without columns, and returns its value as text, or null for NULL.
     @Nullable String text(String sql, SqlType type);
 
-    /// The type of an expression over a row of the table. The statement may be creating the table, and its schema.
+    /// The type of an expression over a row of the table. The statement may be creating the table,
+    /// and its schema.
     SqlType type(String sql, TableDescriptor table, SchemaDescriptor schema);
 
     /// Binds a domain's condition, in which VALUE becomes column 0.

@@ -1,7 +1,5 @@
 package io.massifdb.catalog.layout;
 
-import java.util.Objects;
-import io.massifdb.kvapi.KeyValue;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
@@ -15,8 +13,10 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeyValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

@@ -50,8 +50,7 @@ public final class ExpressionColumns {
         return new Added(present, column, false);
       }
     }
-    ColumnDescriptor column =
-        next(table, context.typeOf(sql, table).withoutTableNames(), virtual);
+    ColumnDescriptor column = next(table, context.typeOf(sql, table).withoutTableNames(), virtual);
     GeneratedColumnRules.check(column.withDefault(sql), table.columns());
     return new Added(with(table, column.withDefault(stored)), column.withDefault(stored), !virtual);
   }

@@ -1,7 +1,5 @@
 package io.massifdb.execution.access;
 
-import java.util.function.IntConsumer;
-import java.util.Objects;
 import io.massifdb.execution.flow.FlowTargets;
 import io.massifdb.execution.flow.Flows;
 import io.massifdb.execution.usage.TableUsage;
@@ -29,7 +27,9 @@ import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.txnlayer.Transaction;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -16,7 +16,6 @@ import io.massifdb.expression.call.SlotAccess;
 import io.massifdb.expression.call.TextStyle;
 import io.massifdb.expression.value.AddressCipher;
 import io.massifdb.expression.zone.Zone;
-import io.massifdb.kvapi.FormatFeature;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -111,9 +111,7 @@ public final class KeyEvents implements AutoCloseable {
   /// @param check over the values of an event
   /// @param lookUp gets each batch of parents, and reports the positions of the missing ones
   public KeyEvents withoutParent(
-      ReferenceCheck check,
-      EvaluationContext evaluation,
-      BiConsumer<Parents, IntConsumer> lookUp) {
+      ReferenceCheck check, EvaluationContext evaluation, BiConsumer<Parents, IntConsumer> lookUp) {
     KeyEvents orphans = new KeyEvents(keyOid, kind, types, workspace);
     Consumer<Batch> search =
         rows -> {

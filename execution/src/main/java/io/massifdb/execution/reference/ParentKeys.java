@@ -1,7 +1,7 @@
 package io.massifdb.execution.reference;
 
 import static java.util.Objects.requireNonNull;
-import java.util.HashMap;
+
 import io.massifdb.execution.access.Parents;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.expression.call.EvaluationContext;
@@ -11,6 +11,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.planner.plan.PartitionedKey;
 import io.massifdb.planner.plan.ReferenceCheck;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,6 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.value.AddressCipher;
 import io.massifdb.expression.value.RowStamps;
 import io.massifdb.expression.zone.Zone;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.admission.Work;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

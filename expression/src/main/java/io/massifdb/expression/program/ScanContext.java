@@ -1,10 +1,8 @@
 package io.massifdb.expression.program;
 
 import io.massifdb.expression.call.EvaluationContext;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.admission.Work;
 import java.util.concurrent.CancellationException;
-import java.util.function.Predicate;
 
 /// The context of a program at a range. It has no session, and interrupting the request's thread
 /// cancels it.

@@ -1,15 +1,13 @@
 package io.massifdb.expression.program;
 
-import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.SqlException;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.codec.BatchCodec;
 import io.massifdb.expression.codec.SqlFailures;
 import io.massifdb.expression.nearest.NearestProgram;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.port.ScanEvaluator;
 import java.util.List;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Runs [ScanProgram]s at a range: rows are decoded into a batch, and each full batch is filtered,
@@ -21,10 +19,11 @@ import org.jspecify.annotations.Nullable;
 /// batches always.
 public final class ScanProgramEvaluator implements ScanEvaluator {
   private final ProgramCache<WriteEvaluation> writes =
-      new ProgramCache<>(bytes -> new WriteEvaluation(WriteProgram.decode(bytes), EvaluationContext.NONE));
+      new ProgramCache<>(
+          bytes -> new WriteEvaluation(WriteProgram.decode(bytes), EvaluationContext.NONE));
   private final ProgramCache<RowKeyProgram> rowKeys = new ProgramCache<>(RowKeyProgram::decode);
   private final ProgramCache<ScanPool> scans =
- new ProgramCache<>(bytes -> new ScanPool(ScanProgram.decode(bytes), new ScanContext()));
+      new ProgramCache<>(bytes -> new ScanPool(ScanProgram.decode(bytes), new ScanContext()));
 
   @Override
   public RowChange change(byte[] program, byte[] key, byte @Nullable [] value, long writer) {

@@ -106,8 +106,7 @@ class ScanProgramTest {
   @Test
   void onlyAShortRunLeavesItsCompiledScan() {
     ScanPool pool =
-        new ScanPool(
-            new ScanProgram(KEY, LAYOUT, COLUMNS, null, List.of(), -1), new ScanContext());
+        new ScanPool(new ScanProgram(KEY, LAYOUT, COLUMNS, null, List.of(), -1), new ScanContext());
     CompiledScan spare = pool.take(false);
     pool.giveBack(spare, 0, 0, 0);
     offer(new ScanEvaluation(pool, 0, false), 1, 1L).finish();

@@ -1,6 +1,5 @@
 package io.massifdb.planner.plan;
 
-import io.massifdb.kvapi.KeyValue;
 import com.google.common.base.Suppliers;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
@@ -11,6 +10,7 @@ import io.massifdb.catalog.partition.PartitionScheme;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeyValue;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.massifdb.planner.plan;
 
-import io.massifdb.catalog.layout.TableLayout;
-import io.massifdb.kvapi.KeyValue;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.layout.IndexLayout;
+import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeyValue;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

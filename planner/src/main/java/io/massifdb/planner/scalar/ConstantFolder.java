@@ -17,7 +17,6 @@ import io.massifdb.expression.tree.Nodes;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.Footprint;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.planner.plan.ExpressionTree;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.massifdb.server.node;
 
-import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.backup.BackupCommands;
 import io.massifdb.backup.export.BackupServices;
 import io.massifdb.backup.export.Backups;
@@ -26,6 +25,7 @@ import io.massifdb.execution.flow.Flows;
 import io.massifdb.execution.flow.worker.FragmentFlow;
 import io.massifdb.execution.memory.MemoryPool;
 import io.massifdb.execution.spill.SpillSpace;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.program.ScanProgramEvaluator;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;

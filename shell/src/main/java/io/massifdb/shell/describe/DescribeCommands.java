@@ -1,6 +1,5 @@
 package io.massifdb.shell.describe;
 
-import java.util.Collections;
 import io.massifdb.shell.input.MetaArguments;
 import io.massifdb.shell.input.SqlToken;
 import io.massifdb.shell.output.Output;
@@ -8,6 +7,7 @@ import io.massifdb.shell.output.ResultTable;
 import io.massifdb.shell.system.ShellException;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

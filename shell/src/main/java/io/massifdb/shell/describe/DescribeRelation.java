@@ -1,9 +1,9 @@
 package io.massifdb.shell.describe;
 
-import java.util.Collections;
 import io.massifdb.shell.output.ResultTable;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

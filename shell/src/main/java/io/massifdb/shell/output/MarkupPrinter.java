@@ -11,7 +11,7 @@ final class MarkupPrinter {
     out.println("| " + String.join(" | ", escapedPipes(table.columns())) + " |");
     StringBuilder rule = new StringBuilder("|");
     for (int column = 0; column < table.columns().size(); column++) {
- boolean right = table.isRightAligned(column);
+      boolean right = table.isRightAligned(column);
       rule.append(right ? " ---: |" : " --- |");
     }
     out.println(rule);

@@ -1,6 +1,5 @@
 package io.massifdb.shell.script;
 
-import java.util.List;
 import io.massifdb.shell.connection.Session;
 import io.massifdb.shell.connection.StatementEffect;
 import io.massifdb.shell.input.ArgumentLines;
@@ -16,6 +15,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;

@@ -13,6 +13,7 @@ class ContentionTest {
   private static final String CONFLICT =
       "40001 could not serialize access due to concurrent update";
   private static final String ONE = "UPDATE t SET v = v + 10 WHERE id = 1";
+  private static final String WITHOUT_CONSTANTS = "UPDATE t SET v = v + $1 WHERE id = $2";
   private static final String TWO = "UPDATE t SET v = v + 20 WHERE id = 2";
 
   private final ThreeSessions s = new ThreeSessions();
@@ -47,7 +48,7 @@ class ContentionTest {
           .isEqualTo(
               CONFLICT
                   + " (Key (id)=(1) of table \"public.t\" was changed by process B: "
-                  + ONE
+                  + WITHOUT_CONSTANTS
                   + ")");
       s.a.run("ROLLBACK");
     }
@@ -63,8 +64,8 @@ class ContentionTest {
     assertThat(s.a.outcome("COMMIT"))
         .startsWith(CONFLICT)
         .endsWith(
-            "Key (id)=(4) of table \"public.t\" was changed by process C: INSERT INTO t VALUES (4,"
-                + " 4))");
+            "Key (id)=(4) of table \"public.t\" was changed by process C: INSERT INTO t VALUES ($1,"
+                + " $2))");
     assertThat(last(1).getFirst()).startsWith("serialization failure|f|A|SELECT count(*) FROM t|");
   }
 
@@ -77,8 +78,8 @@ class ContentionTest {
     s.a.run("INSERT INTO totals VALUES (1)");
     assertThat(s.a.outcome("COMMIT"))
         .endsWith(
-            "(id)=(1) of table \"public.wide\" was changed by process B: UPDATE wide SET x = 2"
-                + " WHERE id = 1)");
+            "(id)=(1) of table \"public.wide\" was changed by process B: UPDATE wide SET x = $1"
+                + " WHERE id = $2)");
   }
 
   private void anEntryOfAnIndex() {
@@ -89,7 +90,7 @@ class ContentionTest {
     assertThat(s.a.outcome("COMMIT"))
         .endsWith(
             "(guest, id)=(Ann, 5) of table \"public.seats\" was changed by process B: INSERT INTO"
-                + " seats VALUES (5, 'Ann'))");
+                + " seats VALUES ($1, $2))");
   }
 
   private void aDeadlock() {
@@ -100,7 +101,7 @@ class ContentionTest {
         .isEqualTo(
             "40P01 deadlock detected (Process B waits for key (id)=(1) of table \"public.t\","
                 + " blocked by process A: "
-                + ONE
+                + WITHOUT_CONSTANTS
                 + ")");
     s.b.run("ROLLBACK");
     assertThat(older.get()).isEqualTo("ok");
@@ -115,7 +116,9 @@ class ContentionTest {
     Supplier<String> ahead = s.c.start(ONE);
     Supplier<String> behind = s.b.start(sharing);
     s.a.run("ROLLBACK TO s", TWO, "COMMIT");
-    assertThat(behind.get()).startsWith("40P01").endsWith("blocked by process A: " + sharing + ")");
+    assertThat(behind.get())
+        .startsWith("40P01")
+        .endsWith("blocked by process A: SELECT * FROM t WHERE id = $1 FOR SHARE)");
     s.b.run("ROLLBACK");
     assertThat(ahead.get()).isEqualTo("ok");
   }

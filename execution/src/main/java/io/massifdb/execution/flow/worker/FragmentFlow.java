@@ -21,7 +21,6 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.codec.BatchCodec;
 import io.massifdb.expression.vector.Batch;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
@@ -35,7 +34,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,8 +58,7 @@ public final class FragmentFlow extends Flow {
 
   private final EvaluationContext evaluation;
 
-  public static Flow.Factory factory(
-      MemoryPool memory, SpillSpace spill, TableUsage usage) {
+  public static Flow.Factory factory(MemoryPool memory, SpillSpace spill, TableUsage usage) {
     return (task, reader) -> new FragmentFlow(task, reader, memory, spill, usage);
   }
 

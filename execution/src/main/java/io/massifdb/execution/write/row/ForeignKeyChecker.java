@@ -1,8 +1,8 @@
 package io.massifdb.execution.write.row;
 
-import io.massifdb.execution.access.Parents;
 import io.massifdb.catalog.layout.TableColumn;
 import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.execution.access.Parents;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.reference.KeyEvents.Kind;
 import io.massifdb.execution.reference.ParentKeys;

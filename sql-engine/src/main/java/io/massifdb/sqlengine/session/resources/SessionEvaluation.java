@@ -18,7 +18,6 @@ import io.massifdb.expression.ignored.IgnoredOptions;
 import io.massifdb.expression.value.AddressCipher;
 import io.massifdb.expression.value.RowStamps;
 import io.massifdb.expression.zone.Zone;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.admission.WaitEvent;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;

@@ -3,6 +3,7 @@ package io.massifdb.sqlengine.state.contention;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.sqlfrontend.fingerprint.NormalizedText;
 import io.massifdb.systemcatalog.activity.ShownStatements;
 import io.massifdb.systemcatalog.activity.TargetName;
 import io.massifdb.systemcatalog.state.Activity.Party;
@@ -13,7 +14,8 @@ import java.util.function.Supplier;
 public final class ConflictDetail {
   private ConflictDetail() {}
 
-  /// Adds the detail. The key and the statement are left out for a role that may not see them.
+  /// Adds the detail. The key and the statement are left out for a role that may not see them. The
+  /// statement has no constants, because applications show errors to users who share one role.
   ///
   /// @param changed whether the other transaction changed the row rather than only locking it
   public static SqlException addTo(
@@ -37,7 +39,7 @@ public final class ConflictDetail {
 
     String sentence =
         other != null && ShownStatements.areVisible(other.user(), rights)
-            ? cause + ": " + other.statement()
+            ? cause + ": " + NormalizedText.of(other.statement()).text()
             : cause + ".";
     String before = error.detail();
     return error

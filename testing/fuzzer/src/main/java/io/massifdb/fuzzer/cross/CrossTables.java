@@ -178,7 +178,8 @@ final class CrossTables {
     if (draft.usesNewerSql(50)) {
       // A virtual column cannot call a user's function, nor read a citext, which `s` may be.
       return choices.any(
-              "text GENERATED ALWAYS AS (upper(%s))".formatted(draft.has(Feature.EXTENSIONS) ? "code" : "s"),
+              "text GENERATED ALWAYS AS (upper(%s))"
+                  .formatted(draft.has(Feature.EXTENSIONS) ? "code" : "s"),
               "bigint GENERATED ALWAYS AS (id + k)",
               "numeric GENERATED ALWAYS AS (coalesce(u, 0) * 1.5)",
               "boolean GENERATED ALWAYS AS (code IS JSON)")

@@ -1,8 +1,8 @@
 package io.massifdb.sqlengine.statement.ddl.rows;
 
-import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.catalog.privilege.Rights;
