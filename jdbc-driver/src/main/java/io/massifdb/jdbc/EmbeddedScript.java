@@ -1,11 +1,11 @@
 package io.massifdb.jdbc;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
+import java.nio.CharBuffer;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -41,8 +41,6 @@ record EmbeddedScript(String location, String text) {
     String problem;
     try {
       return new EmbeddedScript(location, decode(bytes(location)));
-    } catch (CharacterCodingException e) {
-      problem = "it is not valid UTF-8";
     } catch (NoSuchFileException e) {
       problem = "there is no " + e.getFile();
     } catch (AccessDeniedException e) {
@@ -70,11 +68,16 @@ record EmbeddedScript(String location, String text) {
     }
   }
 
-  private static String decode(byte[] bytes) throws CharacterCodingException {
-    int mark = bytes.length < 2 ? 0 : Short.toUnsignedInt(ByteBuffer.wrap(bytes).getShort());
-    Charset charset =
-        mark == 0xFEFF || mark == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
-    String text = charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+  private static String decode(byte[] bytes) throws IOException {
+    CharBuffer decoded = CharBuffer.allocate(bytes.length);
+    boolean invalid = UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes), decoded, true).isError();
+    String text = decoded.flip().toString();
+    // Zero bytes are valid UTF-8, but no SQL has them.
+    int zero = text.indexOf(0);
+    if (invalid || zero >= 0) {
+      long line = ((zero < 0 ? text : text.substring(0, zero)) + " ").lines().count();
+      throw new IOException("line " + line + " is not valid UTF-8; save the file as UTF-8");
+    }
     return text.startsWith("\uFEFF") ? text.substring(1) : text;
   }
 

@@ -1,6 +1,7 @@
 package io.massifdb.embedded;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -125,7 +126,8 @@ class UrlOptionsTest {
 
   @Test
   void aMistakeIsNamed(@TempDir Path folder) throws Exception {
-    Path latin = Files.writeString(folder.resolve("latin.sql"), "SELECT 'ü'", ISO_8859_1);
+    Path latin = Files.writeString(folder.resolve("latin.sql"), "--\r\nSELECT 'ü'", ISO_8859_1);
+    Path wide = Files.writeString(folder.resolve("wide.sql"), "SELECT 1", UTF_16LE);
     Path open = Files.writeString(folder.resolve("open.sql"), "BEGIN; CREATE TABLE t (a int);");
     Map.of(
             "defaultIsolation=snapshot",
@@ -143,7 +145,9 @@ class UrlOptionsTest {
             "init=classpath:none.sql",
             "there is no none.sql on the class path",
             "init=" + latin,
-            "not valid UTF-8",
+            "latin.sql: line 2 is not valid UTF-8; save the file as UTF-8",
+            "init=" + wide,
+            "wide.sql: line 1 is not valid UTF-8",
             "init=" + open,
             "ends inside a transaction")
         .forEach((option, message) ->

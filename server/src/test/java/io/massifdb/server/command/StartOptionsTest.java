@@ -162,15 +162,18 @@ class StartOptionsTest {
         List.of(
             text.getBytes(UTF_8),
             ("\uFEFF" + text.replace("\n", "\r\n")).getBytes(UTF_8),
-            text.replace('\n', '\r').getBytes(ISO_8859_1),
-            text.getBytes(UTF_16),
-            text.getBytes(UTF_16LE))) {
+            text.replace('\n', '\r').getBytes(ISO_8859_1))) {
       Files.write(folder.resolve("conf"), bytes);
       NodeConfiguration node = start(Map.of(), "--config @conf");
       assertThat(node.data()).isEqualTo(folder.resolve("a #1\\b"));
       assertThat(node.rangeSplitBytes()).isEqualTo(2 << 20);
       assertThat(node.join()).containsExactly("127.0.0.1:1", "[::1]:2");
       assertThat(node.gcTtl()).hasMinutes(90);
+    }
+    for (byte[] bytes : List.of(text.getBytes(UTF_16), text.getBytes(UTF_16LE))) {
+      Files.write(folder.resolve("conf"), bytes);
+      assertRefused(
+          Map.of(), "--config @conf", "conf:1: the line is not UTF-8; save the file as UTF-8");
     }
   }
 
@@ -187,7 +190,8 @@ class StartOptionsTest {
           [node]             | conf:2: expected KEY = VALUE
           sql =              | conf:2: sql has no value
           audit-dir = "a     | conf:2: put the whole value of audit-dir in one pair of quotes
-          audit-dir = Zürich | conf:2: the value of audit-dir is not UTF-8
+          audit-dir = Zürich | conf:2: the line is not UTF-8
+          audit-dir = "a #ü" | conf:2: the line is not UTF-8
           gc-ttl = soon      | conf:2: invalid value for gc-ttl: 'soon' is not a duration
           insecure = maybe   | conf:2: invalid value for insecure: 'maybe' is neither true nor false
           lease-drift = 99   | conf:2)

@@ -1,13 +1,10 @@
 package io.massifdb.server.command.config;
 
-import static java.nio.charset.StandardCharsets.UTF_16BE;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.massifdb.server.seam.FileFailures;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -41,10 +38,11 @@ final class ConfigFile {
     List<String> lines = text(file).lines().toList();
     for (int i = 0; i < lines.size(); i++) {
       String line = trim(lines.get(i));
+      String origin = file + ":" + (i + 1);
+      requireUtf8(line, origin);
       if (line.isEmpty() || line.startsWith("#")) {
         continue;
       }
-      String origin = file + ":" + (i + 1);
       Matcher parts = LINE.matcher(line);
       if (!parts.matches()) {
         throw new IllegalArgumentException(
@@ -63,6 +61,22 @@ final class ConfigFile {
     return settings;
   }
 
+  /// Invalid bytes are harmless in a comment, but in a value they would name another file. Zero
+  /// bytes are valid UTF-8, but no text has them.
+  private static void requireUtf8(String line, String origin) {
+    if (line.indexOf(0) >= 0 || isMisread(COMMENT.matcher(line).replaceFirst(""))) {
+      throw notUtf8(origin);
+    }
+  }
+
+  private static boolean isMisread(String text) {
+    return text.indexOf(0xFFFD) >= 0;
+  }
+
+  private static IllegalArgumentException notUtf8(String origin) {
+    return new IllegalArgumentException(origin + ": the line is not UTF-8; save the file as UTF-8");
+  }
+
   private static String value(String text, String key, String origin) {
     String value = trim(COMMENT.matcher(text).replaceFirst(""));
     Matcher quoted = QUOTED.matcher(text);
@@ -79,10 +93,9 @@ final class ConfigFile {
     if (value.isEmpty()) {
       throw new IllegalArgumentException(origin + ": " + key + " has no value");
     }
-    // Other encodings are harmless in comments, but would name another file.
-    if (value.indexOf(0xFFFD) >= 0 || value.indexOf(0) >= 0) {
-      throw new IllegalArgumentException(
-          "%s: the value of %s is not UTF-8: save the file as UTF-8".formatted(origin, key));
+    // Within quotes, a # begins no comment.
+    if (isMisread(value)) {
+      throw notUtf8(origin);
     }
     return value;
   }
@@ -97,21 +110,10 @@ final class ConfigFile {
       if (bytes.length > BYTES_MAX) {
         throw new IllegalArgumentException(file + " is too large for a configuration file");
       }
-      return new String(bytes, encoding(bytes));
+      return new String(bytes, UTF_8);
     } catch (IOException e) {
       throw new IllegalArgumentException(
           "cannot read the configuration file " + file + ": " + FileFailures.reason(e), e);
     }
-  }
-
-  /// UTF-16 shows in its byte order mark, or in the zero byte of its first ASCII character.
-  private static Charset encoding(byte[] bytes) {
-    if (bytes.length < 2) {
-      return UTF_8;
-    }
-    if ((bytes[0] == (byte) 0xFE && bytes[1] == (byte) 0xFF) || bytes[0] == 0) {
-      return UTF_16BE;
-    }
-    return (bytes[0] == (byte) 0xFF && bytes[1] == (byte) 0xFE) || bytes[1] == 0 ? UTF_16LE : UTF_8;
   }
 }
