@@ -28,15 +28,21 @@ public record AttendedJob(
     return runner.services();
   }
 
-  /// Returns the job's id when it has succeeded.
+  /// Runs a job that reads the history, and returns its id when it has succeeded.
   long run(JobKind kind, String description, Selection selection, IdMap ids, Steps steps) {
+    return run(kind, description, "", selection, ids, steps);
+  }
+
+  /// @param chain the chain of backups that the job reads
+  long run(
+      JobKind kind, String description, String chain, Selection selection, IdMap ids, Steps steps) {
     JobDefinition definition =
         new JobDefinition(
             services().catalog().newId(),
             kind,
             description,
             selection.request().user(),
-            RestoreCodec.encode(Leftovers.of(selection, ids, /* attended= */ true)));
+            RestoreCodec.encode(Leftovers.of(selection, ids, /* attended= */ true), chain));
     transaction.releaseCatalog();
     try {
       services().jobs().run(definition, new StatementRunner(steps), session.interruption()::check);

@@ -25,6 +25,7 @@ import io.massifdb.backup.restore.catalog.RestoreSource;
 import io.massifdb.backup.restore.catalog.RestoreTargets;
 import io.massifdb.backup.restore.catalog.RestoreTasks;
 import io.massifdb.backup.restore.catalog.RestoredGroups;
+import io.massifdb.backup.restore.catalog.ReturningPolicies;
 import io.massifdb.backup.restore.catalog.Selection;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.Descriptor;
@@ -220,8 +221,15 @@ public final class RestoreCommand {
     Set<String> remarks = new LinkedHashSet<>(restoration.remarks());
     remarks.addAll(names.remarks(statement.targets()));
     remarks.addAll(EntryRewriter.remarks(selection));
-    remarks.addAll(
-        new LossReport(selection, ids, source, restored, sameCluster).lines(List.of(), Map.of()));
+    LossReport losses = new LossReport(selection, ids, source, restored, sameCluster);
+    remarks.addAll(losses.lines(List.of(), Map.of()));
+    List<ReturningPolicies.Lost> restrictions = losses.restrictions().lost();
+    if (detached && !restrictions.isEmpty()) {
+      throw new SqlException(
+              SqlState.FEATURE_NOT_SUPPORTED,
+              "a detached restore cannot give existing tables their restrictive policies back")
+          .withHint("Leave out detached.");
+    }
     remarks.addAll(
         RestoredSequences.remarks(selection, new SavedPositions(chain.last().systemEntries())));
     remarks.addAll(
@@ -255,8 +263,10 @@ public final class RestoreCommand {
         details.apply(RestoredGroups.assigned(selection, ids.startingAt(first), target));
     String description = description(name, destination, moment);
     remarks.forEach(rows::warn);
-    if (selection.refersToLiveTables()) {
-      return finished(runAttended(description, selection, planned));
+    if (selection.refersToLiveTables() || !restrictions.isEmpty()) {
+      ReturningPolicies policies =
+          new ReturningPolicies(restrictions, planned.ids(), source, sameCluster);
+      return finished(runAttended(description, selection, planned, policies, rows));
     }
     Job started =
         services
@@ -271,22 +281,37 @@ public final class RestoreCommand {
     return detached ? started : await.apply(started);
   }
 
-  private long runAttended(String description, Selection selection, RestoreDetails details) {
+  private long runAttended(
+      String description,
+      Selection selection,
+      RestoreDetails details,
+      ReturningPolicies policies,
+      JobRows rows) {
     SessionPublishing ending =
         new SessionPublishing(attended.transaction(), statement, selection, details.ids());
-    return attended.run(
-        JobKind.RESTORE,
-        description,
-        selection,
-        details.ids(),
-        (run, cancelled) ->
-            attended
-                .runner()
-                .restore(
-                    run,
-                    details,
-                    cancelled,
-                    publishing -> ending.run(run, publishing, List.of(), () -> {})));
+    Set<String> remarks = new LinkedHashSet<>();
+    long id =
+        attended.run(
+            JobKind.RESTORE,
+            description,
+            details.chain(),
+            selection,
+            details.ids(),
+            (run, cancelled) ->
+                attended
+                    .runner()
+                    .restore(
+                        run,
+                        details,
+                        cancelled,
+                        publishing ->
+                            ending.run(
+                                run,
+                                publishing,
+                                List.of(),
+                                () -> remarks.addAll(ending.giveBack(policies)))));
+    remarks.forEach(rows::warn);
+    return id;
   }
 
   private @Nullable String table(BackupScope targets) {

@@ -1,6 +1,8 @@
 package io.massifdb.backup.restore;
 
 import io.massifdb.backup.restore.catalog.IdMap;
+import io.massifdb.backup.restore.catalog.Restoration;
+import io.massifdb.backup.restore.catalog.ReturningPolicies;
 import io.massifdb.backup.restore.catalog.Selection;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ForeignKey;
@@ -13,6 +15,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlengine.statement.job.JobTransaction;
 import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -44,6 +47,23 @@ final class SessionPublishing {
                   + TableRestore.BESIDE)
           : e;
     }
+  }
+
+  /// Returns the warnings. It is for the work of [#run].
+  List<String> giveBack(ReturningPolicies policies) {
+    List<String> remarks = new ArrayList<>();
+    if (!policies.lost().isEmpty()) {
+      transaction.change(
+          statement,
+          _ -> List.of(),
+          before -> {
+            Restoration result = policies.applyTo(before, transaction.context());
+            remarks.clear();
+            remarks.addAll(result.remarks());
+            return result.catalog();
+          });
+    }
+    return remarks;
   }
 
   private void commit(JobRun run, Publishing publishing, List<Refill> refills, Runnable work) {

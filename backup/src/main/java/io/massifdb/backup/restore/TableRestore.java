@@ -88,7 +88,7 @@ final class TableRestore {
     remarks.addAll(source.sequenceRemarks(selection));
     truncated.forEach(it -> remarks.addAll(lostColumns(it)));
     truncated.forEach(it -> remarks.addAll(movedSince(it)));
-    if (isInPlace(asked)) {
+    if (asked.isInPlace()) {
       Set<Long> restored = new TreeSet<>(refills.keySet());
       selection.chosen().relations().forEach(it -> restored.add(it.id()));
       remarks.addAll(new LaterPartitions(source, past).remarks(asked.targets().ids(), restored));
@@ -119,7 +119,7 @@ final class TableRestore {
                               for (Refill refill : truncated) {
                                 rows += refill.run(source, job.transaction(), cancelled);
                               }
-                              remarks.addAll(connect(selection, ids, cancelled));
+                              remarks.addAll(connect(session, selection, ids, cancelled));
                               run.report(new JobProgress(1, rows, loaded.bytes()));
                             })));
     remarks.forEach(warn);
@@ -133,19 +133,21 @@ final class TableRestore {
   }
 
   /// Ties the restored tables to the existing objects, and returns warnings of what stays apart.
-  private List<String> connect(Selection selection, IdMap ids, Runnable cancelled) {
+  private List<String> connect(
+      SessionPublishing session, Selection selection, IdMap ids, Runnable cancelled) {
     JobTransaction transaction = job.transaction();
     orphans.forEach(it -> it.attach(transaction, statement, ids));
     ReturningKeys keys = new ReturningKeys(transaction, statement, selection, ids, source.then());
-    if (isInPlace(selection.request())) {
+    if (selection.request().isInPlace()) {
       keys.run();
     }
     List<String> remarks = new ArrayList<>(keys.remarks());
     remarks.addAll(pauseTtls(ids));
     CatalogSnapshot after = transaction.context().catalog();
-    remarks.addAll(
-        new LossReport(selection, ids, source.then(), after, /* sameCluster= */ true)
-            .lines(refills.keySet(), keys.obstacles()));
+    LossReport losses =
+        new LossReport(selection, ids, source.then(), after, /* sameCluster= */ true);
+    remarks.addAll(losses.lines(refills.keySet(), keys.obstacles()));
+    remarks.addAll(session.giveBack(losses.restrictions()));
     RestoredSequences positions = job.runner().sequences(after, cancelled);
     resumeRestarted(selection, ids, after, positions);
     remarks.addAll(
@@ -186,13 +188,9 @@ final class TableRestore {
     }
   }
 
-  private static boolean isInPlace(RestoreRequest request) {
-    return request.table() == null && request.database() == null;
-  }
-
   private void sortOut(RestoreRequest asked) {
     CatalogSnapshot catalog = past.catalog();
-    boolean inPlace = isInPlace(asked);
+    boolean inPlace = asked.isInPlace();
     boolean byStar = Each.any(statement.targets().names(), SqlIdentifier::isStar);
     for (long id : asked.targets().ids()) {
       Relation relation = catalog.relation(id).orElseThrow();

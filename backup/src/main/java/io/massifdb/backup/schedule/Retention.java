@@ -4,7 +4,11 @@ import io.massifdb.backup.archive.DataFiles;
 import io.massifdb.backup.manifest.BackupCollection;
 import io.massifdb.backup.manifest.BackupNames;
 import io.massifdb.backup.manifest.Manifest;
+import io.massifdb.backup.restore.catalog.RestoreCodec;
 import io.massifdb.backup.schedule.ScheduleStore.Folders;
+import io.massifdb.cluster.job.JobKind;
+import io.massifdb.cluster.job.Jobs;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.archive.ArchiveException;
 import io.massifdb.kvapi.archive.Destination;
 import java.time.Duration;
@@ -15,18 +19,20 @@ import org.slf4j.LoggerFactory;
 /// Deletes a schedule's backups that are no longer needed. A chain is deleted only if a newer chain
 /// of the same schedule began before the retention period and is verified to be intact, so the
 /// newest chain is never deleted. The schedule forgets a folder last, so an interrupted deletion is
-/// finished later.
+/// finished later. A chain that a restore reads waits for a later run.
 final class Retention {
   private static final Logger LOG = LoggerFactory.getLogger(Retention.class);
 
   private final Schedule schedule;
   private final ScheduleStore store;
+  private final Jobs jobs;
   private final Destination destination;
   private final BackupCollection collection;
 
-  Retention(Schedule schedule, ScheduleStore store, Destination destination) {
+  Retention(Schedule schedule, ScheduleStore store, Jobs jobs, Destination destination) {
     this.schedule = schedule;
     this.store = store;
+    this.jobs = jobs;
     this.destination = destination;
     this.collection = new BackupCollection(destination);
   }
@@ -70,12 +76,19 @@ final class Retention {
     for (String chain : old.subList(0, Math.max(kept, 0))) {
       // A user may have added a newer backup to the chain manually.
       if (collection.backups(chain).stream()
-          .allMatch(backup -> BackupNames.end(backup).millis() <= horizon)) {
+              .allMatch(backup -> BackupNames.end(backup).millis() <= horizon)
+          && !isBeingRestored(chain)) {
         collection.deleteChain(chain);
         store.forget(schedule.id(), Folders.CHAINS, chain);
         LOG.info("deleted old backups: schedule={}, chain={}", schedule.id(), chain);
       }
     }
+  }
+
+  /// Only the names are compared, because a restore may spell the collection's URI differently.
+  private boolean isBeingRestored(String chain) {
+    return Each.any(
+        jobs.unfinishedDetails(JobKind.RESTORE), it -> RestoreCodec.chain(it).equals(chain));
   }
 
   /// Whether the chain's full backup has its manifest, and its data files at their sizes.

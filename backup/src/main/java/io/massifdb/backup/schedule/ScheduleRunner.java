@@ -200,7 +200,8 @@ final class ScheduleRunner {
 
   private String cleanUpError(Schedule schedule) {
     try {
-      new Retention(schedule, store, services.backups().open(schedule.task().uri()))
+      new Retention(
+              schedule, store, services.jobs(), services.backups().open(schedule.task().uri()))
           .apply(nowMillis());
       return "";
     } catch (ArchiveException e) {

@@ -91,6 +91,14 @@ final class JobStore {
     return jobs;
   }
 
+  List<byte[]> unfinishedDetails(JobKind kind) {
+    return records.read(reader ->
+        jobs(reader, ACTIVE).stream()
+            .filter(job -> job.kind() == kind)
+            .flatMap(job -> Stream.ofNullable(reader.get(entry(job.id(), 0, 0))))
+            .toList());
+  }
+
   Optional<Long> lastSuccessMillis(JobKind kind) {
     return records
         .read(reader -> Optional.ofNullable(reader.get(success(kind))))

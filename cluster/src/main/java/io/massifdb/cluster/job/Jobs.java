@@ -181,6 +181,11 @@ public final class Jobs implements AutoCloseable {
     return store.unfinished();
   }
 
+  /// Returns the details of the jobs of this kind that have not ended.
+  public List<byte[]> unfinishedDetails(JobKind kind) {
+    return store.unfinishedDetails(kind);
+  }
+
   /// Reads when a job of this kind last succeeded on any node, and notes that in [#counts]. The
   /// time outlives the job's record.
   public void readLastSuccess(JobKind kind) {

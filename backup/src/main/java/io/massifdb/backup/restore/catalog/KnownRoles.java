@@ -5,9 +5,11 @@ import io.massifdb.catalog.descriptor.ClusterDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.Owner;
+import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -22,6 +24,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// Removes from descriptors the roles that the restoring cluster lacks. The restoring user replaces
 /// a missing owner unless [StandInRoles] forbids it, and grants to a missing role are dropped.
@@ -30,6 +33,7 @@ final class KnownRoles {
   private final IdMap ids;
   private final CatalogSnapshot target;
   private final SortedSet<String> missing = new TreeSet<>();
+  private final SortedSet<String> widened = new TreeSet<>();
 
   /// Maps each missing owner of stored code to the role that owns its objects instead.
   private final Map<String, String> standIns = new TreeMap<>();
@@ -59,16 +63,17 @@ final class KnownRoles {
     return catalog;
   }
 
-  /// Returns a warning for each role that was removed so far.
+  /// Returns a warning for each role that was removed so far, and for each policy that it widened.
   List<String> remarks() {
-    return missing.stream()
-        .map(role ->
-            "role \"%s\" %s: its privileges and policies are left out, and \"%s\" owns its objects"
-                .formatted(
-                    role,
-                    target.role(role).isEmpty() ? "does not exist" : "is not the backup's role",
-                    replacementOwner(role)))
-        .toList();
+    Stream<String> roles =
+        missing.stream()
+            .map(role ->
+                "role \"%s\" %s: its privileges and policies are left out, and \"%s\" owns its objects"
+                    .formatted(
+                        role,
+                        target.role(role).isEmpty() ? "does not exist" : "is not the backup's role",
+                        replacementOwner(role)));
+    return Stream.concat(roles, widened.stream()).toList();
   }
 
   private String replacementOwner(String role) {
@@ -119,7 +124,7 @@ final class KnownRoles {
               .withProperties(
                   it.properties()
                       .withPrivileges(grants(it.properties().privileges()))
-                      .withSecurity(it.properties().security().keepingRoles(this::isKnown)));
+                      .withSecurity(security(it)));
       case SequenceDescriptor it ->
           it.withOwner(owner(it.owner())).withPrivileges(grants(it.privileges()));
       case RoutineDescriptor it ->
@@ -129,6 +134,21 @@ final class KnownRoles {
               .withPrivileges(grants(it.privileges()));
       case RoleDescriptor _, ClusterDescriptor _ -> descriptor;
     };
+  }
+
+  /// The members of a missing role can no longer be told from other users, so what restricted them
+  /// restricts everybody.
+  private RowSecurity security(TableDescriptor table) {
+    RowSecurity security = table.properties().security();
+    for (Policy policy : table.properties().security().policies()) {
+      if (!policy.permissive() && !Each.all(policy.roleIds(), this::isKnown)) {
+        security = security.with(policy.withRoles(List.of(Privilege.PUBLIC)));
+        widened.add(
+            "restrictive policy \"%s\" of %s now applies to PUBLIC: one of its roles is missing"
+                .formatted(policy.name(), Selection.describe(table, selection.source())));
+      }
+    }
+    return security.keepingRoles(this::isKnown);
   }
 
   /// Refuses to use an existing type or routine in place of the backup's if another role owns it.

@@ -3,6 +3,7 @@ package io.massifdb.backup.restore.catalog;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.catalog.descriptor.Publication;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
@@ -46,6 +47,8 @@ public final class LossReport {
   private final Map<Long, Map<Part, Set<Referenced.OfRelation>>> presentParts = new HashMap<>();
   private final Map<Owned, String> lost = new LinkedHashMap<>();
 
+  private final Map<Owned, ReturningPolicies.Lost> restrictions = new LinkedHashMap<>();
+
   /// Restored and lost objects whose dependents are yet to be looked up.
   private final Deque<Referenced.OfRelation> open = new ArrayDeque<>();
 
@@ -88,8 +91,11 @@ public final class LossReport {
     Set<String> lines = new LinkedHashSet<>();
     droppedSchemas().forEach(it -> addMembers(it, lines));
     while (!open.isEmpty()) {
-      follow(open.remove(), obstacles);
+      Referenced.OfRelation cause = open.remove();
+      // TRUNCATE takes no policy along, and a copy beside the original changes no other table.
+      follow(cause, obstacles, selection.request().isInPlace() && !refilled.contains(cause.id()));
     }
+    lost.keySet().removeAll(restrictions.keySet());
     lost.forEach((it, line) -> {
       if (it.part().equals(Part.WHOLE) || !isGone(it.ownerId())) {
         lines.add(line);
@@ -107,6 +113,12 @@ public final class LossReport {
       addTruncated(roots, restored, lines);
     }
     return List.copyOf(lines);
+  }
+
+  /// The restrictive policies that existing tables have lost. Call it after [#lines], which leaves
+  /// them out because they must come back.
+  public ReturningPolicies restrictions() {
+    return new ReturningPolicies(List.copyOf(restrictions.values()), ids, then, sameCluster);
   }
 
   private boolean isCopied(long id) {
@@ -136,7 +148,8 @@ public final class LossReport {
     }
   }
 
-  private void follow(Referenced.OfRelation cause, Map<Long, String> obstacles) {
+  private void follow(
+      Referenced.OfRelation cause, Map<Long, String> obstacles, boolean returnsPolicies) {
     Relation needed = then.relation(cause.id()).orElseThrow();
     for (Use use : uses.getOrDefault(cause.id(), List.of())) {
       Owned owned = new Owned(use.owner().id(), use.part());
@@ -144,6 +157,9 @@ public final class LossReport {
           cause.columnId() == 0
               ? owned.ownerId() != cause.id()
               : use.columnId() == cause.columnId();
+      if (concerned && returnsPolicies && use.part().kind() == Part.Kind.RESTRICTIVE_POLICY) {
+        noteRestriction(owned, (TableDescriptor) use.owner());
+      }
       if (!concerned || lost.containsKey(owned)) {
         continue;
       }
@@ -157,6 +173,14 @@ public final class LossReport {
       } else if (use.part().kind() == Part.Kind.COLUMN) {
         open.add(new Referenced.OfRelation(owned.ownerId(), (Integer) use.part().identity()));
       }
+    }
+  }
+
+  private void noteRestriction(Owned owned, TableDescriptor old) {
+    Policy policy = old.properties().security().policy(owned.part().name()).orElseThrow();
+    if (counterpart(old).orElse(null) instanceof TableDescriptor table
+        && ReturningPolicies.lacks(table, policy)) {
+      restrictions.put(owned, new ReturningPolicies.Lost(old, policy, table.id()));
     }
   }
 

@@ -209,6 +209,11 @@ public final class PastCatalog {
   /// Without a restrictive policy the permissive ones would admit more rows, so they go with it.
   private RowSecurity security(TableDescriptor old, TableDescriptor last) {
     RowSecurity security = last.properties().security();
+    List<Policy> dropped =
+        Each.filter(
+            old.properties().security().policies(), it -> ReturningPolicies.lacks(last, it));
+    List<Policy> cascaded =
+        Each.filter(dropped, it -> !it.permissive() && hasLostWhatItNeeds(it, old, last));
     List<Policy> kept = new ArrayList<>();
     boolean closed = false;
     for (Policy policy : security.policies()) {
@@ -217,6 +222,13 @@ public final class PastCatalog {
         kept.add(usable);
       }
       closed |= usable == null && !policy.permissive();
+    }
+    for (Policy policy : cascaded) {
+      Policy usable = policies.ofMoment(policy, old);
+      if (usable != null) {
+        kept.add(usable);
+      }
+      closed |= usable == null;
     }
     if (closed) {
       kept.clear();
@@ -230,9 +242,8 @@ public final class PastCatalog {
                 .formatted(policy.name(), table));
       }
     }
-    for (Policy policy : old.properties().security().policies()) {
-      if (!Each.any(
-          security.policies(), it -> it.id() == policy.id() || it.name().equals(policy.name()))) {
+    for (Policy policy : dropped) {
+      if (!Each.any(kept, it -> it.id() == policy.id())) {
         remark(
             old,
             "policy \"%s\" of %s is left out: it was dropped since"
@@ -240,6 +251,23 @@ public final class PastCatalog {
       }
     }
     return new RowSecurity(security.options(), kept);
+  }
+
+  /// Whether CASCADE may have dropped the policy, so that nobody has decided to show more rows.
+  private boolean hasLostWhatItNeeds(Policy policy, TableDescriptor old, TableDescriptor last) {
+    for (Definition condition : Definition.of(old, policy)) {
+      for (StoredText.Reference needed : condition.references()) {
+        Relation now =
+            needed.objectId() == old.id() ? last : today.relation(needed.objectId()).orElse(null);
+        if (now == null
+            || (needed.columnId() != 0
+                && now instanceof TableDescriptor table
+                && !has(table, needed.columnId()))) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   private boolean fits(Policy policy, TableDescriptor last) {

@@ -73,7 +73,7 @@ final class Renumbering {
     return Definition.rewritten(table.withColumns(columns), it -> text(it.text()));
   }
 
-  private String text(String stored) {
+  String text(String stored) {
     return StoredText.replace(
         stored,
         reference -> {

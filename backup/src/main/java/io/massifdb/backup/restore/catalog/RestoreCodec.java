@@ -44,8 +44,9 @@ public final class RestoreCodec {
     return message.build().toByteArray();
   }
 
-  public static byte[] encode(Leftovers leftovers) {
-    return message(leftovers).build().toByteArray();
+  /// @param chain the chain that an attended job reads; empty if it reads the history
+  public static byte[] encode(Leftovers leftovers, String chain) {
+    return message(leftovers).setChain(chain).build().toByteArray();
   }
 
   private static RestoreJob.Builder message(Leftovers leftovers) {
@@ -111,6 +112,11 @@ public final class RestoreCodec {
         Each.map(message.getStorageIdsList(), StorageId::new),
         message.getSequenceIdsList(),
         message.getAttended());
+  }
+
+  /// The chain of backups that a job reads; empty if it reads the history.
+  public static String chain(byte[] bytes) {
+    return parse(bytes).getChain();
   }
 
   /// The job must not be attended.

@@ -55,6 +55,11 @@ public record RestoreRequest(
     return new RestoreRequest(targets, database, skipped, user, table, others, fromHistory);
   }
 
+  /// Whether the objects return under their names and to their databases, and not as copies.
+  public boolean isInPlace() {
+    return table == null && database == null;
+  }
+
   public boolean isOfCluster() {
     return targets.kind() == BackupScope.Kind.CLUSTER;
   }

@@ -199,6 +199,38 @@ class BackupScheduleTest {
   }
 
   @Test
+  void retentionSparesAChainUntilItsRestoreHasEnded() throws SQLException {
+    run(sql, "BACKUP TABLE t INTO 'scheduled://w'", "BACKUP TABLE t INTO 'scheduled://w'");
+    run(sql, "BACKUP TABLE t INTO 'scheduled://w'");
+    List<String> old = collection("w").chains();
+    String read = old.getFirst();
+    create("w", " RECURRING '@yearly' WITH SCHEDULE OPTIONS retention = '1 second'");
+    old.forEach(chain -> remember("w", Folders.CHAINS, chain));
+    STORAGE.beforeEach((operation, name) -> {
+      if (operation == Operation.GET && name.startsWith(read) && !name.endsWith("manifest.mbk")) {
+        throw new ArchiveException(ArchiveException.Kind.UNAVAILABLE, "not yet");
+      }
+    });
+    String restore =
+        "RESTORE TABLE t FROM '%s' IN 'scheduled://w' WITH detached, new_table_name = 'w'"
+            .formatted(read);
+    String job = rows(sql, restore).getFirst().replaceFirst("\\|.*", "");
+    run(sql, "PAUSE JOB " + job);
+    long expiry = BackupNames.end(old.getLast()).millis() + 1000;
+    roundsUntil(() -> services.transactions().now().millis() > expiry);
+    runOnce("w");
+    roundsUntil(() -> !collection("w").chains().contains(old.get(1)));
+    assertThat(collection("w").chains()).contains(read);
+
+    STORAGE.beforeEach((_, _) -> {});
+    run(sql, "RESUME JOB " + job);
+    services.jobs().await(Long.parseLong(job), () -> {}).requireSuccess();
+    assertThat(rows(sql, "SELECT id FROM w")).contains("1");
+    runOnce("w");
+    roundsUntil(() -> !collection("w").chains().contains(read));
+  }
+
+  @Test
   void retentionDeletesNothingWhileItCannotReadTheNewerBackup() throws SQLException {
     run(sql, "BACKUP TABLE t INTO 'scheduled://k'", "BACKUP TABLE t INTO 'scheduled://k'");
     List<String> old = collection("k").chains();

@@ -79,10 +79,11 @@ class RestoreReportTest {
         .containsExactly("publication \"pub\" does not list the restored table \"beside\"");
     run(session, "CREATE OR REPLACE VIEW replaced AS SELECT 1 AS id; DROP PUBLICATION pub");
     for (String source : List.of(then, " FROM LATEST IN '" + backups + "'")) {
-      run(session, "DROP TABLE t CASCADE");
+      run(session, "DROP TABLE t CASCADE", "DROP POLICY IF EXISTS p ON other");
       assertThat(warnings("RESTORE TABLE t" + source))
           .map(it ->
-              it.replaceFirst(" (used|was changed|does not list) .*", "").replace("public.", ""))
+              it.replaceFirst(" (used|was changed|does not list|is back with) .*", "")
+                  .replace("public.", ""))
           .containsExactlyInAnyOrder(
               "view \"v\"",
               "materialized view \"over\"",
@@ -100,6 +101,108 @@ class RestoreReportTest {
               "restrictive policy \"p\" of table \"other\"",
               "publication \"pub\"");
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void restrictivePoliciesOfOtherTablesComeBack(boolean fromBackup, @TempDir Path backups)
+      throws SQLException {
+    String reader = createPayments();
+    run(
+        session,
+        "CREATE VIEW names AS TABLE blocked; CREATE TABLE notes AS TABLE pay",
+        "ALTER TABLE notes ENABLE ROW LEVEL SECURITY; GRANT SELECT ON notes, names TO PUBLIC",
+        "CREATE POLICY everybody ON notes USING (true)",
+        "CREATE POLICY by_view ON notes AS RESTRICTIVE USING (who NOT IN (TABLE names))",
+        "BACKUP DATABASE " + database + " INTO '" + backups + "'");
+    String source = fromBackup ? " FROM LATEST IN '" + backups + "'" : moment();
+    run(session, "DROP TABLE blocked CASCADE");
+    if (fromBackup) {
+      refused("0A000", "RESTORE TABLE blocked" + source + " WITH detached");
+    }
+    assertThat(warnings("RESTORE TABLE blocked" + source).toString())
+        .contains(
+            "\"public.pay\" is back as it was", "\"public.notes\" is back with the condition");
+    assertThat(rows(session, "SELECT roles FROM pg_policies WHERE policyname = 'but_blocked'"))
+        .containsExactly("{" + reader + "}");
+    assertThat(seenBy(reader, session, "pay")).containsExactly("ann");
+    assertThat(seenBy(reader, session, "notes")).isEmpty();
+    run(session, "INSERT INTO blocked VALUES ('ann')");
+    assertThat(seenBy(reader, session, "pay")).isEmpty();
+    refused("2BP01", "DROP TABLE blocked");
+  }
+
+  @Test
+  void aStrangerCannotRestoreATableWithoutThePolicyThatUsedIt() throws SQLException {
+    String reader = createPayments();
+    run(
+        session,
+        "GRANT CREATE ON SCHEMA public TO " + reader,
+        "ALTER TABLE blocked OWNER TO " + reader);
+    String then = moment();
+    run(session, "SET ROLE " + reader, "DROP TABLE blocked CASCADE");
+    assertThatThrownBy(() -> run(session, "RESTORE TABLE blocked" + then))
+        .hasMessageContaining("but_blocked")
+        .hasFieldOrPropertyWithValue("SQLState", "42501");
+    run(session, "RESTORE TABLE blocked" + then + " WITH new_table_name = 'beside'", "RESET ROLE");
+    run(session, "RESTORE TABLE blocked" + then);
+    assertThat(seenBy(reader, session, "pay")).containsExactly("ann");
+  }
+
+  @Test
+  void aRestoredTableKeepsThePolicyThatACascadeTookFirst() throws SQLException {
+    String reader = createPayments();
+    String then = moment();
+    run(session, "DROP TABLE blocked CASCADE");
+    run(session, "RESTORE DATABASE %1$s%2$s WITH new_db_name = '%1$s_2'".formatted(database, then));
+    try (Connection copy = CLUSTER.connect(0, "massif", database + "_2")) {
+      assertThat(seenBy(reader, copy, "pay")).containsExactly("ann");
+    }
+    run(session, "DROP TABLE pay");
+    refused("42704", "RESTORE TABLE pay" + then);
+    run(session, "RESTORE TABLE pay, blocked" + then);
+    assertThat(seenBy(reader, session, "pay")).containsExactly("ann");
+  }
+
+  @Test
+  void thePolicyOfAMissingRoleStillRestrictsItsMembers(@TempDir Path backups) throws SQLException {
+    String group = createPayments();
+    String member = group + "_member";
+    run(
+        session,
+        "CREATE ROLE " + member + " IN ROLE " + group,
+        "BACKUP DATABASE " + database + " INTO '" + backups + "'",
+        "DROP TABLE pay",
+        "DROP ROLE " + group);
+    assertThat(warnings("RESTORE TABLE pay FROM LATEST IN '" + backups + "'").toString())
+        .contains("now applies to PUBLIC");
+    assertThat(seenBy(member, session, "pay")).containsExactly("ann");
+  }
+
+  /// Returns a role from which a restrictive policy hides one of the two rows of `pay`.
+  private String createPayments() throws SQLException {
+    String reader = database + "_reader";
+    run(
+        session,
+        "CREATE ROLE " + reader,
+        """
+        CREATE TABLE blocked (who text); INSERT INTO blocked VALUES ('bob');
+        CREATE TABLE pay (who text); INSERT INTO pay VALUES ('ann'), ('bob');
+        ALTER TABLE pay ENABLE ROW LEVEL SECURITY; GRANT SELECT ON pay, blocked TO PUBLIC;
+        CREATE POLICY everybody ON pay USING (true);
+        CREATE POLICY but_blocked ON pay AS RESTRICTIVE TO %s
+          USING (NOT EXISTS (SELECT FROM blocked b WHERE b.who = pay.who))
+        """
+            .formatted(reader));
+    return reader;
+  }
+
+  private static List<String> seenBy(String role, Connection connection, String table)
+      throws SQLException {
+    run(connection, "SET ROLE " + role);
+    List<String> seen = rows(connection, "TABLE " + table);
+    run(connection, "RESET ROLE");
+    return seen;
   }
 
   @Test
