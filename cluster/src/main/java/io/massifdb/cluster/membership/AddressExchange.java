@@ -43,6 +43,9 @@ public final class AddressExchange implements AutoCloseable {
   /// machine needs seconds for the first TLS handshake of a process.
   private static final Duration CHECK = Duration.ofSeconds(5);
 
+  /// A stop waits at most twice this long for a member that does not answer.
+  private static final Duration FAREWELL = Duration.ofMillis(500);
+
   private static final Duration SEARCH = Duration.ofSeconds(2);
   private static final int REFRESH_SECONDS_MIN = 5;
 
@@ -146,12 +149,7 @@ public final class AddressExchange implements AutoCloseable {
             .filter(this::isElsewhere)
             .map(it -> prober.probe(it, 0, question, CHECK))
             .toList();
-    var _ = clock.await(CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new)), CHECK);
-    List<ClusterReply> replies =
-        calls.stream()
-            .filter(call -> call.isDone() && !call.isCompletedExceptionally())
-            .map(call -> decode(call.resultNow()))
-            .toList();
+    List<ClusterReply> replies = replies(calls, CHECK);
     // A running original is the more useful news, so the ages come second.
     Optional<String> objection =
         Stream.concat(
@@ -162,6 +160,16 @@ public final class AddressExchange implements AutoCloseable {
     if (objection.isPresent()) {
       throw new IllegalStateException(objection.get());
     }
+  }
+
+  /// Returns the replies that arrive within the limit.
+  private List<ClusterReply> replies(List<CompletableFuture<byte[]>> calls, Duration limit)
+      throws InterruptedException {
+    var _ = clock.await(CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new)), limit);
+    return calls.stream()
+        .filter(call -> call.isDone() && !call.isCompletedExceptionally())
+        .map(call -> decode(call.resultNow()))
+        .toList();
   }
 
   private Optional<String> objectionToAge(ClusterReply reply) {
@@ -391,6 +399,40 @@ public final class AddressExchange implements AutoCloseable {
       }
     } finally {
       storing.unlock();
+    }
+  }
+
+  /// Raises the age a last time and tells the members, so that they refuse every copy that was made
+  /// while this node ran. Call it after [#close], when the node votes and acknowledges no more.
+  /// Blocks shortly.
+  public void takeLeave() {
+    if (own.generation() == 0 || superseded != null) {
+      return;
+    }
+    try {
+      if (!age.isAcknowledged()) {
+        tellMembers();
+      }
+      if (superseded == null && age.isAcknowledged()) {
+        var _ = age.raise();
+        tellMembers();
+      }
+    } catch (IOException e) {
+      LOG.debug("the last age of the data directory was not stored", e);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void tellMembers() throws InterruptedException {
+    byte[] news = ClusterMessageCodec.encode(new ClusterRequest.Exchange(listWithAges()));
+    List<CompletableFuture<byte[]>> calls =
+        list().others().stream()
+            .filter(member -> addresses.rpcAddress(member.id()).isPresent())
+            .map(member -> transport.call(member.id(), Transport.Channel.CLUSTER, news, FAREWELL))
+            .toList();
+    for (ClusterReply reply : replies(calls, FAREWELL)) {
+      var _ = responder(reply);
     }
   }
 

@@ -65,13 +65,18 @@ final class OwnAge {
     }
   }
 
+  /// Whether a member knows the current age.
+  boolean isAcknowledged() {
+    return acknowledged >= DirectoryAges.count(current);
+  }
+
   /// Does nothing until a member knows the current age. So a copy cannot catch up with its original
   /// by running alone.
   ///
   /// @return whether this was the first raise of this process
   boolean raise() throws IOException {
     long before = current;
-    if (acknowledged < DirectoryAges.count(before)) {
+    if (!isAcknowledged()) {
       return false;
     }
     long next = DirectoryAges.next(before, atStart);

@@ -47,6 +47,7 @@ class AddressExchangeTest {
     NodeAddresses addresses = new NodeAddresses();
     String address = "";
     String stopped = "";
+    Runnable farewell = () -> {};
 
     Machine(String clusterId, int number) {
       this(new Identity(clusterId, new NodeId(number), FOUNDERS));
@@ -76,6 +77,11 @@ class AddressExchangeTest {
               disk,
               new VirtualClock(timeline, scheduler),
               List.of(join));
+      farewell =
+          () -> {
+            exchange.close();
+            exchange.takeLeave();
+          };
       transport.register(
           Channel.CLUSTER,
           (_, payload, reply) -> {
@@ -98,6 +104,12 @@ class AddressExchangeTest {
     void stop() {
       scheduler.kill();
       network.release(address);
+    }
+
+    void stopInOrder() {
+      scheduler.spawn("stop", farewell);
+      timeline.runFor(Duration.ofMillis(1100));
+      stop();
     }
 
     Machine copy() throws IOException {
@@ -262,6 +274,40 @@ class AddressExchangeTest {
     assertAllKnow("old1", "old2", "old3", "old4", "old5");
     assertThat(node(1).addresses.isOutdated(new NodeId(2), node(2).addresses.ageAtStart()))
         .isFalse();
+  }
+
+  @Test
+  void anOrderlyStopOutdatesEvenACopyOfTheLastMoment() throws IOException {
+    node(5).stop();
+    for (int millis = 0; millis < 6000; millis += 500) {
+      timeline.runFor(Duration.ofMillis(millis));
+      Machine copy = node(2).copy();
+      node(2).stopInOrder();
+      copy.start("old2");
+      settle();
+      assertThat(copy.stopped).contains("node 2 has run on");
+      copy.stop();
+      node(2).start("old2");
+      settle();
+      assertThat(node(2).stopped).isEmpty();
+    }
+  }
+
+  @Test
+  void aCopyGainsNothingByStoppingInOrderAlone() throws IOException {
+    Machine copy = node(2).copy();
+    node(2).stopInOrder();
+    settle();
+    stopAll();
+    for (int start = 0; start < 3; start++) {
+      copy.start("old2");
+      settle();
+      copy.stopInOrder();
+    }
+    node(1).start("old1");
+    copy.start("old2");
+    settle();
+    assertThat(copy.stopped).contains("node 2 has run on");
   }
 
   @Test

@@ -718,7 +718,10 @@ public final class NodeProcess implements AutoCloseable {
     }
     sql.close();
     console.close();
-    release(Node::leave);
+    release(member -> {
+      member.leave();
+      exchange.takeLeave();
+    });
   }
 
   private void release(Consumer<Node> end) {
