@@ -75,6 +75,28 @@ class ZoneRulesTest {
       """
           .formatted(DAY, AT);
 
+  private static final String DAY_IN =
+      """
+      CREATE OR REPLACE FUNCTION day(t timestamptz) RETURNS date IMMUTABLE LANGUAGE plpgsql
+        AS $$ BEGIN RETURN (t AT TIME ZONE '%s')::date; END $$
+      """;
+
+  private static final String KEYS =
+      """
+      %3$s;
+      CREATE TABLE keyed (at timestamptz, day date GENERATED ALWAYS AS %1$s STORED PRIMARY KEY);
+      CREATE TABLE derived (at timestamptz, day date GENERATED ALWAYS AS %1$s STORED);
+      CREATE UNIQUE INDEX ON derived ((day + 1));
+      CREATE TABLE split (at timestamptz) PARTITION BY LIST (day(at));
+      CREATE TABLE first PARTITION OF split FOR VALUES IN ('2026-01-01');
+      CREATE TABLE second PARTITION OF split FOR VALUES IN ('2026-01-02');
+      CREATE TABLE emptied (at timestamptz) PARTITION BY RANGE (%1$s);
+      CREATE TABLE branch PARTITION OF emptied DEFAULT PARTITION BY RANGE (at);
+      CREATE TABLE leaf PARTITION OF branch DEFAULT;
+      INSERT INTO split VALUES (%2$s)
+      """
+          .formatted(DAY, AT, DAY_IN.formatted("Europe/Berlin"));
+
   @TempDir private Path directory;
 
   @Test
@@ -156,6 +178,105 @@ class ZoneRulesTest {
   }
 
   @Test
+  void primaryKeysAndPartitionKeysHaveTheSameGuard() throws Exception {
+    try (TestNodes cluster = new TestNodes(directory, 1).found();
+        Connection session = cluster.connect(1, "massif");
+        Statement sql = session.createStatement()) {
+      sql.execute(KEYS);
+      String ofDay = "SELECT count(*) FROM split WHERE day(at) = '2026-01-01'";
+      assertThat(text(sql, "EXPLAIN " + ofDay)).doesNotContain("second");
+
+      // The new function stands for rules under which the row belongs to the first day.
+      sql.execute(DAY_IN.formatted("America/New_York"));
+      plant(cluster.node(1), _ -> OTHER_RULES);
+      for (String table : List.of("keyed", "derived", "split", "first", "emptied", "leaf")) {
+        assertRefused(() -> insert(sql, table));
+      }
+      assertThat(text(sql, ofDay)).isEqualTo("1");
+      assertRefused(() -> sql.execute("CREATE TABLE others PARTITION OF split DEFAULT"));
+      sql.execute("ALTER TABLE split ADD note text");
+      sql.execute("REINDEX TABLE first");
+      assertRefused(() -> insert(sql, "first"));
+      for (String reindex : List.of("TABLE split", "TABLE CONCURRENTLY split", "SCHEMA public")) {
+        assertThatThrownBy(() -> sql.execute("REINDEX " + reindex))
+            .hasMessageContaining("outside of the bounds of partition \"second\"")
+            .hasFieldOrPropertyWithValue("SQLState", "23514");
+      }
+
+      sql.execute("ALTER TABLE split DETACH PARTITION second");
+      sql.execute("REINDEX TABLE split");
+      sql.execute("INSERT INTO split TABLE second");
+      assertThat(text(sql, "SELECT count(*) FROM first")).isEqualTo("1");
+      sql.execute("TRUNCATE emptied");
+      insert(sql, "leaf");
+      sql.execute("REINDEX TABLE CONCURRENTLY keyed");
+      insert(sql, "keyed");
+      sql.execute("REINDEX TABLE derived");
+      insert(sql, "derived");
+
+      plant(cluster.node(1), _ -> OTHER_RULES);
+      sql.execute("REINDEX INDEX keyed_pkey");
+      sql.execute("DELETE FROM keyed");
+      sql.execute("REINDEX DATABASE");
+      insert(sql, "split");
+      insert(sql, "emptied");
+    }
+  }
+
+  @Test
+  void aRoutineCannotHideAZoneInText() throws Exception {
+    String zoned = "t::timestamp || ' Europe/Berlin'";
+    List<String> hiding =
+        List.of(
+            "bool LANGUAGE sql AS $$SELECT t > '2026-01-01 12:00 Europe/Berlin'$$",
+            "timestamptz RETURN (" + zoned + ")::timestamp with time zone",
+            "timestamptz LANGUAGE sql AS $$SELECT (" + zoned + ")::moment$$",
+            "timestamptz LANGUAGE sql AS $$SELECT to_timestamp(t::date || ' MSK', 'YYYY-MM-DD"
+                + " TZ')$$",
+            "timestamptz LANGUAGE plpgsql AS $$BEGIN RETURN " + zoned + "; END$$",
+            "bool LANGUAGE plpgsql AS $$BEGIN t := " + zoned + "; RETURN isfinite(t); END$$",
+            "bool LANGUAGE plpgsql AS $$DECLARE u t%TYPE := "
+                + zoned
+                + "; BEGIN RETURN u > t; END$$");
+    try (TestNodes cluster = new TestNodes(directory, 1).found();
+        Connection session = cluster.connect(1, "massif");
+        Statement sql = session.createStatement()) {
+      Node node = cluster.node(1);
+      sql.execute("CREATE DOMAIN moment AS timestamptz");
+      for (String function : hiding) {
+        sql.execute("CREATE FUNCTION f(t timestamptz) RETURNS " + function);
+        sql.execute("ALTER FUNCTION f IMMUTABLE");
+        sql.execute("CREATE TABLE hidden (at timestamptz); CREATE INDEX ON hidden (f(at))");
+        insert(sql, "hidden");
+        assertThat(records(node, "hidden")).as(function).doesNotContain("");
+        sql.execute("DROP TABLE hidden; DROP FUNCTION f");
+      }
+
+      sql.execute(DAY_IN.formatted("UTC"));
+      sql.execute("CREATE TABLE later (at timestamptz); CREATE INDEX ON later (day(at))");
+      assertThat(records(node, "later")).containsExactly("");
+      sql.execute(DAY_IN.formatted("Europe/Berlin"));
+      assertThat(records(node, "later")).doesNotContain("");
+    }
+  }
+
+  @Test
+  void aRestoreRecordsTheRulesOfIndexesThatHaveNone() throws Exception {
+    try (TestNodes cluster = new TestNodes(directory.resolve("nodes"), 1).found();
+        Connection session = cluster.connect(1, "massif");
+        Statement sql = session.createStatement()) {
+      Node node = cluster.node(1);
+      sql.execute("CREATE TABLE old (at timestamptz); CREATE INDEX ON old (" + DAY + ")");
+      List<String> recorded = records(node, "old");
+      plant(node, _ -> "");
+      String backups = "'" + directory.resolve("backups") + "'";
+      sql.execute("BACKUP TABLE old INTO " + backups);
+      sql.execute("RESTORE TABLE old FROM LATEST IN " + backups + " WITH new_table_name = 'back'");
+      assertThat(records(node, "back")).isEqualTo(recorded).doesNotContain("");
+    }
+  }
+
+  @Test
   void finalizingAndAStartRecordTheRulesOfIndexesThatHaveNone() throws Exception {
     Fixtures.unpack(Path.of("src/test/resources/fixtures/version-15.zip"), directory);
     try (TestNodes cluster = Fixtures.start(directory);
@@ -222,7 +343,7 @@ class ZoneRulesTest {
     for (Relation relation : catalog.relations()) {
       if (relation instanceof TableDescriptor table) {
         for (IndexDescriptor index :
-            Each.filter(table.indexes(), it -> !it.zoneRules().isEmpty())) {
+            Each.filter(table.allIndexes(), it -> !it.zoneRules().isEmpty())) {
           IndexDescriptor changed = index.withZoneRules(change.apply(index.zoneRules()));
           result = result.with(result.table(table.id()).orElseThrow().withIndexChanged(changed));
         }

@@ -2,6 +2,7 @@ package io.massifdb.backup.export;
 
 import io.massifdb.cluster.job.Jobs;
 import io.massifdb.cluster.settings.StoredSettings;
+import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.settings.ClusterSettings;
@@ -13,6 +14,7 @@ import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 public record BackupServices(
     TransactionCoordinator transactions,
     CatalogStore catalog,
+    ClusterVersion version,
     History history,
     Jobs jobs,
     Backups backups,

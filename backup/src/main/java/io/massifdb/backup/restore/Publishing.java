@@ -20,11 +20,13 @@ import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.codec.StorageId;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.sqlengine.state.StatementErrors;
+import io.massifdb.systemcatalog.dependency.IndexZoneRules;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.ScanChunk;
 import io.massifdb.txnlayer.ScanCursor;
@@ -67,7 +69,15 @@ final class Publishing {
   }
 
   Restoration addedTo(CatalogSnapshot target) {
-    return publications().applyTo(Restoration.of(selection, ids, target));
+    Restoration restoration = publications().applyTo(Restoration.of(selection, ids, target));
+    if (!services.version().confirmActive(FormatFeature.INDEX_ZONE_RULES)) {
+      return restoration;
+    }
+    // The indexes of an earlier format have no record of their time zone rules.
+    CatalogSnapshot restored = restoration.catalog();
+    return new Restoration(
+        IndexZoneRules.completed(restored.tablesChangedSince(target), restored),
+        restoration.remarks());
   }
 
   /// Returns the warnings for subscribers of the truncated tables that get their rows back.

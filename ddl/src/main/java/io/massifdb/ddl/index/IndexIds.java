@@ -63,9 +63,8 @@ public final class IndexIds {
         newIndexes,
         new SchemaChange.NewIndex(table.id(), index.id()),
         new SchemaChange.NewIndex(table.id(), renumbered.id()));
-    // Under its new id the index is built again, by this node's rules.
-    return index.zoneRules().isEmpty()
-        ? renumbered
-        : IndexZoneRules.recorded(table, renumbered, catalog);
+    // Under its new id the index is built again, by this node's rules. But the rows of a
+    // partitioned table stay in their partitions.
+    return table.isPartitioned() ? renumbered : IndexZoneRules.renewed(table, renumbered, catalog);
   }
 }

@@ -101,6 +101,7 @@ public final class Reindexing {
       rebuildParts(found.table(), index);
     } else if (index.id() == found.table().primary().id()) {
       notice("index \"" + index.name() + "\" holds the rows of its table and needs no rebuild");
+      change = KeyZoneRules.renewed(found.table().id(), change);
     } else if (index.state().isPublic()) {
       rebuild(found.table(), List.of(index));
     } else {
@@ -116,7 +117,7 @@ public final class Reindexing {
     }
     TableDescriptor table = context.table(name);
     context.requireMaintenance(table);
-    PartitionTree.leaves(context.catalog(), table).forEach(this::rebuildAll);
+    PartitionTree.subtree(context.catalog(), table).forEach(this::rebuildAll);
   }
 
   private void schema(String name) {
@@ -168,6 +169,7 @@ public final class Reindexing {
     if (!table.publicIndexes().isEmpty() && !table.isPartitioned()) {
       rebuild(table, table.publicIndexes());
     }
+    change = KeyZoneRules.renewed(table.id(), change);
   }
 
   /// Rebuilds some indexes of a table for another statement.

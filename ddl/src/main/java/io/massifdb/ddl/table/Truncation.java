@@ -13,6 +13,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Only;
+import io.massifdb.systemcatalog.dependency.IndexZoneRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -62,6 +63,10 @@ public final class Truncation {
     CatalogSnapshot after = context.catalog();
     for (TableDescriptor table : tables(statement, context)) {
       TableDescriptor emptied = emptied(after.table(table.id()).orElseThrow());
+      if (emptied.isPartitioned()) {
+        // No row is left that other time zone rules have sent to its partition.
+        emptied = emptied.withPrimary(IndexZoneRules.renewed(emptied, emptied.primary(), after));
+      }
       after = after.with(emptied.withRewrites(emptied.rewrites().withTruncation()));
       if (statement.restartIdentity()) {
         after = restarted(table.id(), after, context.newId());

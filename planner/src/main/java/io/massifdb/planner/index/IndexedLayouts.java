@@ -64,9 +64,9 @@ public final class IndexedLayouts {
   }
 
   /// As [#of], for a statement that writes the table. Throws if this node would not compute the
-  /// entries that the indexes have.
+  /// entries that the indexes have, or would send rows to other partitions.
   public static TableLayout forWrite(TableDescriptor table, TableDefinitions definitions) {
-    table.indexes().forEach(it -> IndexZoneRules.requireSame(table, it, definitions.catalog()));
+    IndexZoneRules.requireSame(table, definitions.catalog());
     return of(table, definitions);
   }
 

@@ -22,6 +22,7 @@ import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.Pruning;
 import io.massifdb.planner.rex.TableDefinitions;
 import io.massifdb.planner.statistics.Statistics;
+import io.massifdb.systemcatalog.dependency.IndexZoneRules;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -146,11 +147,17 @@ public final class PartitionReads {
             || (scheme.strategy() == Partitioning.Strategy.RANGE
                 && !among.partitions().containsKey(scheme.defaultPartition())
                 && scheme.types().equals(List.of(key.type()))
-                && keysOf(node).equals(List.of(key)));
+                && keysOf(node).equals(List.of(key))
+                && !hasOtherZoneRules(node));
     return ordered
         && Each.all(
             among.partitions().entrySet(),
             it -> areInOrder(child(scheme, it.getKey()), it.getValue(), key));
+  }
+
+  /// If so, the key that this node computes for a row does not tell where the row lies.
+  private boolean hasOtherZoneRules(TableDescriptor node) {
+    return IndexZoneRules.differ(node, node.primary(), definitions.catalog());
   }
 
   private List<Expression> keysOf(TableDescriptor node) {
@@ -168,7 +175,7 @@ public final class PartitionReads {
       return new PartitionChoice.Input(leaves.size() - 1);
     }
     PartitionScheme scheme = PartitionScheme.of(node);
-    Pruning pruning = KeyFacts.of(conditions, keysOf(node));
+    Pruning pruning = KeyFacts.of(hasOtherZoneRules(node) ? List.of() : conditions, keysOf(node));
     Map<Integer, PartitionChoice> partitions = new TreeMap<>();
     BitSet left =
         pruning.partitions(

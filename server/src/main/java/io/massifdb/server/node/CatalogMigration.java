@@ -67,7 +67,7 @@ public final class CatalogMigration {
   static void recordZoneRules(Node node) {
     try {
       if (node.version().isActive(FormatFeature.INDEX_ZONE_RULES)
-          && commit(node, IndexZoneRules::completed)) {
+          && commit(node, it -> IndexZoneRules.completed(it.relations(), it))) {
         LOG.info("recorded this node's time zone rules for the indexes that had no record");
       }
     } catch (RuntimeException e) {

@@ -127,6 +127,7 @@ final class SqlPart {
         new BackupServices(
             transactions,
             catalog,
+            storage.version,
             history,
             new Jobs(self, transactions, catalog.entries(), storage.localRanges, clock, scheduler),
             new Backups(

@@ -87,6 +87,7 @@ public final class PlParser {
         body,
         found,
         List.copyOf(in.statements),
+        List.copyOf(in.assigned),
         in.dynamic,
         precedence,
         printsStrict,

@@ -7,6 +7,7 @@ import java.util.List;
 ///
 /// @param variables by slot: the parameters, the [Heading#specials], FOUND, then the declared ones
 /// @param statements all its SQL, by id
+/// @param assigned the slots of the variables that its statements assign to
 /// @param dynamic whether it has an EXECUTE
 /// @param printsStrictParameters `#print_strict_params on`
 /// @param shadowing the names of the variables that hide others
@@ -15,6 +16,7 @@ public record Program(
     Command.Block body,
     int found,
     List<Sql> statements,
+    List<Integer> assigned,
     boolean dynamic,
     Variables.Precedence precedence,
     boolean printsStrictParameters,

@@ -23,6 +23,7 @@ final class Source {
   final List<Variable> variables = new ArrayList<>();
   Names names;
   final List<Sql> statements = new ArrayList<>();
+  final List<Integer> assigned = new ArrayList<>();
   boolean dynamic;
 
   private final String text;
@@ -260,6 +261,7 @@ final class Source {
   Place target() {
     Place place = place();
     variables.get(place.slot()).requireWritable();
+    assigned.add(place.slot());
     return place;
   }
 

@@ -182,7 +182,7 @@ public record PolicyTranslation(CatalogSnapshot from, CatalogSnapshot to) {
                     .isPresent());
   }
 
-  private static boolean mayUse(RoutineDescriptor routine, TypeDescriptor type) {
+  static boolean mayUse(RoutineDescriptor routine, TypeDescriptor type) {
     String body = routine.body().source();
     return routine.requirements().contains(type.id())
         || Each.any(StoredText.references(body), it -> it.objectId() == type.id())
@@ -234,7 +234,7 @@ public record PolicyTranslation(CatalogSnapshot from, CatalogSnapshot to) {
     return Each.map(table.visibleColumns(), it -> it.id() + " " + it.name());
   }
 
-  private static Stream<SqlType> withParts(SqlType type) {
+  static Stream<SqlType> withParts(SqlType type) {
     List<SqlType> parts;
     if (type.domain() != null) {
       parts = List.of(type.base());

@@ -52,6 +52,7 @@ public final class ReachedCode {
   private final List<TableDescriptor> tables = new ArrayList<>();
   private final Set<Function> builtIns = new HashSet<>();
   private final List<Expr.Call> calls = new ArrayList<>();
+  private final List<String> strings = new ArrayList<>();
   private @Nullable List<String> searchPath;
   private boolean dynamic;
   private boolean readsSystemTable;
@@ -60,6 +61,7 @@ public final class ReachedCode {
   private record Names(
       Set<List<String>> calls,
       List<Expr.Call> nodes,
+      List<String> strings,
       List<List<String>> relations,
       boolean dynamic) {}
 
@@ -112,6 +114,11 @@ public final class ReachedCode {
     return calls;
   }
 
+  /// The string constants, whatever types they get.
+  List<String> strings() {
+    return strings;
+  }
+
   /// Whether it has an EXECUTE, which may run anything.
   public boolean isDynamic() {
     return dynamic;
@@ -151,6 +158,7 @@ public final class ReachedCode {
   private void add(Names names) {
     dynamic |= names.dynamic();
     calls.addAll(names.nodes());
+    strings.addAll(names.strings());
     for (List<String> call : names.calls()) {
       builtIns.addAll(FunctionLibrary.functions(call.getLast()));
       CatalogRoutines.visible(call, catalog, databaseId, schemas()).forEach(this::add);
@@ -215,7 +223,13 @@ public final class ReachedCode {
   }
 
   private static Names names(Stream<Node> roots, boolean dynamic) {
-    Names names = new Names(new LinkedHashSet<>(), new ArrayList<>(), new ArrayList<>(), dynamic);
+    Names names =
+        new Names(
+            new LinkedHashSet<>(),
+            new ArrayList<>(),
+            new ArrayList<>(),
+            new ArrayList<>(),
+            dynamic);
     roots.forEach(root ->
         Trees.forEach(
             root,
@@ -225,6 +239,8 @@ public final class ReachedCode {
                   names.calls().add(call.name());
                   names.nodes().add(call);
                 }
+                case Expr.Literal literal when literal.kind() == Expr.Literal.Kind.STRING ->
+                    names.strings().add(literal.text());
                 case Expr.Operator operator -> names.calls().add(operator.name());
                 case FromItem.Table table -> names.relations().add(table.name());
                 default -> {}
