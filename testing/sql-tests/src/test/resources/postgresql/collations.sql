@@ -52,7 +52,6 @@ CREATE TABLE members (name text COLLATE folded PRIMARY KEY, m mail UNIQUE);
 INSERT INTO members VALUES ('Otter', 'A@b'), ('beaver', 'c@D');
 INSERT INTO members VALUES ('OTTER', 'x') ON CONFLICT DO NOTHING;
 INSERT INTO members VALUES ('x', 'a@B') ON CONFLICT (m) DO UPDATE SET m = excluded.m RETURNING *;
--- differs: the check of a domain compares by the domain's collation
 SELECT 'ROOT'::mail;
 SELECT * FROM members WHERE name = 'oTTer' OR m IN ('C@d', 'z') ORDER BY name;
 SELECT * FROM members WHERE name = 'oTTer' COLLATE "C";

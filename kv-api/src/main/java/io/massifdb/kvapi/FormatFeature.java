@@ -25,6 +25,9 @@ public enum FormatFeature {
   /// A stored definition names a built-in collation with `pg_catalog` if a user's has its name.
   QUALIFIED_COLLATIONS(16),
 
+  /// The checks of a domain and the fields of a composite type keep COLLATE "C".
+  ASCII_LETTERS_IN_TYPES(16),
+
   /// A row's stamp tells the statements of its transaction apart.
   STATEMENT_STAMPS(16),
 

@@ -173,7 +173,13 @@ final class TypeCodec {
     Type.Row.Builder message =
         Type.Row.newBuilder().setOid(row.oid()).setArrayOid(row.arrayOid()).setName(row.name());
     for (RowType.Field field : row.fields()) {
-      message.addFieldsBuilder().setName(field.name()).setType(encodeType(field.type()));
+      Type.Builder type = encodeType(field.type()).toBuilder();
+      // Unlike a column, a field has no descriptor that could hold COLLATE "C".
+      Collation stated = field.type().statedCollation();
+      if (stated != null && stated.isByCodePoints() && row.isNamed() && !row.isOfTable()) {
+        type.setCollation(encodeCollation(stated));
+      }
+      message.addFieldsBuilder().setName(field.name()).setType(type);
     }
     return message;
   }

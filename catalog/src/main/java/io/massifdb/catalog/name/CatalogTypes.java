@@ -269,6 +269,26 @@ public final class CatalogTypes {
     return isCopy ? Optional.empty() : NotNullNames.of(type);
   }
 
+  /// Returns the type of VALUE in the domain's own checks. It has the collation of the type that
+  /// the domain was declared over, which may be "C", and not that of the domain.
+  public static SqlType valueType(TypeDescriptor domain, CatalogSnapshot catalog) {
+    SqlType base = domain.type().base();
+    if (!base.isCollatable()) {
+      return base;
+    }
+    SqlType over =
+        catalog.relation(domain.baseDomainId()).orElse(null) instanceof TypeDescriptor below
+            ? below.type()
+            : base.user() != null ? base : null;
+    if (over == null) {
+      return base.withCollation(
+          catalog.database(domain.databaseId()).map(it -> it.locale().collation()).orElse(null));
+    }
+    String codePoints = codePointCollation(over, catalog);
+    return base.withCollation(
+        codePoints.isEmpty() ? over.collation() : Collation.named(codePoints));
+  }
+
   /// Returns "C" or its like for a domain that has such a collation, or an array of one; else
   /// empty.
   public static String codePointCollation(SqlType type, CatalogSnapshot catalog) {

@@ -247,7 +247,7 @@ final class StaleRows {
       effects.add(
           new SchemaChange.NewCheck(
               table.id(),
-              Domains.violation(column, "NOT (" + check.sql() + ")"),
+              Domains.violation(column, check, before),
               _ ->
                   new SqlException(
                       SqlState.CHECK_VIOLATION,

@@ -6,13 +6,11 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.collation.Collation;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Statement;
-import java.util.ArrayList;
-import java.util.List;
 
 /// Gives the database's collation to the strings that are declared without one, so that their
 /// indexes, partitions and rows have its order.
@@ -31,8 +29,8 @@ public final class DefaultCollations {
   }
 
   /// Refuses a key of range partitions whose bounds would compare by another order than the key has
-  /// in a query. Computed text and `citext` do not store the database's collation, and a column
-  /// cannot shed it.
+  /// in a query. Computed text, `citext` and `jsonb` do not store the database's collation, and a
+  /// column cannot shed it.
   public static void requireStoredOrder(
       Statement.IndexElement key, ColumnDescriptor column, DdlContext context) {
     Collation stored = column.type().collation();
@@ -42,7 +40,7 @@ public final class DefaultCollations {
             ? key.column() != null
                 && (stored != null && stored.isDefault())
                     != clause.collation().equals(Collation.DEFAULT)
-            : column.type().kind() == TypeKind.CITEXT
+            : sortsByLocale(column.type())
                 || (key.column() == null && column.type().isCollatable() && stored == null);
     if (misleads
         && context
@@ -59,24 +57,27 @@ public final class DefaultCollations {
     }
   }
 
+  private static boolean sortsByLocale(SqlType type) {
+    RowType row = (type.isArray() ? type.elementType() : type).row();
+    return row == null
+        ? type.sortsByLocale()
+        : Each.any(row.types(), DefaultCollations::sortsByLocale);
+  }
+
   private static SqlType applied(SqlType written, SqlType type, Collation own) {
-    if (written.user() instanceof RowType asked
-        && type.user() instanceof RowType row
-        && !row.isNamed()) {
-      List<RowType.Field> fields = new ArrayList<>();
-      for (RowType.Field field : row.fields()) {
-        SqlType named = asked.fields().get(fields.size()).type();
-        fields.add(new RowType.Field(field.name(), applied(named, field.type(), own)));
-      }
-      return SqlType.row(RowType.of(fields));
+    Collation clause = written.statedCollation();
+    if (type.equals(SqlType.NAME) && clause != null && clause.name().equals(Collation.DEFAULT)) {
+      return type.withCollation(own);
     }
     if (!type.isCollatable() || type.user() != null || type.statedCollation() != null) {
       return type;
     }
-    Collation clause = written.statedCollation();
-    return type.withCollation(
-        clause == null || clause.name().equals(Collation.DEFAULT)
-            ? own
-            : BuiltInCollations.codePoints());
+    if (clause == null || clause.name().equals(Collation.DEFAULT)) {
+      return type.withCollation(own);
+    }
+    // "C" and its like are kept beside the type.
+    return BuiltInCollations.listedName(clause.name()).isEmpty()
+        ? type.withCollation(BuiltInCollations.codePoints())
+        : type;
   }
 }

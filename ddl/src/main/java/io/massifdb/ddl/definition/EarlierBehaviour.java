@@ -34,6 +34,9 @@ public final class EarlierBehaviour {
 
   private static final Set<String> POWERS = Set.of("^", "pow", "power");
 
+  private static final Set<String> EXTRACTS = Set.of("extract", "date_part");
+  private static final Pattern QUARTER = Pattern.compile("(?i)\\b(?:quarter|qtr)\\b");
+
   private static final Pattern RETURNS_OLD_OR_NEW =
       Pattern.compile("(?is)\\breturning\\b(?:(?!\\b(?:into|old|new)\\b)[^;])*+\\b(?:old|new)\\b");
 
@@ -55,6 +58,8 @@ public final class EarlierBehaviour {
     PostgresVersion version = catalog.postgresVersion();
     EarlierBehaviour search = new EarlierBehaviour(catalog);
     search.rows(catalog.relations(), version);
+    search.found.addAll(EarlierTextRules.of(catalog));
+    search.quarters();
     if (version.hadBehaviourOfItsOwn()) {
       for (Relation relation : catalog.relations()) {
         switch (relation) {
@@ -94,6 +99,15 @@ public final class EarlierBehaviour {
             "%s may hold powers of numeric values with the digits of PostgreSQL 15; %s"
                 .formatted(use.object(), use.repair()));
       }
+    }
+  }
+
+  private void quarters() {
+    for (StoredResults.Use use :
+        StoredResults.of(EXTRACTS, QUARTER.asPredicate(), catalog.relations(), catalog)) {
+      found.add(
+          "%s takes a QUARTER, which has changed for negative intervals; if it meets those, %s"
+              .formatted(use.object(), use.repair()));
     }
   }
 

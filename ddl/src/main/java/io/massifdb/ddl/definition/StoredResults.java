@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -36,6 +37,7 @@ public final class StoredResults {
   private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}_$]+|\\^");
 
   private final Set<String> functions;
+  private final Predicate<String> concerns;
   private final CatalogSnapshot catalog;
   private final List<Use> uses = new ArrayList<>();
 
@@ -44,15 +46,26 @@ public final class StoredResults {
 
   private final Set<String> callerNames = new HashSet<>();
 
-  private StoredResults(Set<String> functions, CatalogSnapshot catalog) {
+  private StoredResults(
+      Set<String> functions, Predicate<String> concerns, CatalogSnapshot catalog) {
     this.functions = functions;
+    this.concerns = concerns;
     this.catalog = catalog;
     findCallers();
   }
 
   static List<Use> of(
       Set<String> functions, Collection<Relation> relations, CatalogSnapshot catalog) {
-    StoredResults results = new StoredResults(functions, catalog);
+    return of(functions, _ -> true, relations, catalog);
+  }
+
+  /// @param concerns whether the calls in the text of a definition or a routine count
+  static List<Use> of(
+      Set<String> functions,
+      Predicate<String> concerns,
+      Collection<Relation> relations,
+      CatalogSnapshot catalog) {
+    StoredResults results = new StoredResults(functions, concerns, catalog);
     for (Relation relation : relations) {
       if (relation instanceof TableDescriptor table) {
         results.search(table);
@@ -122,10 +135,14 @@ public final class StoredResults {
             definition,
             it ->
                 switch (it) {
-                  case Expr.Call call -> functions.contains(call.simpleName());
-                  case Expr.Operator operator -> functions.contains(operator.symbol());
+                  case Expr.Call call -> counts(call.simpleName(), definition.text());
+                  case Expr.Operator operator -> counts(operator.symbol(), definition.text());
                   default -> false;
                 });
+  }
+
+  private boolean counts(String function, String text) {
+    return functions.contains(function) && concerns.test(text);
   }
 
   private boolean refersToCaller(String text) {
@@ -142,7 +159,8 @@ public final class StoredResults {
             && !callerIds.contains(routine.id())
             && (refersToCaller(routine.body().source())
                 || Each.any(
-                    words(routine), it -> functions.contains(it) || callerNames.contains(it)))) {
+                    words(routine),
+                    it -> counts(it, routine.body().source()) || callerNames.contains(it)))) {
           callerIds.add(routine.id());
           callerNames.add(routine.name().toLowerCase(Locale.ROOT));
         }

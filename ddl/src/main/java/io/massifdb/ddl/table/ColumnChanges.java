@@ -101,7 +101,7 @@ public final class ColumnChanges {
     if (sql == null) {
       return domain == null || domain.checks().isEmpty() || domain.notNull()
           ? change
-          : change.with(nullCheck(table, column, domain));
+          : change.with(nullCheck(table, column, domain, change.catalog()));
     }
     if (column.isComputedOnRead()) {
       return change;
@@ -124,14 +124,14 @@ public final class ColumnChanges {
 
   /// Existing rows get NULL, which a check of the domain may refuse.
   private static SchemaChange.NewCheck nullCheck(
-      TableDescriptor table, ColumnDescriptor column, DomainType domain) {
+      TableDescriptor table, ColumnDescriptor column, DomainType domain, CatalogSnapshot catalog) {
     String violated =
         domain.checks().stream()
-            .map(it -> "NOT (" + it.sql() + ")")
+            .map(it -> Domains.violation(column, it, catalog))
             .collect(Collectors.joining(" OR "));
     return new SchemaChange.NewCheck(
         table.id(),
-        Domains.violation(column, violated),
+        violated,
         _ ->
             new SqlException(
                 SqlState.CHECK_VIOLATION,

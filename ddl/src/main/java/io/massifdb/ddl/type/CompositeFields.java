@@ -104,7 +104,7 @@ public final class CompositeFields {
   }
 
   private static SqlType member(SqlType named, TypeDescriptor type, DdlContext context) {
-    SqlType member = TableRowTypes.resolvePart(named, context);
+    SqlType member = TableRowTypes.resolveField(named, context);
     if (TypeUses.uses(member, type.type())) {
       throw new SqlException(
           SqlState.INVALID_TABLE_DEFINITION,

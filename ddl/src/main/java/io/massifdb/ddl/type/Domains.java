@@ -2,7 +2,9 @@ package io.massifdb.ddl.type;
 
 import static io.massifdb.ddl.DdlContext.last;
 
+import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.Definition;
+import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.GeneratedNames;
 import io.massifdb.catalog.descriptor.NotNullConstraint;
@@ -11,6 +13,7 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDeclaration;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.name.CatalogCollations;
 import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.DdlContext;
@@ -22,15 +25,14 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.AsciiFunctions;
 import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.collation.Collation;
-import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.ignored.Ignored;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.kvapi.FormatFeature;
+import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.sqlfrontend.tree.Ddl.TableConstraint;
-import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.sqlfrontend.tree.Trees;
 import io.massifdb.sqlfrontend.tree.TypeChange;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,22 +78,18 @@ public final class Domains {
           changed(
               domain,
               domain.notNull(),
-              stored(domain, Definition.Kind.DOMAIN_DEFAULT, value, context),
+              stored(draft(domain, context), Definition.Kind.DOMAIN_DEFAULT, value, context),
               domain.checks());
     }
     for (TableConstraint.Check check : create.checks()) {
-      domain = with(domain, name, check, context);
+      domain = with(domain, name, below == null ? 0 : below.oid(), check, context);
     }
     Collation stated = create.base().statedCollation();
     String codePoints =
         stated == null
             ? CatalogTypes.codePointCollation(given, context.catalog())
             : BuiltInCollations.listedName(stated.name());
-    SchemaChange added =
-        warned(
-            TypeDefinitions.added(schema, name, SqlType.domain(domain), context),
-            create.checks(),
-            codePoints);
+    SchemaChange added = TypeDefinitions.added(schema, name, SqlType.domain(domain), context);
     added = DomainNotNulls.named(added, domain.oid(), create.notNullName(), false);
     TypeDescriptor type =
         ((TypeDescriptor) added.catalog().relation(domain.oid()).orElseThrow())
@@ -99,34 +97,6 @@ public final class Domains {
     return added.then(
         SchemaChange.of(
             added.catalog().with(below == null ? type : type.withBaseDomain(below.oid()))));
-  }
-
-  /// A domain stores its checks compiled, in a form that has no place for COLLATE "C".
-  private static SchemaChange warned(
-      SchemaChange change, List<TableConstraint.Check> checks, String ofDomain) {
-    Ignored ignored = Ignored.CODE_POINT_COLLATION;
-    return Each.any(checks, it -> asksForAsciiLetters(it.condition().node(), ofDomain))
-        ? change.with(
-            new SchemaChange.Notice(
-                SqlState.WARNING.code(),
-                "COLLATE \"C\" in a check of a domain " + ignored.predicate(),
-                ignored.reason()))
-        : change;
-  }
-
-  private static boolean asksForAsciiLetters(Expr condition, String ofDomain) {
-    return (!ofDomain.isEmpty()
-            || Trees.any(
-                condition,
-                it ->
-                    it instanceof Expr.Collate clause
-                        && !BuiltInCollations.listedName(clause.collation()).isEmpty()))
-        && Trees.any(
-            condition,
-            it ->
-                (it instanceof Expr.Call call && AsciiFunctions.dependsOnLetters(call.simpleName()))
-                    || (it instanceof Expr.Operator operator
-                        && AsciiFunctions.dependsOnLetters(operator.symbol())));
   }
 
   /// Applies a step to a domain and to all domains over it, which hold copies of its constraints.
@@ -196,27 +166,51 @@ public final class Domains {
   }
 
   private static DomainType with(
-      DomainType domain, String name, TableConstraint.Check check, DdlContext context) {
+      DomainType domain,
+      String name,
+      long baseId,
+      TableConstraint.Check check,
+      DdlContext context) {
     String chosen = check.name() == null ? free(domain, name) : last(check.name());
     requireFree(domain, name, chosen);
     List<DomainType.Check> checks = new ArrayList<>(domain.checks());
-    String sql = stored(domain, Definition.Kind.DOMAIN_CHECK, check.condition(), context);
-    checks.add(new DomainType.Check(chosen, sql, context.values().condition(sql, domain.base())));
+    TypeDescriptor owner = draft(domain, context).withBaseDomain(baseId);
+    String sql = stored(owner, Definition.Kind.DOMAIN_CHECK, check.condition(), context);
+    Expression condition =
+        context.values().condition(sql, CatalogTypes.valueType(owner, context.catalog()));
+    if (ExpressionTree.any(condition, Domains::hasAsciiLetters)
+        && !context.values().isActive(FormatFeature.ASCII_LETTERS_IN_TYPES)) {
+      throw SqlException.notFinalized("COLLATE \"C\" in a check of a domain");
+    }
+    checks.add(new DomainType.Check(chosen, sql, condition));
     return changed(domain, domain.notNull(), domain.defaultSql(), checks);
   }
 
+  private static boolean hasAsciiLetters(Expression node) {
+    return switch (node) {
+      case Expression.Call call -> !AsciiFunctions.collationOf(call.function()).isEmpty();
+      case Expression.Quantified it -> !AsciiFunctions.collationOf(it.operator()).isEmpty();
+      default -> false;
+    };
+  }
+
+  /// Describes a domain that may not be in the catalog yet.
+  private static TypeDescriptor draft(DomainType domain, DdlContext context) {
+    return new TypeDescriptor(
+        domain.oid(),
+        context.databaseId(),
+        0,
+        domain.name(),
+        SqlType.domain(domain),
+        0,
+        Owner.named(context.user()));
+  }
+
   private static String stored(
-      DomainType domain, Definition.Kind kind, Statement.Expression written, DdlContext context) {
-    // The domain may not be in the catalog yet.
-    TypeDescriptor owner =
-        new TypeDescriptor(
-            domain.oid(),
-            context.databaseId(),
-            0,
-            domain.name(),
-            SqlType.domain(domain),
-            0,
-            Owner.named(context.user()));
+      TypeDescriptor owner,
+      Definition.Kind kind,
+      Statement.Expression written,
+      DdlContext context) {
     return context.deparser().stored(new Definition(owner, kind, 0, written.sql()));
   }
 
@@ -258,7 +252,8 @@ public final class Domains {
                 domain.notNull(),
                 value == null
                     ? null
-                    : stored(domain, Definition.Kind.DOMAIN_DEFAULT, value, context),
+                    : stored(
+                        draft(domain, context), Definition.Kind.DOMAIN_DEFAULT, value, context),
                 domain.checks()),
         context);
   }
@@ -295,21 +290,20 @@ public final class Domains {
   public static SchemaChange addCheck(TypeChange.AddDomainCheck add, DdlContext context) {
     TypeDescriptor type = TypeDefinitions.type(add.name(), true, context);
     DomainType.Check check =
-        with(definition(type), type.name(), add.check(), context).checks().getLast();
+        with(definition(type), type.name(), type.baseDomainId(), add.check(), context)
+            .checks()
+            .getLast();
 
     DomainNotNulls.requireFree(type, check.name(), context);
-    SchemaChange added =
-        tightened(
-            type.withDeclaration(type.declaration().withValidated(check.name(), !add.notValid())),
-            context,
-            (each, current) -> {
-              SchemaChange change = change(each, domain -> withCopy(domain, check), current);
-              return add.notValid()
-                  ? change
-                  : verified(change, each, type, add.check().condition().sql());
-            });
-
-    return warned(added, List.of(add.check()), type.declaration().codePointCollation());
+    return tightened(
+        type.withDeclaration(type.declaration().withValidated(check.name(), !add.notValid())),
+        context,
+        (each, current) -> {
+          SchemaChange change = change(each, domain -> withCopy(domain, check), current);
+          return add.notValid()
+              ? change
+              : verified(change, each, type, add.check().condition().sql());
+        });
   }
 
   public static SchemaChange validateCheck(
@@ -410,7 +404,7 @@ public final class Domains {
       }
       for (ColumnDescriptor column : table.visibleColumns()) {
         if (column.type().catalogOid() == type.type().catalogOid()) {
-          String condition = violation(column, violated);
+          String condition = violation(column, violated, declaring, change.catalog());
           SqlException error =
               new SqlException(
                   state,
@@ -428,10 +422,43 @@ public final class Domains {
     return result;
   }
 
-  /// Turns a condition on VALUE into one on the column of a table's row.
-  public static String violation(ColumnDescriptor column, String violated) {
-    return "EXISTS (SELECT 1 FROM (SELECT %s.%s AS value) AS domain_value WHERE %s)"
-        .formatted(SchemaChange.ROW, Names.quoted(column.name()), violated);
+  /// Returns the condition under which the column of a table's row violates a check of its domain.
+  public static String violation(
+      ColumnDescriptor column, DomainType.Check check, CatalogSnapshot catalog) {
+    TypeDescriptor declaring =
+        (TypeDescriptor) catalog.relation(column.type().catalogOid()).orElseThrow();
+    while (catalog.relation(declaring.baseDomainId()).orElse(null) instanceof TypeDescriptor base
+        && DomainType.copyOf(check, definition(declaring).checksBeyond(definition(base)))
+            .isEmpty()) {
+      declaring = base;
+    }
+    return violation(column, "NOT (" + check.sql() + ")", declaring, catalog);
+  }
+
+  /// Turns a condition on the VALUE of the declaring domain into one on the column of a table's
+  /// row.
+  private static String violation(
+      ColumnDescriptor column, String violated, TypeDescriptor declaring, CatalogSnapshot catalog) {
+    SqlType value = CatalogTypes.valueType(declaring, catalog);
+    return "EXISTS (SELECT 1 FROM (SELECT %s.%s%s AS value) AS domain_value WHERE %s)"
+        .formatted(
+            SchemaChange.ROW,
+            Names.quoted(column.name()),
+            value.isCollatable() ? " COLLATE " + collationName(value, declaring, catalog) : "",
+            violated);
+  }
+
+  private static String collationName(SqlType type, TypeDescriptor user, CatalogSnapshot catalog) {
+    Collation stated = type.statedCollation();
+    String name = stated == null ? Collation.DEFAULT : stated.name();
+    CatalogCollations known = new CatalogCollations(catalog, user.databaseId());
+    String schema =
+        known
+            .defined(name)
+            .filter(_ -> stated != null && !known.isHiddenBuiltIn(stated))
+            .map(it -> it.schema().name())
+            .orElse(SystemSchemas.PG_CATALOG);
+    return Names.quoted(schema) + "." + Names.quoted(name);
   }
 
   public static SchemaChange dropCheck(TypeChange.DropDomainCheck drop, DdlContext context) {

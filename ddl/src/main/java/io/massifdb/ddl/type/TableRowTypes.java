@@ -13,6 +13,8 @@ import io.massifdb.ddl.column.DefaultCollations;
 import io.massifdb.ddl.definition.TypeUses;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collation.BuiltInCollations;
+import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.FormatFeature;
@@ -29,7 +31,23 @@ import java.util.stream.Stream;
 public final class TableRowTypes {
   private TableRowTypes() {}
 
-  /// Resolves the fields of a composite type, or the base of a domain.
+  /// Resolves a field of a composite type, whose type also holds COLLATE "C".
+  static SqlType resolveField(SqlType written, DdlContext context) {
+    SqlType type = resolvePart(written, context);
+    Collation stated = written.statedCollation();
+    if (stated == null
+        || !type.isCollatable()
+        || type.collation() != null
+        || BuiltInCollations.listedName(stated.name()).isEmpty()) {
+      return type;
+    }
+    if (!context.values().isActive(FormatFeature.ASCII_LETTERS_IN_TYPES)) {
+      throw SqlException.notFinalized("COLLATE \"C\" in a composite type");
+    }
+    return type.withCollation(Collation.named(stated.name()));
+  }
+
+  /// Resolves a field of a composite type, or the base of a domain.
   static SqlType resolvePart(SqlType written, DdlContext context) {
     SqlType type = context.resolveForColumn(written);
     List<Long> tables = type.rowTypeTables();

@@ -11,6 +11,7 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.definition.TypeUses;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.EnumType;
@@ -57,8 +58,11 @@ public final class TypeDefinitions {
     String name = last(create.name());
     requireFree(schema.id(), name, context);
     RowType fields =
-        java.util.Objects.requireNonNull(
-            TableRowTypes.resolvePart(SqlType.row(create.fields()), context).row());
+        RowType.of(
+            Each.map(
+                create.fields().fields(),
+                it ->
+                    new RowType.Field(it.name(), TableRowTypes.resolveField(it.type(), context))));
     Set<String> seen = new HashSet<>();
     for (RowType.Field field : fields.fields()) {
       if (!seen.add(field.name())) {

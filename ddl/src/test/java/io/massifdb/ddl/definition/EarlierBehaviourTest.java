@@ -29,6 +29,23 @@ class EarlierBehaviourTest {
   }
 
   @Test
+  void whatHoldsResultsOfEarlierRulesIsNamed() {
+    CatalogSnapshot earlier =
+        new TestCatalog(
+                """
+                CREATE TABLE account (login name, due interval, day date,
+                  folded text GENERATED ALWAYS AS (lower(login)) STORED,
+                  part numeric GENERATED ALWAYS AS (extract(quarter FROM due)) STORED,
+                  yr numeric GENERATED ALWAYS AS (extract(year FROM day)) STORED)
+                """)
+            .snapshot();
+    assertThat(EarlierBehaviour.ofCluster(earlier.at(PostgresVersion.V18)))
+        .satisfiesExactly(
+            it -> assertThat(it).startsWith("column folded ").contains("type name"),
+            it -> assertThat(it).startsWith("column part ").contains("QUARTER"));
+  }
+
+  @Test
   void powersAreNamedOnlyIfVersion15HasComputedThem() {
     CatalogSnapshot target = catalog.at(PostgresVersion.V18);
     assertThat(EarlierBehaviour.ofRestored(target.relations(), target, PostgresVersion.V15))

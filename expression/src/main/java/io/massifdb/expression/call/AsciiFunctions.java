@@ -4,12 +4,12 @@ import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.collation.BuiltinLocale;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.type.CollationDerivation;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// The functions whose results differ under the collations "C" and "POSIX", where only ASCII has
@@ -19,6 +19,10 @@ public final class AsciiFunctions {
   private static final Pattern DEPENDENT =
       Pattern.compile(
           "lower|upper|initcap|casefold|substring|!?~~\\*|!?~\\*?|similar_to|regexp_.*|pg_collation_for");
+
+  /// The name or the signature of a variant: the function's name, the collation, and the arguments.
+  private static final Pattern VARIANT =
+      Pattern.compile("(?s)(.*) COLLATE (C|POSIX|ucs_basic)(\\([^()]*\\)|)");
 
   private AsciiFunctions() {}
 
@@ -38,7 +42,7 @@ public final class AsciiFunctions {
               (Function.SetReturning) (a, site) -> code.call(a, with(stated, site));
           case Function.Aggregate code -> code;
         };
-    // Other nodes cannot look up a variant by its signature.
+    // Older nodes cannot look up a variant by its signature.
     Set<Function.Flag> flags = EnumSet.of(Function.Flag.GATEWAY_ONLY, Function.Flag.ASCII_VARIANT);
     flags.addAll(function.flags());
     return new Function(
@@ -54,9 +58,29 @@ public final class AsciiFunctions {
         function.feature());
   }
 
-  /// Whether built-in functions of this name depend on which characters count as letters.
-  public static boolean dependsOnLetters(String name) {
-    return DEPENDENT.matcher(name).matches();
+  /// Looks up a function that may be a variant.
+  ///
+  /// @param plain looks up the signature of any other function
+  public static Function bySignature(
+      String signature, java.util.function.Function<String, Function> plain) {
+    Matcher parts = VARIANT.matcher(signature);
+    return parts.matches()
+        ? under(parts.group(2), plain.apply(parts.group(1) + parts.group(3)))
+        : plain.apply(signature);
+  }
+
+  /// Returns the collation of which the function is a variant, or else the empty name.
+  public static String collationOf(Function function) {
+    return function.flags().contains(Function.Flag.ASCII_VARIANT)
+        ? VARIANT.matcher(function.name()).replaceFirst("$2")
+        : "";
+  }
+
+  /// Returns the function's name without the collation of a variant.
+  public static String plainName(Function function) {
+    return function.flags().contains(Function.Flag.ASCII_VARIANT)
+        ? VARIANT.matcher(function.name()).replaceFirst("$1")
+        : function.name();
   }
 
   /// Whether this call runs the ASCII variant of its function.
@@ -75,15 +99,19 @@ public final class AsciiFunctions {
       return true;
     }
     return function.origin() instanceof Function.Origin.BuiltIn
-        && dependsOnLetters(function.name())
-        && (arguments.getFirst().isCollatable() || arguments.getFirst().kind() == TypeKind.ANY)
+        && DEPENDENT.matcher(function.name()).matches()
+        && (hasLetters(arguments.getFirst()) || arguments.getFirst().kind() == TypeKind.ANY)
         && (arguments.size() == 1 || arguments.get(1).isCollatable());
+  }
+
+  private static boolean hasLetters(SqlType type) {
+    return type.isCollatable() || type.kind() == TypeKind.NAME;
   }
 
   private static Function.CallSite with(Collation collation, Function.CallSite site) {
     return new Function.CallSite(
         site.context(),
-        Each.map(site.arguments(), type -> CollationDerivation.apply(collation, type)),
+        Each.map(site.arguments(), type -> hasLetters(type) ? type.withCollation(collation) : type),
         site.result(),
         site.rows());
   }

@@ -2,6 +2,7 @@ package io.massifdb.expression.codec;
 
 import io.massifdb.expression.bytes.ByteReader;
 import io.massifdb.expression.bytes.ByteWriter;
+import io.massifdb.expression.call.AsciiFunctions;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.datatype.BuiltIns;
 import io.massifdb.expression.tree.Expression;
@@ -76,7 +77,7 @@ public final class ExpressionCodec {
       }
       case Call call -> {
         out.writeByte(5);
-        out.writeString(signature(call.function()));
+        out.writeString(call.function().signature());
         DatumCodec.writeType(out, call.type());
         writeAll(out, call.arguments());
       }
@@ -126,7 +127,7 @@ public final class ExpressionCodec {
       }
       case Quantified quantified -> {
         out.writeByte(16);
-        out.writeString(signature(quantified.operator()));
+        out.writeString(quantified.operator().signature());
         out.writeByte(quantified.all() ? 1 : 0);
         write(out, quantified.operand());
         write(out, quantified.array());
@@ -202,7 +203,7 @@ public final class ExpressionCodec {
       case 3 -> new Parameter(in.readCount(), DatumCodec.readType(in));
       case 4 -> new Correlation(in.readCount(), in.readCount(), DatumCodec.readType(in));
       case 5 -> {
-        Function function = BuiltIns.ALL.function(in.readString());
+        Function function = readFunction(in);
         SqlType type = DatumCodec.readType(in);
         yield new Call(function, readAll(in), type);
       }
@@ -227,7 +228,7 @@ public final class ExpressionCodec {
       }
       case 15 -> new In(read(in), readAll(in));
       case 16 -> {
-        Function operator = BuiltIns.ALL.function(in.readString());
+        Function operator = readFunction(in);
         boolean all = in.readByte() != 0;
         yield new Quantified(operator, read(in), read(in), all);
       }
@@ -255,12 +256,7 @@ public final class ExpressionCodec {
     return new CaseWhen(branches, readOptional(in), type);
   }
 
-  /// Rejects ASCII variants: no node can look them up, so a descriptor that named one would make
-  /// the catalog unreadable.
-  private static String signature(Function function) {
-    if (function.flags().contains(Function.Flag.ASCII_VARIANT)) {
-      throw new AssertionError("cannot encode a call of " + function);
-    }
-    return function.signature();
+  private static Function readFunction(ByteReader in) {
+    return AsciiFunctions.bySignature(in.readString(), BuiltIns.ALL::function);
   }
 }

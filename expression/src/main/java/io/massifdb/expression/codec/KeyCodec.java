@@ -47,12 +47,13 @@ public final class KeyCodec {
     };
   }
 
-  /// Whether keys sort like their values. jsonb keys do not: they sort by text.
+  /// Whether keys sort like their values. Those of jsonb and hstore do not: they sort by their
+  /// stored forms.
   public static boolean keepsOrder(SqlType type) {
     SqlType scalar = type.isArray() ? type.elementType() : type;
     RowType row = scalar.row();
     return row == null
-        ? scalar.kind() != TypeKind.JSONB
+        ? scalar.kind() != TypeKind.JSONB && scalar.kind() != TypeKind.HSTORE
         : Each.all(row.fields(), it -> keepsOrder(it.type()));
   }
 

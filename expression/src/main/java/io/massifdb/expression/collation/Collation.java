@@ -106,12 +106,6 @@ public record Collation(
     return isStale() ? withVersion(IcuOrder.VERSION) : this;
   }
 
-  /// Returns the same order of ICU's without its differences of case.
-  public Collation ignoringCase() {
-    String weaker = new ULocale(locale).setKeywordValue("colStrength", "secondary").getName();
-    return new Collation(name, weaker, false, version, explicit);
-  }
-
   public Collation withExplicit(boolean said) {
     return said == explicit ? this : new Collation(name, locale, deterministic, version, said);
   }

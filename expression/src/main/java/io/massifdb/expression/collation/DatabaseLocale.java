@@ -120,6 +120,20 @@ public record DatabaseLocale(boolean icu, String name) {
     return !name.isEmpty() && !equals(ASCII) && !equals(UNICODE_FAST);
   }
 
+  /// Returns `datcollate`, which other providers than the C library do not use.
+  public String lcCollate() {
+    return isOfLibrary() ? name : "C";
+  }
+
+  /// Returns `datctype`.
+  public String lcCtype() {
+    return isOfLibrary() ? name : "C.UTF-8";
+  }
+
+  private boolean isOfLibrary() {
+    return !icu && !name.isEmpty() && !equals(UNICODE_FAST);
+  }
+
   private boolean hasDottedI() {
     return name.matches("(tr|az)[-_].*");
   }

@@ -43,7 +43,7 @@ public final class Casts {
   public static @Nullable Context context(SqlType from, SqlType to) {
     if (from.sameKind(to)
         || from.kind() == TypeKind.UNKNOWN
-        || (from.kind() == to.kind() && isString(to))) {
+        || (from.kind() == to.kind() && (isString(to) || to.kind() == TypeKind.JSONB))) {
       return Context.IMPLICIT;
     }
     SqlType fromElement = from.element();
@@ -204,7 +204,7 @@ public final class Casts {
     if (value == null) {
       return null;
     }
-    if (from.sameKind(to)) {
+    if (from.sameKind(to) || (from.kind() == TypeKind.JSONB && to.kind() == TypeKind.JSONB)) {
       return applyModifiers(value, to, explicit);
     }
     RowType row = to.row();

@@ -20,7 +20,7 @@ public final class CommonType {
       SqlType common = of(Each.map(types, type -> type.withCollation(null)));
       return common == null
           ? null
-          : CollationDerivation.apply(CollationDerivation.of(types, false), common).plain();
+          : CollationDerivation.among(types, CollationDerivation.of(types, false), common).plain();
     }
     SqlType chosen = null;
     for (SqlType type : types) {

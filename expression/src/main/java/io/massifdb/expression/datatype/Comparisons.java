@@ -3,7 +3,7 @@ package io.massifdb.expression.datatype;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collation.KeyOrder;
-import io.massifdb.expression.json.JsonText;
+import io.massifdb.expression.datatype.pairs.Hstore;
 import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -12,10 +12,7 @@ import io.massifdb.expression.value.Interval;
 import io.massifdb.expression.value.Numeric;
 import io.massifdb.expression.value.RecordValue;
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -38,8 +35,8 @@ public final class Comparisons {
       case UUID -> compareUuids((UUID) left, (UUID) right);
       case ARRAY, INT2VECTOR, OIDVECTOR -> compareArrays((ArrayValue) left, (ArrayValue) right);
       case RECORD -> compareRecords((RecordValue) left, (RecordValue) right);
-      case JSONB ->
-          compareDocuments(JsonText.stored((String) left), JsonText.stored((String) right));
+      case JSONB -> new JsonbOrder(type.collation()).compare((String) left, (String) right);
+      case HSTORE -> Hstore.compare((byte[]) left, (byte[]) right);
       default ->
           switch (left) {
             case Long number -> number.compareTo((Long) right);
@@ -168,79 +165,6 @@ public final class Comparisons {
       throw new SqlException(
           SqlState.DATATYPE_MISMATCH,
           "cannot compare record types with different numbers of columns");
-    }
-    return 0;
-  }
-
-  /// Object > Array > Boolean > Number > String > Null, as jsonb.
-  private static int jsonRank(Object value) {
-    if (value instanceof Map<?, ?>) {
-      return 5;
-    }
-    if (value instanceof List<?>) {
-      return 4;
-    }
-    if (value instanceof Boolean) {
-      return 3;
-    }
-    return value instanceof Numeric ? 2 : value instanceof String ? 1 : 0;
-  }
-
-  /// For historical reasons an empty array that is a whole document comes before all scalars.
-  private static int compareDocuments(Object left, Object right) {
-    boolean leftEmpty = left instanceof List<?> array && array.isEmpty();
-    boolean rightEmpty = right instanceof List<?> array && array.isEmpty();
-    if (leftEmpty && jsonRank(right) < 4) {
-      return -1;
-    }
-    return rightEmpty && jsonRank(left) < 4 ? 1 : compareJson(left, right);
-  }
-
-  private static int compareJson(Object left, Object right) {
-    int rank = Integer.compare(jsonRank(left), jsonRank(right));
-    if (rank != 0) {
-      return rank;
-    }
-    return switch (left) {
-      case Numeric number -> number.compareTo((Numeric) right);
-      case String text -> Texts.compareText(text, (String) right);
-      case Boolean truth -> truth.compareTo((Boolean) right);
-      case List<?> array -> compareJsonArrays(array, (List<?>) right);
-      case Map<?, ?> object -> compareJsonObjects(object, (Map<?, ?>) right);
-      default -> 0;
-    };
-  }
-
-  private static int compareJsonArrays(List<?> left, List<?> right) {
-    if (left.size() != right.size()) {
-      return Integer.compare(left.size(), right.size());
-    }
-    for (int i = 0; i < left.size(); i++) {
-      int order =
-          compareJson(Objects.requireNonNull(left.get(i)), Objects.requireNonNull(right.get(i)));
-      if (order != 0) {
-        return order;
-      }
-    }
-    return 0;
-  }
-
-  private static int compareJsonObjects(Map<?, ?> left, Map<?, ?> right) {
-    if (left.size() != right.size()) {
-      return Integer.compare(left.size(), right.size());
-    }
-    Iterator<? extends Map.Entry<?, ?>> others = right.entrySet().iterator();
-    for (Map.Entry<?, ?> entry : left.entrySet()) {
-      Map.Entry<?, ?> other = others.next();
-      int order = Texts.compareText((String) entry.getKey(), (String) other.getKey());
-      if (order == 0) {
-        order =
-            compareJson(
-                Objects.requireNonNull(entry.getValue()), Objects.requireNonNull(other.getValue()));
-      }
-      if (order != 0) {
-        return order;
-      }
     }
     return 0;
   }

@@ -1,5 +1,6 @@
 package io.massifdb.expression.datatype;
 
+import io.massifdb.expression.collation.CaselessOrder;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.collation.KeyOrder;
 import io.massifdb.expression.collect.Each;
@@ -49,9 +50,24 @@ public final class DataTypes {
   public static @Nullable KeyOrder keyOrder(SqlType type) {
     Collation stated = type.stated();
     if (stated != null && !stated.isByCodePoints()) {
-      return stated.order(type.kind() == TypeKind.CHAR);
+      return switch (type.kind()) {
+        case JSONB -> null; // only the strings within it have the collation
+        case CITEXT -> new CaselessOrder(stated.order(false));
+        default -> stated.order(type.kind() == TypeKind.CHAR);
+      };
     }
     return type.range() == null ? entry(type.kind()).order() : of(type.kind()).order(type);
+  }
+
+  /// Whether values sort as their datums do, and so do their elements or fields.
+  public static boolean sortsAsDatum(SqlType type) {
+    RowType row = type.row();
+    return switch (type.kind()) {
+      case JSONB, HSTORE -> false;
+      case ARRAY -> sortsAsDatum(type.elementType());
+      case RECORD -> row != null && Each.all(row.types(), DataTypes::sortsAsDatum);
+      default -> keyOrder(type) == null;
+    };
   }
 
   /// Whether the type has a [#keyOrder], or its elements or fields have.

@@ -45,7 +45,7 @@ final class ComparisonKernel extends CompiledExpression {
     boolean equality = function.name().equals("=") || function.name().equals("<>");
     if (!function.isOperator()
         || !hasKernel(left.type(), right.type())
-        || (!equality && DataTypes.keyOrder(left.type()) != null)) {
+        || (!equality && !DataTypes.sortsAsDatum(left.type()))) {
       return null;
     }
     return switch (function.name()) {

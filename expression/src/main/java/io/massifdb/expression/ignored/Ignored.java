@@ -25,7 +25,6 @@ public enum Ignored {
   LANGUAGE(false, "PL/pgSQL is built in."),
   XML(false, "MassifDB has no functions that produce XML."),
 
-  CODE_POINT_COLLATION(true, "Letters beyond ASCII keep their case rules."),
   INVALID_STATISTICS(true, "These statistics are unknown, incomplete or not valid."),
   UNSUPPORTED_VALUE(true, "MassifDB does not support this value."),
   DEFAULT_ROLE(true, "The role does not exist, or the user may not assume it."),

@@ -238,7 +238,14 @@ public final class JsonPathSteps {
     boolean selected =
         depth >= levels.from()
             || (levels.from() == JsonPath.Descendants.LAST && parts == null && depth > 0);
-    if (selected && !sink.take(item)) {
+    // As in PostgreSQL, a silenced error for the outermost item does not hide its parts.
+    boolean overlooks = depth == 0 && parts != null && silenced;
+    boolean goesOn =
+        !selected
+            || (overlooks
+                ? !Boolean.FALSE.equals(silently(() -> sink.take(item)))
+                : sink.take(item));
+    if (!goesOn) {
       return false;
     }
     return parts == null

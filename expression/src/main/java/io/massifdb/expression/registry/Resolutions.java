@@ -134,8 +134,8 @@ final class Resolutions {
     requireSearchable(function, collation);
     return new ResolvedFunction(
         function,
-        Each.map(plain.arguments(), type -> CollationDerivation.apply(collation, type)),
-        CollationDerivation.apply(collation, plain.result()));
+        Each.map(plain.arguments(), type -> CollationDerivation.among(arguments, collation, type)),
+        CollationDerivation.among(arguments, collation, plain.result()));
   }
 
   private static void requireSearchable(Function function, Collation collation) {

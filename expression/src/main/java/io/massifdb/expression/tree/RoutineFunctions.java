@@ -1,5 +1,6 @@
 package io.massifdb.expression.tree;
 
+import io.massifdb.expression.call.AsciiFunctions;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.call.Function.Flag;
 import io.massifdb.expression.call.RoutinePort;
@@ -103,7 +104,10 @@ public final class RoutineFunctions {
   /// The function of a stored call after the ids of routines have changed.
   public static Function renumbered(Function function, LongUnaryOperator ids) {
     long id = idOf(function);
-    return id == 0 ? function : scalar(ids.applyAsLong(id), shownName(function));
+    return id == 0
+        ? function
+        : AsciiFunctions.under(
+            AsciiFunctions.collationOf(function), scalar(ids.applyAsLong(id), shownName(function)));
   }
 
   private static Function scalar(long id, String name) {

@@ -69,4 +69,25 @@ public final class CollationDerivation {
   public static SqlType inherited(@Nullable Collation collation, SqlType type) {
     return collation == null || type.collation() != null ? type : apply(collation, type);
   }
+
+  /// As [#apply]. A type that takes no COLLATE keeps the collation that an operand of its kind
+  /// carries.
+  public static SqlType among(List<SqlType> operands, @Nullable Collation collation, SqlType type) {
+    if (type.isCollatable()) {
+      return type.withCollation(collation);
+    }
+    if (operands.contains(SqlType.NAME) && scalarKind(type) == TypeKind.NAME) {
+      return type; // the "C" of a plain name overrides the default collation
+    }
+    for (SqlType operand : operands) {
+      if (operand.collation() != null && scalarKind(operand) == scalarKind(type)) {
+        return type.withCollation(operand.collation());
+      }
+    }
+    return type;
+  }
+
+  private static TypeKind scalarKind(SqlType type) {
+    return (type.isArray() ? type.elementType() : type).kind();
+  }
 }

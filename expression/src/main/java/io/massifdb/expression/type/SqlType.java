@@ -441,6 +441,14 @@ public record SqlType(
         : kind == TypeKind.TEXT || kind == TypeKind.VARCHAR || kind == TypeKind.CHAR;
   }
 
+  /// Whether it is `jsonb` or `citext`, or an array of one. They take no COLLATE, but their strings
+  /// sort by the database's locale, whose collation the type carries while it is compared.
+  public boolean sortsByLocale() {
+    return element != null
+        ? element.sortsByLocale()
+        : kind == TypeKind.JSONB || kind == TypeKind.CITEXT;
+  }
+
   /// Returns the collation of a string or of an array's elements; null for code point order.
   public @Nullable Collation collation() {
     Collation said = statedCollation();

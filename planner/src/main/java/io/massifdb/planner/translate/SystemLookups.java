@@ -1,5 +1,6 @@
 package io.massifdb.planner.translate;
 
+import io.massifdb.expression.call.AsciiFunctions;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.RoutineFunctions;
@@ -41,7 +42,7 @@ record SystemLookups(SystemRelation table, SystemKey key) {
   private @Nullable Lookup ofOperator(Expression.Call call) {
     Expression left = call.arguments().getFirst();
     Expression right = call.arguments().getLast();
-    return switch (call.function().name()) {
+    return switch (AsciiFunctions.plainName(call.function())) {
       case "=" ->
           ExpressionTree.hasColumns(left)
               ? lookup(left, Match.EQUAL, List.of(right))

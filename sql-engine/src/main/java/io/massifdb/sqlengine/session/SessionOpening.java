@@ -1,6 +1,7 @@
 package io.massifdb.sqlengine.session;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.ignored.IgnoredNotice;
@@ -55,17 +56,19 @@ final class SessionOpening {
     this.login = parameters.getOrDefault("user", "massif");
     Login identity = Login.of(login, authentication, services.catalog().latest());
     String database = parameters.getOrDefault("database", login);
-    long databaseId =
+    DatabaseDescriptor descriptor =
         services
             .catalog()
             .latest()
             .database(database)
             .orElseThrow(() ->
                 new SqlException(
-                    SqlState.INVALID_CATALOG_NAME, "database \"" + database + "\" does not exist"))
-            .id();
+                    SqlState.INVALID_CATALOG_NAME, "database \"" + database + "\" does not exist"));
+    long databaseId = descriptor.id();
     SessionSettings settings = new SessionSettings();
     settings.askForPostgresVersion(() -> services.catalog().latest().postgresVersion());
+    settings.fix("lc_collate", descriptor.locale().lcCollate());
+    settings.fix("lc_ctype", descriptor.locale().lcCtype());
     settings.fix("is_superuser", identity.superuser() ? "on" : "off");
     settings.fix(
         SettingDefinition.SLOW_STATEMENTS, Long.toString(services.telemetry().slowMillis()));

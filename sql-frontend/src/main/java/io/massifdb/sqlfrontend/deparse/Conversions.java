@@ -50,7 +50,10 @@ final class Conversions {
     }
     Printed own = printer.expressions.print(expression);
     SqlType from = printer.type(expression);
-    boolean same = from.sameKind(type) && (from.domain() == null || from.isEnum());
+    // A change of the collation alone is no cast that SQL could show.
+    boolean same =
+        from.withCollation(null).sameKind(type.withCollation(null))
+            && (from.domain() == null || from.isEnum());
     return same
             || expression instanceof Expr.Row
             || !ObjectTexts.hasName(type)

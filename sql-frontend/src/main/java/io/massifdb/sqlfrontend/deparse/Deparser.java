@@ -10,6 +10,7 @@ import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.name.CatalogRoutines;
+import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.catalog.routine.RoutineParameter;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.call.EvaluationContext;
@@ -306,12 +307,12 @@ public final class Deparser {
         .withVariables(SqlBodies.variables(routine));
   }
 
-  private static Expr bind(Definition definition, Expr tree, Binder binder) {
+  private Expr bind(Definition definition, Expr tree, Binder binder) {
     if (definition.owner() instanceof TypeDescriptor domain) {
       SqlType base = domain.type().base();
       var _ =
           definition.kind() == Definition.Kind.DOMAIN_CHECK
-              ? binder.valueCondition(tree, base)
+              ? binder.valueCondition(tree, CatalogTypes.valueType(domain, context.catalog()))
               : binder.expression(
                   tree, Clause.DEFAULT, null, ColumnDescriptor.of(1, domain.name(), base, true));
       return tree;

@@ -2,10 +2,7 @@ package io.massifdb.sqlfrontend.parser;
 
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
-import io.massifdb.expression.collation.BuiltInCollations;
-import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.datatype.Casts;
-import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
@@ -60,20 +57,12 @@ final class TypeParser {
       do {
         String name = in.SimpleIdentifier().getSimple();
         SqlType type = TypeNames.read(in).type();
-        fields.add(new RowType.Field(name, in.accept(COLLATE) ? collated(type) : type));
+        fields.add(
+            new RowType.Field(
+                name, in.accept(COLLATE) ? CollationParser.collated(type, in) : type));
       } while (in.accept(COMMA));
     }
     return RowType.of(fields);
-  }
-
-  /// The fields of a composite type do not keep COLLATE "C".
-  private SqlType collated(SqlType type) throws ParseException {
-    SqlType collated = CollationParser.collated(type, in);
-    Collation stated = collated.statedCollation();
-    if (stated != null && !BuiltInCollations.listedName(stated.name()).isEmpty()) {
-      statements.ignored.add(Ignored.CODE_POINT_COLLATION.of("collation", stated.name()));
-    }
-    return collated;
   }
 
   Statement createDomain() throws ParseException {

@@ -1,11 +1,14 @@
 package io.massifdb.systemcatalog.database;
 
+import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.name.CatalogTypes;
+import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.type.SqlType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -91,5 +94,17 @@ public record RelationView(
 
   public boolean hasColumnsOfItsOwn() {
     return kind == Kind.TABLE || kind == Kind.VIEW || kind == Kind.MATERIALIZED_VIEW;
+  }
+
+  /// Returns "C" or its like if the column or field was declared with such a collation.
+  public String codePointCollation(Attribute attribute, CatalogSnapshot catalog) {
+    TableDescriptor table = table();
+    if (table != null) {
+      return table.column(attribute.name()).map(ColumnDescriptor::codePointCollation).orElse("");
+    }
+    Collation stated = attribute.type().statedCollation();
+    return stated != null && stated.isByCodePoints()
+        ? stated.name()
+        : CatalogTypes.codePointCollation(attribute.type(), catalog);
   }
 }

@@ -10,7 +10,6 @@ import io.massifdb.systemcatalog.database.Updatability;
 import io.massifdb.systemcatalog.table.CatalogTable;
 import io.massifdb.systemcatalog.table.RowSet;
 import io.massifdb.systemcatalog.table.SystemKey;
-import java.util.Optional;
 
 /// `information_schema.columns`: the columns of tables and views, in the standard's form.
 public final class InformationColumns extends CatalogTable {
@@ -48,7 +47,8 @@ public final class InformationColumns extends CatalogTable {
                             .ofColumn(relation.oid(), attribute.number())));
         DescribedType base = type.base();
         base.setMeasures(base.setName(row, "udt")).set("data_type", base.dataType());
-        type.setCollation(row, declaredCollation(relation, attribute), relation.schemaId());
+        type.setCollation(
+            row, relation.codePointCollation(attribute, database.catalog()), relation.schemaId());
         if (attribute.type().domain() != null) {
           type.setName(row, "domain");
         }
@@ -57,13 +57,6 @@ public final class InformationColumns extends CatalogTable {
         }
       }
     }
-  }
-
-  static String declaredCollation(RelationView relation, Attribute attribute) {
-    return Optional.ofNullable(relation.table())
-        .flatMap(it -> it.column(attribute.name()))
-        .map(ColumnDescriptor::codePointCollation)
-        .orElse("");
   }
 
   private static void identity(RowSet.Row row, Attribute attribute, DatabaseView database) {

@@ -90,7 +90,7 @@ public final class InformationTypeDescriptors {
       List<Place> places, RelationView relation, String kind, DatabaseView database) {
     for (RelationView.Attribute it : relation.attributes()) {
       if (Audience.usersOfColumn(relation, it).test(database)) {
-        String collation = InformationColumns.declaredCollation(relation, it);
+        String collation = relation.codePointCollation(it, database.catalog());
         places.add(
             new Place(
                 relation.schemaId(), relation.name(), kind, it.number(), it.type(), collation));

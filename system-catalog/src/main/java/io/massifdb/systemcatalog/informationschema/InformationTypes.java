@@ -98,7 +98,8 @@ public final class InformationTypes {
             .set("data_type", type.dataType())
             .set("dtd_identifier", Integer.toString(attribute.number()))
             .set("is_derived_reference_attribute", "NO");
-        type.setCollation(row, "", composite.schemaId());
+        type.setCollation(
+            row, composite.codePointCollation(attribute, database.catalog()), composite.schemaId());
       }
     }
   }

@@ -6,6 +6,7 @@ import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.collation.BuiltInCollations;
+import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.systemcatalog.builtin.TypeCatalog;
@@ -114,7 +115,7 @@ public final class PgAttribute extends CatalogTable {
                     .oid(
                         attribute.type(),
                         relation.schemaId(),
-                        collation(relation, attribute, type)))
+                        collation(relation, attribute, type, database)))
             .set("attacl", acl(relation, attribute, database));
     if (attribute.filling() == ColumnDescriptor.Filling.GENERATED_VIRTUAL) {
       row.setOnRead("attgenerated", session -> OlderDumps.generation(relation, attribute, session));
@@ -158,7 +159,7 @@ public final class PgAttribute extends CatalogTable {
   /// The catalog's own text columns compare by bytes, and the stored columns of an index do not
   /// compare at all.
   private static long collation(
-      RelationView relation, Attribute attribute, TypeCatalog.PgType type) {
+      RelationView relation, Attribute attribute, TypeCatalog.PgType type, DatabaseView database) {
     boolean stored =
         relation.index() != null
             && attribute.number()
@@ -166,11 +167,11 @@ public final class PgAttribute extends CatalogTable {
     if (stored || type.collation() == 0) {
       return 0;
     }
-    TableDescriptor table = relation.table();
-    String declared =
-        table == null
-            ? ""
-            : table.column(attribute.name()).map(ColumnDescriptor::codePointCollation).orElse("");
-    return BuiltInCollations.codePointOid(declared, type.collation());
+    Collation own = attribute.type().collation();
+    if (own != null && own.isDefault()) {
+      return TypeCatalog.of(SqlType.TEXT).collation();
+    }
+    return BuiltInCollations.codePointOid(
+        relation.codePointCollation(attribute, database.catalog()), type.collation());
   }
 }

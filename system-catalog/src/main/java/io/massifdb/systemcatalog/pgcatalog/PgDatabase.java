@@ -39,7 +39,6 @@ public final class PgDatabase extends ListedTable {
     for (DatabaseDescriptor found : database.catalog().databases()) {
       DatabaseLocale locale = found.locale();
       String provider = locale.icu() ? "i" : locale.equals(DatabaseLocale.UNICODE_FAST) ? "b" : "c";
-      boolean ofLibrary = provider.equals("c") && !locale.name().isEmpty();
       rows.add()
           .set("oid", found.id())
           .set("datname", found.name())
@@ -52,8 +51,8 @@ public final class PgDatabase extends ListedTable {
           .set("datallowconn", found.limits().allowConnections())
           .set("datconnlimit", found.limits().connections())
           .set("dattablespace", DEFAULT_TABLESPACE)
-          .set("datcollate", ofLibrary ? locale.name() : "C")
-          .set("datctype", ofLibrary ? locale.name() : "C.UTF-8")
+          .set("datcollate", locale.lcCollate())
+          .set("datctype", locale.lcCtype())
           .set(
               "datcollversion",
               rows.isWanted("datcollversion")

@@ -45,7 +45,7 @@ public final class DatumOrder {
   }
 
   private static int compareBytes(BytesVector left, int leftRow, BytesVector right, int rightRow) {
-    if (left.type().kind() == TypeKind.JSONB || DataTypes.keyOrder(left.type()) != null) {
+    if (!DataTypes.sortsAsDatum(left.type())) {
       return Comparisons.compare(
           present(left.get(leftRow)), present(right.get(rightRow)), left.type());
     }
@@ -76,9 +76,9 @@ public final class DatumOrder {
     return switch (left) {
       case Numeric numeric -> numeric.compareTo((Numeric) right);
       case Interval interval -> interval.compareTo((Interval) right);
-      case ArrayValue array when DataTypes.hasKeyOrder(array.element()) ->
+      case ArrayValue array when !DataTypes.sortsAsDatum(array.element()) ->
           Comparisons.compare(left, right, SqlType.array(array.element()));
-      case RecordValue row when Each.any(row.types(), DataTypes::hasKeyOrder) ->
+      case RecordValue row when !Each.all(row.types(), DataTypes::sortsAsDatum) ->
           Comparisons.compare(left, right, SqlType.RECORD);
       case ArrayValue array -> compareArrays(array, (ArrayValue) right);
       case RecordValue row -> compareLists(row.values(), ((RecordValue) right).values());

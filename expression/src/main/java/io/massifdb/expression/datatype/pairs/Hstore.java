@@ -57,6 +57,35 @@ public final class Hstore {
     return out.toBytes();
   }
 
+  /// PostgreSQL's order: by the bytes of all keys and values in a row, then by the number of pairs,
+  /// then by where each key and value ends. A NULL comes after an empty value.
+  public static int compare(byte[] left, byte[] right) {
+    int order = Arrays.compareUnsigned(strings(left), strings(right));
+    return order != 0 ? order : Arrays.compare(shape(left), shape(right));
+  }
+
+  private static byte[] strings(byte[] datum) {
+    ByteWriter out = new ByteWriter(datum.length);
+    ByteReader in = new ByteReader(datum);
+    for (int count = 2 * in.readInt(); count > 0; count--) {
+      out.writeBytes(in.readBytes(Math.max(0, in.readInt())));
+    }
+    return out.toBytes();
+  }
+
+  /// The number of pairs, and a rank for the length of each key and value.
+  private static long[] shape(byte[] datum) {
+    ByteBuffer in = ByteBuffer.wrap(datum);
+    long[] shape = new long[1 + 2 * in.getInt()];
+    shape[0] = shape.length / 2;
+    for (int i = 1; i < shape.length; i++) {
+      int length = in.getInt();
+      shape[i] = length < 0 ? 1 : 2L * length;
+      in.position(in.position() + Math.max(0, length));
+    }
+    return shape;
+  }
+
   /// Adds a pair; the first value of a repeated key wins.
   public static void add(
       Map<String, @Nullable String> pairs, @Nullable Object key, @Nullable Object value) {

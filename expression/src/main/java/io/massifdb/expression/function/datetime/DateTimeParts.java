@@ -261,7 +261,7 @@ final class DateTimeParts {
     return switch (part) {
       case "year" -> whole(months / 12, exact);
       case "month" -> whole(months % 12, exact);
-      case "quarter" -> whole(months % 12 / 3 + 1, exact);
+      case "quarter" -> whole(months % 12 / 3 + (months < 0 ? -1 : 1), exact);
       case "decade" -> whole(months / 120, exact);
       case "century" -> whole(months / 1200, exact);
       case "millennium" -> whole(months / 12_000, exact);

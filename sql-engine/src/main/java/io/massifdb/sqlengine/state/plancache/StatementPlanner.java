@@ -273,8 +273,9 @@ public final class StatementPlanner {
               .table(origin.tableId())
               .map(table -> table.columnNumber(origin.columnId()))
               .orElse(origin.columnId());
-      columns.add(
-          new Column(column.name(), (int) origin.tableId(), number, column.type(), (short) 0));
+      // The fields of a routine's record variable take COLLATE "C" from here.
+      SqlType type = column.declaredType();
+      columns.add(new Column(column.name(), (int) origin.tableId(), number, type, (short) 0));
     }
     return columns;
   }

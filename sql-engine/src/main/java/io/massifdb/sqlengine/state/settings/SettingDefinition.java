@@ -109,8 +109,8 @@ public record SettingDefinition(
     fixed("max_function_args", "100", false, "Kept for clients that ask");
     fixed("max_index_keys", "32", false, "Most columns of an index");
     fixed("block_size", "8192", false, "Kept for clients that ask");
-    fixed("lc_collate", "C.UTF-8", false, "Collation: code points");
-    fixed("lc_ctype", "C.UTF-8", false, "Character classes");
+    fixed("lc_collate", "C", false, "The database's datcollate");
+    fixed("lc_ctype", "C.UTF-8", false, "The database's datctype");
     fixed("wal_level", "logical", false, "Changes can always be streamed");
     fixed("data_directory_mode", "0700", false, "Kept for clients that ask");
     fixed("max_connections", "1000", false, "Most connections of a node");

@@ -27,6 +27,9 @@ final class Body {
   /// The collation of the call's arguments, which variables without COLLATE take.
   @Nullable Collation collation;
 
+  /// Whether the call has an argument with a collation, be it the default one.
+  boolean hasStrings;
+
   /// The routine's oid; 0 for a DO block.
   long routineOid;
 
@@ -85,7 +88,11 @@ final class Body {
     if (type == null) {
       type = new DeclaredTypes(runtime).resolve(variable);
       if (!(variable.type() instanceof Variable.Type.Collated)) {
-        type = CollationDerivation.inherited(collation, type);
+        // Even the default collation of an argument overrides the "C" of a domain.
+        boolean yields = collation == null && hasStrings && type.domain() != null;
+        type =
+            CollationDerivation.inherited(
+                yields ? Collation.named(Collation.DEFAULT) : collation, type);
       }
       types[variable.slot()] = type;
     }

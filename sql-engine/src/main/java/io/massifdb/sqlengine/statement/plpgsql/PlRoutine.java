@@ -54,6 +54,7 @@ public final class PlRoutine implements CompiledRoutine, TriggerFunction {
     }
     this.body = language.parse(routine.body().source(), Headings.of(routine), routine.signature());
     body.collation = instance.collation();
+    body.hasStrings = Each.any(instance.inputTypes(), SqlType::isCollatable);
     body.routineOid = routine.id();
   }
 

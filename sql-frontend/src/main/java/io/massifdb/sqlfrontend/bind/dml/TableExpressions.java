@@ -86,8 +86,8 @@ public final class TableExpressions {
   public static BoundStatement.RowExpressions valueCondition(
       Expr condition, SqlType type, Scope scope) {
     Binding binding = scope.binding();
-    binding.codePointCollations().ignore();
-    Heading value = new Heading("value", type, null);
+    Heading value =
+        new Heading("value", type.plain(), null, binding.codePointCollations().of(type));
     Rows row =
         scope.rows(
             new InputRow(

@@ -62,8 +62,8 @@ final class AggregateCalls {
     // DISTINCT also sorts the values, and its keys must be among them.
     boolean sorts = call.has(Expr.Call.Flag.DISTINCT) && !name.equals("count");
     DatabaseOrder order = new DatabaseOrder(binding);
-    return order.result(
-        name, arguments, of(sorts ? Each.map(arguments, order::distinctKey) : arguments, keys()));
+    List<Value> ordered = order.operands(name, arguments);
+    return of(sorts ? Each.map(ordered, order::distinctKey) : ordered, keys());
   }
 
   /// `percentile_cont(0.5) WITHIN GROUP (ORDER BY x)` is `percentile_cont(0.5, x ORDER BY x)`.
@@ -142,7 +142,7 @@ final class AggregateCalls {
       operands.add(
           coercion.resolveUnknown(Value.of(coercion.implicit(arguments.get(i), types.get(i)))));
     }
-    return of(function, operands, keys, result);
+    return new DatabaseOrder(binding).result(of(function, operands, keys, result));
   }
 
   private RexNode of(

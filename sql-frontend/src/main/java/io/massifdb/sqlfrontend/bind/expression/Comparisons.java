@@ -57,12 +57,13 @@ public final class Comparisons {
     if (isComparison(symbol) && isConstructor(left) && isConstructor(right)) {
       return rows(symbol, requireNonNull(left.fields()), requireNonNull(right.fields()), position);
     }
-    List<Value> values = List.of(left, right);
+    List<Value> values = new DatabaseOrder(binding).operands(symbol, List.of(left, right));
     String name = symbol.equals("-") && areLogPositions(left, right) ? "pg_wal_lsn_diff" : symbol;
     ResolvedFunction resolved =
         resolve(
             name,
-            new DatabaseOrder(binding).types(name, values, operandTypes(symbol, left, right)),
+            new DatabaseOrder(binding)
+                .types(name, values, operandTypes(symbol, values.getFirst(), values.getLast())),
             position);
     binding.resolutions().noteFunction(left.source(), resolved.function());
     requireInstalled(resolved, Value.types(values), position);

@@ -58,6 +58,6 @@ final class Constants {
         new Value(binding.rex().makeDynamicParam(held, parameter.index()), type, null, null);
     return binding
         .codePointCollations()
-        .noted(value, binding.parameters().codePointCollation(parameter.index()));
+        .declared(value, binding.parameters().declaredType(parameter.index()));
   }
 }

@@ -1,15 +1,21 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.collation.DatabaseLocale;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.CodePointCollations;
+import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.bind.scope.Value;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.apache.calcite.rex.RexNode;
@@ -24,7 +30,9 @@ public final class DatabaseOrder {
   private static final Set<String> MAPPING = Set.of("lower", "upper", "initcap", "casefold");
 
   private static final Pattern SUPPORTING =
-      Pattern.compile("(text_|bpchar_?)(lt|le|gt|ge|larger|smaller)|bttextcmp|bpcharcmp");
+      Pattern.compile(
+          "(text_|bpchar_?|jsonb_|array_|record_)(lt|le|gt|ge|larger|smaller|cmp)"
+              + "|bt(text|array|record)cmp");
 
   private final Binding binding;
   private final DatabaseLocale locale;
@@ -42,7 +50,6 @@ public final class DatabaseOrder {
     String named = collations.of(operands);
     return named.isEmpty()
             && locale.equals(DatabaseLocale.ASCII)
-            && !collations.areIgnored()
             && Each.all(operands, it -> it.type().statedCollation() == null)
         ? "C"
         : named;
@@ -64,38 +71,89 @@ public final class DatabaseOrder {
     if (own == null) {
       return types;
     }
-    return COMPARING.contains(name) && isCaseless(types) && locale.isLanguage()
-        ? Each.map(types, _ -> caseless(own))
-        : types(
-            COMPARING.contains(name)
-                || MAPPING.contains(name)
-                || SUPPORTING.matcher(name).matches(),
-            operands,
-            types);
+    boolean compares = compares(name);
+    if (compares && locale.isLanguage()) {
+      if (name.startsWith("jsonb_") && Each.all(types, it -> it.kind() == TypeKind.UNKNOWN)) {
+        return Each.map(types, _ -> SqlType.JSONB.withCollation(own));
+      }
+      operands.forEach(DatabaseOrder::requireOrderedFields);
+      if (Each.any(types, SqlType::sortsByLocale) && !Each.any(types, SqlType::isCollatable)) {
+        return Each.map(
+            types, it -> it.sortsByLocale() ? it.withoutModifiers().withCollation(own) : it);
+      }
+    }
+    return name.startsWith("jsonb_") && compares
+        ? types
+        : ofStrings(compares || MAPPING.contains(name), operands, types);
   }
 
-  private static boolean isCaseless(List<SqlType> types) {
-    return Each.any(types, it -> it.kind() == TypeKind.CITEXT)
-        && Each.all(types, it -> it.kind() == TypeKind.CITEXT || it.kind() == TypeKind.UNKNOWN);
+  private static boolean compares(String name) {
+    return COMPARING.contains(name) || SUPPORTING.matcher(name).matches();
   }
 
-  /// `citext` cannot carry a collation, so it is compared as text under one that ignores case.
-  private static SqlType caseless(Collation collation) {
-    return SqlType.TEXT.withCollation(collation.ignoringCase());
+  /// Gives the fields of each `ROW(…)` their order, if the operator or function compares rows.
+  List<Value> operands(String name, List<Value> operands) {
+    return own != null && compares(name)
+        ? Each.map(operands, it -> Comparisons.isConstructor(it) ? sortKey(it) : it)
+        : operands;
   }
 
-  /// Returns the result of `min`, `greatest` and their like to the type `citext` of the arguments.
-  RexNode result(String name, List<Value> arguments, RexNode call) {
-    return own != null && COMPARING.contains(name) && isCaseless(Value.types(arguments))
-        ? new Coercion(binding).explicit(Value.of(call), SqlType.of(TypeKind.CITEXT), 0)
+  /// A row carries the types of its fields, and a comparison cannot give them a collation.
+  private static void requireOrderedFields(Value operand) {
+    RowType row = operand.type().row();
+    // What sortKey has made of `ROW(…)` has no source, and may have fields under "C".
+    boolean converted =
+        operand.fields() != null && operand.source() == null && row != null && !row.isNamed();
+    if (!converted && hasUnorderedFields(operand.type())) {
+      throw Errors.at(
+          operand.position(),
+          new SqlException(
+              SqlState.FEATURE_NOT_SUPPORTED,
+              "ordering these rows is not supported in a database with a locale",
+              "A field is of type jsonb or citext, or is computed text without a collation.",
+              "Compare or sort by the fields."));
+    }
+  }
+
+  private static boolean hasUnorderedFields(SqlType type) {
+    RowType row = (type.isArray() ? type.elementType() : type).row();
+    return row != null
+        && Each.any(
+            row.types(),
+            it ->
+                hasUnorderedFields(it)
+                    || (it.statedCollation() == null
+                        && (it.sortsByLocale() || (it.isCollatable() && !row.isNamed()))));
+  }
+
+  /// Takes the collation from a result of type `jsonb` or `citext`, which had it only to be
+  /// compared.
+  RexNode result(RexNode call) {
+    SqlType type = TypeFactory.sqlType(call.getType());
+    return type.sortsByLocale() && type.collation() != null
+        ? new Coercion(binding).implicit(Value.of(call), type.withCollation(null))
         : call;
   }
 
-  private List<SqlType> types(boolean ordered, List<Value> operands, List<SqlType> types) {
+  /// Returns the type of a cast. A `name` has the collation "C", unless it is made of other text.
+  SqlType castTarget(SqlType type, Value operand) {
+    CodePointCollations collations = binding.codePointCollations();
+    return locale.isLanguage()
+            && type.equals(SqlType.NAME)
+            && operand.type().isCollatable()
+            && collations.of(List.of(operand)).isEmpty()
+        ? type.withCollation(Objects.requireNonNullElse(operand.type().collation(), own))
+        : CollateClauses.target(type, operand);
+  }
+
+  private List<SqlType> ofStrings(boolean ordered, List<Value> operands, List<SqlType> types) {
     if (Each.any(types, it -> it.statedCollation() != null && !hasDefault(it))) {
       return types;
     }
-    if (Each.any(types, it -> it.kind() == TypeKind.NAME)
+    // A constant that is compared with a name is a name too, and so has "C".
+    if ((ordered
+            && Each.any(types, it -> it.kind() == TypeKind.NAME)
+            && Each.any(types, it -> it.kind() == TypeKind.UNKNOWN))
         || !binding.codePointCollations().of(operands).isEmpty()) {
       return Each.map(types, it -> hasDefault(it) ? it.withoutModifiers().withCollation(null) : it);
     }
@@ -105,9 +163,7 @@ public final class DatabaseOrder {
     if (Each.all(types, it -> it.kind() == TypeKind.UNKNOWN)) {
       return Each.map(types, _ -> SqlType.TEXT.withCollation(own));
     }
-    return Each.any(types, it -> it.kind() == TypeKind.CITEXT)
-        ? types
-        : Each.map(types, it -> it.isCollatable() ? it.withoutModifiers().withCollation(own) : it);
+    return Each.map(types, it -> it.isCollatable() ? it.withoutModifiers().withCollation(own) : it);
   }
 
   private static boolean hasDefault(SqlType type) {
@@ -124,10 +180,10 @@ public final class DatabaseOrder {
   /// As [#sortKey], for a value that an aggregate with DISTINCT sorts and also returns. So it keeps
   /// its kind.
   Value distinctKey(Value key) {
-    return key.type().isCollatable() ? sortKey(key) : key;
+    return key.type().isCollatable() || key.type().sortsByLocale() ? sortKey(key) : key;
   }
 
-  /// Converts a key to its [#sortType].
+  /// Converts a key to its [#sortType], or the fields of `ROW(…)` to theirs.
   public Value sortKey(Value key) {
     List<Value> fields = key.fields();
     if (own != null && fields != null && Comparisons.isConstructor(key)) {

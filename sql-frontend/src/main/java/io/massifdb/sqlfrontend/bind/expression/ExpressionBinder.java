@@ -1,6 +1,5 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
-import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.type.RowType;
@@ -178,10 +177,8 @@ public final class ExpressionBinder {
               new ArrayValues(this).vectorText(array, type);
           default -> bind(cast.operand());
         };
-    binding()
-        .codePointCollations()
-        .note(cast, CatalogTypes.codePointCollation(type, binding().context().catalog()));
-    return Value.of(
-        coercion().explicit(operand, CollateClauses.target(type, operand), cast.position()));
+    binding().codePointCollations().noteCast(cast, operand, type);
+    SqlType target = new DatabaseOrder(binding()).castTarget(type, operand);
+    return Value.of(coercion().explicit(operand, target, cast.position()));
   }
 }

@@ -114,10 +114,12 @@ final class FunctionCalls {
       requirePlain(call);
       return special;
     }
+    DatabaseOrder order = new DatabaseOrder(binding);
+    List<Value> ordered = order.operands(name, arguments);
     ResolvedFunction resolved =
         Comparisons.resolve(
             call.has(Expr.Call.Flag.VARIADIC) ? FunctionLibrary.overArray(name) : name,
-            new DatabaseOrder(binding).types(name, arguments, Value.types(arguments)),
+            order.types(name, ordered, Value.types(ordered)),
             call.position());
     if (!provides(call, resolved.function()) || FunctionLibrary.isInternal(name)) {
       throw Errors.at(
@@ -135,10 +137,10 @@ final class FunctionCalls {
     } else if (QueryingFunctions.includes(resolved.function())) {
       binding.noteRoutine();
     }
-    List<RexNode> operands = expressions.coercion().implicit(arguments, resolved.arguments());
+    List<RexNode> operands = expressions.coercion().implicit(ordered, resolved.arguments());
     Function function =
         AsciiFunctions.under(
-            new DatabaseOrder(binding).letters(arguments),
+            order.letters(arguments),
             VersionedFunctions.at(
                 binding.context().catalog().postgresVersion(), resolved.function()));
     return function.kind() == Function.Kind.SET_RETURNING
@@ -146,11 +148,8 @@ final class FunctionCalls {
             new ResolvedFunction(function, resolved.arguments(), resolved.result()),
             operands,
             call.position())
-        : new DatabaseOrder(binding)
-            .result(
-                name,
-                arguments,
-                binding.call(result(resolved), true, new ResolvedOperator(function), operands));
+        : order.result(
+            binding.call(result(resolved), true, new ResolvedOperator(function), operands));
   }
 
   /// Whether the call has the name of a user's type, and means a cast that needs no function. A

@@ -7,6 +7,7 @@ import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.RoutineOptions;
 import io.massifdb.catalog.descriptor.RoutineOptions.Volatility;
 import io.massifdb.catalog.name.CatalogRoutines;
+import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.catalog.routine.RoutineParameter;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -138,12 +139,23 @@ final class RoutineCalls {
             : stated.withExplicit(false);
     // The collations in a standard body were settled when it was defined.
     boolean settled = routine.body().isStandard();
-    String codePoints = settled ? "" : binding.codePointCollations().of(arguments);
+    String codePoints = settled || collation != null ? "" : codePointCollation(routine, arguments);
     List<Value> inputs = inputs(match, arguments, settled ? null : collation);
     inputs.stream()
         .filter(it -> it.type().isCollatable())
         .forEach(it -> binding.codePointCollations().noted(it, codePoints));
     return bind(routine, inputs, collation, codePoints);
+  }
+
+  /// An argument that is converted to a domain gets the domain's collation.
+  private String codePointCollation(RoutineDescriptor routine, List<Value> arguments) {
+    String collation = binding.codePointCollations().of(arguments);
+    for (SqlType type : routine.inputTypes()) {
+      if (collation.isEmpty()) {
+        collation = CatalogTypes.codePointCollation(type, context.catalog());
+      }
+    }
+    return collation;
   }
 
   /// Calls the built-in function of a user's operator, under the collation of the operands.

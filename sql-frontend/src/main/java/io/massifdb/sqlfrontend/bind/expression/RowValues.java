@@ -11,6 +11,7 @@ import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.algebra.Operators;
 import io.massifdb.sqlfrontend.algebra.ResolvedOperator;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
+import io.massifdb.sqlfrontend.bind.scope.CodePointCollations;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.bind.scope.Value;
 import java.util.ArrayList;
@@ -71,7 +72,10 @@ public final class RowValues {
   private Value field(Value row, RowType type, int index) {
     List<Value> known = row.fields();
     if (known != null) {
-      return Value.of(new Coercion(binding).resolveUnknown(known.get(index)));
+      Value part = known.get(index);
+      CodePointCollations collations = binding.codePointCollations();
+      return collations.noted(
+          Value.of(new Coercion(binding).resolveUnknown(part)), collations.of(List.of(part)));
     }
     Function function =
         FunctionLibrary.resolveOrThrow("record_field", List.of(SqlType.RECORD, SqlType.INT4))
@@ -87,8 +91,9 @@ public final class RowValues {
     return binding.codePointCollations().noted(value, codePointCollation(type, field));
   }
 
-  /// A table's row type does not hold the COLLATE "C" of its columns.
-  private String codePointCollation(RowType row, RowType.Field field) {
+  /// Returns "C" or its like if the field has such a collation. A table's row type does not hold
+  /// those of its columns.
+  public String codePointCollation(RowType row, RowType.Field field) {
     return row.isOfTable() && field.type().isCollatable()
         ? binding
             .context()
@@ -97,7 +102,7 @@ public final class RowValues {
             .flatMap(it -> it.column(field.name()))
             .map(ColumnDescriptor::codePointCollation)
             .orElse("")
-        : "";
+        : binding.codePointCollations().of(field.type());
   }
 
   Value withField(Value row, String name, Value value) {

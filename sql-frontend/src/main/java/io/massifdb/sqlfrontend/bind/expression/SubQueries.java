@@ -7,6 +7,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.DataTypes;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.algebra.Operators;
 import io.massifdb.sqlfrontend.bind.query.QueryBinder;
 import io.massifdb.sqlfrontend.bind.result.BoundQuery;
@@ -95,7 +96,14 @@ final class SubQueries {
     // by their comparisons, which look at areas.
     boolean groups =
         Each.all(rows.readAll(), it -> DataTypes.of(Value.of(it).type().kind()).isOrdered());
-    if (!Comparisons.isComparison(test.symbol()) || (!groups && sides.size() == 1)) {
+    // An order would be tested against the least or greatest value, and no aggregate finds that
+    // of jsonb.
+    boolean hasExtremes =
+        test.symbol().equals("=")
+            || test.symbol().equals("<>")
+            || !Each.any(rows.readAll(), it -> Value.of(it).type().kind() == TypeKind.JSONB);
+    if (!Comparisons.isComparison(test.symbol())
+        || (!(groups && hasExtremes) && sides.size() == 1)) {
       Value array = Value.of(RexSubQuery.array(rows.node()));
       return operators.quantified(test.symbol(), test.all(), left, array, test.position());
     }

@@ -258,10 +258,13 @@ final class FromFunctions {
         row != null
             ? row.fields()
             : List.of(new RowType.Field(Objects.requireNonNullElse(call.column(), name), type));
-    fields.forEach(
-        it -> columns.add(scope.column(it.name(), binding.types().type(it.type(), true))));
-    if (row == null) {
-      columns.getLast().collate(binding.codePointCollations().of(List.of(call.value())));
+    for (RowType.Field field : fields) {
+      Column column = scope.column(field.name(), binding.types().type(field.type(), true));
+      column.collate(
+          row == null
+              ? binding.codePointCollations().of(List.of(call.value()))
+              : new RowValues(binding).codePointCollation(row, field));
+      columns.add(column);
     }
   }
 

@@ -84,11 +84,13 @@ final class Ordering {
       order.putIfAbsent(place, item);
       Output output = targets.all().get(place);
       DatabaseOrder locale = new DatabaseOrder(binding);
-      SqlType type = locale.sortType(output.value());
-      if (type != null) {
-        sortTypes.put(place, type);
-      } else if (item.key() instanceof Expr.Row) {
+      if (output.value().fields() != null) {
         targets.all().set(place, output.with(locale.sortKey(output.value())));
+      } else {
+        SqlType type = locale.sortType(output.value());
+        if (type != null) {
+          sortTypes.put(place, type);
+        }
       }
     }
     distinctKeys.forEach(key -> distinctOn.add(key(key, "DISTINCT ON")));

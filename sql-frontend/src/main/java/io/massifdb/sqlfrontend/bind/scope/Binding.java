@@ -33,7 +33,7 @@ public final class Binding {
   private final Map<Long, NamedQuery> views = new HashMap<>();
   private final Set<Long> openPolicies = new HashSet<>();
   private final RoutineUses routines = new RoutineUses();
-  private final CodePointCollations codePointCollations = new CodePointCollations();
+  private final CodePointCollations codePointCollations;
   private final SystemColumnUses systemColumns = new SystemColumnUses();
   private boolean callsWritingFunction;
   private boolean lenient;
@@ -49,6 +49,7 @@ public final class Binding {
     this.cluster = cluster;
     this.resolutions = resolutions;
     this.parameters = new Parameters(context.parameterTypes());
+    this.codePointCollations = new CodePointCollations(context.catalog());
   }
 
   public BindContext context() {

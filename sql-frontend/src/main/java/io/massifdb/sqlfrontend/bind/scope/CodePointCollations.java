@@ -1,10 +1,13 @@
 package io.massifdb.sqlfrontend.bind.scope;
 
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.expression.call.AsciiFunctions;
 import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.tree.Expr;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -18,23 +21,14 @@ public final class CodePointCollations {
   /// By the identity of an expression, or of a node of the algebra that no expression stands for.
   private final IdentityHashMap<Object, String> derived = new IdentityHashMap<>(0);
 
-  private boolean ignored;
+  private final CatalogSnapshot catalog;
 
-  /// Disables tracking, for an expression that is stored in compiled form and so cannot name a
-  /// function's ASCII variant.
-  public void ignore() {
-    ignored = true;
-  }
-
-  public boolean areIgnored() {
-    return ignored;
+  CodePointCollations(CatalogSnapshot catalog) {
+    this.catalog = catalog;
   }
 
   /// Returns the collation of an operation on these values. COLLATE overrides that of a column.
   public String of(List<Value> values) {
-    if (ignored) {
-      return "";
-    }
     String implied = "";
     for (Value value : values) {
       Collation stated = value.type().statedCollation();
@@ -55,15 +49,45 @@ public final class CodePointCollations {
   private String implied(Value value) {
     Column.Reference reference = Column.referenceIn(value.rex());
     String ofColumn = reference == null ? "" : reference.column().codePointCollation();
-    return ofColumn.isEmpty() && !derived.isEmpty()
-        ? derived.getOrDefault(value.source(), derived.getOrDefault(value.rex(), ""))
-        : ofColumn;
+    if (!ofColumn.isEmpty()) {
+      return ofColumn;
+    }
+    String noted =
+        derived.isEmpty() ? null : derived.getOrDefault(value.source(), derived.get(value.rex()));
+    if (noted != null) {
+      return noted;
+    }
+    // A column has its domain's collation already, unless it was declared with another.
+    return reference == null || isName(value.type()) ? of(value.type()) : "";
+  }
+
+  /// Returns the collation that values have by their type: that of a field or a variable which was
+  /// declared with one, of a domain, or of `name`.
+  public String of(SqlType type) {
+    Collation stated = type.statedCollation();
+    if (stated != null) {
+      return stated.isByCodePoints() ? BuiltInCollations.listedName(stated.name()) : "";
+    }
+    return isName(type) ? "C" : CatalogTypes.codePointCollation(type, catalog);
+  }
+
+  private static boolean isName(SqlType type) {
+    return (type.isArray() ? type.elementType() : type).kind() == TypeKind.NAME;
+  }
+
+  /// A domain imposes its collation, but a `name` keeps that of the text which it is made of.
+  public void noteCast(Expr.Cast cast, Value operand, SqlType target) {
+    note(cast, CatalogTypes.codePointCollation(target, catalog));
+    if (isName(target) && operand.type().isCollatable()) {
+      derived.putIfAbsent(cast, of(List.of(operand)));
+    }
   }
 
   /// Notes the collation of an expression whose operands have been bound and noted.
   public void derive(Expr expression, Value value) {
     Collation stated = value.type().statedCollation();
-    if (!value.type().isCollatable() || (stated != null && !stated.isDefault())) {
+    if (!(value.type().isCollatable() || isName(value.type()))
+        || (stated != null && !stated.isDefault())) {
       return;
     }
     note(expression, implied(value));
@@ -78,10 +102,19 @@ public final class CodePointCollations {
     }
   }
 
-  /// Notes the collation of a parameter, a field or a column of VALUES, and returns the value.
+  /// Notes the collation of an argument, a field or a column of VALUES, and returns the value.
   public Value noted(Value value, String collation) {
     if (!collation.isEmpty()) {
       derived.put(value.rex(), collation);
+    }
+    return value;
+  }
+
+  /// Notes the collation of a parameter or a field by its declared type, which overrides that of a
+  /// domain, and returns the value.
+  public Value declared(Value value, SqlType type) {
+    if (type.statedCollation() != null) {
+      derived.put(value.rex(), of(type));
     }
     return value;
   }

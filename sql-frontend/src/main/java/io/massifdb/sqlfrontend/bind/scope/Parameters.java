@@ -1,7 +1,5 @@
 package io.massifdb.sqlfrontend.bind.scope;
 
-import io.massifdb.expression.collation.BuiltInCollations;
-import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,14 +28,11 @@ public final class Parameters {
     return type == null ? SqlType.UNKNOWN : type;
   }
 
-  /// Returns "C" or its like if a routine's variable has such a collation; see
+  /// Returns the type as a routine declares its variable, with COLLATE "C"; see
   /// [CodePointCollations].
-  public String codePointCollation(int index) {
+  public SqlType declaredType(int index) {
     SqlType type = index < given.size() ? given.get(index) : null;
-    Collation stated = type == null ? null : type.statedCollation();
-    return stated != null && stated.isByCodePoints()
-        ? BuiltInCollations.listedName(stated.name())
-        : "";
+    return type == null ? SqlType.UNKNOWN : type;
   }
 
   public void infer(int index, SqlType type) {

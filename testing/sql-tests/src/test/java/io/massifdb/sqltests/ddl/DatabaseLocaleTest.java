@@ -41,6 +41,12 @@ class DatabaseLocaleTest {
       CREATE FUNCTION before(text, text) RETURNS boolean LANGUAGE sql AS 'SELECT $1 < $2';
       CREATE FUNCTION looped(a text, b text) RETURNS boolean LANGUAGE plpgsql
         AS 'DECLARE x text := a; BEGIN RETURN x < b; END';
+      CREATE TABLE names (n name, d name COLLATE "default");
+      INSERT INTO names SELECT w, w FROM words;
+      CREATE TYPE coded AS (c text COLLATE "C", t text);
+      CREATE DOMAIN before_b AS text COLLATE "C" CHECK (VALUE < 'B');
+      CREATE DOMAIN before_a AS code CHECK (VALUE < 'a');
+      CREATE VIEW sorted AS SELECT w FROM words WHERE doc > '{"w": "b"}' AND w::citext < 'zz' ORDER BY doc;
       """;
 
   private static final String ANSWERS =
@@ -85,6 +91,35 @@ class DatabaseLocaleTest {
       SELECT string_agg(attcollation::regcollation::text, ' ' ORDER BY attnum) FROM pg_attribute WHERE attrelid = 'copied'::regclass AND attnum > 0 => "default" "C"
       SELECT string_agg(w, ' ' ORDER BY w::citext) FROM words => Äpfel apple Banana Zebra
       SELECT 'ä'::citext < 'B', min(w::citext) FROM words => t|Äpfel
+      SELECT string_agg(w, ' ' ORDER BY doc), string_agg(w, ' ' ORDER BY doc -> 'w' DESC), string_agg(w, ' ' ORDER BY jsonb_build_object(w, 1)) FROM words => Äpfel apple Banana Zebra|Zebra Banana apple Äpfel|Äpfel apple Banana Zebra
+      SELECT ARRAY(SELECT w FROM words ORDER BY doc LIMIT 3), ARRAY(SELECT DISTINCT doc -> 'w' FROM words ORDER BY 1) => {Äpfel,apple,Banana}|{"\\"Äpfel\\"","\\"apple\\"","\\"Banana\\"","\\"Zebra\\""}
+      SELECT ARRAY(SELECT w FROM words ORDER BY ARRAY[doc]), ARRAY(SELECT w FROM words ORDER BY (1, doc)) => {Äpfel,apple,Banana,Zebra}|{Äpfel,apple,Banana,Zebra}
+      SELECT ARRAY(SELECT (1, doc ->> 'w') FROM words ORDER BY 1) => {"(1,Äpfel)","(1,apple)","(1,Banana)","(1,Zebra)"}
+      SELECT ARRAY(SELECT w FROM words ORDER BY (c, doc)) => {Banana,Zebra,apple,Äpfel}
+      SELECT count(*) FILTER (WHERE doc -> 'w' < '"b"'), count(*) FILTER (WHERE doc -> 'w' BETWEEN '"a"' AND '"c"') FROM words => 2|3
+      SELECT count(*) FROM words x JOIN words y ON x.doc < y.doc WHERE y.w = 'Banana' => 2
+      SELECT greatest('"a"'::jsonb, '"B"'), jsonb_cmp('"a"', '"B"'), '"a"'::jsonb < ALL (ARRAY['"B"'::jsonb]), '"a"'::jsonb < ANY ('{"\\"B\\""}') => "B"|-1|t|t
+      SELECT jsonb_agg(DISTINCT doc -> 'w'), array_agg(DISTINCT doc -> 'w' ORDER BY doc -> 'w' DESC), min(ARRAY[doc -> 'w']) FROM words => ["Äpfel", "apple", "Banana", "Zebra"]|{"\\"Zebra\\"","\\"Banana\\"","\\"apple\\"","\\"Äpfel\\""}|{"\\"Äpfel\\""}
+      SELECT percentile_disc(0) WITHIN GROUP (ORDER BY doc), rank('{"w": "b"}') WITHIN GROUP (ORDER BY doc) FROM words => {"w": "Äpfel"}|3
+      SELECT max(r) FILTER (WHERE w = 'Banana') FROM (SELECT w, rank() OVER (ORDER BY doc) r FROM words) s => 3
+      SELECT array_sort(array_agg(doc -> 'w')), array_sort(array_agg(w::citext), true) FROM words => {"\\"Äpfel\\"","\\"apple\\"","\\"Banana\\"","\\"Zebra\\""}|{Zebra,Banana,apple,Äpfel}
+      SELECT string_agg(w, ' ' ORDER BY ARRAY[w::citext]), max(ARRAY[w::citext]), pg_typeof(max(w::citext)), array_agg(DISTINCT w::citext), string_agg(DISTINCT w::citext, ' ') FROM words => Äpfel apple Banana Zebra|{Zebra}|citext|{Äpfel,apple,Banana,Zebra}|Äpfel apple Banana Zebra
+      SELECT count(*) FILTER (WHERE w::citext < 'B'), count(*) FILTER (WHERE w::citext < doc ->> 'x'), 'a'::citext < 'B'::text, 'A'::citext <= 'a', 'ä'::citext < ALL (SELECT 'B'::citext) FROM words => 2|0|t|t|t
+      SELECT '"a"'::jsonb < ALL (SELECT '"B"'::jsonb) => t
+      SELECT max(ROW(doc ->> 'w', 1)), min(ROW(doc, 1)), bool_and(ROW(doc ->> 'w', 0) < p) FROM words => (Zebra,1)|("{""w"": ""Äpfel""}",1)|t
+      SELECT ROW('a'::text, 1) < '(B,1)'::pair, min(p), greatest(ROW('a'::text, 1), ROW('B'::text, 1)) FROM words => t|(Äpfel,1)|(B,1)
+      SELECT ARRAY(SELECT w FROM words ORDER BY w::name), ARRAY(SELECT n FROM (SELECT (doc ->> 'w')::name n FROM words) s ORDER BY n), ARRAY(SELECT w FROM words ORDER BY c::name) => {Äpfel,apple,Banana,Zebra}|{Äpfel,apple,Banana,Zebra}|{Banana,Zebra,apple,Äpfel}
+      SELECT count(*) FILTER (WHERE w::name < 'b'), count(*) FILTER (WHERE w::name < 'b'::text), count(*) FILTER (WHERE w::name = 'apple'), count(*) FILTER (WHERE w::name IN ('apple', 'x')) FROM words => 3|2|1|1
+      SELECT ARRAY(SELECT n FROM names ORDER BY n), ARRAY(SELECT n FROM names ORDER BY n::text), ARRAY(SELECT n FROM names ORDER BY n || 'x'), ARRAY(SELECT n::text FROM names ORDER BY 1), (SELECT min(n::text) FROM names) => {Banana,Zebra,apple,Äpfel}|{Banana,Zebra,apple,Äpfel}|{Banana,Zebra,apple,Äpfel}|{Banana,Zebra,apple,Äpfel}|Banana
+      SELECT count(*), before(min(n), 'a') FROM names JOIN words ON n = w::name AND n = w WHERE n < 'b' => 3|t
+      SELECT upper('é'::code), upper(dc), upper((ROW(w, w)::coded).c), (ROW(w, w)::coded).c < 'b', (ROW(w, w)::coded).t < 'b' FROM words WHERE w = 'Äpfel' => é|ÄPFEL|ÄPFEL|f|t
+      SELECT string_agg(w, ' ' ORDER BY ROW(w, 'x')::coded), string_agg(w, ' ' ORDER BY ROW('x', w)::coded), string_agg(w, ' ' ORDER BY w::code) FROM words => Banana Zebra apple Äpfel|Äpfel apple Banana Zebra|Banana Zebra apple Äpfel
+      SELECT 'a'::before_b, 'B'::before_a => a|B
+      SELECT count(*) FROM (SELECT DISTINCT words FROM words) s => 4
+      SELECT cardinality(array_agg(DISTINCT words)) FROM words => 4
+      SELECT ARRAY(SELECT w FROM sorted), pg_get_viewdef('sorted') LIKE '%doc > %' => {Banana,Zebra}|t
+      SELECT ARRAY(SELECT n FROM names UNION SELECT w::name FROM words ORDER BY 1) => {Banana,Zebra,apple,Äpfel}
+      SELECT ARRAY(SELECT d FROM names ORDER BY d), (SELECT attcollation FROM pg_attribute WHERE attrelid = 'names'::regclass AND attname = 'd') => {Äpfel,apple,Banana,Zebra}|100
       """;
 
   @BeforeAll
@@ -119,7 +154,9 @@ class DatabaseLocaleTest {
         "CREATE TABLE p (w text, c text COLLATE \"C\", i citext, j jsonb)"
             + " PARTITION BY RANGE (%s)";
     try (Connection session = connect("icu")) {
-      for (String key : List.of("i", "(j ->> 'w')", "w COLLATE \"C\"", "c COLLATE \"default\"")) {
+      for (String key :
+          List.of(
+              "i", "j", "(ARRAY[i])", "(j ->> 'w')", "w COLLATE \"C\"", "c COLLATE \"default\"")) {
         assertThatThrownBy(() -> run(session, create.formatted(key)))
             .as(key)
             .hasMessageContaining("key of range partitions is not supported");
@@ -130,6 +167,21 @@ class DatabaseLocaleTest {
           "CREATE TABLE p_low PARTITION OF p FOR VALUES FROM ('a', '', '') TO ('M', '', '')");
       assertThat(rows(session, "INSERT INTO p VALUES ('', '', '', '{\"w\": \"B\"}') RETURNING 1"))
           .containsExactly("1");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT w FROM words ORDER BY words",
+        "SELECT max(s) FROM (SELECT doc ->> 'w' FROM words) s",
+        "SELECT ARRAY[x] < ARRAY[x] FROM (SELECT 'a'::citext) x"
+      })
+  void rowsWhoseFieldsLackTheOrderAreNotCompared(String sql) throws SQLException {
+    try (Connection session = connect("icu")) {
+      assertThatThrownBy(() -> run(session, sql))
+          .isInstanceOfSatisfying(
+              SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("0A000"));
     }
   }
 
@@ -153,6 +205,8 @@ class DatabaseLocaleTest {
     try (Connection session = connect("swedish")) {
       assertThat(rows(session, "SELECT 'a' < 'B', 'z' < 'ä', upper('äß')"))
           .containsExactly("t|t|Äß");
+      assertThat(rows(session, "SHOW lc_collate")).containsExactly("sv_SE.UTF-8");
+      assertThat(rows(session, "SHOW lc_ctype")).containsExactly("sv_SE.UTF-8");
     }
   }
 
@@ -176,6 +230,12 @@ class DatabaseLocaleTest {
       run(session, "CREATE INDEX ON t (upper(w))");
       assertThat(rows(session, "SELECT upper(w), w ILIKE 'É%', w ~ '^\\w', w < 'z' FROM t"))
           .containsExactly(answer);
+      run(
+          session,
+          "CREATE DOMAIN known AS text CHECK (upper(VALUE) = '"
+              + answer.split("\\|", -1)[0]
+              + "')");
+      run(session, "SELECT w::known FROM t");
     }
   }
 

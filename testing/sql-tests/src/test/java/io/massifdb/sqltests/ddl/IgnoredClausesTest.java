@@ -223,7 +223,7 @@ class IgnoredClausesTest {
   }
 
   @Test
-  void whatADefinitionDoesNotKeepWarns() throws SQLException {
+  void whatADefinitionKeepsGivesNoNotice() throws SQLException {
     try (Connection connection = CLUSTER.connect(0)) {
       for (String sql :
           List.of(
@@ -231,7 +231,7 @@ class IgnoredClausesTest {
               "CREATE DOMAIN slug AS text CHECK (VALUE COLLATE \"C\" ~ '^\\w+$')",
               "ALTER DOMAIN slug ADD CHECK (upper(VALUE COLLATE \"C\") = VALUE)",
               "CREATE TYPE coded AS (code text COLLATE \"POSIX\")")) {
-        assertThat(notices(connection, sql)).as(sql).containsExactly(WARNING);
+        assertThat(notices(connection, sql)).as(sql).isEmpty();
       }
       assertThat(notices(connection, "CREATE VIEW checked AS SELECT a FROM t WITH CHECK OPTION"))
           .isEmpty();
