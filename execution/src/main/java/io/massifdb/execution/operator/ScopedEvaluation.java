@@ -14,6 +14,7 @@ import io.massifdb.expression.call.RoutinePort;
 import io.massifdb.expression.call.SequenceAccess;
 import io.massifdb.expression.call.SlotAccess;
 import io.massifdb.expression.call.TextStyle;
+import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.value.AddressCipher;
 import io.massifdb.expression.zone.Zone;
 import java.util.List;
@@ -236,6 +237,11 @@ public class ScopedEvaluation implements EvaluationContext {
   @Override
   public RoutinePort routines() {
     return session.routines();
+  }
+
+  @Override
+  public void admitChecksOf(DomainType domain) {
+    session.admitChecksOf(domain);
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.massifdb.expression.call;
 import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.value.AddressCipher;
 import io.massifdb.expression.value.RowStamps;
 import io.massifdb.expression.zone.Zone;
@@ -195,6 +196,10 @@ public interface EvaluationContext {
   default RoutinePort routines() {
     throw gatewayOnly("a routine");
   }
+
+  /// Throws if the session must not evaluate the domain's checks. Values meet them in casts,
+  /// variables and input functions, so no plan shows all such places.
+  default void admitChecksOf(DomainType domain) {}
 
   default HistoryAccess history() {
     throw gatewayOnly("a read of the past");

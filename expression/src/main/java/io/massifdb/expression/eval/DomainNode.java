@@ -42,6 +42,7 @@ public final class DomainNode extends CompiledExpression {
         }
       }
     }
+    context.admitChecksOf(domain);
     Batch batch =
         new Batch(rows.batch().rowCount(), new Vector[] {values}, rows.selection(), rows.count());
     for (int i = 0; i < conditions.size(); i++) {

@@ -15,6 +15,7 @@ import io.massifdb.expression.call.SlotAccess;
 import io.massifdb.expression.call.TextStyle;
 import io.massifdb.expression.datetime.TimeZoneSetting;
 import io.massifdb.expression.ignored.IgnoredOptions;
+import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.value.AddressCipher;
 import io.massifdb.expression.value.RowStamps;
 import io.massifdb.expression.zone.Zone;
@@ -126,6 +127,13 @@ public final class SessionEvaluation implements EvaluationContext {
   @Override
   public RoutinePort routines() {
     return resources.routines();
+  }
+
+  @Override
+  public void admitChecksOf(DomainType domain) {
+    if (session.user().isUnasked()) {
+      session.user().foreignCode().requireNoneInChecks(domain);
+    }
   }
 
   @Override

@@ -22,9 +22,13 @@ import java.util.Set;
 /// What a stored definition calls with the rights of whoever evaluates it, also through operators,
 /// domains and standard bodies. It ends at SECURITY DEFINER routines and at bodies in strings.
 ///
+/// @param definers the SECURITY DEFINER routines at which it ends
 /// @param actingBuiltIns the names of the built-in functions that may read or change something with
 ///   those rights
-record CodeUses(List<RoutineDescriptor> routines, List<String> actingBuiltIns) {
+record CodeUses(
+    List<RoutineDescriptor> routines,
+    List<RoutineDescriptor> definers,
+    List<String> actingBuiltIns) {
   /// These need the session, but no privilege. Any other function that needs it counts as acting.
   private static final Set<String> HARMLESS =
       Set.of(
@@ -39,7 +43,7 @@ record CodeUses(List<RoutineDescriptor> routines, List<String> actingBuiltIns) {
           "transaction_timestamp");
 
   static CodeUses of(Definition definition, CatalogSnapshot catalog) {
-    CodeUses uses = new CodeUses(new ArrayList<>(), new ArrayList<>());
+    CodeUses uses = new CodeUses(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     uses.add(definition, catalog, new HashSet<>());
     return uses;
   }
@@ -47,6 +51,7 @@ record CodeUses(List<RoutineDescriptor> routines, List<String> actingBuiltIns) {
   CodeUses without(CodeUses other) {
     return new CodeUses(
         Each.filter(routines, it -> !other.routines.contains(it)),
+        Each.filter(definers, it -> !other.definers.contains(it)),
         Each.filter(actingBuiltIns, it -> !other.actingBuiltIns.contains(it)));
   }
 
@@ -61,6 +66,7 @@ record CodeUses(List<RoutineDescriptor> routines, List<String> actingBuiltIns) {
       }
       if (used instanceof RoutineDescriptor routine && !routine.isOperator()) {
         if (routine.options().securityDefiner()) {
+          definers.add(routine);
           continue;
         }
         routines.add(routine);

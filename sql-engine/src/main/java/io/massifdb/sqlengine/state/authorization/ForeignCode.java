@@ -2,16 +2,20 @@ package io.massifdb.sqlengine.state.authorization;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.Definition;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Owner;
+import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.RoutineOptions;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.grant.Privilege;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.DomainType;
 import io.massifdb.sqlfrontend.bind.result.Access;
 import io.massifdb.sqlfrontend.deparse.DefinitionTree;
 import io.massifdb.sqlfrontend.tree.FromItem;
@@ -31,6 +35,10 @@ public final class ForeignCode {
   private final CatalogSnapshot catalog;
   private final Set<Access> passed = new HashSet<>();
   private final Set<Long> passedReplicas = new HashSet<>();
+  private final Set<Integer> passedDomains = new HashSet<>();
+
+  /// The routines whose defaults [#checkParameterDefaults] is looking at.
+  private final Set<Long> defaultsInCheck = new HashSet<>();
 
   /// @param user the role whose rights the code would get
   public ForeignCode(Rights user) {
@@ -62,7 +70,21 @@ public final class ForeignCode {
   /// Checks the routines that a definition names. The planner may inline them, so that no call
   /// shows.
   public void requireOwnRoutines(Definition definition) {
-    CodeUses.of(definition, catalog).routines().forEach(this::requireOwn);
+    CodeUses uses = CodeUses.of(definition, catalog);
+    uses.routines().forEach(this::requireOwn);
+    uses.definers().forEach(this::checkParameterDefaults);
+  }
+
+  /// The caller evaluates these, also if the routine is SECURITY DEFINER.
+  private void checkParameterDefaults(RoutineDescriptor routine) {
+    // A default may call its own routine.
+    if (defaultsInCheck.add(routine.id())) {
+      try {
+        checkDefinitions(routine, Definition.Kind.PARAMETER_DEFAULT, "function " + routine.name());
+      } finally {
+        defaultsInCheck.remove(routine.id());
+      }
+    }
   }
 
   /// Checks the stored code that a statement with these accesses evaluates.
@@ -75,17 +97,60 @@ public final class ForeignCode {
     }
   }
 
+  /// Checks the conditions of a domain that a value is about to meet.
+  public void requireNoneInChecks(DomainType domain) {
+    if (!passedDomains.contains(domain.oid())) {
+      checkDomain(domain.oid(), Definition.Kind.DOMAIN_CHECK);
+      passedDomains.add(domain.oid());
+    }
+  }
+
+  /// A domain holds copies of the code of its base domains, whose owners may be others.
+  private void checkDomain(long id, Definition.Kind kind) {
+    if (catalog.relation(id).orElse(null) instanceof TypeDescriptor type) {
+      checkDefinitions(type, kind, "domain " + type.name());
+      checkDomain(type.baseDomainId(), kind);
+    }
+  }
+
+  /// Checks code that the object's owner can replace, and that runs as whoever uses the object.
+  private void checkDefinitions(Relation object, Definition.Kind kind, String shown) {
+    for (Definition definition : Each.filter(Definition.of(object), it -> it.kind() == kind)) {
+      requireOwnRoutines(definition);
+      if (!trusts(object.owner()) && usesRights(CodeUses.of(definition, catalog), 0)) {
+        throw refusal(
+            "another role may have written %s of %s".formatted(describe(definition), shown),
+            "Move its calls into a SECURITY DEFINER function, or change its owner");
+      }
+    }
+  }
+
+  private void checkDomainDefaults(TableDescriptor table) {
+    for (ColumnDescriptor column : table.columns()) {
+      DomainType domain = column.type().domain();
+      if (domain != null && column.defaultSql() == null) {
+        checkDomain(domain.oid(), Definition.Kind.DOMAIN_DEFAULT);
+      }
+    }
+  }
+
   private void check(Access access) {
     if (access instanceof Access.OnPolicies it && it.apply()) {
       check(catalog.table(it.tableId()).orElseThrow(), Definition::isOfPolicy);
     } else if (access instanceof Access.OnRelation it) {
-      catalog.routine(it.relationId()).ifPresent(this::requireOwn);
+      for (RoutineDescriptor routine : catalog.routine(it.relationId()).stream().toList()) {
+        requireOwn(routine);
+        checkParameterDefaults(routine);
+      }
       for (TableDescriptor table : catalog.table(it.relationId()).stream().toList()) {
         check(table, code -> table.isView() && code.kind() == Definition.Kind.QUERY);
         if (!it.privilege().equals("select")) {
           boolean deletes = it.privilege().equals("delete");
           for (TableDescriptor part : PartitionTree.subtree(catalog, table)) {
             check(part, code -> runsInWrite(code, table, deletes, /* replica= */ false));
+          }
+          if (!deletes) {
+            checkDomainDefaults(table);
           }
         }
       }
@@ -157,9 +222,7 @@ public final class ForeignCode {
       }
     }
     long function = isTrigger ? definition.trigger().action().functionId() : 0;
-    if (!uses.actingBuiltIns().isEmpty()
-        || (definition.isOfPolicy() && readsOtherTables(definition))
-        || Each.any(uses.routines(), it -> it.id() != function && !isOwnAndImmutable(it))) {
+    if (usesRights(uses, function) || (definition.isOfPolicy() && readsOtherTables(definition))) {
       throw refusal(
           "another role may have written %s of %s \"%s\""
               .formatted(describe(definition), table.kindName(), table.name()),
@@ -167,6 +230,12 @@ public final class ForeignCode {
               ? "Revoke TRIGGER from other roles, and let the table's owner create it again"
               : "Move its calls into a SECURITY DEFINER function, or change the table's owner");
     }
+  }
+
+  /// @param exempt the id of a routine that is judged elsewhere, or 0
+  private boolean usesRights(CodeUses uses, long exempt) {
+    return !uses.actingBuiltIns().isEmpty()
+        || Each.any(uses.routines(), it -> it.id() != exempt && !isOwnAndImmutable(it));
   }
 
   private void requireOwnTrigger(TableDescriptor table, Trigger trigger) {
@@ -215,7 +284,8 @@ public final class ForeignCode {
     return switch (definition.kind()) {
       case TRIGGER -> "the condition of trigger \"" + definition.trigger().name() + "\"";
       case POLICY_USING, POLICY_CHECK -> "a policy";
-      case CHECK -> "a check constraint";
+      case CHECK, DOMAIN_CHECK -> "a check constraint";
+      case DOMAIN_DEFAULT, PARAMETER_DEFAULT -> "a default";
       case QUERY -> "the query";
       case INDEXED -> "an index expression";
       default -> "the expression of a column";

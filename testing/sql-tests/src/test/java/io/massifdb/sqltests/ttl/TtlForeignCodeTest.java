@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The job of a superuser's table lends its rights to no code of the role `@`. The table `app.seen`
@@ -142,6 +143,59 @@ class TtlForeignCodeTest {
     play("CREATE TRIGGER x BEFORE" + ON_DELETE + "EXECUTE FUNCTION own('" + statement + "')");
     start();
     awaitRefusal();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ALTER DOMAIN app.d ADD CHECK (lo_create(0) > 0) | SELECT 1::app.d
+          ALTER DOMAIN app.d ADD CHECK (app.inlined())    | INSERT INTO log VALUES (1)
+          ALTER DOMAIN app.d ADD CHECK (lo_create(0) > 0) | SELECT 1::derived
+          ALTER DOMAIN app.d ADD CHECK (lo_create(0) > 0) | SELECT ARRAY[1]::app.d[]
+          ALTER DOMAIN app.d ADD CHECK (lo_create(0) > 0) | SELECT declares()
+          ALTER DOMAIN app.d SET DEFAULT lo_create(0)     | INSERT INTO log DEFAULT VALUES
+          CREATE OR REPLACE FUNCTION app.f(o oid = lo_create(0)) RETURNS int SECURITY DEFINER RETURN 1 | SELECT app.f()
+          CREATE OR REPLACE FUNCTION app.f(o oid = lo_create(0)) RETURNS int SECURITY DEFINER RETURN 1 | TABLE calls
+          """)
+  void domainsAndParametersBringNoCodeOfOthers(String change, String statement)
+      throws SQLException {
+    play(
+        """
+        SET ROLE @; CREATE DOMAIN app.d int;
+        CREATE FUNCTION app.f(o oid = 0) RETURNS int SECURITY DEFINER RETURN 1;
+        RESET ROLE; CREATE DOMAIN derived app.d; CREATE TABLE log (n app.d);
+        CREATE VIEW calls AS SELECT app.f();
+        CREATE FUNCTION declares() RETURNS int LANGUAGE plpgsql AS
+          $$ DECLARE n app.d := 1; BEGIN RETURN 1; END $$\
+        """);
+    play("CREATE TRIGGER x BEFORE" + ON_DELETE + "EXECUTE FUNCTION own('" + statement + "')");
+    play("SET ROLE @; " + change);
+    start();
+    awaitRefusal();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"NULL, ADD CHECK (lo_create(0) > 0) NOT VALID", "DEFAULT, SET DEFAULT lo_create(0)"})
+  void theActionOfAKeyRunsNoDomainOfOthers(String action, String change) throws SQLException {
+    play("SET ROLE @; CREATE DOMAIN app.d int");
+    play("CREATE TABLE child (id app.d REFERENCES t ON DELETE SET " + action + ")");
+    play("INSERT INTO child VALUES (1); SET ROLE @; ALTER DOMAIN app.d " + change);
+    start();
+    awaitRefusal();
+  }
+
+  @Test
+  void anotherRolesDomainMayCompute() throws SQLException {
+    play("SET ROLE @; CREATE DOMAIN app.d int DEFAULT abs(-1) CHECK (abs(VALUE) > 0)");
+    play("CREATE TABLE log (n app.d)");
+    play(
+        "CREATE TRIGGER x BEFORE"
+            + ON_DELETE
+            + "EXECUTE FUNCTION own('INSERT INTO log DEFAULT VALUES')");
+    start();
+    awaitRows(sql, "TABLE log", "1");
   }
 
   @Test
