@@ -4,6 +4,7 @@ import static io.massifdb.server.Sql.ask;
 import static io.massifdb.server.Sql.assertFails;
 import static io.massifdb.server.Sql.run;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.server.Relay;
 import io.massifdb.server.TestNodes;
@@ -112,6 +113,21 @@ class SessionStateTest {
       lose();
       assertThat(ask(c, WHO)).isEqualTo("web ann");
       assertThat(ask(c, "SELECT pg_backend_pid()")).isNotEqualTo(process);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ROLE", "SESSION AUTHORIZATION"})
+  void aRoleThatHasTakenTheNameIsNotAssumed(String kind) throws Exception {
+    run(admin, "CREATE ROLE replaced");
+    try {
+      run(c, "SET " + kind + " replaced");
+      run(admin, "DROP ROLE replaced; CREATE ROLE replaced SUPERUSER");
+      lose();
+      assertThatThrownBy(() -> ask(c, WHO)).isInstanceOf(SQLException.class);
+      assertFails("08006", () -> ask(c, WHO));
+    } finally {
+      run(admin, "DROP ROLE replaced");
     }
   }
 

@@ -27,6 +27,10 @@ import org.jspecify.annotations.Nullable;
 public final class CarriedSettings {
   public static final String SETTING = "massif.session_settings";
 
+  /// An entry of the text that is no setting. It has the ids of the roles that the session has
+  /// assumed, because another role may have taken the name of one.
+  private static final String ROLE_IDS = "role ids";
+
   private final SessionSettings settings;
   private final SessionUser user;
   private final BlockStatus status;
@@ -43,11 +47,17 @@ public final class CarriedSettings {
   /// Returns the values that remain if the open transaction is lost, in the form of a URL's query.
   String text() {
     StringJoiner text = new StringJoiner("&");
-    settings
-        .committed()
-        .forEach((name, value) ->
-            text.add(URLEncoder.encode(name, UTF_8) + "=" + URLEncoder.encode(value, UTF_8)));
+    Map<String, String> values = new TreeMap<>(settings.committed());
+    values.put(ROLE_IDS, roleIds(values));
+    values.forEach((name, value) ->
+        text.add(URLEncoder.encode(name, UTF_8) + "=" + URLEncoder.encode(value, UTF_8)));
     return text.toString();
+  }
+
+  private String roleIds(Map<String, String> values) {
+    return user.assumedId(values.get(SettingDefinition.SESSION))
+        + "-"
+        + user.assumedId(values.get(SettingDefinition.ROLE));
   }
 
   /// Makes this session like the one that gave the text, or throws. The values of `currval` are
@@ -59,6 +69,7 @@ public final class CarriedSettings {
           "SET " + SETTING + " cannot run inside a transaction block");
     }
     Map<String, String> wanted = parse(text);
+    String roleIds = wanted.remove(ROLE_IDS);
     status.ensure();
     sequences.forgetValues();
     Map<String, String> present = settings.committed();
@@ -81,6 +92,11 @@ public final class CarriedSettings {
     }
     user.setSession(wanted.get(SettingDefinition.SESSION), false);
     user.set(SettingDefinition.ROLE, wanted.get(SettingDefinition.ROLE), false);
+    if (roleIds != null && !roleIds.equals(roleIds(wanted))) {
+      throw new SqlException(
+          SqlState.INSUFFICIENT_PRIVILEGE,
+          "permission denied: a role was replaced after the session had assumed it");
+    }
     needRole.forEach(name -> set(name, wanted.get(name)));
   }
 

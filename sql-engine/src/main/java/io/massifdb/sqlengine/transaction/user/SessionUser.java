@@ -236,6 +236,11 @@ public final class SessionUser {
     settings.fix("is_superuser", rights().isUnrestricted() ? "on" : "off");
   }
 
+  /// The id that a role had when this session assumed it; null for the login's own, or none.
+  public @Nullable Long assumedId(@Nullable String role) {
+    return role == null || role.equals(login) ? null : assumed.get(role);
+  }
+
   /// The method and the name by which the user logged in; null if the server asked for no proof.
   public @Nullable String authenticated() {
     return identity.byPassword() ? "scram-sha-256:" + login : null;
