@@ -39,7 +39,6 @@ final class Cluster {
   private final HostSelector selector;
   private final long staggerMillis;
   private final long silenceMillis;
-  private final boolean embedded;
   private final @Nullable Topology topology;
   private final Topology.Seat seat = new Topology.Seat();
   private long nextMoveNanos = System.nanoTime();
@@ -57,7 +56,6 @@ final class Cluster {
   private Cluster(MassifUrl url, List<HostAddress> hosts, @Nullable String embeddedServerId)
       throws SQLException {
     this.url = url;
-    this.embedded = embeddedServerId != null;
     this.dialer = new Dialer(url, embeddedServerId);
     int given = DriverOption.CONNECTIONS_TOGETHER.number(url.properties());
     int together = DriverOption.LOAD_BALANCE.isTrue(url.properties()) ? given : 0;
@@ -310,10 +308,6 @@ final class Cluster {
   private List<HostAddress> otherHostsFirst(HostAddress present) {
     selector.failed(present);
     return selector.order();
-  }
-
-  boolean isEmbedded() {
-    return embedded;
   }
 
   /// Whether the current session's node has asked its clients to leave.

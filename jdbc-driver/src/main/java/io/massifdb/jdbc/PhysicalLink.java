@@ -363,7 +363,6 @@ final class PhysicalLink {
         || closed
         || !failover
         || transactionLost
-        || cluster.isEmbedded()
         || state.unwrapped
         || !current.isOpen()
         || ServerTransaction.isOpen(current)) {
