@@ -11,8 +11,8 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.DataTypes;
 import io.massifdb.expression.datatype.search.Configurations;
 import io.massifdb.expression.hashtable.KeyFilter;
+import io.massifdb.expression.tree.DomainConditions;
 import io.massifdb.expression.tree.Expression;
-import io.massifdb.expression.tree.RoutineFunctions;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import java.util.ArrayList;
@@ -191,7 +191,7 @@ public record ScanProgram(
           case Expression.Cast cast ->
               isSessionFree(cast.operand().type())
                   && isSessionFree(cast.type())
-                  && !RoutineFunctions.areCalledBy(cast.type());
+                  && !DomainConditions.any(cast.type(), it -> !isPushable(it));
           case Expression.Parameter _, Expression.Correlation _ -> false;
           default -> true;
         };

@@ -5,9 +5,9 @@ import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.Evaluator;
+import io.massifdb.expression.tree.DomainConditions;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.Expression.Constant;
-import io.massifdb.expression.tree.RoutineFunctions;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.planner.plan.ExpressionTree;
@@ -62,7 +62,7 @@ public final class RunValues {
       case Expression.Call call -> !isHarmless(call.function());
       case Expression.Quantified quantified -> !isHarmless(quantified.operator());
       case Expression.Cast cast ->
-          RoutineFunctions.areCalledBy(cast.type())
+          DomainConditions.any(cast.type(), it -> ExpressionTree.any(it, RunValues::isObstacle))
               || readsCatalog(cast.type())
               || readsCatalog(cast.operand().type());
       default -> false;

@@ -2,6 +2,7 @@ package io.massifdb.planner.plan;
 
 import io.massifdb.expression.datatype.DataTypes;
 import io.massifdb.expression.datatype.search.Configurations;
+import io.massifdb.expression.tree.DomainConditions;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.Expression.And;
 import io.massifdb.expression.tree.Expression.Call;
@@ -10,7 +11,6 @@ import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.expression.tree.Expression.Constant;
 import io.massifdb.expression.tree.Expression.Quantified;
 import io.massifdb.expression.tree.Nodes;
-import io.massifdb.expression.tree.RoutineFunctions;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.kvapi.admission.Work;
@@ -162,12 +162,17 @@ public final class ExpressionTree {
               && !call.function().isGatewayOnly()
               && !Configurations.needsCatalog(call);
       case Cast cast ->
-          isSessionFree(cast.operand().type(), cast.type())
-              && !RoutineFunctions.areCalledBy(cast.type());
+          isSessionFree(cast.operand().type(), cast.type()) && !checksNeedSession(cast.type());
       case Quantified quantified ->
           !quantified.operator().isStable() && !quantified.operator().isGatewayOnly();
       default -> true;
     };
+  }
+
+  /// Whether a conversion to the type checks a domain whose condition needs the session or clock.
+  public static boolean checksNeedSession(SqlType target) {
+    return DomainConditions.any(
+        target, it -> isVolatile(it) || any(it, node -> !isSessionFree(node)));
   }
 
   public static boolean isSessionFree(SqlType from, SqlType to) {

@@ -50,6 +50,7 @@ public final class ConstantFolder {
       case Call call when isNullByArgument(call) -> new Constant(null, call.type());
       case Call call when call.function().isVolatile() || call.function().isStable() -> node;
       case Call call when call.function().isGatewayOnly() -> node;
+      case Cast cast when ExpressionTree.checksNeedSession(cast.type()) -> node;
       case Cast cast
           when cast.operand() instanceof Constant(String name, _)
               && Configurations.oid(cast.type().kind(), name) != null ->

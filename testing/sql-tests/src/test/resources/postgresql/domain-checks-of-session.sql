@@ -1,0 +1,22 @@
+-- The check of a domain sees the session and its clock, in constants, filters and writes by key.
+CREATE DOMAIN future AS bigint CHECK (VALUE > extract(year FROM now()));
+CREATE DOMAIN past AS bigint CHECK (VALUE < extract(year FROM now()));
+CREATE DOMAIN due AS date CHECK (VALUE >= current_date);
+CREATE DOMAIN mine AS text CHECK (VALUE = current_setting('app.tenant'));
+CREATE TABLE years (id int PRIMARY KEY, f future, p past, d due, m mine);
+SET app.tenant = 'ann';
+SELECT 2000::future;
+SELECT 2000::past;
+SELECT '2000-01-01'::due;
+SELECT ARRAY[2000]::future[];
+INSERT INTO years VALUES (1, 2000, 2000, '3000-01-01', 'ann');
+INSERT INTO years VALUES (1, 3000, 2000, '2000-01-01', 'ann');
+INSERT INTO years VALUES (1, 3000, 2000, '3000-01-01', 'ann');
+UPDATE years SET f = f - 1000 WHERE id = 1;
+UPDATE years SET d = d - 365000 WHERE id = 1;
+UPDATE years SET p = p + 1 WHERE id = 1;
+UPDATE years SET m = m || '' WHERE id = 1;
+UPDATE years SET m = m || 'a' WHERE id = 1;
+SELECT id FROM years WHERE (id + 2000)::past = 2001;
+SELECT id FROM years WHERE (id + 2000)::future = 2001;
+SELECT * FROM years;
