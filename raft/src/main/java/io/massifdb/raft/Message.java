@@ -50,6 +50,11 @@ public sealed interface Message {
       long commit,
       long stamp)
       implements RoleMessage {
+    /// The same message with other entries after the same index.
+    public AppendEntries withEntries(List<Entry> others) {
+      return new AppendEntries(from, to, term, previousIndex, previousTerm, others, commit, stamp);
+    }
+
     /// The same message with the host's stamp.
     public AppendEntries withStamp(long hostStamp) {
       return new AppendEntries(

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -152,10 +153,21 @@ final class DiskGuard {
     if (level != before) {
       changed(before, level, space.availableBytes() >> 20);
     }
-    boolean scarce = level.isAtLeast(DiskLevel.SCARCE);
-    long reserve = RepairSettings.reserveBytes(space.capacityBytes(), node.settings());
-    boolean behind = node.store().fitTo(new DiskRoom(space.availableBytes(), reserve, scarce));
-    announce(new Pressure(scarce, behind, level == DiskLevel.EXHAUSTED));
+    DiskRoom room = roomOf(space, level);
+    boolean behind = node.store().fitTo(room);
+    announce(new Pressure(room.isScarce(), behind, level == DiskLevel.EXHAUSTED));
+  }
+
+  /// Returns the room as it is now, or nothing if the disk has no size.
+  Optional<DiskRoom> room() throws IOException {
+    return node.disk().space().map(space -> roomOf(space, level.next(space, node.settings())));
+  }
+
+  private DiskRoom roomOf(Disk.Space space, DiskLevel itsLevel) {
+    return new DiskRoom(
+        space.availableBytes(),
+        RepairSettings.reserveBytes(space.capacityBytes(), node.settings()),
+        itsLevel.isAtLeast(DiskLevel.SCARCE));
   }
 
   private void announce(Pressure pressure) {

@@ -12,6 +12,7 @@ import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.kvapi.task.PeriodicTask;
 import io.massifdb.rangestore.check.Checksum;
 import io.massifdb.rangestore.check.ReplicaChecks;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,6 +55,15 @@ public final class Repairs implements MetricSource, AutoCloseable {
     this.ballast =
         task("disk-ballast", () -> COLLECT, () -> Ballast.keep(node.disk(), node.settings()));
     node.transport().register(Channel.REPAIR, this::receive);
+  }
+
+  /// Tells the store its room before it starts, since leaders send it their logs at once.
+  public void measureDisk() {
+    try {
+      guard.room().ifPresent(node.store()::fitTo);
+    } catch (IOException e) {
+      LOG.debug("the disk was not measured", e);
+    }
   }
 
   /// Starts the background work. Without it, the node only answers other nodes' checks.

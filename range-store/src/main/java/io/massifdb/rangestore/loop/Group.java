@@ -307,7 +307,7 @@ final class Group {
     }
   }
 
-  /// Sends a snapshot to a member that lost its state but kept its log, so the core's view of its
+  /// Sends a snapshot to a member that asks for one. It has kept its log, so the core's view of its
   /// progress stays valid.
   void sendState(NodeId to, long peer) {
     boolean member = to.equals(addresses.of(peer)) && node.configuration().contains(peer);
@@ -618,6 +618,18 @@ final class Group {
       }
     }
     return needed;
+  }
+
+  /// Returns the end of the log, with the entries that are not durable yet.
+  long lastIndex() {
+    return node.lastIndex();
+  }
+
+  /// Whether the entry is a command that writes far more than its size.
+  boolean isSlowToApply(Entry entry) {
+    return entry.type() == EntryType.NORMAL
+        && entry.data().length > 0
+        && machine.isSlowToApply(entry.data());
   }
 
   long termAt(long index) {

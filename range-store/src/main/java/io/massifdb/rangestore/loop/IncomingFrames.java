@@ -34,7 +34,14 @@ final class IncomingFrames {
     }
     Group group = loop.present(envelope.range());
     if (group != null) {
-      group.step(from, envelope.message(), envelope.sleep());
+      Message message =
+          envelope.message() instanceof Message.AppendEntries append
+                  && append.to() == group.replicaId()
+              ? loop.intake().fit(from, group, append)
+              : envelope.message();
+      if (message != null) {
+        group.step(from, message, envelope.sleep());
+      }
     } else if (loop.opening()
         .lostState()
         .lacksOnlyState(envelope.range(), envelope.message().to())) {
@@ -56,7 +63,7 @@ final class IncomingFrames {
     }
   }
 
-  /// Handles a member's request for its lost state.
+  /// Handles a member's request for a snapshot: it has lost its state, or has no room for the log.
   private void onStateRequest(NodeId from, RaftMessageCodec.Notice stateRequest) {
     Group group = loop.present(stateRequest.range());
     if (group != null) {

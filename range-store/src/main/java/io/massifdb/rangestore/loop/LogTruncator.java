@@ -39,12 +39,14 @@ final class LogTruncator {
   }
 
   void tick() {
-    if (flushing || bytesSinceFlush == 0) {
+    if (flushing) {
       return;
     }
     long sinceNanos = loop.nowNanos() - lastFlushNanos;
     boolean due = sinceNanos > loop.settings().flushInterval().toMillis() * MILLI;
-    if (due || bytesSinceFlush > loop.settings().flushLogBytes()) {
+    if ((due && bytesSinceFlush > 0)
+        || bytesSinceFlush > loop.settings().flushLogBytes()
+        || loop.intake().takeWishForFlush()) {
       flush();
     }
   }
@@ -67,6 +69,7 @@ final class LogTruncator {
     durableBefore.putAll(durable);
     durable.clear();
     durable.putAll(applied);
+    loop.intake().flushed(applied);
     loop.eachGroup(this::truncate);
   }
 

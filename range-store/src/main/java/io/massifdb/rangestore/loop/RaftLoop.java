@@ -39,6 +39,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -90,6 +91,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
   private final OutgoingFrames answers;
   private final Snapshots snapshots;
   private final LogTruncator keeper;
+  private final LogIntake intake;
   private final StallDetector stalls;
   private volatile boolean declinesLeases;
   private final ApplyWorkers workers;
@@ -107,6 +109,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
   private volatile boolean neverPromised;
   private volatile Set<RangeId> paused = Set.of();
   private volatile DiskRoom room = DiskRoom.UNKNOWN;
+  private final AtomicLong measurements = new AtomicLong();
 
   /// Creates a loop that runs after [#start]. The caller closes the engine and the log after the
   /// loop.
@@ -132,6 +135,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
     this.snapshots =
         new Snapshots(this, seams.transport(), seams.random().split("transfers").nextLong());
     this.keeper = new LogTruncator(this);
+    this.intake = new LogIntake(this);
     this.absorptions = new Absorptions(this, engine);
     this.opening = new GroupOpening(this, engine, log, replicas);
     IncomingFrames incoming = new IncomingFrames(this);
@@ -192,6 +196,16 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
   /// Keeps snapshots and the log within the room on the disk.
   public void fitTo(DiskRoom now) {
     room = now;
+    measurements.incrementAndGet();
+  }
+
+  /// Counts the calls of [#fitTo]. A [#room] that is read afterwards is at least as recent.
+  long measurements() {
+    return measurements.get();
+  }
+
+  LogIntake intake() {
+    return intake;
   }
 
   DiskRoom room() {
@@ -431,6 +445,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
     awake.remove(group.range(), group);
     dirty.remove(group);
     snapshots.forget(group);
+    intake.forget(group);
   }
 
   boolean anyGroup(Predicate<Group> condition) {

@@ -1,5 +1,6 @@
 package io.massifdb.rangestore.loop;
 
+import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Disk;
 import io.massifdb.kvapi.seam.Transport;
@@ -150,7 +151,7 @@ final class SnapshotReceiver {
     StagedSnapshot staged = present.staged;
     if (chunk.number() == staged.chunks()) {
       // The first chunk always fits, since it may be all that a DROP has left of the range.
-      if (staged.chunks() > 0 && !hasRoomFor(chunk.batch().length)) {
+      if (staged.chunks() > 0 && !hasRoomFor(staged, chunk.batch().length)) {
         giveUp(from);
         return new SnapshotAnswer.Refused("the peer's disk has no room for it");
       }
@@ -159,12 +160,20 @@ final class SnapshotReceiver {
     return new SnapshotAnswer.Staged(staged.chunks());
   }
 
-  /// What is staged needs its space a second time while it is installed. Snapshots may take half of
-  /// the reserve, because a range may have no majority without them.
-  private boolean hasRoomFor(int chunkBytes) throws IOException {
+  /// What is staged needs its space a second time while it is installed. A snapshot that is much
+  /// smaller than what it replaces may take nearly all the space, because it frees more.
+  private boolean hasRoomFor(StagedSnapshot growing, int chunkBytes) throws IOException {
     long staged = arriving.values().stream().mapToLong(it -> it.staged.bytes()).sum();
-    long needed = staged + 2L * chunkBytes + loop.room().reserveBytes() / 2;
-    return disk.space().map(space -> space.availableBytes() >= needed).orElse(true);
+    long available = disk.space().map(Disk.Space::availableBytes).orElse(Long.MAX_VALUE);
+    long left = available - staged - 2L * chunkBytes;
+    DiskRoom room = loop.room();
+    return left >= room.floorBytes()
+        || (left >= room.lastBytes() && 2 * (growing.bytes() + chunkBytes) <= replacedBy(growing));
+  }
+
+  private long replacedBy(StagedSnapshot staged) {
+    KeySpan span = staged.begin().descriptor().span();
+    return loop.engine().approximateVersionBytes(span.start().bytes(), span.end().bytes());
   }
 
   private SnapshotAnswer end(NodeId from, long transfer, SnapshotPart.End end) throws IOException {

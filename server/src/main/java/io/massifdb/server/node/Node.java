@@ -108,6 +108,7 @@ public final class Node implements ClusterService, AutoCloseable {
 
   /// Starts replicas and background work; returns at once.
   public void start() {
+    health.repairs.measureDisk();
     storage.start();
     storage.version.afterFinalizing(() -> CatalogMigration.recordZoneRules(this));
     sql.start();

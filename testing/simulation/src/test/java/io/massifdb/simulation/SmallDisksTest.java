@@ -7,6 +7,7 @@ import io.massifdb.cluster.repair.RepairSettings;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.admission.AdmissionSettings;
+import io.massifdb.rangestore.HistorySettings;
 import io.massifdb.rangestore.log.LogSettings;
 import io.massifdb.server.node.NodeSettings;
 import java.time.Duration;
@@ -14,6 +15,8 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Three nodes on small disks, with logs and buffers to scale. Their own work fills no disk, and a
 /// full one can be freed.
@@ -23,17 +26,19 @@ class SmallDisksTest {
   private static final long RESERVE = 2 * MIB;
   private static final long CAPACITY = 24 * MIB;
 
-  private final ScriptedCluster world = new ScriptedCluster(3, settings());
-  private final List<SimulatedMachine> machines = world.cluster().machines();
+  private ScriptedCluster world;
+  private List<SimulatedMachine> machines;
   private SimulatedClient client;
 
-  private static NodeSettings settings() {
+  /// @param groupLogBytes a replica that is further behind gets a snapshot
+  private static NodeSettings settings(long groupLogBytes) {
     NodeSettings usual = NodeSettings.DEFAULT;
     return usual
         .withAdmission(AdmissionSettings.forProcessors(2))
         .withDefault(RepairSettings.RESERVE_MAX, RESERVE)
         .withLog(new LogSettings(128 << 10, 64 << 10, MIB, 4, 2))
-        .withLoop(usual.loop().withLimits(MIB / 2, MIB / 4, Duration.ofSeconds(1), 64 << 10))
+        .withLoop(usual.loop().withLimits(groupLogBytes, MIB / 4, Duration.ofSeconds(1), 64 << 10))
+        .withMvcc(usual.mvcc().withHistory(new HistorySettings(Duration.ofSeconds(10), 1_000, 50)))
         .withTransactions(usual.transactions().withBuffer(64 << 10));
   }
 
@@ -60,11 +65,7 @@ class SmallDisksTest {
   void scatteredDeletesMoveToTheHistoryWithinTheRoomOfTheFullestFollower() {
     play(() -> {
       load(6_000);
-      SimulatedMachine follower =
-          machines.reversed().stream()
-              .filter(it -> !it.replicas().getLast().isLeaseholder())
-              .findFirst()
-              .orElseThrow();
+      SimulatedMachine follower = follower();
       follower.leaveFree(7 * MIB);
 
       client.query("DELETE FROM t WHERE id % 10 <> 0");
@@ -177,7 +178,88 @@ class SmallDisksTest {
     });
   }
 
+  @Test
+  void aFullNodeThatIsNeededTakesNoMoreOfALongLogThanFitsAndTheRestWhenThereIsRoom() {
+    playWithLongLogs(() -> {
+      SimulatedMachine full = fillLast();
+      load(1_500);
+      machines.get(1).crash();
+      assertThat(leastFreeDuring(Duration.ofSeconds(10))).isGreaterThan(RESERVE / 3);
+      assertThat(full.replicas().getLast().bytes()).isLessThan(MIB);
+      client.query("SET CLUSTER SETTING gc.ttl = '1h'");
+
+      full.leaveFree(CAPACITY);
+      await(() -> full.replicas().getLast().bytes() > 3_000_000);
+      assertThat(count()).isEqualTo(1_500);
+    });
+  }
+
+  @Test
+  void aNodeThatStartsOnAFullDiskTakesNoMoreOfALongLogThanFits() {
+    playWithLongLogs(() -> {
+      SimulatedMachine full = fillLast();
+      load(1_500);
+      full.crash();
+      machines.get(1).crash();
+      full.start(false);
+      assertThat(leastFreeDuring(Duration.ofSeconds(10))).isGreaterThan(RESERVE / 3);
+    });
+  }
+
+  @Test
+  void shortCommandsThatWriteMuchDoNotFillTheDiskOfANodeThatCatchesUp() {
+    playWithLongLogs(() -> {
+      load(2_000);
+      SimulatedMachine full = follower();
+      full.crash();
+      client.query("DELETE FROM t WHERE id % 10 <> 0");
+      await(() -> machines.getFirst().historyBytes() > 3_000_000);
+      full.leaveFree(RESERVE * 3 / 2);
+      full.start(false);
+      assertThat(leastFreeDuring(Duration.ofSeconds(10))).isGreaterThan(RESERVE / 3);
+    });
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"DROP TABLE t", "DELETE FROM t WHERE id > 100"})
+  void aRemovalFreesAFullNodeThatHasNoRoomForTheLogBeforeIt(String removal) {
+    playWithLongLogs(() -> {
+      load(2_000);
+      SimulatedMachine full = fillLast();
+      full.leaveFree(RESERVE / 2);
+      insert(2_001, 3_000);
+      client.query("SET CLUSTER SETTING gc.ttl = '1s'");
+      client.query(removal);
+      await(() -> leastFree() > 2 * RESERVE);
+    });
+  }
+
+  private SimulatedMachine follower() {
+    return machines.reversed().stream()
+        .filter(it -> !it.replicas().getLast().isLeaseholder())
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /// Returns the last machine, whose disk is now full, so that it holds no lease of a table.
+  private SimulatedMachine fillLast() {
+    SimulatedMachine full = machines.getLast();
+    full.leaveFree(RESERVE * 9 / 10);
+    world.sleep(Duration.ofSeconds(3));
+    return full;
+  }
+
   private void play(Runnable script) {
+    play(MIB / 2, script);
+  }
+
+  private void playWithLongLogs(Runnable script) {
+    play(CAPACITY, script);
+  }
+
+  private void play(long groupLogBytes, Runnable script) {
+    world = new ScriptedCluster(3, settings(groupLogBytes));
+    machines = world.cluster().machines();
     machines.forEach(machine -> machine.useSmallDisk(CAPACITY));
     world.play(() -> {
       // Writers would otherwise outrun the nodes' guards in no time at all.
@@ -189,9 +271,13 @@ class SmallDisksTest {
     });
   }
 
-  /// Inserts rows of 2,000 bytes, a few in each statement.
   private void load(int rows) {
-    for (int first = 1; first <= rows; first += 25) {
+    insert(1, rows);
+  }
+
+  /// Inserts rows of 2,000 bytes, a few in each statement.
+  private void insert(int from, int to) {
+    for (int first = from; first <= to; first += 25) {
       client.query(
           "INSERT INTO t SELECT i, repeat('x', 2000) FROM generate_series(%d, %d) i"
               .formatted(first, first + 24));
