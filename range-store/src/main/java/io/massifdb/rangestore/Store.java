@@ -12,11 +12,16 @@ import io.massifdb.kvapi.ReplicaDescriptor;
 import io.massifdb.kvapi.port.KeyLock;
 import io.massifdb.kvapi.port.LeaseView;
 import io.massifdb.kvapi.port.RangeService;
+import io.massifdb.kvapi.seam.Disk;
 import io.massifdb.kvapi.seam.WriteBatch;
+import io.massifdb.raft.Entry;
+import io.massifdb.raft.EntryType;
 import io.massifdb.rangestore.changes.StoreHistory;
 import io.massifdb.rangestore.check.ReplicaChecks;
 import io.massifdb.rangestore.engine.EngineFailure;
 import io.massifdb.rangestore.lease.TimestampCache;
+import io.massifdb.rangestore.log.LogSettings;
+import io.massifdb.rangestore.log.LogShrinking;
 import io.massifdb.rangestore.log.RaftLogStore;
 import io.massifdb.rangestore.loop.DiskRoom;
 import io.massifdb.rangestore.loop.LoopSeams;
@@ -35,6 +40,7 @@ import io.massifdb.rangestore.services.ClosingTarget;
 import io.massifdb.rangestore.services.DiskPressure;
 import io.massifdb.rangestore.services.StoreIntents;
 import io.massifdb.rangestore.services.StoreServices;
+import io.massifdb.rangestore.state.Command;
 import io.massifdb.rangestore.state.FirstState;
 import java.io.IOException;
 import java.time.Duration;
@@ -146,6 +152,19 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
             seams.disk(), LOG_DIRECTORY, configuration.log(), seams.scheduler(), failure::failed);
     mark.set();
     return new Store(configuration, seams, ports, log, failure);
+  }
+
+  /// Gives back the space that the log of a closed store holds without need.
+  public static LogShrinking.Needs shrinkLog(Disk disk, LogSettings settings) throws IOException {
+    return LogShrinking.run(disk, LOG_DIRECTORY, settings, Store::derivedBytes);
+  }
+
+  private static long derivedBytes(Entry entry) {
+    boolean derives =
+        entry.type() == EntryType.NORMAL
+            && entry.data().length > 0
+            && Command.hasDerivedWrites(entry.data());
+    return derives ? DiskRoom.STEP_BYTES_MAX : 0;
   }
 
   /// Prevents merges across the keys that match the predicate. Call it before [#start].

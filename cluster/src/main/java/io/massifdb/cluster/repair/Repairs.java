@@ -36,7 +36,6 @@ public final class Repairs implements MetricSource, AutoCloseable {
   private final DiskGuard guard;
   private final List<PeriodicTask> tasks;
   private final List<PeriodicTask> diskTasks;
-  private final PeriodicTask ballast;
   private volatile boolean damaged;
   private volatile int rebuilding;
 
@@ -51,9 +50,8 @@ public final class Repairs implements MetricSource, AutoCloseable {
     this.diskTasks =
         List.of(
             task("disk-guard", () -> DiskGuard.STEP, guard::step),
-            task("disk-relief", () -> RECLAIM, this::reclaim));
-    this.ballast =
-        task("disk-ballast", () -> COLLECT, () -> Ballast.keep(node.disk(), node.settings()));
+            task("disk-relief", () -> RECLAIM, this::reclaim),
+            task("disk-ballast", () -> COLLECT, () -> Ballast.keep(node.disk(), node.settings())));
     node.transport().register(Channel.REPAIR, this::receive);
   }
 
@@ -70,15 +68,9 @@ public final class Repairs implements MetricSource, AutoCloseable {
   public void start() {
     tasks.forEach(task -> task.start(node.scheduler()));
     guardDisk();
-    keepBallast();
   }
 
-  /// Starts only the upkeep of the [Ballast].
-  public void keepBallast() {
-    ballast.start(node.scheduler());
-  }
-
-  /// Starts only the work that keeps the disk from filling up.
+  /// Starts only the work that keeps the disk from filling up, and its [Ballast].
   public void guardDisk() {
     diskTasks.forEach(task -> task.start(node.scheduler()));
   }
@@ -246,6 +238,5 @@ public final class Repairs implements MetricSource, AutoCloseable {
   public void close() {
     tasks.forEach(PeriodicTask::close);
     diskTasks.forEach(PeriodicTask::close);
-    ballast.close();
   }
 }

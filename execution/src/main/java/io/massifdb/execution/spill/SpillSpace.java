@@ -49,11 +49,16 @@ public final class SpillSpace {
   /// @param limitBytes the limit for all files together
   public static SpillSpace open(Disk disk, long limitBytes) throws IOException {
     disk.createDirectories(DIRECTORY);
+    deleteLeftovers(disk);
+    return new SpillSpace(
+        disk, limitBytes, _ -> 0, new AtomicLong(), new AtomicLong(), (_, _) -> {});
+  }
+
+  /// Deletes the files of an earlier run.
+  public static void deleteLeftovers(Disk disk) throws IOException {
     for (String left : disk.list(DIRECTORY)) {
       disk.delete(DIRECTORY + "/" + left);
     }
-    return new SpillSpace(
-        disk, limitBytes, _ -> 0, new AtomicLong(), new AtomicLong(), (_, _) -> {});
   }
 
   /// Returns a view of the same space that leaves the disk's reserve alone.

@@ -24,7 +24,9 @@ import org.jspecify.annotations.Nullable;
 /// So the log never takes a damaged header for a write that a crash has torn. Bytes that were never
 /// written read as noise, not as zeroes.
 public final class EncryptedDisk implements Disk {
-  private static final String UNFINISHED = ".new";
+  /// Ends the name of a file that a crash may have left incomplete, and that nothing reads.
+  public static final String UNFINISHED = ".new";
+
   private static final int STEP_BYTES = 256 << 10;
 
   private final Disk disk;

@@ -1,9 +1,15 @@
 package io.massifdb.rangestore.engine;
 
+import java.io.Closeable;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// Manages the folder `engine` of a data directory, and replaces it after damage.
 ///
@@ -14,6 +20,10 @@ import java.util.List;
 public final class EngineFolder {
   private static final String KEPT = "engine.damaged.";
 
+  /// The folders of the engines that are open in this process. The operating system's lock does not
+  /// keep a process from itself.
+  private static final Set<Path> OPEN = ConcurrentHashMap.newKeySet();
+
   private final Path data;
 
   public EngineFolder(Path data) {
@@ -22,6 +32,41 @@ public final class EngineFolder {
 
   public Path path() {
     return data.resolve("engine");
+  }
+
+  static void opened(Path folder) {
+    OPEN.add(folder.toAbsolutePath().normalize());
+  }
+
+  static void closed(Path folder) {
+    OPEN.remove(folder.toAbsolutePath().normalize());
+  }
+
+  /// Takes the engine's lock, which is all that a running embedded database holds. Empty if the
+  /// engine is open, in whichever process.
+  public Optional<Closeable> lock() throws IOException {
+    Path lock = path().resolve("LOCK");
+    if (OPEN.contains(path().toAbsolutePath().normalize())) {
+      return Optional.empty();
+    }
+    if (!Files.exists(lock)) {
+      return Optional.of(() -> {});
+    }
+    FileChannel channel = FileChannel.open(lock, StandardOpenOption.WRITE);
+    if (channel.tryLock() == null) {
+      channel.close();
+      return Optional.empty();
+    }
+    return Optional.of(channel);
+  }
+
+  /// Deletes RocksDB's text logs of earlier runs. The engine must be closed.
+  public void deleteOldInfoLogs() throws IOException {
+    for (Path file : Folders.list(path())) {
+      if (String.valueOf(file.getFileName()).startsWith("LOG.old.")) {
+        Files.delete(file);
+      }
+    }
   }
 
   private Path mark() {

@@ -178,6 +178,7 @@ public final class RocksEngine implements Engine {
       engine.readOnly = damaged;
       engine.checkFamilyIds();
       if (!damaged) {
+        EngineFolder.opened(directory);
         engine.checkFiles(keep(natives, new Options(options, data)));
       }
       return engine;
@@ -644,6 +645,9 @@ public final class RocksEngine implements Engine {
       handle.close();
     }
     database.close();
+    if (!readOnly) {
+      EngineFolder.closed(directory);
+    }
     compaction.close();
     writeOptions.close();
     readOptions.close();

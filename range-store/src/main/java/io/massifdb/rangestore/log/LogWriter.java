@@ -11,7 +11,15 @@ import org.jspecify.annotations.Nullable;
 
 /// Manages the log's segment files and appends batches to the last one.
 final class LogWriter {
+  static final String SPARE = "spare-";
+
   private static final int RECYCLED_BYTES_FACTOR = 2;
+
+  /// A new segment takes at most this part of the available space.
+  private static final int ROOM_PART = 8;
+
+  /// However little space there is, a new segment has this part of the usual size.
+  private static final int SMALLEST_PART = 64;
 
   private final Disk disk;
   private final String directory;
@@ -31,7 +39,7 @@ final class LogWriter {
     this.segments = new ArrayDeque<>(found);
     this.lastBatch = lastBatch;
     for (String name : disk.list(directory)) {
-      if (name.startsWith("spare-")) {
+      if (name.startsWith(SPARE)) {
         disk.delete(directory + "/" + name);
       }
     }
@@ -68,7 +76,11 @@ final class LogWriter {
 
   /// Whether a batch of that many bytes should begin a new segment.
   boolean isFull(int bytes) {
-    return active().end + bytes > settings.segmentBytes() && active().end > SegmentHeader.BYTES;
+    return active().end + bytes > limitOf(active()) && active().end > SegmentHeader.BYTES;
+  }
+
+  private long limitOf(Segment segment) {
+    return Math.min(segment.limitBytes, settings.segmentBytes());
   }
 
   /// Seals the active segment. The seal is durable before the next segment is started.
@@ -87,7 +99,9 @@ final class LogWriter {
         new Segment(segments.isEmpty() ? 0 : segments.getLast().number + 1, directory);
     String spare = spares.pollFirst();
     if (spare == null) {
-      file = disk.create(segment.name, settings.segmentBytes());
+      long available = disk.space().map(Disk.Space::availableBytes).orElse(Long.MAX_VALUE);
+      segment.limitBytes = Math.max(available / ROOM_PART, settings.segmentBytes() / SMALLEST_PART);
+      file = disk.create(segment.name, limitOf(segment));
     } else {
       file = disk.recycle(spare, segment.name);
     }
@@ -143,7 +157,7 @@ final class LogWriter {
   /// The oldest segment, if it should be emptied by copying what is live.
   @Nullable Segment segmentToCopyForward() {
     Segment oldest = segments.getFirst();
-    boolean few = oldest.liveBytes > 0 && oldest.liveBytes < settings.segmentBytes() / 4;
+    boolean few = oldest.liveBytes > 0 && oldest.liveBytes < limitOf(oldest) / 4;
     return segments.size() > settings.segmentsKept() && few ? oldest : null;
   }
 
@@ -156,10 +170,11 @@ final class LogWriter {
     return dead;
   }
 
-  /// Deletes a dead segment, or keeps its file for reuse.
+  /// Deletes a dead segment, or keeps its file for reuse if that has the full size.
   void discard(Segment dead) throws IOException {
-    if (spares.size() < settings.spareSegments() && disk.size(dead.name) >= dead.end) {
-      String spare = directory + "/spare-" + spareNumber++;
+    if (spares.size() < settings.spareSegments()
+        && disk.size(dead.name) >= Math.max(dead.end, settings.segmentBytes())) {
+      String spare = directory + "/" + SPARE + spareNumber++;
       disk.rename(dead.name, spare);
       spares.addLast(spare);
     } else {

@@ -14,6 +14,9 @@ final class Segment {
 
   long liveBytes;
 
+  /// A segment that is begun on a nearly full disk ends here, before it has the usual size.
+  long limitBytes = Long.MAX_VALUE;
+
   Segment(long number, String directory) {
     this.number = number;
     this.name = directory + "/" + String.format(Locale.ROOT, "%016x", number) + SUFFIX;

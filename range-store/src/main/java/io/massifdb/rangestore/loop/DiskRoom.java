@@ -8,7 +8,7 @@ public record DiskRoom(long availableBytes, long reserveBytes, boolean isScarce)
   static final DiskRoom UNKNOWN = new DiskRoom(Long.MAX_VALUE, 0, false);
 
   /// The most that a short command of a clean-up makes a replica write.
-  static final long STEP_BYTES_MAX = 1 << 20;
+  public static final long STEP_BYTES_MAX = 1 << 20;
 
   private static final int STEPS_PER_RESERVE = 16;
 

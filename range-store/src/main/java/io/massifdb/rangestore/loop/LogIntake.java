@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 /// be applied without waiting.
 ///
 /// - A long backlog of committed entries leaves half of the reserve.
-/// - Entries that are not committed yet, and short backlogs, may take nearly all the space. Gateways
-///   and clean-ups limit those, and they carry the deletions that free the disk.
+/// - Entries that are not committed yet, and short backlogs, may take nearly all the space.
+///   Gateways and clean-ups limit those, and they carry the deletions that free the disk.
 /// - A replica that makes no progress asks for a snapshot. If its range has become small, that fits
 ///   where the log of the rows and their removal does not.
 ///

@@ -84,6 +84,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
   private final ReservedSpans reserved = new ReservedSpans(this);
   private final LoopCalls calls = new LoopCalls(this);
   private final FollowerPace pace = new FollowerPace(this);
+  private final Replay replay = new Replay(this);
   private final NodeLinks links = new NodeLinks(this);
   private final AtomicBoolean failed = new AtomicBoolean();
   private final Set<Group> dirty = new LinkedHashSet<>();
@@ -165,15 +166,18 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
     return reserved;
   }
 
-  /// Starts the threads and opens all groups that the engine knows.
+  /// Starts the threads and opens all groups that the engine knows. On a nearly full disk it blocks
+  /// until the [Replay] has proved to fit.
   public void start() {
     workers.start();
     flusher = ApplyWorker.slow(this, "raft-flush");
     stager = ApplyWorker.slow(this, "raft-snapshots");
     receiver = new SnapshotReceiver(this, seams.disk(), stager);
     opening.openAll();
+    replay.measure();
     task = seams.scheduler().spawnShortLoop("raft-loop", seams.scheduler().vital(this::run));
     scheduleTick();
+    replay.finish();
   }
 
   /// Opens the group whose first state was just written to the engine. Empty when a replica with
@@ -588,7 +592,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
     }
     mailbox.close();
     calls.fail();
-    failure.failed(message, cause);
+    failure.failed(replay.explain(message, cause), cause);
   }
 
   @Override

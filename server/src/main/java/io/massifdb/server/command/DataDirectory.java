@@ -61,8 +61,7 @@ final class DataDirectory implements AutoCloseable {
   private static void acquire(FileChannel file, Path path) throws IOException {
     try {
       if (file.tryLock() != null) {
-        byte[] pid = (ProcessHandle.current().pid() + "\n").getBytes(US_ASCII);
-        var _ = file.truncate(0).write(ByteBuffer.wrap(pid));
+        nameHolder(file);
         return;
       }
     } catch (OverlappingFileLockException _) {
@@ -73,6 +72,15 @@ final class DataDirectory implements AutoCloseable {
     throw new IllegalStateException(
         "the data directory %s is in use by another node%s: each node needs its own"
             .formatted(path, pid.isEmpty() ? "" : " (process " + pid + ")"));
+  }
+
+  private static void nameHolder(FileChannel file) {
+    byte[] pid = (ProcessHandle.current().pid() + "\n").getBytes(US_ASCII);
+    try {
+      var _ = file.truncate(0).write(ByteBuffer.wrap(pid));
+    } catch (IOException _) {
+      // The number only improves a message, and a node must start on a disk without a free block.
+    }
   }
 
   /// Creates a directory that is absent, for its owner alone.

@@ -52,6 +52,7 @@ import io.massifdb.server.node.Node;
 import io.massifdb.server.node.NodeGauges;
 import io.massifdb.server.node.NodeSeams;
 import io.massifdb.server.node.NodeSettings;
+import io.massifdb.server.node.StartRoom;
 import io.massifdb.server.seam.FileFailures;
 import io.massifdb.server.seam.JdbcPublishers;
 import io.massifdb.server.seam.NodeFailure;
@@ -153,6 +154,7 @@ public final class NodeProcess implements AutoCloseable {
         killed == null
             ? StoreEncryption.open(configuration.data(), configuration.storeKey(), random)
             : killed.encryption;
+    StartRoom.make(configuration.data(), EncryptedDisk.over(disk, ring()));
     Optional<String> obstacle = InlineScheduler.obstacle();
     if (obstacle.isPresent()) {
       LOG.info("short statements take a slower path: {}", obstacle.get());

@@ -27,10 +27,12 @@ import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.Transport.Channel;
 import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.rangestore.ReplicaStatus;
+import io.massifdb.rangestore.log.NoRoomToStart;
 import io.massifdb.server.lifecycle.Readiness;
 import io.massifdb.server.node.Node;
 import io.massifdb.server.node.NodeSeams;
 import io.massifdb.server.node.NodeSettings;
+import io.massifdb.server.node.StartRoom;
 import io.massifdb.testkit.MemoryEngine;
 import io.massifdb.testkit.RecordingTracer;
 import io.massifdb.testkit.SeededRandom;
@@ -413,6 +415,7 @@ final class SimulatedMachine {
       Life started, NodeSeams seams, SimulatedTransport transport, boolean initialise) {
     try {
       Ballast.releaseIfNeeded(disk);
+      StartRoom.make(seams.disk(), settings.log());
       Node node = join.isEmpty() ? open(seams) : openWithExchange(seams, transport);
       Readiness readiness = new Readiness(node, () -> false, seams.clock(), lives > 1);
       node.start();
@@ -421,7 +424,6 @@ final class SimulatedMachine {
         node.repairs().start();
       } else if (engineFiles != null) {
         node.repairs().guardDisk();
-        node.repairs().keepBallast();
       }
       if (initialise) {
         node.completeInitialisation("", "", "15");
@@ -432,7 +434,7 @@ final class SimulatedMachine {
       if (lives > 1) {
         readiness.catchUp(() -> {});
       }
-    } catch (IOException e) {
+    } catch (IOException | NoRoomToStart e) {
       brokenBecause = descriptor.id() + " cannot open its store: " + Failures.text(e);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

@@ -1,6 +1,7 @@
 package io.massifdb.server.embedded.storage;
 
 import io.massifdb.cluster.membership.IdentityFile;
+import io.massifdb.cluster.repair.Ballast;
 import io.massifdb.cluster.version.StoreFormat;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Disk;
@@ -9,6 +10,7 @@ import io.massifdb.rangestore.engine.EngineFailure;
 import io.massifdb.rangestore.engine.RocksEngine;
 import io.massifdb.rangestore.engine.RocksSettings;
 import io.massifdb.rangestore.log.FileDisk;
+import io.massifdb.server.node.StartRoom;
 import io.massifdb.server.security.PrivateDirectory;
 import io.massifdb.sqlengine.state.audit.AuditLog;
 import io.massifdb.sqlengine.state.audit.AuditSettings;
@@ -35,6 +37,8 @@ public final class FolderStorage implements NodeStorage {
     if (format.protection() != StoreFormat.Protection.PLAIN) {
       throw new IOException(data + " is encrypted, and an embedded database takes no store key");
     }
+    Ballast.releaseIfNeeded(disk);
+    StartRoom.make(data, disk);
     // All nodes of the folder are in this process, so none waits for the others to migrate.
     new IdentityFile(disk).upgrade();
     format.mark(StoreFormat.CURRENT);

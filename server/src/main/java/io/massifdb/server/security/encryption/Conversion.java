@@ -49,18 +49,11 @@ final class Conversion {
     }
   }
 
-  /// Takes the engine's lock, which is all that a running demo or embedded database holds.
   static Closeable lock(Path data) throws IOException {
-    Path lock = new EngineFolder(data).path().resolve("LOCK");
-    if (!Files.exists(lock)) {
-      return () -> {};
-    }
-    FileChannel channel = FileChannel.open(lock, WRITE);
-    if (channel.tryLock() == null) {
-      channel.close();
-      throw new EncryptionException("another process has opened it; nothing was changed");
-    }
-    return channel;
+    return new EngineFolder(data)
+        .lock()
+        .orElseThrow(
+            () -> new EncryptionException("another process has opened it; nothing was changed"));
   }
 
   void run(Path data) throws IOException {
