@@ -171,6 +171,10 @@ final class Crew implements World {
     return clients.stream().mapToInt(Actor::unknown).sum();
   }
 
+  int refusedForSpace() {
+    return clients.stream().mapToInt(Actor::refusedForSpace).sum();
+  }
+
   // ---- the world of its actors
 
   @Override

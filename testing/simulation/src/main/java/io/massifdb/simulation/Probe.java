@@ -47,6 +47,7 @@ public enum Probe {
   ITERATOR_GAVE_UP("an iterator gave up at a stretch of tombstones"),
   CHECKSUMS_AGREED("the checksums of a range's replicas agreed (with --checks or --damage)"),
   REPLICA_REPLACED("a replica that differed was replaced (with --damage)"),
+  DISK_FULL("a client's write was refused because disks were full"),
   ABORTED("a client's transaction was refused"),
   UNKNOWN_OUTCOME("a client never learned how its transaction ended");
 

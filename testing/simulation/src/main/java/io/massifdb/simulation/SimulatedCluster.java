@@ -39,6 +39,7 @@ final class SimulatedCluster {
   private final List<SimulatedMachine> machines = new ArrayList<>();
   private final SimulatedDestinations destinations = new SimulatedDestinations();
   private @Nullable SeededRandom freeSpace;
+  private boolean disksFillUp;
   private int transfers;
   private int newAddresses;
 
@@ -123,6 +124,13 @@ final class SimulatedCluster {
   void useSmallDisks(SeededRandom random) {
     freeSpace = random;
     machines.forEach(machine -> machine.useSmallDisk(SMALL_DISK_BYTES));
+  }
+
+  /// Gives all machines disks with so little room that a workload can fill them, and must free them
+  /// itself. Their reserve must be tiny. Before [#boot].
+  void useDisksThatFillUp(SeededRandom random) {
+    useSmallDisks(random);
+    disksFillUp = true;
   }
 
   /// Makes nodes depend on knowing each other's addresses, and exchange them. Before [#boot].
@@ -304,10 +312,15 @@ final class SimulatedCluster {
     machines.forEach(machine -> machine.setDisk(plan.syncMax(), plan.stall()));
     SeededRandom random = freeSpace;
     if (random != null) {
-      // Disks are low, scarce or have room. None is full, since workloads expect no 53100.
-      machines.forEach(
-          it -> it.leaveFree((long) (SMALL_DISK_RESERVE * (1.75 + 2 * random.nextDouble()))));
+      machines.forEach(it -> it.leaveFree(drawFreeBytes(random)));
     }
+  }
+
+  /// No disk is full at first. One with the usual reserve is low, scarce or has room throughout.
+  private long drawFreeBytes(SeededRandom random) {
+    return disksFillUp
+        ? (long) (TinyLimits.RESERVE_BYTES * (1.05 + 0.25 * random.nextDouble()))
+        : (long) (SMALL_DISK_RESERVE * (1.75 + 2 * random.nextDouble()));
   }
 
   /// Everything works again.
@@ -317,7 +330,7 @@ final class SimulatedCluster {
     network.setUsual(Link.LAN);
     for (SimulatedMachine machine : machines) {
       machine.setDisk(QUICK_SYNC, 0);
-      if (freeSpace != null) {
+      if (freeSpace != null && !disksFillUp) {
         machine.leaveFree(SMALL_DISK_BYTES);
       }
       machine.resume();

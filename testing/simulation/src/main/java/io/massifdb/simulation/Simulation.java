@@ -93,6 +93,9 @@ public final class Simulation {
       focus = focus.with(Focus.TinyLimit.VERSIONS);
       focus = random.split("buffer").chance(0.5) ? focus.with(Focus.TinyLimit.WRITE_BUFFER) : focus;
     }
+    if (fillsDisks()) {
+      focus = focus.with(Focus.TinyLimit.RESERVE, Focus.TinyLimit.VERSIONS);
+    }
     if (WAIT_FOR_GATEWAYS.contains(settings.workload()) && random.split("evictions").chance(0.5)) {
       focus = focus.with(Focus.TinyLimit.CATALOG_LEASE);
     }
@@ -129,7 +132,9 @@ public final class Simulation {
     if (settings.bug() == InjectedBug.NONE && random.split("encryption").chance(0.2)) {
       cluster.encrypt();
     }
-    if (settings.seed() >= Focus.RECORDED_SEEDS
+    if (fillsDisks()) {
+      cluster.useDisksThatFillUp(random.split("free space"));
+    } else if (settings.seed() >= Focus.RECORDED_SEEDS
         && !boundsStalls()
         && !isHealthy()
         && random.split("small disks").chance(0.15)) {
@@ -249,6 +254,10 @@ public final class Simulation {
     return settings.workload() == WorkloadKind.STALLS && settings.focus().equals(Focus.NONE);
   }
 
+  private boolean fillsDisks() {
+    return settings.workload() == WorkloadKind.FULL_DISKS && !isHealthy();
+  }
+
   private boolean hasZones() {
     return settings.workload() == WorkloadKind.PLACEMENT;
   }
@@ -301,6 +310,7 @@ public final class Simulation {
     probes.count(Probe.CHECKSUMS_AGREED, ofAllChecks(it -> it.checks(CheckOutcome.CONSISTENT)));
     probes.count(Probe.REPLICA_REPLACED, ofAllChecks(it -> it.checks(CheckOutcome.REPAIRED)));
     cluster.machines().forEach(machine -> machine.countProbes(probes));
+    probes.count(Probe.DISK_FULL, crew.refusedForSpace());
     probes.count(Probe.ABORTED, crew.aborted());
     probes.count(Probe.UNKNOWN_OUTCOME, crew.unknown());
     probes.count(Probe.LEASE_TRANSFER, cluster.transfers());

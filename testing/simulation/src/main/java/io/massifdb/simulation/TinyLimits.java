@@ -33,12 +33,25 @@ final class TinyLimits {
   /// holds its locks in vain.
   private static final Duration OUTCOME_BUDGET = Duration.ofSeconds(2);
 
+  static final long RESERVE_BYTES = 2L << 20;
+
   private TinyLimits() {}
 
   /// In every run, the caches compare their answers with the engine.
   static NodeSettings draw(SeededRandom random, Focus focus) {
     NodeSettings settings = withOracleCalls(limits(random, focus), random, focus);
+    if (focus.limits().contains(TinyLimit.RESERVE)) {
+      settings = withTinyReserve(settings);
+    }
     return settings.withRows(settings.rows().withChecks());
+  }
+
+  /// The logs must fit into the reserve, as those of the usual size fit into a real one.
+  private static NodeSettings withTinyReserve(NodeSettings settings) {
+    return settings
+        .withDefault(RepairSettings.RESERVE_MAX, RESERVE_BYTES)
+        .withLog(new LogSettings(64 << 10, 32 << 10, 256 << 10, 4, 2))
+        .withLoop(settings.loop().withLimits(512 << 10, 128 << 10, Duration.ofSeconds(1), 16 << 10));
   }
 
   /// A pool's combiner calls the oracle at most every 1 to 16 ms.

@@ -52,7 +52,9 @@ public record Focus(Set<Fault> faults, Set<TinyLimit> limits, boolean slowClient
     /// Even three nodes share their calls to the oracle.
     ORACLE_CALLS,
     /// No lease is trusted.
-    READ_INDEX
+    READ_INDEX,
+    /// The disks' reserve, with logs to scale. No seed draws it by itself.
+    RESERVE
   }
 
   public static Focus on(Fault... faults) {

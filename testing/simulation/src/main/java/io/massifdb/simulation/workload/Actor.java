@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class Actor {
   /// Answers to a commit, or to a statement of its own, after which nothing of it can be there.
   private static final Set<String> REFUSED =
-      Set.of("40001", "40P01", "55P03", "23505", "P0001", "53000");
+      Set.of("40001", "40P01", "55P03", "23505", "P0001", "53000", "53100");
 
   private static final Duration RECONNECT = Duration.ofMillis(30);
 
@@ -39,6 +39,7 @@ public final class Actor {
   private int committed;
   private int aborted;
   private int unknown;
+  private int refusedForSpace;
 
   /// The order of all events of a run: as one thing happens after the other, this is real time.
   public static final class Ticks {
@@ -104,6 +105,11 @@ public final class Actor {
 
   public int unknown() {
     return unknown;
+  }
+
+  /// How many of its statements have failed with 53100.
+  public int refusedForSpace() {
+    return refusedForSpace;
   }
 
   /// Errors of these classes or codes are part of the workload from now on.
@@ -357,6 +363,9 @@ public final class Actor {
 
   private void expectNoBug(SqlException e) {
     String code = e.state().code();
+    if (e.state().equals(SqlState.DISK_FULL)) {
+      refusedForSpace++;
+    }
     boolean broken =
         code.startsWith("XX")
             || code.startsWith("42")

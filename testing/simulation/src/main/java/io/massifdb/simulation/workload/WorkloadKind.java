@@ -76,7 +76,9 @@ public enum WorkloadKind {
   /// One of the workloads of locks, constraints, DDL, copies and large writes, likewise.
   PREPARED_MIX,
   /// Rows that expire while they are extended, and while their jobs are paused and cancelled.
-  TTL;
+  TTL,
+  /// APPEND or RANGES, while large rows fill the disks and are deleted again.
+  FULL_DISKS;
 
   /// A workload with the details drawn.
   public Workload draw(SeededRandom random, boolean readCommitted) {
@@ -134,6 +136,9 @@ public enum WorkloadKind {
                   DDL_COLUMNS),
               random,
               readCommitted);
+      case FULL_DISKS ->
+          new FullDiskWorkload(
+              (random.chance(0.5) ? APPEND : RANGES).draw(random, readCommitted), !readCommitted);
       case TTL -> new TtlWorkload(isolation, random);
       case VECTORS -> new VectorWorkload(isolation, random);
       case MUTEX -> new MutexWorkload();
