@@ -253,8 +253,12 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
     loop.fitTo(room);
     if (room.isScarce()) {
       upkeep.followLowerTtl();
+      disks().allowCopies(room.copyBytes(services.engine().unflushedBytes()));
+    } else {
+      disks().allowCopies(Long.MAX_VALUE);
     }
-    return reclaim.step(room.isScarce(), room.reserveBytes());
+    // What is left of the reserve sets the pace of the compactions.
+    return reclaim.step(room.isScarce(), Math.min(room.reserveBytes(), room.availableBytes()));
   }
 
   /// See [RaftLoop#pause].

@@ -60,6 +60,11 @@ public interface Engine extends EngineReader, AutoCloseable {
   /// large ones leave the reserve alone.
   default void fitCompactions(long availableBytes, long reserveBytes) {}
 
+  /// Returns the size of the writes that will take space on the disk and do not yet.
+  default long unflushedBytes() {
+    return 0;
+  }
+
   /// Empty for an engine that keeps no files.
   default Optional<EngineStatistics> statistics() {
     return Optional.empty();

@@ -465,6 +465,18 @@ public final class RocksEngine implements Engine {
     }
   }
 
+  @Override
+  public long unflushedBytes() {
+    enter();
+    try {
+      return database.getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables");
+    } catch (RocksDBException e) {
+      throw failure("reading the store's properties failed", e);
+    } finally {
+      exit();
+    }
+  }
+
   /// Whether a family has so many files in level 0 that writes will soon stall.
   private boolean isCrowded() throws RocksDBException {
     for (ColumnFamilyHandle handle : handles) {

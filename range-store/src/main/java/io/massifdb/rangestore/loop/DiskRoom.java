@@ -23,6 +23,12 @@ public record DiskRoom(long availableBytes, long reserveBytes, boolean isScarce)
     return Math.min(STEP_BYTES_MAX, reserveBytes / STEPS_PER_RESERVE);
   }
 
+  /// What clean-ups may copy before the next measurement. They leave half of the room to the
+  /// compaction that frees the originals, and a little to the statements that free the disk.
+  public long copyBytes(long unflushedBytes) {
+    return (availableBytes - reserveBytes / STEPS_PER_RESERVE) / 2 - unflushedBytes;
+  }
+
   /// What a replica leaves free even for the sake of removals, so that its store can go on.
   long lastBytes() {
     return stepBytes();

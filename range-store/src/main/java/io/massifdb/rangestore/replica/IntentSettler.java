@@ -101,9 +101,11 @@ final class IntentSettler {
       if (page == null) {
         return;
       }
-      Request resolve = new Request.ResolveIntent(page, transaction, committedAt);
-      replica.awaitRoomFor(resolve, replica.settings().proposalWait());
-      List<Answer> answers = execute(List.of(resolve));
+      List<Request> resolve = List.of(new Request.ResolveIntent(page, transaction, committedAt));
+      if (!replica.awaitRoomFor(resolve, replica.settings().proposalWait())) {
+        continue;
+      }
+      List<Answer> answers = execute(resolve);
       if (answers.contains(new Answer.Done())) {
         rest = rest.from(page.end());
       } else if (!answers.isEmpty() && answers.getFirst() instanceof Answer.Partial(Key resume)) {

@@ -10,6 +10,7 @@ import io.massifdb.kvapi.MergeStep;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeId;
+import io.massifdb.kvapi.RangeStatistics;
 import io.massifdb.kvapi.ReplicaDescriptor;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
@@ -24,6 +25,7 @@ import io.massifdb.rangestore.concurrency.ConcurrencyControl;
 import io.massifdb.rangestore.evaluation.BatchCheck;
 import io.massifdb.rangestore.evaluation.Evaluator;
 import io.massifdb.rangestore.intents.IntentIndex;
+import io.massifdb.rangestore.intents.IntentLimits;
 import io.massifdb.rangestore.lease.LeaseState;
 import io.massifdb.rangestore.lease.LeaseStateKeeper;
 import io.massifdb.rangestore.lease.LeaseTargets;
@@ -258,8 +260,14 @@ public final class Replica {
     if (header != null && header.needsSnapshot() && !header.isBeginning()) {
       return SnapshotDraw.execute(this, batch, header);
     }
-    if (!batch.requests().isEmpty()) {
-      awaitRoomFor(batch.requests().getFirst(), Duration.ofMillis(batch.budgetMillis()));
+    List<Request> requests = batch.requests();
+    if (!awaitRoomFor(requests, Duration.ofMillis(batch.budgetMillis()))
+        && requests.stream().allMatch(Request.ResolveIntent.class::isInstance)
+        && requests.getFirst() instanceof Request.ResolveIntent resolve) {
+      // The sender gives up, so the range goes on by itself when there is room.
+      settler.start(resolve.transaction(), resolve.committedAt());
+      Answer refusal = new Answer.Refused(Answer.Reason.DEADLINE, "the disk has no room yet");
+      return new BatchResult.Answers(Collections.nCopies(requests.size(), refusal));
     }
     ResolutionPage page = ResolutionPage.of(batch, applier.intents());
     if (page != null) {
@@ -269,21 +277,37 @@ public final class Replica {
     return packed == null ? weighed(batch, null) : packed.fold(weighed(packed.expanded(), packed));
   }
 
-  /// Delays the resolution of a committed span, which copies its values, while a replica on a
-  /// scarce disk has not compacted away the earlier intents. Call it before taking any latch.
-  void awaitRoomFor(Request request, Duration budget) {
-    if (request instanceof Request.ResolveIntent resolve
-        && resolve.committedAt() != null
-        && !resolve.span().isPoint()) {
-      Duration patience = Collections.min(List.of(DiskPressure.DELAY_MAX, budget.dividedBy(2)));
-      RangeDescriptor range = descriptor().orElse(null);
-      try {
-        if (range != null) {
-          services.disks().awaitCompactions(range, services.clock(), patience);
-        }
-      } catch (InterruptedException _) {
-        Thread.currentThread().interrupt();
+  /// Delays the resolution of a committed span or of many keys, which copies their values, until
+  /// the disk has room for that. A span also waits while a replica on a scarce disk has not
+  /// compacted away the earlier intents. Call it before taking any latch.
+  ///
+  /// @return false if this store has no room for the copies
+  boolean awaitRoomFor(List<Request> requests, Duration budget) {
+    if (requests.isEmpty()
+        || !(requests.getFirst() instanceof Request.ResolveIntent resolve)
+        || resolve.committedAt() == null
+        || (resolve.span().isPoint() && requests.size() <= services.intents().limits().many())) {
+      return true;
+    }
+    RangeState state = applier.stateOrNull();
+    if (state == null) {
+      return true;
+    }
+    Deadline deadline = Deadline.in(services.clock(), budget.dividedBy(2));
+    DiskPressure disks = services.disks();
+    RangeStatistics statistics = state.statistics();
+    long held = statistics.isEstimate() ? Long.MAX_VALUE : statistics.intentBytes();
+    try {
+      if (!resolve.span().isPoint()) {
+        disks.awaitCompactions(
+            state.descriptor(), services.clock(), deadline.remainingUpTo(DiskPressure.DELAY_MAX));
       }
+      // A replica without the lease will redirect the request.
+      return !isLeaseholder()
+          || disks.awaitRoomToCopy(Math.min(held, IntentLimits.PAGE_BYTES), deadline);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return true;
     }
   }
 

@@ -373,6 +373,12 @@ final class SimulatedMachine {
     return diskFails ? null : brokenBecause;
   }
 
+  /// Ends a node that cannot go on, as an operator does who has removed the cause.
+  void crashAfterTrouble() {
+    crash();
+    brokenBecause = null;
+  }
+
   /// Boots; with `initialise` the node also writes the cluster's first catalog.
   void start(boolean initialise) {
     lives++;

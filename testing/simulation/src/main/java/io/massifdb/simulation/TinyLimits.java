@@ -51,7 +51,8 @@ final class TinyLimits {
     return settings
         .withDefault(RepairSettings.RESERVE_MAX, RESERVE_BYTES)
         .withLog(new LogSettings(64 << 10, 32 << 10, 256 << 10, 4, 2))
-        .withLoop(settings.loop().withLimits(512 << 10, 128 << 10, Duration.ofSeconds(1), 16 << 10));
+        .withLoop(
+            settings.loop().withLimits(512 << 10, 128 << 10, Duration.ofSeconds(1), 16 << 10));
   }
 
   /// A pool's combiner calls the oracle at most every 1 to 16 ms.

@@ -89,6 +89,28 @@ class SimulationTest {
     assertThat(outcome.faults()).anyMatch(fault -> fault.contains("NEW_ADDRESSES"));
   }
 
+  /// Each run fills its disks and frees them, if need be after the faults.
+  @Test
+  @Tag("slow")
+  void disksFillUpUnderFaultsAndDeletesFreeThem() {
+    int refusals = 0;
+    for (long seed = 1; seed <= 5; seed++) {
+      Outcome outcome =
+          Simulation.run(
+              new SimulationSettings(
+                  seed,
+                  WorkloadKind.FULL_DISKS,
+                  SimulationSettings.FAULTS,
+                  InjectedBug.NONE,
+                  Set.of(),
+                  Focus.NONE,
+                  null));
+      assertThat(outcome.failure()).as(outcome.report()).isEmpty();
+      refusals += outcome.probes().getOrDefault(Probe.DISK_FULL, 0);
+    }
+    assertThat(refusals).isPositive();
+  }
+
   @Test
   @Tag("slow")
   void rangesReturnToANodeWithSlowWorkers() {

@@ -8,11 +8,16 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.admission.AdmissionSettings;
 import io.massifdb.rangestore.HistorySettings;
+import io.massifdb.rangestore.Store;
 import io.massifdb.rangestore.log.LogSettings;
 import io.massifdb.server.node.NodeSettings;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,13 +36,13 @@ class SmallDisksTest {
   private SimulatedClient client;
 
   /// @param groupLogBytes a replica that is further behind gets a snapshot
-  private static NodeSettings settings(long groupLogBytes) {
+  private static NodeSettings settings(Duration flushInterval, long groupLogBytes) {
     NodeSettings usual = NodeSettings.DEFAULT;
     return usual
         .withAdmission(AdmissionSettings.forProcessors(2))
         .withDefault(RepairSettings.RESERVE_MAX, RESERVE)
         .withLog(new LogSettings(128 << 10, 64 << 10, MIB, 4, 2))
-        .withLoop(usual.loop().withLimits(groupLogBytes, MIB / 4, Duration.ofSeconds(1), 64 << 10))
+        .withLoop(usual.loop().withLimits(groupLogBytes, MIB / 4, flushInterval, 64 << 10))
         .withMvcc(usual.mvcc().withHistory(new HistorySettings(Duration.ofSeconds(10), 1_000, 50)))
         .withTransactions(usual.transactions().withBuffer(64 << 10));
   }
@@ -128,11 +133,15 @@ class SmallDisksTest {
     });
   }
 
-  @Test
-  void nodesWhoseDisksOthersHaveFilledStartAndCanBeFreed() {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void nodesWhoseDisksOthersHaveFilledStartAndCanBeFreed(boolean withBallast) {
     play(() -> {
       load(2_000);
       machines.forEach(SimulatedMachine::crash);
+      if (!withBallast) {
+        machines.forEach(machine -> machine.disk().delete("ballast"));
+      }
       machines.forEach(machine -> machine.leaveFree(0));
       machines.forEach(machine -> machine.start(false));
       await(world.cluster()::isServing);
@@ -141,6 +150,63 @@ class SmallDisksTest {
       assertThat(count()).isEqualTo(2_000);
       client.query("DROP TABLE t");
       await(() -> leastFree() > RESERVE + RESERVE / 2);
+    });
+  }
+
+  /// With so many free bytes the log does not open, or its entries cannot be applied.
+  @ParameterizedTest
+  @ValueSource(longs = {0, 40_000})
+  void aStartThatDoesNotFitSaysHowMuchToFreeAndLosesNothing(long freeBytes) {
+    play(
+        Duration.ofHours(1),
+        MIB / 2,
+        () -> {
+          load(75);
+          SimulatedMachine full = machines.getLast();
+          full.engine().crash();
+          full.crash();
+          leaveNothingToGiveBack(full, freeBytes);
+          full.start(false);
+          world.sleep(Duration.ofSeconds(2));
+          Matcher advice =
+              Pattern.compile("free (\\d+) bytes").matcher(String.valueOf(full.trouble()));
+          assertThat(advice.find()).as(full.trouble()).isTrue();
+
+          full.crashAfterTrouble();
+          full.leaveFree(full.freeBytes() + Long.parseLong(advice.group(1)));
+          machines.get(1).crash();
+          full.start(false);
+          await(() -> full.sql().isServing());
+          client = world.connect(full, "again");
+          assertThat(count()).isEqualTo(75);
+        });
+  }
+
+  private static void leaveNothingToGiveBack(SimulatedMachine machine, long freeBytes) {
+    machine.disk().delete("ballast");
+    try {
+      var _ = Store.shrinkLog(machine.disk(), LogSettings.DEFAULT);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    machine.leaveFree(freeBytes);
+  }
+
+  @Test
+  void aResolutionThatHasNoRoomWaitsForItAndStopsNoNode() {
+    play(() -> {
+      load(1_000);
+      client.query("BEGIN");
+      client.query("UPDATE t SET v = repeat('y', 2000)");
+      world.sleep(Duration.ofSeconds(2));
+      leaveOnAll(RESERVE / 8);
+      client.query("COMMIT");
+      assertThat(leastFreeDuring(Duration.ofSeconds(8))).isPositive();
+      assertThat(client.query("SELECT count(*) FROM t WHERE v LIKE 'y%'").rows())
+          .containsExactly(List.of("1000"));
+
+      leaveOnAll(3 * RESERVE);
+      await(() -> machines.stream().allMatch(it -> it.replicas().getLast().intents() == 0));
     });
   }
 
@@ -250,15 +316,15 @@ class SmallDisksTest {
   }
 
   private void play(Runnable script) {
-    play(MIB / 2, script);
+    play(Duration.ofSeconds(1), MIB / 2, script);
   }
 
   private void playWithLongLogs(Runnable script) {
-    play(CAPACITY, script);
+    play(Duration.ofSeconds(1), CAPACITY, script);
   }
 
-  private void play(long groupLogBytes, Runnable script) {
-    world = new ScriptedCluster(3, settings(groupLogBytes));
+  private void play(Duration flushInterval, long groupLogBytes, Runnable script) {
+    world = new ScriptedCluster(3, settings(flushInterval, groupLogBytes));
     machines = world.cluster().machines();
     machines.forEach(machine -> machine.useSmallDisk(CAPACITY));
     world.play(() -> {

@@ -96,6 +96,11 @@ public final class BorrowedEngine implements Engine {
   }
 
   @Override
+  public long unflushedBytes() {
+    return engine.unflushedBytes();
+  }
+
+  @Override
   public long approximateBytes(Family family, byte[] lower, byte[] upper) {
     return engine.approximateBytes(family, lower, upper);
   }
