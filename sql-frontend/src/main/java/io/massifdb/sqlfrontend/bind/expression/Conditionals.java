@@ -40,13 +40,10 @@ final class Conditionals {
     List<Value> results = new ArrayList<>();
     for (Expr.When branch : choice.branches()) {
       Value test = expressions.bind(branch.test());
-      if (operand != null) {
-        OperatorCalls.requireBuiltIn("CASE", "=", operand, test, expressions.scope());
-      }
       tests.add(
           operand == null
               ? coercion.condition(test, "CASE/WHEN")
-              : new Comparisons(binding).binary("=", operand, test, branch.test().position()));
+              : matches(operand, test, branch.test().position()));
       results.add(expressions.bind(branch.result()));
     }
     Expr otherwise = choice.otherwise();
@@ -64,6 +61,17 @@ final class Conditionals {
     operands.add(coercion.implicit(results.getFirst(), type));
     return withoutSets(
         shared.around(binding.call(type, SqlStdOperatorTable.CASE, operands)), "CASE");
+  }
+
+  /// As in PostgreSQL, an untyped operand of CASE is text, and does not take the type of a WHEN. A
+  /// stored definition may still compare one with a value that is no string.
+  private RexNode matches(Value operand, Value test, int position) {
+    boolean isText =
+        operand.isUnknown()
+            && (test.type().kind().category() == 'S' || expressions.scope().isNewText());
+    Value left = isText ? Value.of(coercion.implicit(operand, SqlType.TEXT)) : operand;
+    OperatorCalls.requireBuiltIn("CASE", "=", left, test, expressions.scope());
+    return new Comparisons(binding).binary("=", left, test, position);
   }
 
   RexNode coalesce(List<Value> values) {

@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.bind.expression;
 
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.CommonType;
 import io.massifdb.expression.datatype.DataTypes;
@@ -122,8 +123,7 @@ final class Predicates {
     if (common != null) {
       var _ = Comparisons.resolve("=", List.of(common, common), in.position());
       List<Value> all = withFirst(left, together);
-      List<RexNode> operands =
-          expressions.coercion().implicit(all, Collections.nCopies(all.size(), common));
+      List<RexNode> operands = listOperands(all, common);
       tests.add(
           binding.call(
               SqlType.BOOLEAN, Operators.IN_LIST, new TidOperands(binding).checked("=", operands)));
@@ -138,6 +138,22 @@ final class Predicates {
       }
     }
     return operators.negatedIf(in.negated(), shared.around(operators.or(tests)));
+  }
+
+  /// `=` compares an exact number with a `real` as `double precision`, so the operand must not be
+  /// rounded to the items' type.
+  private List<RexNode> listOperands(List<Value> all, SqlType common) {
+    Value operand = all.getFirst();
+    Coercion coercion = expressions.coercion();
+    TypeKind kind = operand.type().kind();
+    boolean widens =
+        common.kind() == TypeKind.FLOAT4 && (kind.isInteger() || kind == TypeKind.NUMERIC);
+    if (!widens) {
+      return coercion.implicit(all, Collections.nCopies(all.size(), common));
+    }
+    List<Value> items =
+        Each.map(all.subList(1, all.size()), it -> Value.of(coercion.implicit(it, common)));
+    return coercion.implicit(withFirst(operand, items), Collections.nCopies(all.size(), SqlType.FLOAT8));
   }
 
   private void noteCompared(List<Value> items, SqlType operandType) {
