@@ -99,6 +99,9 @@ public final class IgnoredOptions {
               "a database with the encoding \"" + value + "\" is not supported")
           .withHint("Every database is encoded in UTF8. A client can set client_encoding.");
     }
+    if (name.equals("strategy") && !isOneOf(value, "default", "wal_log", "file_copy")) {
+      throw SqlException.invalidParameter("invalid create database strategy \"" + value + "\"");
+    }
     Ignored kind =
         switch (name) {
           case "strategy", "oid", "collation_version" -> Ignored.DATABASE_OPTION;
@@ -116,6 +119,16 @@ public final class IgnoredOptions {
           default -> null;
         };
     return notice(kind, "EXPLAIN option", name);
+  }
+
+  /// The value of a Boolean option of a command, which has fewer spellings than that of a setting.
+  ///
+  /// @throws SqlException 42601 for any other value
+  public static boolean isOn(String option, String value) {
+    if (!isOneOf(value, "true", "on", "1", "false", "off", "0")) {
+      throw new SqlException(SqlState.SYNTAX_ERROR, option + " requires a Boolean value");
+    }
+    return !isOff(value);
   }
 
   public static boolean isOff(String value) {

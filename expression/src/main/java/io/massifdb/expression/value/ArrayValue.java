@@ -1,5 +1,7 @@
 package io.massifdb.expression.value;
 
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +34,18 @@ public record ArrayValue(
     return copy.isEmpty()
         ? new ArrayValue(element, copy, List.of(), List.of())
         : new ArrayValue(element, copy, List.of(copy.size()), List.of(1));
+  }
+
+  /// Returns this array, unless a subscript is one that the text form of an array cannot have.
+  public ArrayValue requireBounds() {
+    for (int i = 0; i < dimensions.size(); i++) {
+      if ((long) lowerBounds.get(i) + dimensions.get(i) > Integer.MAX_VALUE) {
+        throw new SqlException(
+            SqlState.PROGRAM_LIMIT_EXCEEDED,
+            "array lower bound is too large: " + lowerBounds.get(i));
+      }
+    }
+    return this;
   }
 
   public int size() {

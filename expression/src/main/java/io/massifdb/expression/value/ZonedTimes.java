@@ -26,10 +26,16 @@ public final class ZonedTimes {
   /// @param time the local time of day in µs
   /// @param offset seconds east of Greenwich
   public static long of(long time, int offset) {
-    if (offset <= -OFFSET_BIAS || offset > OFFSET_BIAS) {
+    // PostgreSQL makes larger offsets, but refuses their text, so that no dump of them loads.
+    if (!isOffset(offset)) {
       throw new SqlException(
           SqlState.INVALID_TIME_ZONE_DISPLACEMENT_VALUE, "time zone displacement out of range");
     }
+    return packed(time, offset);
+  }
+
+  /// Checks nothing, since a stored value may have a larger offset than a new one.
+  private static long packed(long time, int offset) {
     return ((time - offset * DateTimes.MICROS_PER_SECOND) << OFFSET_BITS) | (OFFSET_BIAS - offset);
   }
 
@@ -66,7 +72,7 @@ public final class ZonedTimes {
   }
 
   public static long plus(long datum, long micros) {
-    return of(
+    return packed(
         Math.floorMod(time(datum) + micros % DateTimes.MICROS_PER_DAY, DateTimes.MICROS_PER_DAY),
         offset(datum));
   }
@@ -78,7 +84,7 @@ public final class ZonedTimes {
   }
 
   public static long round(long datum, int digits) {
-    return of(DateTimes.round(time(datum), digits), offset(datum));
+    return packed(DateTimes.round(time(datum), digits), offset(datum));
   }
 
   /// Returns the instant of this time on the given day.

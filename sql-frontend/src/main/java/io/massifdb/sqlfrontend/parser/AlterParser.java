@@ -123,7 +123,10 @@ final class AlterParser {
     if (in.word(1, "rename") || owner || in.word(1, "set")) {
       return new Ddl.Alter(ObjectKind.SEQUENCE, name, ifExists, List.of(action()));
     }
-    return new Ddl.AlterSequence(name, ifExists, new SequenceParser(statements).options());
+    if (in.at(QueryParser.EOF)) {
+      throw in.syntaxError(in.peek(1));
+    }
+    return new Ddl.AlterSequence(name, ifExists, new SequenceParser(statements).ownOptions());
   }
 
   private Statement table(ObjectKind kind) throws ParseException {

@@ -4,6 +4,7 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.ignored.IgnoredOptions;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
@@ -14,9 +15,23 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// Parses EXPLAIN, PREPARE, EXECUTE, DEALLOCATE and cursor statements.
 final class CursorParser {
+  private static final Set<String> EXPLAIN_SWITCHES =
+      Set.of(
+          "analyze",
+          "buffers",
+          "costs",
+          "generic_plan",
+          "memory",
+          "settings",
+          "summary",
+          "timing",
+          "verbose",
+          "wal");
+
   private final StatementParser statements;
   private final QueryParser in;
 
@@ -48,9 +63,14 @@ final class CursorParser {
     if (in.at(LPAREN) && !in.queryInParentheses()) {
       in.next();
       do {
-        String name = in.next().value;
+        String name = in.accept(ANALYSE) ? "analyze" : in.next().value;
         boolean bare = in.at(COMMA) || in.at(RPAREN);
-        options.put(name, bare ? "true" : statements.optionValue());
+        String value = bare ? "true" : statements.optionValue();
+        options.put(
+            name,
+            EXPLAIN_SWITCHES.contains(name)
+                ? Boolean.toString(IgnoredOptions.isOn(name, value))
+                : value);
       } while (in.accept(COMMA));
       in.expect(RPAREN);
     } else {
@@ -61,12 +81,7 @@ final class CursorParser {
         options.put("verbose", "true");
       }
     }
-    String analyze = options.remove("analyze");
-    boolean on =
-        analyze != null
-            && !analyze.equals("false")
-            && !analyze.equals("off")
-            && !analyze.equals("0");
+    boolean on = Boolean.parseBoolean(options.remove("analyze"));
     SqlToken first = in.peek(1);
     Statement statement = statements.statement();
     var _ = statements.heldText(first);
@@ -110,6 +125,8 @@ final class CursorParser {
     boolean noScroll = false;
     boolean binary = false;
     boolean hold = false;
+    boolean insensitive = false;
+    boolean asensitive = false;
     while (!in.word(1, "cursor")) {
       if (in.accept("binary")) {
         binary = true;
@@ -118,9 +135,16 @@ final class CursorParser {
         noScroll = true;
       } else if (in.accept("scroll")) {
         scroll = true;
-      } else if (!in.accept("insensitive") && !in.accept(ASYMMETRIC)) {
+      } else if (in.accept("insensitive")) {
+        insensitive = true;
+      } else {
         in.expect("asensitive");
+        asensitive = true;
       }
+    }
+    if (insensitive && asensitive) {
+      throw new SqlException(
+          SqlState.INVALID_CURSOR_DEFINITION, "cannot specify both ASENSITIVE and INSENSITIVE");
     }
     if (scroll && noScroll) {
       throw new SqlException(

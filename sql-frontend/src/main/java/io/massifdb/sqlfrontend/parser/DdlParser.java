@@ -195,10 +195,18 @@ final class DdlParser {
 
   /// WITH (name = value, ...): names in lower case, values as text.
   Map<String, String> options() throws ParseException {
+    return options(false);
+  }
+
+  /// @param reset whether the list follows RESET, which would drop a value that was meant to be set
+  Map<String, String> options(boolean reset) throws ParseException {
     Map<String, String> options = new LinkedHashMap<>();
     in.expect(LPAREN);
     do {
       String name = statements.name().toString();
+      if (reset && in.at(EQ)) {
+        throw in.invalid("RESET must not include values for parameters", in.peek(1));
+      }
       String value = in.accept(EQ) ? statements.optionValue() : "true";
       if (options.put(name, value) != null) {
         throw new SqlException(

@@ -46,9 +46,9 @@ final class ExtensionParser {
     String version = null;
     while (true) {
       if (in.accept("schema")) {
-        schema = statements.word();
+        schema = StatementParser.requireNoConflict(schema, statements.word());
       } else if (in.accept("version")) {
-        version = statements.optionValue();
+        version = StatementParser.requireNoConflict(version, statements.optionValue());
       } else if (!in.accept("cascade")) { // CASCADE has no effect: no extension requires another.
         break;
       }

@@ -82,7 +82,11 @@ final class IgnoredClauses {
 
   /// Reads the option list of a table, an index or a key after WITH, SET or RESET.
   Map<String, String> storageParameters() throws ParseException {
-    Map<String, String> options = new DdlParser(statements).options();
+    return storageParameters(false);
+  }
+
+  Map<String, String> storageParameters(boolean reset) throws ParseException {
+    Map<String, String> options = new DdlParser(statements).options(reset);
     judge(options, IgnoredClauses::relationParameter);
     return options;
   }
@@ -108,7 +112,7 @@ final class IgnoredClauses {
     Declaration declared =
         switch (verb.value) {
           case "set" -> set();
-          case "reset" -> new Declaration.Parameters(storageParameters(), true);
+          case "reset" -> new Declaration.Parameters(storageParameters(true), true);
           case "cluster" -> {
             in.expect(ON);
             add(Ignored.CLUSTER.of("CLUSTER ON"));
@@ -188,7 +192,7 @@ final class IgnoredClauses {
 
   private Declaration.ColumnOption columnOption(boolean reset) throws ParseException {
     if (in.at(LPAREN)) {
-      Map<String, String> options = new DdlParser(statements).options();
+      Map<String, String> options = new DdlParser(statements).options(reset);
       options.keySet().forEach(name -> add(Ignored.STATISTICS_OPTION.of("column option", name)));
       return new Declaration.Options(options, reset);
     }

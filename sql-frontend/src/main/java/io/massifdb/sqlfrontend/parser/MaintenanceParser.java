@@ -88,6 +88,9 @@ final class MaintenanceParser {
     if (options.contains("full") && !analyzes && given.contains(BUFFER_LIMIT)) {
       throw unsupported("BUFFER_USAGE_LIMIT cannot be specified for VACUUM FULL");
     }
+    if (options.contains("full")) {
+      requireFitForFull(options);
+    }
     if (options.contains("only_database_stats")) {
       if (!tables.isEmpty()) {
         throw unsupported("ONLY_DATABASE_STATS cannot be specified with a list of tables");
@@ -101,8 +104,21 @@ final class MaintenanceParser {
         : new Utility.Upkeep("VACUUM", tables, null);
   }
 
+  private void requireFitForFull(Set<String> options) {
+    if (options.contains("parallel")) {
+      throw unsupported("VACUUM FULL cannot be performed in parallel");
+    }
+    if (options.contains("disable_page_skipping")) {
+      throw unsupported("VACUUM option DISABLE_PAGE_SKIPPING cannot be used with FULL");
+    }
+    if (given.contains("process_toast") && !options.contains("process_toast")) {
+      throw unsupported("PROCESS_TOAST required with VACUUM FULL");
+    }
+  }
+
   Statement cluster() throws ParseException {
     options("verbose");
+    requireKnown("CLUSTER", Set.of("verbose"));
     statements.ignored.add(Ignored.CLUSTER.of("CLUSTER"));
     if (in.at(EOF)) {
       return new Utility.Upkeep("CLUSTER");
@@ -131,6 +147,8 @@ final class MaintenanceParser {
         given.add(name);
         if (value == null || !IgnoredOptions.isOff(value)) {
           on.add(name);
+        } else {
+          on.remove(name);
         }
       } while (in.accept(COMMA));
       in.expect(RPAREN);
@@ -161,11 +179,12 @@ final class MaintenanceParser {
             SqlState.INVALID_PARAMETER_VALUE,
             "BUFFER_USAGE_LIMIT option must be 0 or between 128 kB and 16777216 kB");
       }
-    } else if (!name.equals("parallel")
-        && !(name.equals("index_cleanup") && "auto".equalsIgnoreCase(value))
-        && value != null
-        && !value.matches("(?i)true|false|on|off|0|1")) {
-      throw syntax(name + " requires a Boolean value");
+    } else if (name.equals("parallel")) {
+      if (value == null || !value.matches("\\d{1,4}") || Integer.parseInt(value) > 1024) {
+        throw syntax("parallel option requires a value between 0 and 1024");
+      }
+    } else if (value != null && !(name.equals("index_cleanup") && value.equalsIgnoreCase("auto"))) {
+      var _ = IgnoredOptions.isOn(name, value);
     }
   }
 

@@ -102,7 +102,7 @@ final class PolicyParser {
     boolean reset = in.next().is("reset");
     Map<RowSecurity.Option, Boolean> switches = new EnumMap<>(RowSecurity.Option.class);
     TableProperties.CheckOption check = null;
-    Map<String, String> options = new DdlParser(statements).options();
+    Map<String, String> options = new DdlParser(statements).options(reset);
     for (Map.Entry<String, String> given : options.entrySet()) {
       RowSecurity.Option option = VIEW_OPTIONS.get(given.getKey());
       if (option != null) {

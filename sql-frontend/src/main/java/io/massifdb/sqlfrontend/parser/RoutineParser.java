@@ -7,6 +7,7 @@ import io.massifdb.catalog.routine.RoutineBody;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.ignored.Ignored;
+import io.massifdb.expression.ignored.IgnoredOptions;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.tree.Ddl;
@@ -257,7 +258,11 @@ final class RoutineParser {
           skipValue();
         }
         case "basetype" -> parameters.add(new Parameter("", null, signatures.type(), null));
-        case "initcond", "parallel", "finalfunc_extra" ->
+        case "finalfunc_extra" -> {
+          boolean extra = !given || IgnoredOptions.isOn(word.value, statements.optionValue());
+          put(word.value, Boolean.toString(extra), word);
+        }
+        case "initcond", "parallel" ->
             put(word.value, given ? statements.optionValue() : "true", word);
         default ->
             throw in.unsupported(

@@ -6,6 +6,7 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Ddl.SequenceOptions;
@@ -26,6 +27,7 @@ final class SequenceParser {
   private @Nullable Long maximum;
   private @Nullable Long cache;
   private @Nullable Boolean cycle;
+  private @Nullable Boolean logged;
   private @Nullable SqlIdentifier ownedBy;
   private @Nullable SqlIdentifier sequenceName;
   private boolean noMinimum;
@@ -42,7 +44,19 @@ final class SequenceParser {
     in.expect("sequence");
     boolean ifNotExists = statements.ifNotExists();
     SqlIdentifier name = statements.name();
-    return new Ddl.CreateSequence(name, temporary, unlogged, ifNotExists, options());
+    return new Ddl.CreateSequence(name, temporary, unlogged, ifNotExists, ownOptions());
+  }
+
+  /// The options of a statement that names the sequence itself, and not an identity column.
+  SequenceOptions ownOptions() throws ParseException {
+    SqlToken first = in.peek(1);
+    SequenceOptions options = options();
+    if (sequenceName != null || logged != null) {
+      throw in.invalid(
+          "invalid sequence option " + (logged == null ? "SEQUENCE NAME" : "LOGGED or UNLOGGED"),
+          first);
+    }
+    return options;
   }
 
   SequenceOptions options() throws ParseException {
@@ -101,7 +115,8 @@ final class SequenceParser {
       in.expect("name");
       sequenceName = name(sequenceName);
     } else if (in.word(1, "logged") || in.word(1, "unlogged")) {
-      if (in.next().is("unlogged")) {
+      logged = requireNoConflict(logged, in.next().is("logged"));
+      if (!logged) {
         statements.ignored.add(Ignored.UNLOGGED.of("UNLOGGED"));
       }
     } else if (in.accept("restart")) {

@@ -257,6 +257,9 @@ final class TableParser {
     while (constraint(state)) {
       // Everything happens in the condition.
     }
+    if (state.serial) {
+      state.nullable = nullability(state, false, in.peek(0));
+    }
     if (state.noInherit
         && (state.inherits
             || state.serial
@@ -273,7 +276,7 @@ final class TableParser {
         state.serial,
         state.filling,
         state.sequence,
-        state.serial ? Boolean.FALSE : state.nullable,
+        state.nullable,
         state.defaultValue,
         List.copyOf(state.constraints),
         state.storage);
@@ -283,6 +286,7 @@ final class TableParser {
     final SqlIdentifier name;
     SqlType type;
     boolean serial;
+    boolean collated;
     ColumnDescriptor.Filling filling = ColumnDescriptor.Filling.DEFAULT;
     Ddl.@Nullable SequenceOptions sequence;
     List<Declaration.ColumnOption> storage = List.of();
@@ -329,11 +333,11 @@ final class TableParser {
       }
       case DEFAULT_ -> {
         in.next();
-        if (column.defaultValue != null || column.filling != ColumnDescriptor.Filling.DEFAULT) {
+        if (column.defaultValue != null || column.serial) {
           throw in.invalid(
               (column.filling.isGenerated()
                       ? "both default and generation expression specified for column \""
-                      : column.serial
+                      : column.filling.isIdentity()
                           ? "both default and identity specified for column \""
                           : "multiple default values specified for column \"")
                   + column.name.getSimple()
@@ -346,6 +350,10 @@ final class TableParser {
           column.constraints.add(ConstraintParser.ofColumn(statements, name, column.name));
       case COLLATE -> {
         in.next();
+        if (column.collated) {
+          throw in.invalid("multiple COLLATE clauses not allowed", first);
+        }
+        column.collated = true;
         column.type = CollationParser.collated(column.type, in);
       }
       case DEFERRABLE, INITIALLY ->
@@ -388,7 +396,13 @@ final class TableParser {
             ? ColumnDescriptor.Filling.IDENTITY_ALWAYS
             : ColumnDescriptor.Filling.IDENTITY_BY_DEFAULT;
     boolean identity = in.accept("identity");
-    if (column.defaultValue != null) {
+    if (identity && column.filling.isIdentity()) {
+      throw in.invalid(
+          "multiple identity specifications for column \"" + column.name.getSimple() + "\"",
+          in.peek(0));
+    }
+    // A serial type brings its own default.
+    if (column.defaultValue != null || (column.serial && !column.filling.isIdentity())) {
       throw in.invalid(
           (identity
                   ? "both default and identity specified for column \""
@@ -431,6 +445,10 @@ final class TableParser {
     }
     SqlToken first = in.peek(1);
     Ddl.SequenceOptions options = new SequenceParser(statements).options();
+    // The column's type is that of its sequence.
+    if (options.type() != null) {
+      throw StatementParser.conflictingOptions();
+    }
     if (options.restart() || options.ownedBy() != null) {
       throw in.unsupported("RESTART or OWNED BY in the definition of an identity column", first);
     }

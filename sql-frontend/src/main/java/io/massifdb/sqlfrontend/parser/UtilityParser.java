@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.parser;
 
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
+import io.massifdb.expression.SqlException;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
@@ -105,6 +106,14 @@ final class UtilityParser {
       do {
         String name = in.next().value;
         boolean bare = in.at(COMMA) || in.at(RPAREN);
+        if (name.startsWith("force_") && !in.at(LPAREN) && !in.at(STAR)) {
+          throw SqlException.invalidParameter(
+              "argument to option \"" + name + "\" must be a list of column names");
+        }
+        // Without this check, the text `true` would stand for NULL or for the default.
+        if (bare && (name.equals("null") || name.equals("default"))) {
+          throw in.invalid(name + " requires a parameter", in.peek(0));
+        }
         options.merge(name, bare ? "true" : optionValue(), StatementParser::requireNoConflict);
       } while (in.accept(COMMA));
       in.expect(RPAREN);

@@ -169,7 +169,7 @@ public final class ArrayType implements DataType {
     }
     return count == 0
         ? new ArrayValue(type.elementType(), values, List.of(), List.of())
-        : new ArrayValue(type.elementType(), values, dimensions, lowerBounds);
+        : new ArrayValue(type.elementType(), values, dimensions, lowerBounds).requireBounds();
   }
 
   static @Nullable Object readElement(ByteReader in, SqlType type, TextEncoding encoding) {

@@ -80,7 +80,13 @@ public final class ShapeFunctions {
         "point(float8,float8) point", (a, _) -> Shapes.datum(new Point(real(a, 0), real(a, 1))));
     registry.strict(
         "circle(point,float8) circle",
-        (a, site) -> Shapes.datum(new Circle((Point) shape(a, 0, site.arguments()), real(a, 1))));
+        (a, site) -> {
+          // PostgreSQL makes such a circle, but refuses its text, so that no dump of it loads.
+          if (real(a, 1) < 0) {
+            throw SqlException.invalidParameter("the radius of a circle cannot be negative");
+          }
+          return Shapes.datum(new Circle((Point) shape(a, 0, site.arguments()), real(a, 1)));
+        });
     registry.strict(
         "polygon(int4,circle) polygon",
         (a, site) ->

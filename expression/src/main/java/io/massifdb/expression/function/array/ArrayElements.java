@@ -33,7 +33,8 @@ public final class ArrayElements {
     List<Integer> subscripts = subscripts(a, 2);
     if (!(a[0] instanceof ArrayValue array) || array.isEmpty()) {
       List<Integer> ones = Collections.nCopies(subscripts.size(), 1);
-      return new ArrayValue(element, Collections.singletonList(a[1]), ones, subscripts);
+      return new ArrayValue(element, Collections.singletonList(a[1]), ones, subscripts)
+          .requireBounds();
     }
     if (array.dimensions().size() != subscripts.size()) {
       throw wrongSubscripts();
@@ -56,7 +57,8 @@ public final class ArrayElements {
     int missing = (int) (high - low + 1 - values.size());
     values = missing > 0 ? values.plus(Collections.nCopies(missing, null)) : values;
     values = values.with(subscript - low, value);
-    return new ArrayValue(array.element(), values, List.of(values.size()), List.of(low));
+    return new ArrayValue(array.element(), values, List.of(values.size()), List.of(low))
+        .requireBounds();
   }
 
   private static ArrayValue inTable(
@@ -88,7 +90,8 @@ public final class ArrayElements {
     }
     return count == 0
         ? ArrayValue.of(element, List.of())
-        : new ArrayValue(element, Collections.nCopies((int) count, a[0]), dimensions, bounds);
+        : new ArrayValue(element, Collections.nCopies((int) count, a[0]), dimensions, bounds)
+            .requireBounds();
   }
 
   private static List<Integer> perDimension(@Nullable Object argument) {

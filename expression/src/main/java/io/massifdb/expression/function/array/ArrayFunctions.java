@@ -320,7 +320,7 @@ public final class ArrayFunctions {
           SqlState.ARRAY_SUBSCRIPT_ERROR, "cannot concatenate incompatible arrays");
     }
     List<Integer> bounds = a.dimensions().size() == depth ? a.lowerBounds() : b.lowerBounds();
-    return new ArrayValue(site.result().elementType(), values, dimensions, bounds);
+    return new ArrayValue(site.result().elementType(), values, dimensions, bounds).requireBounds();
   }
 
   private static void registerText(FunctionRegistry registry) {

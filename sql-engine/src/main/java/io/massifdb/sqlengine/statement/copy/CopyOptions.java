@@ -4,6 +4,7 @@ import static io.massifdb.expression.SqlException.invalidParameter;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.ignored.IgnoredOptions;
 import io.massifdb.expression.text.TextEncoding;
 import java.util.Arrays;
 import java.util.List;
@@ -53,7 +54,10 @@ public record CopyOptions(
     boolean csv = format.equals("csv");
     for (String name : given.keySet()) {
       switch (name) {
-        case "format", "freeze", "delimiter", "null", "header", "encoding" -> {}
+        case "format", "delimiter", "null", "header", "encoding" -> {}
+        case "freeze" -> {
+          var _ = freezes(given);
+        }
         case "default", "on_error", "reject_limit", "log_verbosity" -> {}
         case "quote", "escape", "force_quote", "force_not_null", "force_null" -> {
           if (!csv) {
@@ -79,6 +83,13 @@ public record CopyOptions(
             "NULL specification and DEFAULT specification cannot be the same");
       }
     }
+    String headerChoice = given.getOrDefault("header", "false");
+    boolean matchHeader = headerChoice.equalsIgnoreCase("match");
+    boolean header = matchHeader || IgnoredOptions.isOn("header", headerChoice);
+    if (header && format.equals("binary")) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "cannot specify HEADER in BINARY mode");
+    }
     TextEncoding encoding =
         TextEncoding.named(
             given.getOrDefault("encoding", client.name()),
@@ -89,8 +100,8 @@ public record CopyOptions(
         delimiter,
         nullString,
         defaultString,
-        isTrue(given.getOrDefault("header", "false")),
-        "match".equals(given.get("header")),
+        header,
+        matchHeader,
         quote,
         one(given.getOrDefault("escape", String.valueOf(quote)), "escape"),
         list(given.get("force_quote")),
@@ -100,15 +111,32 @@ public record CopyOptions(
         ErrorOptions.of(given, format.equals("binary")));
   }
 
+  /// Like [#of], and refuses the option that only COPY TO has.
+  static CopyOptions ofInput(Map<String, String> given, TextEncoding client) {
+    CopyOptions options = of(given, client);
+    if (!options.forceQuote.isEmpty()) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "COPY FORCE_QUOTE cannot be used with COPY FROM");
+    }
+    return options;
+  }
+
   /// Like [#of], and refuses the options that only COPY FROM has.
   static CopyOptions ofOutput(Map<String, String> given, TextEncoding client) {
     if (given.containsKey("on_error")) {
       throw invalidParameter("COPY ON_ERROR cannot be used with COPY TO");
     }
     CopyOptions options = of(given, client);
-    if (options.forceNotNull.equals(ALL) || options.forceNull.equals(ALL)) {
-      String name = options.forceNotNull.equals(ALL) ? "FORCE_NOT_NULL" : "FORCE_NULL";
+    if (!options.forceNotNull.isEmpty() || !options.forceNull.isEmpty()) {
+      String name = options.forceNotNull.isEmpty() ? "FORCE_NULL" : "FORCE_NOT_NULL";
       throw invalidParameter("COPY " + name + " cannot be used with COPY TO");
+    }
+    if (freezes(given)) {
+      throw invalidParameter("COPY FREEZE cannot be used with COPY TO");
+    }
+    if (options.matchHeader) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "cannot use \"match\" with HEADER in COPY TO");
     }
     if (options.defaultString != null) {
       throw new SqlException(
@@ -157,6 +185,10 @@ public record CopyOptions(
 
   private static void requireColumns(String option, List<String> named, List<String> copied) {
     for (String name : named.equals(ALL) ? List.<String>of() : named) {
+      if (named.indexOf(name) != named.lastIndexOf(name)) {
+        throw new SqlException(
+            SqlState.DUPLICATE_COLUMN, "column \"" + name + "\" specified more than once");
+      }
       if (!copied.contains(name)) {
         throw new SqlException(
             SqlState.INVALID_COLUMN_REFERENCE,
@@ -173,14 +205,8 @@ public record CopyOptions(
     return names == null ? List.of() : Arrays.asList(names.split(",", -1));
   }
 
-  private static boolean isTrue(String value) {
-    return switch (value) {
-      case "true", "on", "1", "match" -> true;
-      case "false", "off", "0" -> false;
-      default ->
-          throw new SqlException(
-              SqlState.SYNTAX_ERROR, "header requires a Boolean value or \"match\"");
-    };
+  private static boolean freezes(Map<String, String> given) {
+    return IgnoredOptions.isOn("freeze", given.getOrDefault("freeze", "false"));
   }
 
   private static char one(String text, String option) {

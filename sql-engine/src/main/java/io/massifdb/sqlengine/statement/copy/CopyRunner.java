@@ -75,7 +75,7 @@ public final class CopyRunner {
       throw new SqlException(
           SqlState.WRONG_OBJECT_TYPE, "cannot copy to view \"" + table.name() + "\"");
     }
-    CopyOptions options = CopyOptions.of(copy.options(), writer.encoding());
+    CopyOptions options = CopyOptions.ofInput(copy.options(), writer.encoding());
     CopyIn started =
         load(
             table,

@@ -53,14 +53,21 @@ public final class Explainer {
     }
     explain.options().forEach(Explainer::check);
     this.json = isJson(explain);
-    this.costs = isOn(explain.options().getOrDefault("costs", "true"));
+    this.costs = Boolean.parseBoolean(explain.options().getOrDefault("costs", "true"));
     this.summary =
-        isOn(explain.options().getOrDefault("summary", Boolean.toString(explain.analyze())));
+        Boolean.parseBoolean(
+            explain.options().getOrDefault("summary", Boolean.toString(explain.analyze())));
     this.generic = isGeneric(explain);
     this.serialize = serializedAs(explain.options().getOrDefault("serialize", "none"));
     if (generic && explain.analyze()) {
       throw SqlException.invalidParameter(
           "EXPLAIN options ANALYZE and GENERIC_PLAN cannot be used together");
+    }
+    for (String measured : List.of("wal", "timing")) {
+      if (Boolean.parseBoolean(explain.options().get(measured)) && !explain.analyze()) {
+        throw SqlException.invalidParameter(
+            "EXPLAIN option " + measured.toUpperCase(Locale.ROOT) + " requires ANALYZE");
+      }
     }
     if (!serialize.equals("none") && !explain.analyze()) {
       throw SqlException.invalidParameter("EXPLAIN option SERIALIZE requires ANALYZE");
@@ -96,7 +103,7 @@ public final class Explainer {
       case "generic_plan", "serialize" -> {}
       case "memory" -> {
         // The planner has no memory of its own whose size could be told.
-        if (isOn(value)) {
+        if (Boolean.parseBoolean(value)) {
           throw new SqlException(
               SqlState.FEATURE_NOT_SUPPORTED, "EXPLAIN option MEMORY is not supported");
         }
@@ -107,16 +114,9 @@ public final class Explainer {
     }
   }
 
-  private static boolean isOn(String value) {
-    return switch (value.toLowerCase(Locale.ROOT)) {
-      case "false", "off", "0" -> false;
-      default -> true;
-    };
-  }
-
   /// Whether the statement is planned without the values of its parameters.
   public static boolean isGeneric(Utility.Explain explain) {
-    return isOn(explain.options().getOrDefault("generic_plan", "false"));
+    return Boolean.parseBoolean(explain.options().getOrDefault("generic_plan", "false"));
   }
 
   private static boolean isJson(Utility.Explain explain) {

@@ -2,11 +2,11 @@ package io.massifdb.sqlfrontend.bind.expression;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.CommonType;
 import io.massifdb.expression.datatype.DataTypes;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.algebra.Operators;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.ColumnRewriter;
@@ -153,7 +153,8 @@ final class Predicates {
     }
     List<Value> items =
         Each.map(all.subList(1, all.size()), it -> Value.of(coercion.implicit(it, common)));
-    return coercion.implicit(withFirst(operand, items), Collections.nCopies(all.size(), SqlType.FLOAT8));
+    return coercion.implicit(
+        withFirst(operand, items), Collections.nCopies(all.size(), SqlType.FLOAT8));
   }
 
   private void noteCompared(List<Value> items, SqlType operandType) {
