@@ -80,8 +80,10 @@ public record SchemaChange(CatalogSnapshot catalog, List<Effect> effects) {
   /// the tables below it must move to the tenant groups in which they now belong.
   public record Regroup(long tableId) implements Effect {}
 
-  /// A sequence that restarts at the value.
-  public record Restart(SequenceDescriptor sequence, long value) implements Effect {}
+  /// A sequence whose position belongs to the transaction from now on.
+  ///
+  /// @param value the next value; null if the sequence goes on from where it stands
+  public record Restart(SequenceDescriptor sequence, @Nullable Long value) implements Effect {}
 
   /// A message for the client.
   public record Notice(String sqlState, String message, @Nullable String detail) implements Effect {

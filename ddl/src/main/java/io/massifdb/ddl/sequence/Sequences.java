@@ -133,7 +133,18 @@ public final class Sequences {
     if (owner != null) {
       changed = owned(changed, owner, context);
     }
-    return stored(changed, options, context);
+    SchemaChange change = stored(changed, options, context);
+    // If draws under the new rules outlasted a rollback, the old rules could repeat values.
+    return options.restart() || countAlike(sequence, changed)
+        ? change
+        : change.with(new SchemaChange.Restart(changed, null));
+  }
+
+  private static boolean countAlike(SequenceDescriptor one, SequenceDescriptor other) {
+    return one.increment() == other.increment()
+        && one.minimum() == other.minimum()
+        && one.maximum() == other.maximum()
+        && one.cycle() == other.cycle();
   }
 
   private static SchemaChange stored(
@@ -143,6 +154,11 @@ public final class Sequences {
       return change;
     }
     long value = or(options.restartWith(), changed.start());
+    requireWithinLimits(value, changed);
+    return change.with(new SchemaChange.Restart(changed, value));
+  }
+
+  private static void requireWithinLimits(long value, SequenceDescriptor changed) {
     if (value < changed.minimum() || value > changed.maximum()) {
       throw invalidParameter(
           "RESTART value (%d) cannot be %s than %s (%d)"
@@ -152,7 +168,6 @@ public final class Sequences {
                   value < changed.minimum() ? "MINVALUE" : "MAXVALUE",
                   value < changed.minimum() ? changed.minimum() : changed.maximum()));
     }
-    return change.with(new SchemaChange.Restart(changed, value));
   }
 
   /// Returns the type whose limits NO MINVALUE and NO MAXVALUE mean. Where a sequence does not

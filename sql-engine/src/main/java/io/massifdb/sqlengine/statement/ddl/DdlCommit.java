@@ -118,6 +118,7 @@ public final class DdlCommit {
     for (DescriptorChange change : schema.catalog().changesSince(before)) {
       SchemaWork.Restart restart = schema.restartOf(change.descriptor().id());
       if (restart != null
+          && restart.hasPosition()
           && change.after() instanceof SequenceDescriptor sequence
           && version.confirmActive(FormatFeature.SEQUENCE_RESTARTS)) {
         schema.change(
@@ -150,7 +151,9 @@ public final class DdlCommit {
       // Restart sequences first, because publishing may wait for other transactions or be
       // cancelled.
       for (SchemaWork item : committed.work()) {
-        if (item instanceof SchemaWork.Restart restart && !isRecorded(restart, commit)) {
+        if (item instanceof SchemaWork.Restart restart
+            && restart.hasPosition()
+            && !isRecorded(restart, commit)) {
           sequences.set(restart.sequence(), restart.position());
         }
       }

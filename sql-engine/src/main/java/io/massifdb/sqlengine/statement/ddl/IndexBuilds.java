@@ -4,11 +4,13 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.execution.bulk.TableProbe;
 import io.massifdb.sqlengine.statement.ddl.rows.ColumnBackfill;
-import io.massifdb.sqlengine.transaction.CatalogView;
 import io.massifdb.sqlengine.transaction.KvTransaction;
 import io.massifdb.sqlengine.transaction.SchemaWork;
+import io.massifdb.sqlengine.transaction.TransactionSchema;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -17,7 +19,7 @@ import java.util.TreeSet;
 /// @param inside the tables whose indexes the transaction fills itself
 /// @param empty those of them that have no rows
 /// @param large the tables whose job would block writers for long
-record IndexBuilds(Set<Long> inside, Set<Long> empty, Set<Long> large) {
+record IndexBuilds(Set<Long> inside, Set<Long> empty, Set<Long> large, TransactionSchema schema) {
   private static final int SMALL_ROWS = 1_000;
 
   /// The statement must already hold its locks.
@@ -27,14 +29,14 @@ record IndexBuilds(Set<Long> inside, Set<Long> empty, Set<Long> large) {
       boolean inJob,
       boolean concurrent,
       KvTransaction kv,
-      CatalogView catalogView) {
+      TransactionSchema schema) {
     IndexBuilds builds =
         new IndexBuilds(
-            new TreeSet<>(ColumnBackfill.tables(change)), new TreeSet<>(), new TreeSet<>());
+            new TreeSet<>(ColumnBackfill.tables(change)), new TreeSet<>(), new TreeSet<>(), schema);
     change.rewrites().forEach(it -> builds.inside.add(it.old().id()));
     for (SchemaChange.NewIndex index : change.newIndexes()) {
       long table = index.tableId();
-      if (!inJob || catalogView.committed().table(table).isEmpty()) {
+      if (!inJob || schema.committed().table(table).isEmpty()) {
         builds.inside.add(table);
       } else if (!concurrent && !builds.inside.contains(table)) {
         int rows = TableProbe.count(before.table(table).orElseThrow(), kv.open(), SMALL_ROWS + 1);
@@ -55,7 +57,13 @@ record IndexBuilds(Set<Long> inside, Set<Long> empty, Set<Long> large) {
     change.newIndexes().stream()
         .filter(it -> !inside.contains(it.tableId()))
         .forEach(it -> work.add(new SchemaWork.FillIndex(it, sql, large.contains(it.tableId()))));
-    change.restarts().forEach(it -> work.add(new SchemaWork.Restart(it)));
+    Map<Long, SchemaWork.Restart> latest = new HashMap<>();
+    for (SchemaChange.Restart restart : change.restarts()) {
+      long id = restart.sequence().id();
+      var next = new SchemaWork.Restart(restart, latest.getOrDefault(id, schema.restartOf(id)));
+      latest.put(id, next);
+      work.add(next);
+    }
     return work;
   }
 }

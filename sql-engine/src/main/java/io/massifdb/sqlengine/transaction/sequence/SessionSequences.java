@@ -73,6 +73,9 @@ public final class SessionSequences implements SequenceAccess {
     SequenceDescriptor sequence = locks.lockSequence(seen);
     long sequenceOid = sequence.id();
     SchemaWork.Restart restart = schema.restartOf(sequenceOid);
+    if (restart != null && !restart.hasPosition()) {
+      restart.moveTo(store.position(sequence));
+    }
     long value = restart == null ? reservations.next(sequence, expected) : restart.next(sequence);
     obtained.put(sequenceOid, value);
     lastSequence = sequenceOid;
@@ -81,7 +84,7 @@ public final class SessionSequences implements SequenceAccess {
 
   public SequencePosition position(SequenceDescriptor sequence) {
     SchemaWork.Restart restart = schema.restartOf(sequence.id());
-    return restart == null ? store.position(sequence) : restart.position();
+    return restart != null && restart.hasPosition() ? restart.position() : store.position(sequence);
   }
 
   /// Null if the sequence has handed out no value since its start or restart.

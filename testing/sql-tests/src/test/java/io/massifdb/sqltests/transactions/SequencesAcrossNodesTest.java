@@ -142,6 +142,40 @@ class SequencesAcrossNodesTest {
   }
 
   @Test
+  void drawsUnderRulesThatAreRolledBackRepeatNoValue() throws SQLException {
+    run(one, "CREATE SEQUENCE turned");
+    assertThat(alternate("turned", 3)).containsExactly("1", "2", "3");
+    run(one, "BEGIN", "ALTER SEQUENCE turned MAXVALUE 3 CYCLE");
+    assertThat(rows(one, "SELECT nextval('turned')")).containsExactly("1");
+    run(one, "ROLLBACK");
+    assertThat(alternate("turned", 1)).containsExactly("4");
+
+    run(one, "BEGIN", "ALTER SEQUENCE turned INCREMENT 10", "SAVEPOINT a");
+    assertThat(rows(one, "SELECT nextval('turned')")).containsExactly("14");
+    run(one, "ROLLBACK TO a", "ALTER SEQUENCE turned INCREMENT -1");
+    assertThat(rows(one, "SELECT nextval('turned')")).containsExactly("13");
+    run(one, "ROLLBACK TO a");
+    assertThat(rows(one, "SELECT nextval('turned')")).containsExactly("24");
+    run(one, "COMMIT");
+    assertThat(alternate("turned", 2)).containsExactly("34", "44");
+  }
+
+  @Test
+  void nobodyDrawsBesideATransactionThatHasChangedAnIdentity() throws SQLException {
+    run(one, "CREATE TABLE held (id int GENERATED ALWAYS AS IDENTITY)");
+    run(two, "SET lock_timeout = '200ms'");
+    for (String change : List.of("SET INCREMENT 2", "RESTART 7", "TYPE bigint")) {
+      run(one, "BEGIN", "ALTER TABLE held ALTER id " + change, "INSERT INTO held DEFAULT VALUES");
+      assertFails(two, "SELECT nextval('held_id_seq')", "55P03");
+      run(one, "ROLLBACK");
+    }
+    run(two, "RESET lock_timeout");
+    assertThat(alternate("held_id_seq", 1)).containsExactly("1");
+    run(one, "ALTER TABLE held ALTER id RESTART 50, ALTER id SET INCREMENT 5");
+    assertThat(alternate("held_id_seq", 2)).containsExactly("50", "55");
+  }
+
+  @Test
   void truncateRestartsForEveryNodeAndEveryUserOfTheSequence() throws SQLException {
     run(one, "CREATE TABLE emptied (id serial)");
     run(one, "CREATE TABLE borrower (id int DEFAULT nextval('emptied_id_seq'))");
