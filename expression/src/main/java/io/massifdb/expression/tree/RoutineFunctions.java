@@ -6,8 +6,6 @@ import io.massifdb.expression.call.Function.Flag;
 import io.massifdb.expression.call.RoutinePort;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.type.DomainType;
-import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.FormatFeature;
 import java.util.HashSet;
@@ -116,17 +114,7 @@ public final class RoutineFunctions {
 
   /// Whether a conversion to the type calls a routine, in the condition of a domain.
   public static boolean areCalledBy(SqlType type) {
-    if (type.user() == null) {
-      return false;
-    }
-    DomainType domain = type.domain();
-    RowType row = type.row();
-    return domain != null
-        ? areCalledBy(domain.base())
-            || Each.any(domain.checks(), it -> areCalledBy(Expression.of(it)))
-        : row != null
-            ? Each.any(row.types(), RoutineFunctions::areCalledBy)
-            : type.isArray() && areCalledBy(type.elementWithDomain());
+    return DomainConditions.any(type, RoutineFunctions::areCalledBy);
   }
 
   public static boolean areCalledBy(Expression expression) {
