@@ -32,6 +32,7 @@ final class FuzzedServers implements BeforeAllCallback, AfterAllCallback {
   private final int version;
   private ThrowawayPostgres postgres;
   private EmbeddedCluster cluster;
+  private String database = "massif";
 
   record Report(int exit, String text) {}
 
@@ -53,6 +54,20 @@ final class FuzzedServers implements BeforeAllCallback, AfterAllCallback {
         "SELECT pg_reload_conf()");
   }
 
+  /// Returns the same servers, on a new database of each.
+  ///
+  /// @param options of CREATE DATABASE
+  FuzzedServers inNewDatabase(String name, String options) throws SQLException {
+    String create = "CREATE DATABASE " + name + " TEMPLATE template0 " + options;
+    execute(massifUrl(), create);
+    execute(postgresUrl(), create);
+    FuzzedServers moved = new FuzzedServers(nodes, version);
+    moved.postgres = postgres;
+    moved.cluster = cluster;
+    moved.database = name;
+    return moved;
+  }
+
   @Override
   public void afterAll(ExtensionContext context) {
     try (var _ = postgres;
@@ -64,15 +79,15 @@ final class FuzzedServers implements BeforeAllCallback, AfterAllCallback {
   String massifUrl() {
     return IntStream.range(0, nodes)
         .mapToObj(node -> "127.0.0.1:" + cluster.sqlPort(node))
-        .collect(Collectors.joining(",", "jdbc:massif://", "/massif?user=massif"));
+        .collect(Collectors.joining(",", "jdbc:massif://", "/" + database + "?user=massif"));
   }
 
   String postgresUrl() {
-    return postgresUrl("massif");
+    return postgresUrl(database);
   }
 
-  String postgresUrl(String database) {
-    return "jdbc:postgresql://127.0.0.1:" + postgres.port() + "/" + database + "?user=massif";
+  String postgresUrl(String name) {
+    return "jdbc:postgresql://127.0.0.1:" + postgres.port() + "/" + name + "?user=massif";
   }
 
   String pgDump() {

@@ -7,6 +7,7 @@ import io.massifdb.fuzzer.Fuzz;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -44,10 +45,19 @@ class GeneratedStatementsTest {
     compareWithPostgresql("150", "--forms", "MIXED_COMPARISONS,SYSTEM_COLUMNS");
   }
 
+  @Test
+  void areAnsweredAsByPostgresqlInADatabaseWithALocale() throws SQLException {
+    compare(SERVERS.inNewDatabase("english", "LOCALE_PROVIDER icu ICU_LOCALE 'en-US'"), "300");
+  }
+
   private static void compareWithPostgresql(String cases, String... options) {
+    compare(SERVERS, cases, options);
+  }
+
+  private static void compare(FuzzedServers servers, String cases, String... options) {
     String queries = "--queries=" + System.getProperty("massif.fuzz.queries", cases);
     Report report =
-        SERVERS.generate(
+        servers.generate(
             Stream.concat(Stream.of(queries), Stream.of(options)).toArray(String[]::new));
     assertThat(report.exit()).as(report.text()).isZero();
   }

@@ -97,7 +97,7 @@ public final class Fuzz implements Callable<Integer> {
       names = "--postgres-url",
       paramLabel = "JDBC-URL",
       description =
-          "PostgreSQL 15 or 18, as MassifDB reports, with the locale C.UTF-8. Without one MassifDB"
+          "PostgreSQL 15 or 18, as MassifDB reports, with the same locale. Without one MassifDB"
               + " is compared with itself: the same asked in two ways, the same query under other"
               + " plans.")
   private @Nullable String postgresUrl;
