@@ -129,7 +129,7 @@ final class PublicationParser {
     Map<String, String> options = new LinkedHashMap<>();
     in.expect(LPAREN);
     do {
-      String name = statements.word();
+      String name = in.Label().getSimple();
       String value = in.accept(EQ) ? statements.optionValue() : "true";
       if (options.put(name, value) != null) {
         throw StatementParser.conflictingOptions();

@@ -46,6 +46,12 @@ public class QueryParser extends MassifGrammar {
   private @Nullable Changes changes;
   private @Nullable AsOf firstAsOf;
 
+  /// The last key word that was found to name a function, a parameter, a type or a role.
+  private @Nullable SqlToken functionName;
+
+  /// The first key word that was read as a name where PostgreSQL takes it for none.
+  private @Nullable SqlToken misplaced;
+
   /// Reads a statement that changes rows, in WITH.
   interface Changes {
     Statement read(SqlToken verb, @Nullable With with) throws ParseException;
@@ -331,8 +337,36 @@ public class QueryParser extends MassifGrammar {
   /// Lets the next word be the name of a function, a parameter, a type or a role.
   void allowFunctionName() {
     if (KeyWords.isTypeOrFunctionName(peek(1))) {
+      functionName = peek(1);
       makeIdentifier();
     }
+  }
+
+  /// Notes the word as misplaced unless it `fits` where it was read.
+  void checkWord(SqlToken word, boolean fits) {
+    if (!fits && misplaced == null) {
+      misplaced = word;
+    }
+  }
+
+  void refuseMisplacedWord() {
+    SqlToken word = misplaced;
+    if (word != null) {
+      throw syntaxError(word)
+          .withHint("\"" + word.value + "\" is a key word. Put it in double quotes here.");
+    }
+  }
+
+  @Override
+  protected void checkBareLabel() {
+    checkWord(peek(1), !KeyWords.needsAs(peek(1)));
+  }
+
+  @Override
+  protected String parameterName(Token token) {
+    SqlToken word = (SqlToken) token;
+    checkWord(word, KeyWords.mayNameRoutine(word));
+    return label(word);
   }
 
   @Override
@@ -343,7 +377,7 @@ public class QueryParser extends MassifGrammar {
           case SCONST, EQUALS_GREATER, COLON_EQUALS -> true;
           default -> false;
         }) {
-      makeIdentifier();
+      allowFunctionName();
     }
   }
 
@@ -352,6 +386,7 @@ public class QueryParser extends MassifGrammar {
     if (name.names.size() == 1 && KeyWords.isNoFunctionName(peek(0))) {
       throw syntaxError(peek(1));
     }
+    checkWord(peek(0), name.names.size() > 1 || KeyWords.mayBeCalled(peek(0)));
   }
 
   // ---- types and literals
@@ -420,6 +455,17 @@ public class QueryParser extends MassifGrammar {
   @Override
   protected String identifier(Token token) {
     SqlToken word = (SqlToken) token;
+    checkWord(
+        word,
+        !KeyWords.isTypeOrFunctionName(word)
+            || word.equals(functionName)
+            || (word.index > 0 && kindAt(word.index - 1) == DOT));
+    return label(word);
+  }
+
+  @Override
+  protected String label(Token token) {
+    SqlToken word = (SqlToken) token;
     boolean name = word.kind == IDENT || (word.kind >= ALL && !word.quoted);
     if (!name) {
       throw syntaxError(word);
@@ -465,7 +511,7 @@ public class QueryParser extends MassifGrammar {
 
   @Override
   protected Expr sessionValue(Token word, @Nullable Token precision) {
-    String name = identifier(word);
+    String name = label(word);
     Expr value = Expr.Call.of(name, List.of(), word.beginColumn, Expr.Call.Flag.SQL_SYNTAX);
     if (precision == null) {
       return value;
@@ -475,7 +521,8 @@ public class QueryParser extends MassifGrammar {
           case "current_timestamp" -> TypeKind.TIMESTAMPTZ;
           case "localtimestamp" -> TypeKind.TIMESTAMP;
           case "current_time" -> TypeKind.TIMETZ;
-          default -> TypeKind.TIME;
+          case "localtime" -> TypeKind.TIME;
+          default -> throw syntaxError(precision);
         };
     int digits = Math.min(Integer.parseInt(((SqlToken) precision).value), 6);
     return new Expr.Cast(value, new SqlType(kind, digits, -1, null), precision.beginColumn);

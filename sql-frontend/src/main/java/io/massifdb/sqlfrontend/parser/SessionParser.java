@@ -322,7 +322,7 @@ final class SessionParser {
   }
 
   private @Nullable List<String> value() {
-    return in.accept(DEFAULT_) ? null : List.of(statements.optionValue());
+    return in.accept(DEFAULT_) ? null : List.of(settingValue());
   }
 
   private @Nullable List<String> values() {
@@ -331,8 +331,14 @@ final class SessionParser {
     }
     List<String> values = new ArrayList<>();
     do {
-      values.add(statements.optionValue());
+      values.add(settingValue());
     } while (in.accept(COMMA));
     return values;
+  }
+
+  private String settingValue() {
+    SqlToken word = in.peek(1);
+    in.checkWord(word, !KeyWords.isReserved(word) || in.at(TRUE) || in.at(FALSE) || in.at(ON));
+    return statements.optionValue();
   }
 }

@@ -74,7 +74,7 @@ final class SignatureParser {
       throw in.unsupported("an ordered-set aggregate", in.peek(1));
     }
     Mode mode = mode();
-    String name = isNameAhead() ? in.next().value : "";
+    String name = isNameAhead() ? in.parameterName(in.next()) : "";
     if (mode == null) {
       mode = mode();
     }
@@ -100,6 +100,7 @@ final class SignatureParser {
             || KeyWords.isTypeOrFunctionName(second)
             || second.is("in")
             || second.is("variadic"))
+        && !first.is("setof")
         && (first.quoted || !TWO_WORDS.matcher(first.value + " " + second.value).matches());
   }
 
@@ -108,7 +109,7 @@ final class SignatureParser {
     List<Parameter> columns = new ArrayList<>();
     in.expect(LPAREN);
     do {
-      columns.add(new Parameter(in.next().value, Mode.TABLE, type(), null));
+      columns.add(new Parameter(in.parameterName(in.next()), Mode.TABLE, type(), null));
     } while (in.accept(COMMA));
     in.expect(RPAREN);
     return columns;

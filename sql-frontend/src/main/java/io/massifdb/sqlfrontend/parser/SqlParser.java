@@ -32,8 +32,18 @@ public final class SqlParser {
   /// Parses a string of statements separated by semicolons. Empty statements are left out, so that
   /// the answer to a blank string is an empty list.
   public static List<ParsedStatement> parse(String sql) {
+    return parse(sql, _ -> {});
+  }
+
+  /// Parses what a client has just sent, and refuses the [key words][KeyWords] that PostgreSQL does
+  /// not take for names. A text that the catalog holds must stay readable with them.
+  public static List<ParsedStatement> parseNew(String sql) {
+    return parse(sql, QueryParser::refuseMisplacedWord);
+  }
+
+  private static List<ParsedStatement> parse(String sql, Consumer<QueryParser> check) {
     try {
-      List<ParsedStatement> statements = parse(sql, Set.of(), _ -> {});
+      List<ParsedStatement> statements = parse(sql, Set.of(), check);
       // Only the tree tells whether a statement that begins with SELECT or WITH writes.
       List<ParsedStatement> writers =
           Each.filter(statements, it -> it.asOf() != null && writes(it.statement()));
@@ -94,7 +104,15 @@ public final class SqlParser {
   }
 
   public static ParsedStatement parseOne(String sql) {
-    List<ParsedStatement> statements = parse(sql);
+    return only(parse(sql));
+  }
+
+  /// As [#parseNew], for one statement.
+  public static ParsedStatement parseOneNew(String sql) {
+    return only(parseNew(sql));
+  }
+
+  private static ParsedStatement only(List<ParsedStatement> statements) {
     if (statements.size() != 1) {
       throw new SqlException(
           SqlState.SYNTAX_ERROR, "cannot insert multiple commands into a prepared statement");

@@ -295,6 +295,7 @@ final class StatementParser {
     SqlIdentifier name = name();
     if (in.at(LPAREN)) {
       in.requireFunctionName(name);
+      in.checkWord(in.peek(0), name.names.size() > 1 || KeyWords.mayNameRoutine(in.peek(0)));
     }
     return name;
   }

@@ -38,6 +38,7 @@ final class TypeNames {
 
   /// Reads the rest of a type name whose first word is already consumed.
   static Read readAfter(QueryParser in, SqlToken first) {
+    in.checkWord(first, KeyWords.mayBeginType(first));
     Read read = element(in, first);
     SqlType type = read.type();
     if (in.accept(MassifGrammarConstants.ARRAY)) {

@@ -1,7 +1,12 @@
 package io.massifdb.sqlfrontend.plpgsql;
 
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlfrontend.bind.context.Variables;
+import io.massifdb.sqlfrontend.parser.SqlParser;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /// A parsed body. Immutable.
 ///
@@ -21,8 +26,29 @@ public record Program(
     Variables.Precedence precedence,
     boolean printsStrictParameters,
     List<String> shadowing) {
+  /// PostgreSQL's RETURN reads a lone variable by itself, whatever word names it.
+  private static final Pattern ONE_WORD = Pattern.compile("SELECT\\s+\\w+\\s*");
+
   public int sqlCount() {
     return statements.size();
+  }
+
+  /// Holds a body that a client has just sent to the rules of [SqlParser#parseNew]. A well-formed
+  /// but unsupported statement fails only when it runs.
+  public void checkAsNew() {
+    for (Sql sql : statements) {
+      if (ONE_WORD.matcher(sql.text()).matches()) {
+        continue;
+      }
+      try {
+        var _ = SqlParser.parseNew(sql.text());
+      } catch (SqlException e) {
+        Work.checkpoint();
+        if (e.state().equals(SqlState.SYNTAX_ERROR)) {
+          throw e.withPosition(0);
+        }
+      }
+    }
   }
 
   /// The parts of a routine's definition that parsing its body needs.

@@ -9,6 +9,7 @@ import io.massifdb.sqlengine.execution.routine.Language;
 import io.massifdb.sqlengine.execution.routine.RoutineInstance;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
 import io.massifdb.sqlfrontend.bind.result.Access;
+import io.massifdb.sqlfrontend.parser.SqlParser;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -27,6 +28,9 @@ public final class SqlLanguage implements Language {
   @Override
   public void validate(RoutineDescriptor routine) {
     try {
+      if (!routine.body().isStandard()) {
+        var _ = SqlParser.parseNew(routine.body().source());
+      }
       SqlRoutine body = new SqlRoutine(RoutineInstance.of(routine), nested, executor);
       // With polymorphic types only the syntax can be checked.
       if (!Each.any(routine.inputTypes(), it -> it.kind().isPolymorphic())) {

@@ -72,7 +72,7 @@ public final class StatementRunner {
   public void runShape(String sql, Fingerprint shape) {
     status.ensure();
     if (catalogView.hasOwnSchemaChanges()) {
-      ParsedStatement parsed = SqlParser.parseOne(sql);
+      ParsedStatement parsed = SqlParser.parseOneNew(sql);
       portalRunner.runAtOnce(prepared(parsed), plans.once(parsed), List.of());
       return;
     }
@@ -86,7 +86,7 @@ public final class StatementRunner {
           new PreparedStatement(sql, null, shape.types(), known.parameterTypes()), known, values);
       return;
     }
-    ParsedStatement parsed = SqlParser.parseOne(sql);
+    ParsedStatement parsed = SqlParser.parseOneNew(sql);
     PlannedStatement plan = plans.once(parsed);
     plans.learn(shape, plan);
     portalRunner.runAtOnce(prepared(parsed), plan, List.of());

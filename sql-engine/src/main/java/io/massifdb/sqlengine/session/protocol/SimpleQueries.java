@@ -74,7 +74,7 @@ public final class SimpleQueries {
           });
       return;
     }
-    List<ParsedStatement> parsed = lifecycle.stoppable(sql, () -> SqlParser.parse(sql));
+    List<ParsedStatement> parsed = lifecycle.stoppable(sql, () -> SqlParser.parseNew(sql));
     if (parsed.isEmpty()) {
       writer.emptyQueryResponse();
       return;

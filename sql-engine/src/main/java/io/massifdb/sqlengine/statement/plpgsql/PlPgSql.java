@@ -71,6 +71,7 @@ public final class PlPgSql implements Language {
 
   public void run(Utility.Do block) {
     Body body = parse(block);
+    body.program.checkAsNew();
     Supplier<@Nullable Datum> call =
         () -> runtime.nested().<@Nullable Datum>nonAtomic(() -> run(body));
     var _ = status.isNested() ? call.get() : runtime.notices().<@Nullable Datum>atOnceDuring(call);

@@ -80,6 +80,7 @@ public final class PlRoutine implements CompiledRoutine, TriggerFunction {
           null,
           "The arguments of the trigger can be accessed through TG_NARGS and TG_ARGV instead.");
     }
+    body.program.checkAsNew();
     body.program.shadowing().forEach(new ExtraChecks(body.runtime)::shadowed);
     for (Variable variable : body.program.variables()) {
       if (!variable.type().dependsOnCall()) {

@@ -50,7 +50,7 @@ public final class StatementPreparer {
 
   public PreparedStatement prepare(String sql, int[] oids) {
     List<@Nullable SqlType> given = types(oids);
-    List<ParsedStatement> parsed = SqlParser.parse(sql);
+    List<ParsedStatement> parsed = SqlParser.parseNew(sql);
     if (parsed.isEmpty()) {
       return new PreparedStatement(sql, null, given, List.of());
     }
@@ -67,7 +67,7 @@ public final class StatementPreparer {
   /// Prepares a query or DML statement without notices or other side effects. Returns null for any
   /// other statement and for AS OF.
   public @Nullable PreparedStatement prepareAhead(FrontendMessage.Parse message) {
-    List<ParsedStatement> parsed = SqlParser.parse(message.sql());
+    List<ParsedStatement> parsed = SqlParser.parseNew(message.sql());
     return parsed.size() == 1
             && parsed.getFirst().asOf() == null
             && parsed.getFirst().statement() instanceof Statement.Planned

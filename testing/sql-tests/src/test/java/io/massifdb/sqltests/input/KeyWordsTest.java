@@ -198,7 +198,7 @@ final class KeyWordsTest {
   /// Returns the parse tree as text, or the error of a well-formed statement.
   private static Optional<String> meaning(String sql) {
     try {
-      String tree = SqlParser.parseOne(sql).statement().toString();
+      String tree = SqlParser.parseOneNew(sql).statement().toString();
       // The quotes in a tree's texts and the lengths of its parts are only spelling.
       return Optional.of(POSITION.matcher(tree).replaceAll("").replace("\"", "").replace(" ", ""));
     } catch (SqlException e) {
@@ -207,7 +207,8 @@ final class KeyWordsTest {
     }
   }
 
-  /// Earlier releases took these words, so they stay. No others may join them unseen.
+  /// The known words are those that PostgreSQL 15 takes for names, and those that fail at a later
+  /// stage than the parser. No others may join them unseen.
   private void requireKnown(Map<String, Set<String>> onlyHere) throws IOException {
     Map<String, List<String>> placesByWords = new TreeMap<>();
     onlyHere.forEach((place, words) ->
