@@ -105,7 +105,19 @@ public record EnumType(int oid, int arrayOid, String name, List<Label> labels) i
           SqlState.INVALID_TEXT_REPRESENTATION,
           "invalid input value for enum " + name + ": \"" + label + "\"");
     }
-    return found.place();
+    return use(found);
+  }
+
+  /// Returns the label's value; 55P04 until the transaction that added it has committed.
+  public long use(Label label) {
+    if (NewerLabels.CURRENT.isBound()
+        && NewerLabels.CURRENT.get().isUncommitted(oid, label.place())) {
+      throw new SqlException(
+              new SqlState("55P04"),
+              "unsafe use of new value \"" + label.name() + "\" of enum type " + name)
+          .withHint("New enum values must be committed before they can be used.");
+    }
+    return label.place();
   }
 
   public Optional<String> findLabel(long place) {

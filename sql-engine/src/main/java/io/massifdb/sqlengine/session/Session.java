@@ -256,7 +256,7 @@ public final class Session implements SessionPort {
 
   @Override
   public void bind(FrontendMessage.Bind message) {
-    extended.bind(message);
+    attempts.withLabels(() -> extended.bind(message));
   }
 
   @Override

@@ -114,7 +114,7 @@ public final class TransactionSchema implements CatalogView {
   }
 
   public NewerLabels newerLabels() {
-    return new NewestLabels(catalogStore);
+    return new NewestLabels(catalogStore, this);
   }
 
   @Override

@@ -122,8 +122,12 @@ public final class Attempts {
   /// @param single whether this statement is the whole implicit transaction, if there is no block;
   ///   it is then committed here
   public void run(boolean single, Body body) {
-    ScopedValue.where(NewerLabels.CURRENT, transaction.schema().newerLabels())
-        .run(() -> repeat(single, body));
+    withLabels(() -> repeat(single, body));
+  }
+
+  /// Runs work that reads or prints values of enums, with the [NewerLabels] of the transaction.
+  public void withLabels(Runnable work) {
+    ScopedValue.where(NewerLabels.CURRENT, transaction.schema().newerLabels()).run(work);
   }
 
   private void repeat(boolean single, Body body) {

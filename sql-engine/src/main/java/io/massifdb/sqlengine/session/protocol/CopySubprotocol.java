@@ -101,7 +101,7 @@ public final class CopySubprotocol {
     }
     try {
       interruption.check();
-      body.accept(open);
+      attempts.withLabels(() -> body.accept(open));
     } catch (RuntimeException e) {
       RuntimeException error = attempts.translated(e);
       throw failed(
