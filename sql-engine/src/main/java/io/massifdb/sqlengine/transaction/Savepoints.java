@@ -42,12 +42,16 @@ public final class Savepoints {
   }
 
   public void create(String name) {
-    push(name);
-    status.markSeenByClient();
+    create(name, () -> {});
   }
 
-  private void push(String name) {
-    savepoints.add(new NamedSavepoint(name, Each.map(parts, Supplier::get)));
+  /// @param undo runs first in each rollback to this savepoint
+  public void create(String name, Runnable undo) {
+    List<Mark> marks = new ArrayList<>();
+    marks.add(undo::run);
+    parts.forEach(part -> marks.add(part.get()));
+    savepoints.add(new NamedSavepoint(name, marks));
+    status.markSeenByClient();
   }
 
   public void release(String name) {
@@ -79,7 +83,7 @@ public final class Savepoints {
 
   /// Creates a savepoint that the client does not know of, so it prevents no retry.
   public void beginSubtransaction() {
-    push(SUBTRANSACTION);
+    savepoints.add(new NamedSavepoint(SUBTRANSACTION, Each.map(parts, Supplier::get)));
   }
 
   public void endSubtransaction(boolean keep) {

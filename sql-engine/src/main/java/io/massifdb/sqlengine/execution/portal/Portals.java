@@ -8,6 +8,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -75,9 +76,23 @@ public final class Portals implements CursorPositions {
   /// Closes the cursors when a routine ends the transaction. The portal of the CALL itself stays
   /// open.
   public void closeCursors() {
+    closeCursorsBut(Set.of());
+  }
+
+  /// Returns an action that closes the cursors opened after this call, for a rollback to this
+  /// point. The portal of the statement that rolls back stays open.
+  public Runnable closerOfNew() {
+    Set<Portal> before = Set.copyOf(open.values());
+    return () -> closeCursorsBut(before);
+  }
+
+  private void closeCursorsBut(Set<Portal> kept) {
     for (String name : List.copyOf(open.keySet())) {
       Portal portal = open.get(name);
-      if (portal != null && portal.rows() != null && portal.heldColumns() == null) {
+      if (portal != null
+          && portal.rows() != null
+          && portal.heldColumns() == null
+          && !kept.contains(portal)) {
         close(name);
       }
     }

@@ -96,7 +96,7 @@ public final class TransactionCommands {
 
   public void savepoint(String name) {
     requireBlock("SAVEPOINT");
-    transaction.savepoints().create(name);
+    transaction.savepoints().create(name, portals.closerOfNew());
   }
 
   public void release(String name) {

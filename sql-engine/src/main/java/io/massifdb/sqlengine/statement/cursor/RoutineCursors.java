@@ -24,9 +24,7 @@ import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The session's cursors as routines use them. The client can fetch from those that they open.
@@ -172,14 +170,7 @@ public final class RoutineCursors {
   /// Returns an action that closes all cursors opened after this call, for when a subtransaction
   /// fails.
   public Runnable closerOfNew() {
-    Set<Portal> before = Set.copyOf(portals.all().values());
-    return () ->
-        Map.copyOf(portals.all())
-            .forEach((name, portal) -> {
-              if (!before.contains(portal)) {
-                portals.close(name);
-              }
-            });
+    return portals.closerOfNew();
   }
 
   private Portal find(String name) {
