@@ -108,6 +108,23 @@ SELECT DISTINCT (ctid::text::point)[0] FROM event;
 SELECT n FROM event WHERE ctid::text = '(0,1)';
 -- differs: rows lie in no pages
 SELECT DISTINCT split_part(ltrim(ctid::text, '('), ',', 1)::numeric FROM event;
+-- differs: rows lie in no pages
+SELECT count(*) FROM bill WHERE split_part(ltrim(ctid::text, '('), ',', 1)::numeric = 0;
+-- differs: rows lie in no pages
+SELECT count(*) FROM event WHERE split_part(concat(ctid), ',', 1) = '(0';
+-- differs: rows lie in no pages
+SELECT count(*) FROM event WHERE ctid::text ~ '^\(0,';
+-- differs: rows lie in no pages
+SELECT count(*) FROM event WHERE ctid::text LIKE '(0%';
+-- differs: rows lie in no pages
+SELECT count(*) FROM saved WHERE (place::text::point)[0] = 0;
+CREATE FUNCTION page(place tid) RETURNS float8 LANGUAGE plpgsql AS 'BEGIN RETURN (place::text::point)[0]; END';
+-- differs: rows lie in no pages
+SELECT count(*) FROM event WHERE page(ctid) = 0;
+CREATE TABLE spelt AS SELECT ctid::text AS place FROM event UNION ALL SELECT ctid::text FROM bill;
+-- differs: rows lie in no pages
+SELECT count(*) FROM spelt WHERE (place::point)[0] = 0;
+SELECT count(DISTINCT replace('DELETE WHERE ctid = @', '@', ctid::text)), count(md5(ctid::text)) FROM event;
 -- section: xmin has no order, and is no id of a transaction
 CREATE VIEW versions AS SELECT id, xmin::text::bigint AS version FROM bill;
 SELECT count(DISTINCT version) > 1 FROM versions WHERE id > 0;

@@ -16,19 +16,28 @@ import io.massifdb.expression.datatype.geometry.Shape.Path;
 import io.massifdb.expression.datatype.geometry.Shape.Point;
 import io.massifdb.expression.datatype.geometry.Shape.Polygon;
 import io.massifdb.expression.datatype.geometry.Shape.Segment;
+import io.massifdb.expression.function.system.TidCheck;
 import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /// All seven geometric types.
 public final class ShapeType implements DataType {
   private static final int CORNERS_OF_CIRCLE = 12;
 
+  /// The text of a saved `ctid`. No point is printed with so many digits.
+  private static final Pattern CTID = Pattern.compile("\\(\\d{16,},\\d{1,5}\\)");
+
   @Override
   public Object parse(String text, SqlType type, EvaluationContext context) {
+    if (type.kind() == TypeKind.POINT && CTID.matcher(text).matches()) {
+      throw TidCheck.noPages();
+    }
     return Shapes.datum(new ShapeParser(text, type).parse());
   }
 

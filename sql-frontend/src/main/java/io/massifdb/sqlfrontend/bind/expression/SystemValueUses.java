@@ -26,6 +26,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
@@ -66,8 +67,16 @@ public final class SystemValueUses {
     XMAX,
     TRANSACTION_ID,
     CTID,
-    SEALED_CTID
+    SEALED_CTID,
+    /// The text of any `tid`, which may be a saved `ctid`.
+    TID_TEXT
   }
+
+  /// These take the text of their first argument apart, or match it with a pattern.
+  private static final Pattern DISSECTING =
+      Pattern.compile(
+          "split_part|substr(ing)?|left|right|[lrb]trim|translate|replace|overlay|strpos|position"
+              + "|starts_with|string_to_(array|table)|regexp_.*|to_number|like|!?~~?\\*?|\\^@");
 
   private static final Set<String> ORDERING = Set.of("min", "max", "greatest", "least");
 
@@ -93,7 +102,11 @@ public final class SystemValueUses {
 
   /// A stored definition can always be resolved and printed, and fails only when it is used.
   public static void check(BoundStatement statement, Binding binding) {
-    if (!binding.systemColumns().mayHaveValues() || binding.resolutions().areKept()) {
+    boolean mayHaveValues =
+        binding.systemColumns().mayHaveValues()
+            || Each.any(
+                binding.context().parameterTypes(), it -> it != null && it.kind() == TypeKind.TID);
+    if (!mayHaveValues || binding.resolutions().areKept()) {
       return;
     }
     List<Set<Origin>> results = new SystemValueUses(binding).results(statement);
@@ -287,7 +300,9 @@ public final class SystemValueUses {
     if (ORDERING.contains(name) && TidOperands.isTid(call)) {
       call.getOperands().forEach(it -> orders(it, input, reader));
     }
-    call.getOperands().forEach(it -> origins.addAll(of(it, input, reader)));
+    List<Set<Origin>> operands = Each.map(call.getOperands(), it -> of(it, input, reader));
+    operands.forEach(origins::addAll);
+    Set<Origin> first = operands.isEmpty() ? Set.of() : operands.getFirst();
     if (call instanceof RexSubQuery query) {
       List<Set<Origin>> rows = fields(query.rel);
       origins.addAll(query.isA(SqlKind.EXISTS) ? Set.of() : union(rows));
@@ -312,11 +327,22 @@ public final class SystemValueUses {
       requireOrder(origins);
     } else if (name.equals("-") && result.category() == 'N' && origins.contains(Origin.XMIN)) {
       throw unorderedXmin();
-    } else if (asksForPage(call, result, origins)) {
+    } else if (asksForPage(call, result, origins) || dissectsTid(call, first)) {
       throw TidCheck.noPages();
+    }
+    if (result == TypeKind.TID) {
+      origins.remove(Origin.TID_TEXT);
+    } else if (result.category() == 'S' && Each.any(call.getOperands(), TidOperands::isTid)) {
+      origins.add(Origin.TID_TEXT);
     }
     requireNoTransactionId(origins);
     return result == TypeKind.BOOLEAN || MEASURING.contains(name) ? Set.of() : origins;
+  }
+
+  private static boolean dissectsTid(RexCall call, Set<Origin> ofFirstOperand) {
+    return ofFirstOperand.contains(Origin.TID_TEXT)
+        && (type(call.getType()).kind() == TypeKind.POINT
+            || DISSECTING.matcher(call.getOperator().getName()).matches());
   }
 
   /// Whether the call reads a page's number from the text of a `ctid`, or gives such a text one.
