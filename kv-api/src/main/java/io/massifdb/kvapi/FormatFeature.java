@@ -31,6 +31,9 @@ public enum FormatFeature {
   /// A row's stamp tells the statements of its transaction apart.
   STATEMENT_STAMPS(16),
 
+  /// A table keeps the names of its statistics objects on expressions.
+  EXPRESSION_STATISTICS(16),
+
   /// An index records the time zone rules that computed its entries.
   INDEX_ZONE_RULES(16);
 

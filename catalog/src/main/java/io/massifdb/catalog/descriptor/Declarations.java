@@ -151,6 +151,11 @@ public record Declarations(
         statistics);
   }
 
+  /// The statistics objects that the system tables show.
+  public List<StatisticsObject> listedStatistics() {
+    return statistics.stream().filter(StatisticsObject::isListed).toList();
+  }
+
   public Optional<StatisticsObject> statistics(String name) {
     return statistics.stream().filter(it -> it.name().equals(name)).findFirst();
   }

@@ -16,11 +16,19 @@ public record StatisticsObject(
   /// The letter of each of the [#KIND_NAMES].
   public static final String ALL_KINDS = "dfm";
 
+  /// The kinds of an object on expressions. Only its name and the columns that it reads are kept,
+  /// so that later statements find it. The system tables leave it out.
+  public static final String ON_EXPRESSIONS = "e";
+
   /// Its kind in [ObjectComments].
   public static final String COMMENT_KIND = "statistics";
 
   public StatisticsObject {
     columnIds = List.copyOf(columnIds);
+  }
+
+  public boolean isListed() {
+    return !kinds.equals(ON_EXPRESSIONS);
   }
 
   public StatisticsObject withName(String changed) {

@@ -13,12 +13,18 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.FormatFeature;
+import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.StatisticsChange;
+import io.massifdb.sqlfrontend.tree.Trees;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /// Implements CREATE, ALTER and DROP STATISTICS.
@@ -36,6 +42,10 @@ public final class StatisticsDeclarations {
       case StatisticsChange.Create it -> create(it, context);
       case StatisticsChange.Rename it -> rename(it, context);
       case StatisticsChange.SetTarget it -> setTarget(it, context);
+      case StatisticsChange.Reassign it ->
+          owned(it.name(), context) == null
+              ? notFound(it.name(), false, context)
+              : SchemaChange.of(context.catalog());
       case StatisticsChange.Drop it -> drop(it, context);
     };
   }
@@ -44,27 +54,44 @@ public final class StatisticsDeclarations {
     TableDescriptor table = context.table(create.table());
     context.requireOwner(table);
     SqlIdentifier written = create.name();
-    String name =
-        written != null
-            ? last(written)
-            : freeName(table, Each.map(create.columns(), DdlContext::last), context);
+    List<String> labels =
+        Each.map(
+            create.keys(),
+            it -> it instanceof Expr.ColumnRef column ? column.parts().getLast() : "expr");
+    String name = written != null ? last(written) : freeName(table, labels, context);
     if (create.ifNotExists() && find(table.schemaId(), name, context).isPresent()) {
       return SchemaChange.nothing(context.catalog(), "42710", exists(name) + ", skipping");
     }
     requireFree(table, name, context);
-    List<Integer> columns =
-        create.columns().stream()
-            .map(it -> DdlContext.column(table, it).id())
-            .distinct()
-            .sorted(Comparator.comparingInt(table::ordinal))
-            .toList();
-    if (columns.size() < Math.max(2, create.columns().size()) || columns.size() > COLUMNS_MAX) {
+    List<Integer> columns = columnsOf(create.keys(), table);
+    if (!Each.all(create.keys(), Expr.ColumnRef.class::isInstance)) {
+      return context.values().isActive(FormatFeature.EXPRESSION_STATISTICS)
+          ? context.store(with(table, name, columns, StatisticsObject.ON_EXPRESSIONS))
+          : SchemaChange.of(context.catalog());
+    }
+    if (columns.size() < Math.max(2, create.keys().size()) || columns.size() > COLUMNS_MAX) {
       throw new SqlException(
           SqlState.INVALID_OBJECT_DEFINITION,
           "extended statistics require from 2 to " + COLUMNS_MAX + " different columns");
     }
     return context.store(
         with(table, name, columns, kinds(Each.map(create.kinds(), DdlContext::last))));
+  }
+
+  /// The ids of the columns that the keys read, in the order of the table.
+  private static List<Integer> columnsOf(List<Expr> keys, TableDescriptor table) {
+    Set<Integer> ids = new TreeSet<>(Comparator.comparingInt(table::ordinal));
+    for (Expr key : keys) {
+      Trees.forEach(
+          key,
+          node -> {
+            if (node instanceof Expr.ColumnRef(List<String> parts, int position)) {
+              SqlIdentifier name = new SqlIdentifier(parts.getLast(), new SqlParserPos(1, position));
+              ids.add(DdlContext.column(table, name).id());
+            }
+          });
+    }
+    return List.copyOf(ids);
   }
 
   private static String freeName(TableDescriptor table, List<String> columns, DdlContext context) {
@@ -121,7 +148,7 @@ public final class StatisticsDeclarations {
   private static SchemaChange rename(StatisticsChange.Rename rename, DdlContext context) {
     Found found = owned(rename.name(), context);
     if (found == null) {
-      return skipped(rename.name(), context);
+      return notFound(rename.name(), false, context);
     }
     requireFree(found.table(), rename.newName(), context);
     return context.store(
@@ -134,7 +161,7 @@ public final class StatisticsDeclarations {
     int target = ColumnDeclarations.target(set.target());
     Found found = owned(set.name(), context);
     return found == null
-        ? skipped(set.name(), context)
+        ? notFound(set.name(), set.ifExists(), context)
         : ColumnDeclarations.warned(
             context.store(replaced(found, found.object().withTarget(target))), set.target());
   }
@@ -144,7 +171,7 @@ public final class StatisticsDeclarations {
     for (SqlIdentifier name : drop.names()) {
       DdlContext next = context.with(change.catalog());
       Found found = owned(name, next);
-      change = change.then(found == null ? skipped(name, next) : next.store(replaced(found, null)));
+      change = change.then(found == null ? notFound(name, drop.ifExists(), next) : next.store(replaced(found, null)));
     }
     return change;
   }
@@ -195,9 +222,16 @@ public final class StatisticsDeclarations {
     }
   }
 
-  /// The catalog does not keep statistics on expressions. A name that is not found may be one of
-  /// those, so it is no error.
-  public static SchemaChange skipped(SqlIdentifier name, DdlContext context) {
+  /// An object has the schema of its table, whichever a dump has given it, so one that is found in
+  /// another schema is no error. Neither is any name while those on expressions are not kept.
+  public static SchemaChange notFound(SqlIdentifier name, boolean ifExists, DdlContext context) {
+    if (!ifExists
+        && context.values().isActive(FormatFeature.EXPRESSION_STATISTICS)
+        && !Each.any(
+            context.catalog().schemas(context.databaseId()),
+            it -> find(it.id(), last(name), context).isPresent())) {
+      throw new SqlException(SqlState.UNDEFINED_OBJECT, missing(name));
+    }
     return SchemaChange.nothing(context.catalog(), "00000", missing(name) + ", skipping");
   }
 

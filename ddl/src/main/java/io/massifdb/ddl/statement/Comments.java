@@ -184,7 +184,7 @@ public final class Comments {
   private SchemaChange statistics() {
     StatisticsDeclarations.Found found = StatisticsDeclarations.find(name, context).orElse(null);
     if (found == null) {
-      return StatisticsDeclarations.skipped(name, context);
+      return StatisticsDeclarations.notFound(name, false, context);
     }
     context.requireOwner("statistics object", last(name), found.table().owner());
     return store(found.table(), Target.named(StatisticsObject.COMMENT_KIND, last(name)));

@@ -22,6 +22,7 @@ import io.massifdb.ddl.type.Domains;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.DomainType;
+import io.massifdb.sqlfrontend.bind.expression.SystemColumns;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
 import io.massifdb.sqlfrontend.tree.Ddl.ColumnDefinition;
@@ -49,6 +50,7 @@ public final class ColumnChanges {
       }
       throw new SqlException(SqlState.DUPLICATE_COLUMN, text);
     }
+    SystemColumns.requireOtherName(name);
     ColumnDescriptor column = TableDefinition.column(definition, table.nextColumnId());
     CatalogSnapshot catalog = context.catalog();
     if (definition.serial()) {
@@ -166,6 +168,9 @@ public final class ColumnChanges {
       throw new SqlException(
           SqlState.DUPLICATE_COLUMN,
           "column \"%s\" of relation \"%s\" already exists".formatted(newName, table.name()));
+    }
+    if (!table.isView()) {
+      SystemColumns.requireOtherName(newName);
     }
     for (Definition view : Dependents.brokenBy(change.catalog(), table.id(), context)) {
       // A view refers by name to the fields of a whole row that comes from a sub-query.

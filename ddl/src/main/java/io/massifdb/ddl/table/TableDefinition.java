@@ -29,6 +29,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.sqlfrontend.bind.expression.SystemColumns;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Ddl.ColumnDefinition;
 import io.massifdb.sqlfrontend.tree.Ddl.TableConstraint;
@@ -92,8 +93,12 @@ public final class TableDefinition {
           "relation \"" + name + "\" already exists, skipping");
     }
     context.requireFree(schema.id(), name);
-    TableCopies copies = new TableCopies(written, context);
+    TableCopies copies = new TableCopies(RepeatedKeys.without(written), context);
     Ddl.CreateTable statement = copies.expanded();
+    // A partition has its parent's columns, whatever they are called.
+    if (!Each.any(written.likes(), Ddl.TableLike::ofParent)) {
+      statement.columns().forEach(it -> SystemColumns.requireOtherName(last(it.name())));
+    }
     TableDefinition definition = new TableDefinition(context, statement.name());
     statement.columns().forEach(definition::addColumn);
     // The parser lists the constraints of columns among those of the table.
@@ -170,6 +175,7 @@ public final class TableDefinition {
     TableDefinition definition = new TableDefinition(context, name);
     for (int i = 0; i < columnNames.size(); i++) {
       definition.checkNewColumn(columnNames.get(i));
+      SystemColumns.requireOtherName(columnNames.get(i));
       SqlType type = storable(types.get(i).plain());
       definition.columns.add(
           ColumnDescriptor.of(definition.columns.size() + 1, columnNames.get(i), type, true)

@@ -1,40 +1,33 @@
 package io.massifdb.sqlfrontend.parser;
 
-import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.EOF;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.LPAREN;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.ON;
 
-import io.massifdb.expression.SqlException;
+import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.StatisticsChange;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.jspecify.annotations.Nullable;
 
-/// Reads the forms of CREATE, ALTER and DROP STATISTICS that the catalog keeps.
+/// Reads CREATE, ALTER and DROP STATISTICS.
 final class StatisticsParser {
 
   private StatisticsParser() {}
 
-  /// Returns null for any other form, such as statistics on expressions, and leaves its rest
-  /// unread.
-  static @Nullable Statement read(StatementParser statements) {
-    QueryParser in = statements.in;
-    String verb = in.next().value;
-    try {
-      in.expect("statistics");
-      StatisticsChange change =
-          switch (verb) {
-            case "create" -> create(statements);
-            case "alter" -> alter(statements);
-            default -> drop(statements);
-          };
-      return in.at(EOF) ? new Ddl.DefineStatistics(change) : null;
-    } catch (ParseException | SqlException _) {
-      return null;
-    }
+  static Statement read(StatementParser statements) throws ParseException {
+    String verb = statements.in.next().value;
+    statements.in.expect("statistics");
+    StatisticsChange change =
+        switch (verb) {
+          case "create" -> create(statements);
+          case "alter" -> alter(statements);
+          default -> drop(statements);
+        };
+    statements.ignored.add(Ignored.STATISTICS_OPTION.of(change.tag()));
+    return new Ddl.DefineStatistics(change);
   }
 
   private static StatisticsChange create(StatementParser statements) throws ParseException {
@@ -43,9 +36,9 @@ final class StatisticsParser {
     SqlIdentifier name = unnamed ? null : statements.name();
     List<SqlIdentifier> kinds = statements.optionalColumnList();
     statements.in.expect("on");
-    List<SqlIdentifier> columns = statements.names();
+    List<Expr> keys = statements.in.ExpressionList();
     statements.in.expect("from");
-    return new StatisticsChange.Create(name, ifNotExists, kinds, columns, statements.name());
+    return new StatisticsChange.Create(name, ifNotExists, kinds, keys, statements.name());
   }
 
   private static StatisticsChange alter(StatementParser statements) throws ParseException {
@@ -53,6 +46,14 @@ final class StatisticsParser {
     SqlIdentifier name = statements.name();
     if (statements.in.accept("rename", "to")) {
       return new StatisticsChange.Rename(name, statements.word());
+    }
+    if (statements.in.accept("owner", "to")) {
+      var _ = new RoleParser(statements).role();
+      return new StatisticsChange.Reassign(name);
+    }
+    if (statements.in.accept("set", "schema")) {
+      var _ = statements.word();
+      return new StatisticsChange.Reassign(name);
     }
     statements.in.expect("set");
     statements.in.expect("statistics");

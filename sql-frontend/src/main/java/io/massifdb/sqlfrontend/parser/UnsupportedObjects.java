@@ -5,6 +5,7 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.EO
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.ignored.Ignored;
+import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.List;
@@ -53,18 +54,16 @@ final class UnsupportedObjects {
   }
 
   /// Null, with nothing read, if the statement is about something else.
-  static @Nullable Statement read(StatementParser statements) {
+  static @Nullable Statement read(StatementParser statements) throws ParseException {
     QueryParser in = statements.in;
     return in.word(1, "create") || in.word(1, "alter") || in.word(1, "drop")
         ? new UnsupportedObjects(statements).read()
         : null;
   }
 
-  private @Nullable Statement read() {
+  private @Nullable Statement read() throws ParseException {
     if (isAbout("statistics")) {
-      Statement kept = StatisticsParser.read(statements);
-      Statement rest = withoutEffect("statistics", Ignored.STATISTICS_OPTION);
-      return kept == null ? rest : kept;
+      return StatisticsParser.read(statements);
     }
     if (isAbout("language plpgsql")
         && !verb.equals("drop")

@@ -10,7 +10,7 @@ public sealed interface StatisticsChange {
   default String tag() {
     return switch (this) {
       case Create _ -> "CREATE STATISTICS";
-      case Rename _, SetTarget _ -> "ALTER STATISTICS";
+      case Rename _, SetTarget _, Reassign _ -> "ALTER STATISTICS";
       case Drop _ -> "DROP STATISTICS";
     };
   }
@@ -21,7 +21,7 @@ public sealed interface StatisticsChange {
       @Nullable SqlIdentifier name,
       boolean ifNotExists,
       List<SqlIdentifier> kinds,
-      List<SqlIdentifier> columns,
+      List<Expr> keys,
       SqlIdentifier table)
       implements StatisticsChange {}
 
@@ -29,6 +29,9 @@ public sealed interface StatisticsChange {
 
   record SetTarget(SqlIdentifier name, boolean ifExists, String target)
       implements StatisticsChange {}
+
+  /// OWNER TO or SET SCHEMA. The object keeps the owner and the schema of its table.
+  record Reassign(SqlIdentifier name) implements StatisticsChange {}
 
   record Drop(List<SqlIdentifier> names, boolean ifExists) implements StatisticsChange {}
 }

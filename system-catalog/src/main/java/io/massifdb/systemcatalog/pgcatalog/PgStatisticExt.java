@@ -35,7 +35,7 @@ public final class PgStatisticExt extends CatalogTable {
   @Override
   public void fill(RowSet rows, DatabaseView database) {
     for (TableDescriptor table : rows.wantedTables(database)) {
-      for (StatisticsObject each : table.declarations().statistics()) {
+      for (StatisticsObject each : table.declarations().listedStatistics()) {
         List<Long> numbers = Each.map(ordered(table, each), id -> (long) table.columnNumber(id));
         rows.add()
             .set("oid", oid(table, each))
@@ -101,7 +101,7 @@ public final class PgStatisticExt extends CatalogTable {
     return database
         .owningTables(oid)
         .flatMap(table ->
-            table.declarations().statistics().stream()
+            table.declarations().listedStatistics().stream()
                 .filter(it -> oid(table, it) == oid)
                 .map(it -> print.apply(table, it)))
         .findFirst()

@@ -157,7 +157,7 @@ record StructuralDependencies(RowSet rows, DatabaseView database) {
     DatabaseView.indexes(table).forEach(this::index);
     ConstraintView.of(table, database.catalog()).forEach(this::constraint);
     table.triggers().list().forEach(it -> trigger(table, it));
-    for (StatisticsObject each : table.declarations().statistics()) {
+    for (StatisticsObject each : table.declarations().listedStatistics()) {
       Address statistics = new Address(PgStatisticExt.OID, PgStatisticExt.oid(table, each));
       onColumns(statistics, table, each.columnIds());
       inSchema(statistics, table.schemaId());

@@ -31,7 +31,8 @@ import java.util.function.Supplier;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 
-/// Binds `tableoid`, `ctid` and `xmin` (ADR 0169). A table's own column of such a name wins.
+/// Binds `tableoid`, `ctid` and `xmin` (ADR 0169). No new column may have such a name, and one that
+/// a stored table has wins.
 public final class SystemColumns {
   private static final Set<String> NAMES =
       Set.of("tableoid", "ctid", "xmin", "xmax", "cmin", "cmax", StoredText.ROW_NUMBER);
@@ -83,6 +84,15 @@ public final class SystemColumns {
   public static RexNode ownXmax(Binding binding) {
     binding.systemColumns().noteXmax();
     return binding.call(SqlType.XID, new ResolvedOperator(XMAX), List.of(ownStamp(binding)));
+  }
+
+  /// Refuses the name for a new column of a table.
+  public static void requireOtherName(String column) {
+    if (NAMES.contains(column)) {
+      throw new SqlException(
+          SqlState.DUPLICATE_COLUMN,
+          "column name \"" + column + "\" conflicts with a system column name");
+    }
   }
 
   /// Whether the name is that of a system column that describes one version of a row.

@@ -85,15 +85,10 @@ class PartitionErrorsTest {
   }
 
   @Test
-  void aColumnNamedTableoidIsNotTakenForThePartition() throws SQLException {
-    String sql =
-        """
-        CREATE TABLE odd (tableoid bigint) PARTITION BY LIST (tableoid);
-        CREATE TABLE odd_1 PARTITION OF odd DEFAULT;
-        INSERT INTO odd VALUES (0);
-        ALTER TABLE odd ADD CONSTRAINT high CHECK (tableoid > 0)
-        """;
-    assertThat(error(sql).getMessage()).startsWith("check constraint \"high\" of relation \"odd\"");
+  void noColumnCanBeTakenForThePartition() throws SQLException {
+    String sql = "CREATE TABLE odd (tableoid bigint) PARTITION BY LIST (tableoid)";
+    assertThat(error(sql).getMessage())
+        .isEqualTo("column name \"tableoid\" conflicts with a system column name");
   }
 
   private static ServerErrorMessage error(String sql) throws SQLException {
