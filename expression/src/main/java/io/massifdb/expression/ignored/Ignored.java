@@ -27,8 +27,7 @@ public enum Ignored {
 
   INVALID_STATISTICS(true, "These statistics are unknown, incomplete or not valid."),
   UNSUPPORTED_VALUE(true, "MassifDB does not support this value."),
-  DEFAULT_ROLE(true, "The role does not exist, or the user may not assume it."),
-  UNTRACKED_TABLE(true, "MassifDB does not collect these rows.");
+  DEFAULT_ROLE(true, "The role does not exist, or the user may not assume it.");
 
   private final boolean misleads;
   private final String reason;
@@ -48,7 +47,7 @@ public enum Ignored {
   }
 
   public String predicate() {
-    return this == UNTRACKED_TABLE ? "is always empty" : "has no effect";
+    return "has no effect";
   }
 
   public IgnoredNotice of(String subject) {

@@ -4,7 +4,6 @@ import io.massifdb.catalog.descriptor.PredefinedRole;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.state.SystemContext;
 import java.util.function.Supplier;
@@ -30,14 +29,11 @@ public final class EmptyTable extends ListedTable {
 
   @Override
   public void fill(RowSet rows, DatabaseView database) {
-    // These two have rows in PostgreSQL, so an empty answer could mislead.
+    // This one has rows in PostgreSQL, so an empty answer could mislead.
     if (name().equals("pg_largeobject") && !database.state().largeObjects().isEmpty()) {
       throw new SqlException(
               SqlState.FEATURE_NOT_SUPPORTED, "reading the pages of large objects is not supported")
           .withHint("Use pg_largeobject_metadata and lo_get.");
-    }
-    if (name().equals("pg_stat_progress_analyze")) {
-      database.state().report(Ignored.UNTRACKED_TABLE.of(name()));
     }
   }
 }
