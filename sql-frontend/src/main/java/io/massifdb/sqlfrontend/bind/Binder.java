@@ -110,8 +110,9 @@ public final class Binder {
   private static <T> T guarded(Binding binding, java.util.function.Function<Scope, T> work) {
     Supplier<T> whole = () -> work.apply(Scope.root(binding, binding.user()));
     try {
-      // Only those who print or inspect a definition keep the resolutions.
-      return binding.resolutions().areKept() ? binding.ofStored(whole) : whole.get();
+      return binding.resolutions().areOfStored() || binding.context().variables().areOfStoredBody()
+          ? binding.ofStored(whole)
+          : whole.get();
     } catch (StackOverflowError e) {
       throw new SqlException(SqlState.STATEMENT_TOO_COMPLEX, "stack depth limit exceeded");
     }

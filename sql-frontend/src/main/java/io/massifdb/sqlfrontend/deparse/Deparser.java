@@ -36,25 +36,33 @@ import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /// Binds definitions and prints them. Confined to one statement.
 public final class Deparser {
   private final BindContext context;
   private final EvaluationContext session;
+  private final Supplier<Resolutions> newResolutions;
 
   /// @param session supplies the time zone, styles and current time for reading and writing
   ///   constants
   public Deparser(BindContext context, EvaluationContext session) {
+    this(context, session, Resolutions::new);
+  }
+
+  private Deparser(
+      BindContext context, EvaluationContext session, Supplier<Resolutions> newResolutions) {
     this.context = context;
     this.session = session;
+    this.newResolutions = newResolutions;
   }
 
   /// Converts a definition as its author wrote it to the stored form.
   ///
-  /// @throws SqlException if the definition does not bind
+  /// @throws SqlException if the definition does not bind by PostgreSQL's rules
   public String stored(Definition definition) {
-    return store(
+    return new Deparser(context, session, Resolutions::ofNew).store(
         definition,
         (text, type) -> CanonicalText.of(text, type, session),
         UnaryOperator.identity());
@@ -190,7 +198,7 @@ public final class Deparser {
       Literals.Spelling spelling,
       UnaryOperator<SqlType> retyped,
       BiFunction<Printer, Expr, Printed> root) {
-    Resolutions resolutions = new Resolutions();
+    Resolutions resolutions = newResolutions.get();
     bind(definition, tree, resolutions);
     ObjectTexts objects = new ObjectTexts(context, style);
     Layout layout =

@@ -1,5 +1,7 @@
 package io.massifdb.expression.datatype.datetime;
 
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.datetime.DateStyle;
 import io.massifdb.expression.datetime.DateTimeText;
@@ -229,8 +231,13 @@ final class DateTimeDecoder {
         labelled(text.substring(0, minus));
       }
     } else if (text.matches("(gmt|utc)[+-]\\d{4}")) {
-      // As JavaScript prints it. POSIX would count hundreds of hours west.
-      setZone(Zone.ofOffset(input.offset(text.substring(3))));
+      if (!text.endsWith("0000")) {
+        // JavaScript prints GMT+0100 for one hour east, and PostgreSQL reads 100 hours west.
+        throw new SqlException(
+                SqlState.FEATURE_NOT_SUPPORTED, "time zone \"" + text + "\" is ambiguous")
+            .withHint("For hours and minutes east of Greenwich, write " + text.substring(3) + ".");
+      }
+      setZone(Zone.ofOffset(0));
     } else {
       Zone named = Zones.named(text);
       if (named == null) {

@@ -163,6 +163,14 @@ public final class NestedStatements {
     return new NestedStatement(parsed);
   }
 
+  /// Returns a text of a routine as the session means it. As in PostgreSQL, the setting counts when
+  /// the text is parsed.
+  public String asMeant(String sql) {
+    return transaction.settings().get("transform_null_equals").equals("on")
+        ? SqlParser.withNullTests(sql)
+        : sql;
+  }
+
   /// Returns the generic plan of a query or DML statement, for its types. It must not run, since
   /// its partitions are not locked.
   public PlannedStatement plan(NestedStatement statement, Bindings bindings) {

@@ -15,6 +15,7 @@ import io.massifdb.sqlengine.execution.routine.RoutineInstance;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
 import io.massifdb.sqlfrontend.bind.context.SqlBodies;
 import io.massifdb.sqlfrontend.bind.context.Variables;
+import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
@@ -56,7 +57,10 @@ final class SqlRoutine implements CompiledRoutine {
     this.inputs = instance.inputTypes();
     this.names = SqlBodies.variables(routine);
     this.nested = nested;
-    this.parsed = SqlBodies.statements(routine.body());
+    this.parsed =
+        routine.body().isStandard()
+            ? SqlBodies.statements(routine.body())
+            : SqlParser.parse(nested.asMeant(routine.body().source()));
     parsed.forEach(this::check);
     this.statements = Each.map(parsed, nested::prepare);
   }

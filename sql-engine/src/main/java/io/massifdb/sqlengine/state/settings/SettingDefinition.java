@@ -134,7 +134,7 @@ public record SettingDefinition(
         "off",
         false,
         null,
-        "On: x = NULL means x IS NULL in the statements that the client sends");
+        "On: x = NULL means x IS NULL");
     define(
         "default_transaction_read_only",
         Kind.BOOLEAN,

@@ -60,14 +60,18 @@ final class Body {
 
   Prepared prepared(Sql sql) {
     Prepared known = prepared[sql.id()];
-    return known != null ? known : keep(sql.id(), SqlParser.parseOne(sql.text()));
+    return known != null ? known : keep(sql.id(), parse(sql));
   }
 
   /// Returns a second statement derived from the same piece of SQL.
   Prepared derived(Sql sql, UnaryOperator<ParsedStatement> change) {
     int place = program.sqlCount() + sql.id();
     Prepared known = prepared[place];
-    return known != null ? known : keep(place, change.apply(SqlParser.parseOne(sql.text())));
+    return known != null ? known : keep(place, change.apply(parse(sql)));
+  }
+
+  private ParsedStatement parse(Sql sql) {
+    return SqlParser.parseOne(runtime.nested().asMeant(sql.text()));
   }
 
   private Prepared keep(int place, ParsedStatement parsed) {

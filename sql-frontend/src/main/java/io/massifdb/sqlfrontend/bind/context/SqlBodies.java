@@ -99,6 +99,19 @@ public final class SqlBodies {
         && (call.json() != null || Each.any(FunctionLibrary.functions(name), Function::isAdded));
   }
 
+  /// Whether the tree has `x = NULL`. Its meaning depends on `transform_null_equals`, which a plan
+  /// does not know, so such a body is not inlined.
+  public static boolean comparesWithNull(Node body) {
+    return Trees.any(
+        body,
+        node ->
+            node instanceof Expr.Operator it
+                && it.symbol().equals("=")
+                && Each.any(
+                    Trees.children(it),
+                    side -> side instanceof Expr.Literal l && l.kind() == Expr.Literal.Kind.NULL));
+  }
+
   /// Null unless the body is one query.
   public static @Nullable QueryExpr soleQuery(RoutineBody body) {
     List<ParsedStatement> statements = statements(body);
@@ -129,16 +142,22 @@ public final class SqlBodies {
 
   /// Returns the routine's inputs as variables, which the routine's name may qualify.
   public static Variables variables(RoutineDescriptor routine) {
-    List<String> names = Each.map(routine.inputs(), RoutineParameter::name);
-    return name -> {
+    return new Inputs(
+        routine.name(),
+        Each.map(routine.inputs(), RoutineParameter::name),
+        routine.body().isResolved());
+  }
+
+  private record Inputs(String routine, List<String> names, boolean areOfStoredBody)
+      implements Variables {
+    @Override
+    public @Nullable Found find(List<String> name) {
       int qualified =
-          name.size() > 1 && name.getFirst().equals(routine.name())
-              ? names.indexOf(name.get(1))
-              : -1;
+          name.size() > 1 && name.getFirst().equals(routine) ? names.indexOf(name.get(1)) : -1;
       int plain = names.indexOf(name.getFirst());
       return qualified >= 0
           ? new Variables.Found(qualified, 2)
           : plain >= 0 ? new Variables.Found(plain, 1) : null;
-    };
+    }
   }
 }

@@ -32,6 +32,11 @@ public interface Variables {
     return true;
   }
 
+  /// Whether the statement is part of a standard body that the catalog holds in resolved form.
+  default boolean areOfStoredBody() {
+    return false;
+  }
+
   /// Rows that the caller will hand to the executor, such as a trigger's transition table.
   default @Nullable StoredRows relation(String name) {
     return null;

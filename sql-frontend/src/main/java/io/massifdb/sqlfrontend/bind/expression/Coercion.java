@@ -8,6 +8,7 @@ import io.massifdb.expression.datatype.CommonType;
 import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.algebra.Operators;
 import io.massifdb.sqlfrontend.algebra.ResolvedOperator;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
@@ -80,6 +81,14 @@ public final class Coercion {
       return byFunction(value, to, position);
     }
     RexNode operand = typed(value, to, Math.max(1, position));
+    SqlType element = to.isArray() ? to.elementType() : to;
+    if (element.kind() == TypeKind.INTERVAL
+        && to.typmod() >= 0
+        && !value.isUnknown()
+        && !from.sameKind(to)) {
+      // Only a literal is read with the fields of its type, so '1'::text is a second and no day.
+      operand = cast(operand, to.isArray() ? SqlType.array(SqlType.INTERVAL) : SqlType.INTERVAL);
+    }
     return TypeFactory.sqlType(operand.getType()).equals(to) ? operand : cast(operand, to);
   }
 

@@ -56,7 +56,8 @@ final class Inlining {
     }
     try {
       Expr body = SqlBodies.soleExpression(routine.body());
-      if (body == null || Trees.any(body, QueryExpr.class::isInstance)) {
+      if (body == null
+ || Trees.any(body, QueryExpr.class::isInstance) || SqlBodies.comparesWithNull(body)) {
         return null;
       }
       ExpressionBinder binder =

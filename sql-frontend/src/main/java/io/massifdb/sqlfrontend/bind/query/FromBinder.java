@@ -63,8 +63,10 @@ public final class FromBinder {
     Scope outer = derived.lateral() ? scope.seeing(left) : scope;
     String name = alias == null ? UNNAMED : alias.name();
     RowLocks inside = alias == null ? around.belowUnnamed() : around.below(name);
-    BoundQuery query = QueryBinder.bind(derived.query(), outer, inside, Ctes.Steps.NONE).finish();
+    OpenQuery open = QueryBinder.bind(derived.query(), outer, inside, Ctes.Steps.NONE);
+    BoundQuery query = open.finish();
     Rows rows = scope.rows(query.rows());
+    inside.noteQuery(open, rows, scope);
     RangeEntry entry = RangeEntry.of(name, derived, query.columns(), rows.columns());
     return Source.of(rows, entry.renamed(withoutTypes(derived)), scope);
   }

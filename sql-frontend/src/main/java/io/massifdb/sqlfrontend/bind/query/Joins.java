@@ -62,9 +62,7 @@ public final class Joins {
   }
 
   private Rows joined(Source left, Source right, RexNode condition, JoinRelType type) {
-    if (type == JoinRelType.INNER) {
-      RowLocks.noteFilter(condition, scope.level());
-    }
+    scope.level().paddedSides().addJoin(left.rows(), right.rows(), condition, type);
     return rows(left.rows(), right.rows(), condition, type);
   }
 

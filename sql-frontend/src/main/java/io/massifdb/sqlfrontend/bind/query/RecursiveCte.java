@@ -12,12 +12,14 @@ import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.bind.scope.NamedQuery;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.bind.scope.Value;
+import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.QueryBody;
 import io.massifdb.sqlfrontend.tree.QueryExpr;
 import io.massifdb.sqlfrontend.tree.With;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.IntFunction;
 import org.apache.calcite.plan.RelOptTable;
 import org.apache.calcite.rel.RelNode;
@@ -29,6 +31,9 @@ import org.apache.calcite.rex.RexNode;
 final class RecursiveCte {
   /// No type widens more often: from smallint by integer, bigint, numeric and real to double.
   private static final int WIDENINGS_MAX = 6;
+
+  private static final Set<String> KEEPING_MODIFIERS =
+      Set.of("coalesce", "greatest", "least", "nullif");
 
   private final With.Cte cte;
   private final QueryExpr query;
@@ -97,10 +102,14 @@ final class RecursiveCte {
     return iterate(union, Ctes.named(cte, SetOperations.combine(union, seeds)), shared);
   }
 
-  /// Only a modifier, such as a length, may be lost between the seed and the whole.
-  private void requireSameKinds(List<SqlType> ofSeed, List<SqlType> overall) {
+  /// Not even a modifier, such as a length, may be lost between the seed and the whole.
+  private void requireSameTypes(List<SqlType> ofSeed, List<SqlType> overall, OpenQuery step) {
     for (int i = 0; i < ofSeed.size(); i++) {
-      if (!ofSeed.get(i).sameKind(overall.get(i)) && !binding.isLenient()) {
+      boolean same =
+          ofSeed.get(i).sameKind(overall.get(i))
+              && (ofSeed.get(i).typmod() == overall.get(i).typmod()
+                  || !hasKnownModifier(step.outputs().get(i)));
+      if (!same && !binding.isLenient()) {
         throw Errors.at(
             cte.position(),
             new SqlException(
@@ -109,11 +118,23 @@ final class RecursiveCte {
                         .formatted(
                             cte.name(),
                             i + 1,
-                            ofSeed.get(i).displayName(),
-                            overall.get(i).displayName()))
+                            ofSeed.get(i).sqlName(),
+                            overall.get(i).sqlName()))
                 .withHint("Cast the output of the non-recursive term to the correct type."));
       }
     }
+  }
+
+  /// False where PostgreSQL may keep a modifier that the binder drops, as in a subscript or in
+  /// GREATEST. Such a step is not refused.
+  private static boolean hasKnownModifier(Output output) {
+    return output.origin() != null
+        || output.value().type().typmod() >= 0
+        || switch (output.value().source()) {
+          case Expr.Operator _, Expr.Cast _, Expr.Literal _ -> true;
+          case Expr.Call call -> !KEEPING_MODIFIERS.contains(call.simpleName());
+          case null, default -> false;
+        };
   }
 
   private BoundQuery iterate(QueryBody.SetOperation union, BoundQuery seed, Scope shared) {
@@ -147,7 +168,7 @@ final class RecursiveCte {
     List<SqlType> types = SetOperations.types(union, both).subList(0, seed.columns().size());
     OpenQuery first = OpenQuery.of(shared, seed);
     if (!types.equals(Value.types(first.values())) && widenings++ < WIDENINGS_MAX) {
-      requireSameKinds(Value.types(first.values()), types);
+      requireSameTypes(Value.types(first.values()), types, step);
       List<RexNode> values = new ArrayList<>();
       Coercion coercion = new Coercion(binding);
       first.values().forEach(it -> values.add(coercion.explicit(it, types.get(values.size()), 0)));

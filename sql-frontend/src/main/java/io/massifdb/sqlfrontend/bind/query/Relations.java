@@ -85,10 +85,7 @@ public final class Relations {
       // Any column's UPDATE is enough to lock a row.
       scope.access().note(table, "update", Access.ANY_COLUMN);
     }
-    Rows rows =
-        table.isView()
-            ? OpenQuery.of(scope, view(table, lock)).rows()
-            : scope.rows(scan(table, found.schema(), lock));
+    Rows rows = table.isView() ? viewRows(table, lock) : tableRows(table, found.schema(), lock);
     rows = visible(table, found.schema(), rows, lock != null);
     if (item.only() && table.isPartitioned()) {
       rows = rows.filter(binding.rex().makeLiteral(false));
@@ -97,6 +94,25 @@ public final class Relations {
         new RangeEntry.Stored(table.id(), found.schema(), table, scope.access());
     return Source.of(
         rows, TableEntries.of(name, item, rows.columns(), source, scope).namedBy(item), scope);
+  }
+
+  private Rows tableRows(TableDescriptor table, String schema, @Nullable RowLock lock) {
+    Rows rows = scope.rows(scan(table, schema, lock));
+    if (lock != null) {
+      scope.level().paddedSides().addTable(lock, rows);
+    }
+    return rows;
+  }
+
+  private Rows viewRows(TableDescriptor view, @Nullable RowLock lock) {
+    if (lock == null) {
+      return OpenQuery.of(scope, view(view)).rows();
+    }
+    RowLocks locks = new RowLocks(lock, List.of());
+    OpenQuery query = open(view, accessThrough(view), locks);
+    Rows rows = OpenQuery.of(scope, query.finish()).rows();
+    locks.noteQuery(query, rows, scope);
+    return rows;
   }
 
   /// Filters out the rows that policies or a `security_barrier` view hide from the reader.
@@ -165,19 +181,20 @@ public final class Relations {
   }
 
   public static RelNode rowsOf(TableDescriptor view, Scope scope) {
-    return new Relations(scope).view(view, null).rows();
+    return new Relations(scope).view(view).rows();
   }
 
-  private BoundQuery view(TableDescriptor view, @Nullable RowLock lock) {
-    AccessLog access = scope.access().through(TablePolicies.currentDescriptor(view, binding));
-    RowLocks locks = new RowLocks(lock, List.of());
-    Supplier<BoundQuery> query =
-        () ->
-            QueryBinder.bind(definition(view), Scope.root(binding, access), locks, Ctes.Steps.NONE)
-                .finish();
-    if (lock != null) {
-      return query.get();
-    }
+  private AccessLog accessThrough(TableDescriptor view) {
+    return scope.access().through(TablePolicies.currentDescriptor(view, binding));
+  }
+
+  private OpenQuery open(TableDescriptor view, AccessLog access, RowLocks locks) {
+    return QueryBinder.bind(definition(view), Scope.root(binding, access), locks, Ctes.Steps.NONE);
+  }
+
+  private BoundQuery view(TableDescriptor view) {
+    AccessLog access = accessThrough(view);
+    Supplier<BoundQuery> query = () -> open(view, access, RowLocks.NONE).finish();
     NamedQuery reused = binding.views().get(view.id());
     if (reused == null) {
       reused = ReusedQuery.ofView(view.name(), () -> binding.ofStored(query), binding);

@@ -2,21 +2,17 @@ package io.massifdb.sqlfrontend.bind.query;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.collect.Each;
-import io.massifdb.sqlfrontend.bind.scope.Column;
-import io.massifdb.sqlfrontend.bind.scope.ColumnRewriter;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.bind.scope.QueryLevel;
 import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
+import io.massifdb.sqlfrontend.bind.scope.Rows;
+import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.tree.FromItem;
 import io.massifdb.sqlfrontend.tree.LockingClause;
 import io.massifdb.sqlfrontend.tree.RowLock;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.calcite.plan.RelOptUtil;
-import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
 
 /// The locking clauses that apply to one FROM.
@@ -62,6 +58,13 @@ record RowLocks(@Nullable RowLock all, List<LockingClause> named) {
     return new RowLocks(all, List.of());
   }
 
+  /// Tells the reader's query of a view or a sub-query that was bound with these locks.
+  void noteQuery(OpenQuery inner, Rows rows, Scope reader) {
+    if (all != null) {
+      reader.level().paddedSides().addQuery(all, inner.scope().level().paddedSides(), rows);
+    }
+  }
+
   void refuse(boolean present, String what) {
     RowLock lock = all != null || named.isEmpty() ? all : named.getFirst().lock();
     if (present && lock != null) {
@@ -80,11 +83,7 @@ record RowLocks(@Nullable RowLock all, List<LockingClause> named) {
       if (lock == null) {
         continue;
       }
-      if (entry.table() != null) {
-        if (!level.filtersPadding() && Each.any(entry.columns(), Column::isPadded)) {
-          throw inapplicable(lock, "the nullable side of an outer join");
-        }
-      } else if (entry.relation() == null && new RowLocks(null, named).of(entry.name()) != null) {
+      if (entry.relation() == null && new RowLocks(null, named).of(entry.name()) != null) {
         switch (entry.item()) {
           case FromItem.Functions _ -> throw inapplicable(lock, "a function");
           case FromItem.Table _ -> throw inapplicable(lock, "a WITH query");
@@ -98,17 +97,6 @@ record RowLocks(@Nullable RowLock all, List<LockingClause> named) {
   static SqlException inapplicable(RowLock lock, String what) {
     return new SqlException(
         SqlState.FEATURE_NOT_SUPPORTED, lock.clause() + " cannot be applied to " + what);
-  }
-
-  /// Notes a condition that all rows of the level must pass. If it can reject the rows that an
-  /// outer join has padded with NULLs, PostgreSQL makes that an inner join and locks both sides.
-  static void noteFilter(RexNode condition, QueryLevel level) {
-    for (RexNode part : RelOptUtil.conjunctions(condition)) {
-      if (!part.isA(SqlKind.IS_NULL)
-          && Each.any(ColumnRewriter.references(part), it -> it.column().isPadded())) {
-        level.noteFilterOfPadding();
-      }
-    }
   }
 
   void requireNamesIn(QueryLevel level) {

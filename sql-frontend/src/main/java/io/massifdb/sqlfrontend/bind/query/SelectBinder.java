@@ -1,14 +1,17 @@
 package io.massifdb.sqlfrontend.bind.query;
 
+import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
 import io.massifdb.sqlfrontend.bind.expression.Windows;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.bind.scope.Column;
+import io.massifdb.sqlfrontend.bind.scope.PaddedSides;
 import io.massifdb.sqlfrontend.bind.scope.Rows;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.QueryBody;
 import io.massifdb.sqlfrontend.tree.QueryExpr;
+import io.massifdb.sqlfrontend.tree.RowLock;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rex.RexNode;
@@ -63,12 +66,8 @@ final class SelectBinder {
             query, select.distinct(), select.distinctOn(), targets, scope.in(Clause.ORDER_BY));
 
     if (!locks.equals(RowLocks.NONE) && !scope.binding().isLenient()) {
-      RowLocks.noteFilter(where, scope.level());
-      if (query.locks().isEmpty()) {
-        // The lock is that of an outer query, whose conditions may reject the padded rows.
-        scope.level().noteFilterOfPadding();
-      }
       locks.requireLockableRows(scope.level());
+      checkPaddedSides(where, outputs);
     }
     boolean groups =
         !select.groupBy().isEmpty()
@@ -89,6 +88,20 @@ final class SelectBinder {
       return new OpenQuery(scope, rows, List.of());
     }
     return ordering.apply(computed.apply(rows, targets.values(), ordering::beforeSets, scope));
+  }
+
+  private void checkPaddedSides(RexNode where, List<Output> outputs) {
+    PaddedSides sides = own.level().paddedSides();
+    sides.filter(where);
+    RowLock lock = sides.paddedLock();
+    if (lock == null) {
+      return;
+    }
+    if (!query.locks().isEmpty() || query.limit() != null || query.offset() != null) {
+      throw RowLocks.inapplicable(lock, "the nullable side of an outer join");
+    }
+    // The lock is that of an outer query, whose conditions may reject the padded rows.
+    sides.passOn(Each.map(outputs, it -> it.value().rex()));
   }
 
   private static RexNode condition(@Nullable Expr condition, Scope scope, String clause) {

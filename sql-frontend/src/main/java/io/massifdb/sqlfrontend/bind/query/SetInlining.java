@@ -56,6 +56,7 @@ final class SetInlining {
     try {
       QueryExpr body = SqlBodies.soleQuery(routine.body());
       if (body == null
+          || SqlBodies.comparesWithNull(body)
           || Trees.any(body, it -> it instanceof QueryExpr query && !query.locks().isEmpty())) {
         return null;
       }

@@ -89,7 +89,7 @@ public final class QueryLevel {
   private final Map<Object, List<Integer>> volatileCalls = new HashMap<>();
 
   private @Nullable RexNode mergeAction;
-  private boolean filtersPadding;
+  private final PaddedSides paddedSides = new PaddedSides();
 
   QueryLevel(int depth) {
     this.depth = depth;
@@ -119,13 +119,8 @@ public final class QueryLevel {
     mergeAction = action;
   }
 
-  /// Whether WHERE or an inner join tests a column on the nullable side of an outer join.
-  public boolean filtersPadding() {
-    return filtersPadding;
-  }
-
-  public void noteFilterOfPadding() {
-    filtersPadding = true;
+  public PaddedSides paddedSides() {
+    return paddedSides;
   }
 
   /// The number of enclosing queries.

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// a record.
 public final class Resolutions {
   /// Keeps nothing.
-  public static final Resolutions NONE = new Resolutions(false);
+  public static final Resolutions NONE = new Resolutions(false, false);
 
   /// The two columns that USING or NATURAL compares, and the one that it makes of them.
   public record Merged(Attribute left, Attribute right, Attribute column) {}
@@ -40,6 +40,7 @@ public final class Resolutions {
   public record ReturnedRows(@Nullable FromItem oldRow, @Nullable FromItem newRow) {}
 
   private final boolean keeps;
+  private final boolean ofStored;
   private final IdentityHashMap<ReturningClause, ReturnedRows> returnedRows =
       new IdentityHashMap<>();
   private final IdentityHashMap<SqlIdentifier, ChangedTable> changedTables =
@@ -66,12 +67,23 @@ public final class Resolutions {
   private final Set<Long> requiredKeys = new LinkedHashSet<>();
   private FormatFeature feature = FormatFeature.BASE;
 
+  /// For a definition that the catalog holds.
   public Resolutions() {
-    this(true);
+    this(true, true);
   }
 
-  private Resolutions(boolean keeps) {
+  private Resolutions(boolean keeps, boolean ofStored) {
     this.keeps = keeps;
+    this.ofStored = ofStored;
+  }
+
+  /// For a definition that its author has just written, and that must follow PostgreSQL's rules.
+  public static Resolutions ofNew() {
+    return new Resolutions(true, false);
+  }
+
+  public boolean areOfStored() {
+    return ofStored;
   }
 
   /// Whether a definition is bound to be stored or shown, not to be run.
