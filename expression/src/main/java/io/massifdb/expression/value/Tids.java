@@ -1,5 +1,7 @@
 package io.massifdb.expression.value;
 
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 
@@ -34,5 +36,13 @@ public final class Tids {
 
   public static BigInteger number(byte[] datum) {
     return new BigInteger(datum, Integer.BYTES, datum.length - Integer.BYTES);
+  }
+
+  public static SqlException noPages() {
+    return new SqlException(
+            SqlState.FEATURE_NOT_SUPPORTED, "ctid as a place in a page is not supported")
+        .withHint(
+            "Compare ctid only with values that a query has returned. To divide a table, use its"
+                + " primary key, or ctid IN (SELECT ctid ... LIMIT n).");
   }
 }

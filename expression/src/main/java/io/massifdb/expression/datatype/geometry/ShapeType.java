@@ -16,12 +16,12 @@ import io.massifdb.expression.datatype.geometry.Shape.Path;
 import io.massifdb.expression.datatype.geometry.Shape.Point;
 import io.massifdb.expression.datatype.geometry.Shape.Polygon;
 import io.massifdb.expression.datatype.geometry.Shape.Segment;
-import io.massifdb.expression.function.system.TidCheck;
 import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.value.Tids;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -36,7 +36,7 @@ public final class ShapeType implements DataType {
   @Override
   public Object parse(String text, SqlType type, EvaluationContext context) {
     if (type.kind() == TypeKind.POINT && CTID.matcher(text).matches()) {
-      throw TidCheck.noPages();
+      throw Tids.noPages();
     }
     return Shapes.datum(new ShapeParser(text, type).parse());
   }

@@ -55,7 +55,7 @@ public enum TidCheck implements Function.Scalar {
     // In PostgreSQL too, no row has the offset 0, and all come after (0,0).
     boolean harmless = this == ADDRESS ? Tids.offset(number) == 0 : number.signum() == 0;
     if (this != ORDERED && Tids.isOfPage(number) && !harmless) {
-      throw noPages();
+      throw Tids.noPages();
     }
   }
 
@@ -64,13 +64,5 @@ public enum TidCheck implements Function.Scalar {
             SqlState.FEATURE_NOT_SUPPORTED,
             "the order of ctid is not supported in a table that is stored by its primary key")
         .withHint("Compare or sort by the primary key, or by a column with the time of insertion.");
-  }
-
-  public static SqlException noPages() {
-    return new SqlException(
-            SqlState.FEATURE_NOT_SUPPORTED, "ctid as a place in a page is not supported")
-        .withHint(
-            "Compare ctid only with values that a query has returned. To divide a table, use its"
-                + " primary key, or ctid IN (SELECT ctid ... LIMIT n).");
   }
 }

@@ -7,6 +7,7 @@ import io.massifdb.expression.function.system.RowAddress;
 import io.massifdb.expression.function.system.TidCheck;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.value.Tids;
 import io.massifdb.sqlfrontend.algebra.LetCalls;
 import io.massifdb.sqlfrontend.algebra.QuantifiedOperator;
 import io.massifdb.sqlfrontend.algebra.ResolvedOperator;
@@ -328,7 +329,7 @@ public final class SystemValueUses {
     } else if (name.equals("-") && result.category() == 'N' && origins.contains(Origin.XMIN)) {
       throw unorderedXmin();
     } else if (asksForPage(call, result, origins) || dissectsTid(call, first)) {
-      throw TidCheck.noPages();
+      throw Tids.noPages();
     }
     if (result == TypeKind.TID) {
       origins.remove(Origin.TID_TEXT);

@@ -1,15 +1,23 @@
 package io.massifdb.sqltests.ddl;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.massifdb.catalog.dependency.StoredText;
+import io.massifdb.ddl.definition.Definitions;
+import io.massifdb.ddl.store.CatalogCommit;
+import io.massifdb.server.node.Node;
 import io.massifdb.sqltests.TestCluster;
+import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.Transaction;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -44,21 +52,66 @@ final class LenientStatementsTest {
           WITH RECURSIVE r (n) AS (SELECT 0 UNION ALL SELECT n + 0.5 FROM r WHERE n < 1) TABLE r => 42804 => 1
           SELECT count(*) OVER w FROM t WINDOW w AS (b ORDER BY id), b AS () => 42704 => 1 2
           SELECT t.id FROM t, t u JOIN t w ON w.id = t.id + 1 => 42P01 => 1
+          WITH RECURSIVE r (s) AS (SELECT 'a'::varchar(1) UNION SELECT left(s || 'b', 2) FROM r) SELECT length(s) FROM r => 42804 => 1 2
           """)
   void onlyAStoredDefinitionMayHave(String query, String state, String ids) throws SQLException {
     try (Connection one = CLUSTER.connect(0);
         Statement statement = one.createStatement()) {
-      for (String sql : List.of(query, "CREATE VIEW refused AS " + query)) {
+      String condition = "key IN (" + query + ")";
+      statement.execute("DROP TABLE IF EXISTS guarded");
+      statement.execute("CREATE TABLE guarded AS SELECT id AS key FROM t");
+      for (String sql :
+          List.of(
+              query,
+              "CREATE VIEW refused AS " + query,
+              "CREATE POLICY refused ON guarded USING (" + condition + ")",
+              "CREATE PROCEDURE refused() BEGIN ATOMIC " + query + "; END")) {
         assertThatThrownBy(() -> statement.execute(sql), "%s", sql)
             .hasFieldOrPropertyWithValue("SQLState", state);
       }
-      one.setAutoCommit(false);
-      statement.execute("CREATE TABLE guarded AS SELECT id AS key FROM t");
-      statement.execute("CREATE POLICY p ON guarded USING (key IN (" + query + "))");
+      statement.execute("CREATE POLICY p ON guarded USING (false)");
+      plant(statement, "'guarded'::regclass", condition);
+      statement.execute("CREATE OR REPLACE FUNCTION keys() RETURNS SETOF int BEGIN ATOMIC SELECT 0; END");
+      plant(statement, "'keys'::regproc", "SELECT key FROM guarded WHERE " + condition + " ORDER BY 1");
+      assertThat(column(statement, "SELECT keys()")).isEqualTo(ids);
       statement.execute("ALTER TABLE guarded ENABLE ROW LEVEL SECURITY");
-      statement.execute("GRANT SELECT ON guarded TO reader; SET LOCAL ROLE reader");
+      statement.execute("GRANT SELECT ON guarded TO reader; SET ROLE reader");
       assertThat(column(statement, "SELECT key FROM guarded ORDER BY 1")).isEqualTo(ids);
-      one.rollback();
+    }
+  }
+
+  /// Replaces the object's one definition in the catalog, where no statement could put this text.
+  private static void plant(Statement statement, String object, String text) throws SQLException {
+    long id = Long.parseLong(column(statement, "SELECT " + object + "::oid"));
+    Node node = requireNonNull(CLUSTER.running().nodes().getFirst().node());
+    Transaction writer = node.transactions().begin(IsolationLevel.SERIALIZABLE, false);
+    CatalogCommit commit =
+        node.catalog()
+            .write(
+                writer,
+                catalog ->
+                    Definitions.rewritten(
+                        catalog.relation(id).orElseThrow(),
+                        it -> it.isBody() ? StoredText.resolved(text) : text,
+                        catalog))
+            .orElseThrow();
+    writer.commit();
+    node.catalog().publish(commit, Set.of(), () -> {});
+  }
+
+  @Test
+  void aStoredBodyKeepsAKeyWordAsItsName() throws SQLException {
+    try (Connection one = CLUSTER.connect(0);
+        Statement statement = one.createStatement()) {
+      statement.execute(
+          """
+          SET check_function_bodies = off;
+          CREATE FUNCTION plain() RETURNS int LANGUAGE sql AS 'SELECT day FROM (SELECT 1 day) binary';
+          CREATE FUNCTION procedural() RETURNS int LANGUAGE plpgsql
+            AS 'DECLARE verbose int := 1; BEGIN RETURN (SELECT verbose + 1 year); END';
+          RESET check_function_bodies
+          """);
+      assertThat(column(statement, "SELECT plain() + procedural()")).isEqualTo("3");
     }
   }
 
@@ -73,7 +126,7 @@ final class LenientStatementsTest {
           SELECT id, 1 AS k FROM t ORDER BY k, id DESC => 2 1
           SELECT count(*), 1 AS k FROM t GROUP BY k => 2
           SELECT id, true AS k, NULL AS l FROM t ORDER BY k, l, id DESC => 2 1
-          WITH RECURSIVE r (s) AS (SELECT 'a'::varchar(1) UNION SELECT left(s || 'b', 3) FROM r) TABLE r => a ab abb
+          WITH RECURSIVE r (s) AS (SELECT 'a'::varchar UNION SELECT left(s || 'b', 3) FROM r) TABLE r => a ab abb
           SELECT t FROM t ORDER BY id => (1,10) (2,20)
           """)
   void viewsAnswerAlikeAfterTwoDumps(String query, String firstColumn) throws SQLException {
