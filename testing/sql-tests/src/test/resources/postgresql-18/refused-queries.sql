@@ -95,6 +95,8 @@ with recursive r(id, n) as (select id, case when id = 1 then amount else 0 end f
 with recursive r(id, n) as (select 1, max(amount) from tree union all select id + 1, n + 1 from r where id < 2) select * from r;
 with recursive r(id, n) as (select id, first_value(amount) over (order by id) from tree where id = 1 union all select id + 1, n + 1 from r where id < 2) select * from r;
 with recursive r(id, n) as (select id, -amount from tree where id = 1 union all select id + 1, n + 1 from r where id < 2) select * from r;
+with recursive r(id, n) as (select id, amount from tree where id = 1 union all select id + 1, nullif(n, 0) from r where id < 2) select id, n::text from r;
+with recursive r(id, n) as (select id, name::char(2) from tree where id = 1 union all select id + 1, nullif(n, 'x') from r where id < 2) select id, n::text from r;
 with recursive r(id, n) as (select 1, 1.50 union all select id + 1, n + 1 from r where id < 2) select * from r;
 with recursive r(id, n) as (select id, name::varchar from tree where id = 1 union all select id + 1, (n || 'x')::varchar from r where id < 2) select * from r;
 with recursive r(id, n) as (select id, amount::numeric from tree where id = 1 union all select id + 1, n + 1 from r where id < 2) select * from r;

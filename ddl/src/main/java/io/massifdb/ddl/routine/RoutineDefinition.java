@@ -20,6 +20,7 @@ import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.kvapi.admission.Work;
+import io.massifdb.sqlfrontend.bind.context.SqlBodies;
 import io.massifdb.sqlfrontend.deparse.Deparser;
 import io.massifdb.sqlfrontend.tree.RoutineChange;
 import io.massifdb.sqlfrontend.tree.RoutineChange.Create;
@@ -85,10 +86,12 @@ final class RoutineDefinition {
   /// routine itself. The session checks those once the routine exists.
   private static RoutineDescriptor withResolvedBody(RoutineDescriptor routine, DdlContext context) {
     Deparser deparser = context.deparser();
+    if (!routine.body().isStandard()) {
+      return routine;
+    }
     try {
-      return routine.body().isStandard()
-          ? routine.withBody(routine.body().resolved(deparser.stored(Definition.bodyOf(routine))))
-          : routine;
+      SqlBodies.checkAsNew(routine.body());
+      return routine.withBody(routine.body().resolved(deparser.stored(Definition.bodyOf(routine))));
     } catch (SqlException e) {
       Work.checkpoint();
       if (!e.state().equals(SqlState.FEATURE_NOT_SUPPORTED)

@@ -72,6 +72,11 @@ public final class NestedStatement {
     }
 
     @Override
+    public boolean areOfStoredBody() {
+      return bindings.names().areOfStoredBody();
+    }
+
+    @Override
     public @Nullable StoredRows relation(String name) {
       StoredRows rows = bindings.names().relation(name);
       variant.relations.put(name, rows);

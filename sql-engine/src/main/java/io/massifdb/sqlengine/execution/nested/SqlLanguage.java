@@ -8,8 +8,8 @@ import io.massifdb.sqlengine.execution.routine.CompiledRoutine;
 import io.massifdb.sqlengine.execution.routine.Language;
 import io.massifdb.sqlengine.execution.routine.RoutineInstance;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
+import io.massifdb.sqlfrontend.bind.context.SqlBodies;
 import io.massifdb.sqlfrontend.bind.result.Access;
-import io.massifdb.sqlfrontend.parser.SqlParser;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -29,7 +29,7 @@ public final class SqlLanguage implements Language {
   public void validate(RoutineDescriptor routine) {
     try {
       if (!routine.body().isStandard()) {
-        var _ = SqlParser.parseNew(routine.body().source());
+        SqlBodies.checkAsNew(routine.body());
       }
       SqlRoutine body = new SqlRoutine(RoutineInstance.of(routine), nested, executor);
       // With polymorphic types only the syntax can be checked.

@@ -15,12 +15,14 @@ public final class RecordedVariables implements Variables {
   private final Map<String, StoredRows> relations = new HashMap<>();
   private final Precedence precedence;
   private final boolean allowsInlining;
+  private final boolean areOfStoredBody;
   private Variables live;
 
   public RecordedVariables(Variables live) {
     this.live = live;
     this.precedence = live.precedence();
     this.allowsInlining = live.allowsInlining();
+    this.areOfStoredBody = live.areOfStoredBody();
   }
 
   public void endRecording() {
@@ -45,5 +47,10 @@ public final class RecordedVariables implements Variables {
   @Override
   public boolean allowsInlining() {
     return allowsInlining;
+  }
+
+  @Override
+  public boolean areOfStoredBody() {
+    return areOfStoredBody;
   }
 }

@@ -7,6 +7,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.routine.RoutineBody;
 import io.massifdb.catalog.routine.RoutineParameter;
+import io.massifdb.expression.SqlException;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.registry.FunctionLibrary;
@@ -29,8 +30,21 @@ public final class SqlBodies {
   private SqlBodies() {}
 
   public static List<ParsedStatement> statements(RoutineBody body) {
-    return SqlParser.parse(
-        body.form() == RoutineBody.Form.RETURN ? "SELECT " + body.source() : body.source());
+    return SqlParser.parse(text(body));
+  }
+
+  /// Holds a body that a client has just sent to the rules of [SqlParser#parseNew].
+  public static void checkAsNew(RoutineBody body) {
+    try {
+      var _ = SqlParser.parseNew(text(body));
+    } catch (SqlException e) {
+      // The position refers to the body, not to the client's text.
+      throw e.withPosition(0);
+    }
+  }
+
+  private static String text(RoutineBody body) {
+    return body.form() == RoutineBody.Form.RETURN ? "SELECT " + body.source() : body.source();
   }
 
   /// The names by which the statements read or change tables and views.

@@ -33,7 +33,7 @@ final class RecursiveCte {
   private static final int WIDENINGS_MAX = 6;
 
   private static final Set<String> KEEPING_MODIFIERS =
-      Set.of("coalesce", "greatest", "least", "nullif");
+      Set.of("coalesce", "greatest", "least");
 
   private final With.Cte cte;
   private final QueryExpr query;
