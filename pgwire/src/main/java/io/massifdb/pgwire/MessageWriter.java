@@ -523,7 +523,7 @@ public final class MessageWriter implements ResultSink {
     notice(
         kind.misleads() ? "WARNING" : "NOTICE",
         kind.misleads() ? "01000" : "00000",
-        notice.subject() + " " + kind.predicate(),
+        notice.subject() + " has no effect",
         kind.reason());
   }
 

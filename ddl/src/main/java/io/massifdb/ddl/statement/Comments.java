@@ -187,7 +187,9 @@ public final class Comments {
       return StatisticsDeclarations.notFound(name, false, context);
     }
     context.requireOwner("statistics object", last(name), found.table().owner());
-    return store(found.table(), Target.named(StatisticsObject.COMMENT_KIND, last(name)));
+    return found.object().isListed()
+        ? store(found.table(), Target.named(StatisticsObject.COMMENT_KIND, last(name)))
+        : SchemaChange.of(context.catalog());
   }
 
   private SchemaChange schema() {
@@ -253,7 +255,7 @@ public final class Comments {
   private SchemaChange notKept() {
     return unchanged(
         new SchemaChange.Notice(
-            "00000", subject() + " " + Ignored.COMMENT.predicate(), Ignored.COMMENT.reason()));
+            "00000", subject() + " has no effect", Ignored.COMMENT.reason()));
   }
 
   /// Removing a comment that is not kept needs no notice.

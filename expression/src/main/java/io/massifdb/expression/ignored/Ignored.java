@@ -46,10 +46,6 @@ public enum Ignored {
     return reason;
   }
 
-  public String predicate() {
-    return "has no effect";
-  }
-
   public IgnoredNotice of(String subject) {
     return new IgnoredNotice(this, subject);
   }

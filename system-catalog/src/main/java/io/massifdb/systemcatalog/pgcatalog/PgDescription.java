@@ -167,7 +167,6 @@ public final class PgDescription extends CatalogTable {
           table
               .declarations()
               .statistics(name)
-              .filter(StatisticsObject::isListed)
               .map(it ->
                   new Description(
                       PgStatisticExt.oid(table, it), PgStatisticExt.OID, 0, comment.text()));
