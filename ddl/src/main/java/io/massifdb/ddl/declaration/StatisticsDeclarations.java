@@ -86,7 +86,8 @@ public final class StatisticsDeclarations {
           key,
           node -> {
             if (node instanceof Expr.ColumnRef(List<String> parts, int position)) {
-              SqlIdentifier name = new SqlIdentifier(parts.getLast(), new SqlParserPos(1, position));
+              SqlIdentifier name =
+                  new SqlIdentifier(parts.getLast(), new SqlParserPos(1, position));
               ids.add(DdlContext.column(table, name).id());
             }
           });
@@ -171,7 +172,11 @@ public final class StatisticsDeclarations {
     for (SqlIdentifier name : drop.names()) {
       DdlContext next = context.with(change.catalog());
       Found found = owned(name, next);
-      change = change.then(found == null ? notFound(name, drop.ifExists(), next) : next.store(replaced(found, null)));
+      change =
+          change.then(
+              found == null
+                  ? notFound(name, drop.ifExists(), next)
+                  : next.store(replaced(found, null)));
     }
     return change;
   }

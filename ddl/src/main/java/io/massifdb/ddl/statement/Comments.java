@@ -254,8 +254,7 @@ public final class Comments {
 
   private SchemaChange notKept() {
     return unchanged(
-        new SchemaChange.Notice(
-            "00000", subject() + " has no effect", Ignored.COMMENT.reason()));
+        new SchemaChange.Notice("00000", subject() + " has no effect", Ignored.COMMENT.reason()));
   }
 
   /// Removing a comment that is not kept needs no notice.

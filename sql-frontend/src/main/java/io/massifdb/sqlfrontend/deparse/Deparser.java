@@ -62,10 +62,11 @@ public final class Deparser {
   ///
   /// @throws SqlException if the definition does not bind by PostgreSQL's rules
   public String stored(Definition definition) {
-    return new Deparser(context, session, Resolutions::ofNew).store(
-        definition,
-        (text, type) -> CanonicalText.of(text, type, session),
-        UnaryOperator.identity());
+    return new Deparser(context, session, Resolutions::ofNew)
+        .store(
+            definition,
+            (text, type) -> CanonicalText.of(text, type, session),
+            UnaryOperator.identity());
   }
 
   /// The stored form after a type has changed: with the new names of its labels and fields.

@@ -129,12 +129,7 @@ public record SettingDefinition(
         null,
         "Off: a backslash escapes in every string that the client sends");
     define(
-        "transform_null_equals",
-        Kind.BOOLEAN,
-        "off",
-        false,
-        null,
-        "On: x = NULL means x IS NULL");
+        "transform_null_equals", Kind.BOOLEAN, "off", false, null, "On: x = NULL means x IS NULL");
     define(
         "default_transaction_read_only",
         Kind.BOOLEAN,

@@ -51,7 +51,8 @@ final class Statements {
             expressions.required(
                 query.sql(), SqlType.TEXT, "query string argument of EXECUTE is null");
     Bindings bindings = frame.bindings(query.sql(), Each.map(query.using(), expressions::evaluate));
-    return Each.map(SqlParser.parse(nested.asMeant(text)), it -> new Ready(nested.prepare(it), bindings));
+    return Each.map(
+        SqlParser.parse(nested.asMeant(text)), it -> new Ready(nested.prepare(it), bindings));
   }
 
   /// The one statement of a loop, a cursor or RETURN QUERY.

@@ -57,7 +57,8 @@ final class Inlining {
     try {
       Expr body = SqlBodies.soleExpression(routine.body());
       if (body == null
- || Trees.any(body, QueryExpr.class::isInstance) || SqlBodies.comparesWithNull(body)) {
+          || Trees.any(body, QueryExpr.class::isInstance)
+          || SqlBodies.comparesWithNull(body)) {
         return null;
       }
       ExpressionBinder binder =

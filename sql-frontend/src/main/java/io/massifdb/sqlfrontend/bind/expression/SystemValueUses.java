@@ -105,8 +105,8 @@ public final class SystemValueUses {
   public static void check(BoundStatement statement, Binding binding) {
     boolean mayHaveValues =
         binding.systemColumns().mayHaveValues()
-            || Each.any(
-                binding.context().parameterTypes(), it -> it != null && it.kind() == TypeKind.TID);
+            || binding.context().parameterTypes().stream()
+                .anyMatch(it -> it != null && it.kind() == TypeKind.TID);
     if (!mayHaveValues || binding.resolutions().areKept()) {
       return;
     }

@@ -32,8 +32,7 @@ final class RecursiveCte {
   /// No type widens more often: from smallint by integer, bigint, numeric and real to double.
   private static final int WIDENINGS_MAX = 6;
 
-  private static final Set<String> KEEPING_MODIFIERS =
-      Set.of("coalesce", "greatest", "least");
+  private static final Set<String> KEEPING_MODIFIERS = Set.of("coalesce", "greatest", "least");
 
   private final With.Cte cte;
   private final QueryExpr query;
@@ -116,10 +115,7 @@ final class RecursiveCte {
                     SqlState.DATATYPE_MISMATCH,
                     "recursive query \"%s\" column %d has type %s in non-recursive term but type %s overall"
                         .formatted(
-                            cte.name(),
-                            i + 1,
-                            ofSeed.get(i).sqlName(),
-                            overall.get(i).sqlName()))
+                            cte.name(), i + 1, ofSeed.get(i).sqlName(), overall.get(i).sqlName()))
                 .withHint("Cast the output of the non-recursive term to the correct type."));
       }
     }

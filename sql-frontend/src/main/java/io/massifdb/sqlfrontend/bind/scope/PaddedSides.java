@@ -75,7 +75,8 @@ public final class PaddedSides {
   private void pad(Rows side, RexNode on, int below) {
     Set<Column> columns = Set.copyOf(side.columns());
     List<Locked> locked = Each.filter(tables, it -> !Collections.disjoint(columns, it.columns));
-    sides.add(new Side(count++, locked.isEmpty() ? null : locked.getFirst().lock, columns, on, below));
+    sides.add(
+        new Side(count++, locked.isEmpty() ? null : locked.getFirst().lock, columns, on, below));
   }
 
   /// Notes a condition that all rows must pass.

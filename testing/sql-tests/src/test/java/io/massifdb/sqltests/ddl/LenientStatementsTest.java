@@ -71,8 +71,12 @@ final class LenientStatementsTest {
       }
       statement.execute("CREATE POLICY p ON guarded USING (false)");
       plant(statement, "'guarded'::regclass", condition);
-      statement.execute("CREATE OR REPLACE FUNCTION keys() RETURNS SETOF int BEGIN ATOMIC SELECT 0; END");
-      plant(statement, "'keys'::regproc", "SELECT key FROM guarded WHERE " + condition + " ORDER BY 1");
+      statement.execute(
+          "CREATE OR REPLACE FUNCTION keys() RETURNS SETOF int BEGIN ATOMIC SELECT 0; END");
+      plant(
+          statement,
+          "'keys'::regproc",
+          "SELECT key FROM guarded WHERE " + condition + " ORDER BY 1");
       assertThat(column(statement, "SELECT keys()")).isEqualTo(ids);
       statement.execute("ALTER TABLE guarded ENABLE ROW LEVEL SECURITY");
       statement.execute("GRANT SELECT ON guarded TO reader; SET ROLE reader");
