@@ -2,8 +2,13 @@ package io.massifdb.catalog.privilege;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.Definition;
+import io.massifdb.catalog.codec.DescriptorTextCodec;
+import io.massifdb.catalog.descriptor.ClusterDescriptor;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.PredefinedRole;
 import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -186,11 +191,42 @@ public record PastRead(Rights reader, Source source) {
     return then.may("execute", old) && !hasGainedWayTo(old, user, then) && hasSameOwner(old);
   }
 
-  /// Every role can read the body of a routine, but one that was replaced may have held a secret.
-  boolean showsBody(RoutineDescriptor routine) {
-    return isOpen(routine)
-        || isHistoryOpen(routine)
-        || (source.isRecent() && source.then().role(reader.id()).isPresent());
+  /// Whether the reader may see every text that the object had at that time.
+  boolean showsTextsOf(Descriptor object) {
+    if (!hasCatalogChanged() || reader.has(PredefinedRole.READ_HISTORY)) {
+      return true;
+    }
+    boolean owns =
+        switch (object) {
+          case Relation it -> isHistoryOpen(it);
+          case SchemaDescriptor it ->
+              today(it).orElse(null) instanceof SchemaDescriptor now
+                  && reader.owns(reader.owner(now));
+          case DatabaseDescriptor it ->
+              today(it).orElse(null) instanceof DatabaseDescriptor now && reader.owns(now.owner());
+          case RoleDescriptor it -> reader.id() == it.id();
+          case ClusterDescriptor _ -> false;
+        };
+    return owns || (source.isRecent() && source.then().role(reader.id()).isPresent());
+  }
+
+  /// Every role can read the texts of today's catalog, but one that is gone may have held a secret.
+  boolean showsText(Descriptor object, String text) {
+    return today(object)
+            .filter(it -> it.equals(object) || DescriptorTextCodec.holds(it, text))
+            .isPresent()
+        || showsTextsOf(object);
+  }
+
+  private Optional<? extends Descriptor> today(Descriptor object) {
+    CatalogSnapshot today = reader.catalog();
+    return switch (object) {
+      case Relation it -> today.relation(it.id());
+      case SchemaDescriptor it -> today.schema(it.id());
+      case DatabaseDescriptor it -> today.database(it.id());
+      case RoleDescriptor it -> today.role(it.id());
+      case ClusterDescriptor _ -> Optional.empty();
+    };
   }
 
   /// A role that did not exist had no use of the privileges of PUBLIC either.

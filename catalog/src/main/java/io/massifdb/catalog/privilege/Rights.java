@@ -5,6 +5,7 @@ import static io.massifdb.catalog.descriptor.RoleDescriptor.DATABASE_OWNER_ID;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.PredefinedRole;
 import io.massifdb.catalog.descriptor.Relation;
@@ -152,8 +153,14 @@ public final class Rights {
     return past == null || past.isHistoryOpen(relation);
   }
 
-  public boolean maySeeBody(RoutineDescriptor routine) {
-    return past == null || past.showsBody(routine);
+  /// False in a read of the past that may show only those texts of the object which it still has.
+  public boolean maySeeTextsOf(Descriptor object) {
+    return past == null || past.showsTextsOf(object);
+  }
+
+  /// Whether the system tables may show a definition, comment or value that the object stores.
+  public boolean maySeeText(Descriptor object, String text) {
+    return past == null || past.showsText(object, text);
   }
 
   /// Adds to a refusal what opens the past.

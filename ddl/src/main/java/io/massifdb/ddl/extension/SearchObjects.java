@@ -149,11 +149,8 @@ public final class SearchObjects {
                     List.of(it.schema(), old.name()), alter.name().getParserPosition());
             yield old.with(old.header().withName(schemaOf(moved, context), old.name()));
           }
-          case ExtensionChange.SetOwner it -> {
-            String owner = context.roleName(it.owner());
-            context.requireMember(owner);
-            yield old.withOwner(Owner.named(owner));
-          }
+          case ExtensionChange.SetOwner it ->
+              old.withOwner(context.newOwner(it.owner(), old.owner()));
           case ExtensionChange.SetOptions it -> withOptions((DefinedDictionary) old, it.options());
           case ExtensionChange.MappingChange it ->
               new DefinedConfiguration(

@@ -5,6 +5,7 @@ import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.HashSharding;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Owner;
@@ -38,6 +39,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +48,10 @@ import org.jspecify.annotations.Nullable;
 /// take time that grows with the schema. Immutable.
 public final class DatabaseView {
   public static final long BOOTSTRAP_ROLE = 10;
+
+  /// Stands for a text of the past that the session may not see.
+  public static final String HIDDEN = "***";
+
   static final Owner SYSTEM_OWNER = Owner.ofRole(BOOTSTRAP_ROLE);
 
   /// A user-defined or system schema.
@@ -118,8 +124,24 @@ public final class DatabaseView {
     return CatalogNames.isForeignTemporary(schema, context().searchPath());
   }
 
-  /// Prints definitions for the session.
-  public Deparser deparser() {
+  /// Returns a text that the object stores, or [#HIDDEN] if the session may not see it.
+  public String shown(Descriptor object, String text) {
+    return context().rights().maySeeText(object, text) ? text : HIDDEN;
+  }
+
+  /// Prints the definition for the session, or returns [#HIDDEN] if that may not see it.
+  public String printed(Definition definition, BiFunction<Deparser, Definition, String> printer) {
+    return context().rights().maySeeText(definition.owner(), definition.text())
+        ? printer.apply(deparser(), definition)
+        : HIDDEN;
+  }
+
+  /// Prints a definition that no descriptor stores. The caller decides who may see it.
+  public String derivedText(Definition definition) {
+    return deparser().shown(definition, Style.PLAIN);
+  }
+
+  private Deparser deparser() {
     return new Deparser(
         BindContext.of(catalog(), id, context().searchPath(), ListedRelations.ALL),
         state().values());
@@ -127,7 +149,9 @@ public final class DatabaseView {
 
   /// Prints the definition as PostgreSQL does; returns null for null.
   public @Nullable String text(@Nullable Definition definition) {
-    return definition == null ? null : deparser().shown(definition, Style.PLAIN);
+    return definition == null
+        ? null
+        : printed(definition, (deparser, it) -> deparser.shown(it, Style.PLAIN));
   }
 
   public CatalogCollations collations() {

@@ -100,10 +100,11 @@ public record TriggerTexts(DatabaseView database, TableDescriptor table, Trigger
   }
 
   public @Nullable String condition(boolean pretty) {
-    return trigger.conditionSql() == null
-        ? null
-        : Trigger.conditionOf(
-            new ObjectDefinitions(database).expression(Definition.of(table, trigger), pretty));
+    if (trigger.conditionSql() == null) {
+      return null;
+    }
+    String query = new ObjectDefinitions(database).expression(Definition.of(table, trigger), pretty);
+    return query.equals(DatabaseView.HIDDEN) ? query : Trigger.conditionOf(query);
   }
 
   public String action() {
@@ -111,8 +112,12 @@ public record TriggerTexts(DatabaseView database, TableDescriptor table, Trigger
         + function()
         + "("
         + String.join(
-            ", ", Each.map(trigger.action().arguments(), it -> "'" + it.replace("'", "''") + "'"))
+            ", ", Each.map(arguments(), it -> "'" + it.replace("'", "''") + "'"))
         + ")";
+  }
+
+  private List<String> arguments() {
+    return Each.map(trigger.action().arguments(), it -> database.shown(table, it));
   }
 
   private String function() {

@@ -196,8 +196,10 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
             ? RoutineRows.of(oid(arguments, 0), database).orElse(null)
             : null;
     if (routine != null) {
+      Rights rights = database.context().rights();
       if ((function.equals("pg_get_functiondef") || function.equals("pg_get_function_sqlbody"))
-          && !database.context().rights().maySeeBody(routine)) {
+          && !rights.isOpen(routine)
+          && !rights.maySeeTextsOf(routine)) {
         throw Rights.withHistoryHint(Rights.denied(routine.kindName(), routine.name()));
       }
       return requireNonNull(names.routine(oid(arguments, 0))).get(function);

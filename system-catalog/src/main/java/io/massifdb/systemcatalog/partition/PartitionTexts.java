@@ -1,5 +1,6 @@
 package io.massifdb.systemcatalog.partition;
 
+import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.PartitionBound;
@@ -7,9 +8,11 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionConstraint;
 import io.massifdb.catalog.partition.PartitionScheme;
 import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.call.CatalogFunctionPort;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.call.TextStyle;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
@@ -25,6 +28,7 @@ import java.util.StringJoiner;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Keys, bounds and constraints of partitions as SQL text.
@@ -51,7 +55,30 @@ public final class PartitionTexts {
     if (parent == null) {
       return null;
     }
-    return bound(parent, id, new Naming(database.state().values(), names));
+    return showsBounds(database.table(id).orElseThrow(), database)
+        ? bound(parent, id, new Naming(database.state().values(), names))
+        : DatabaseView.HIDDEN;
+  }
+
+  /// The bounds that a partition has lost are former texts of its own and of its parent.
+  private static boolean showsBounds(TableDescriptor partition, DatabaseView database) {
+    Rights rights = database.context().rights();
+    CatalogSnapshot then = database.catalog();
+    CatalogSnapshot today = rights.catalog();
+    return Each.any(PartitionTree.lineage(then, partition), rights::maySeeTextsOf)
+        || today
+            .table(partition.id())
+            .filter(it -> bounds(it, today).equals(bounds(partition, then)))
+            .isPresent();
+  }
+
+  /// The bounds of the partition and of those above it.
+  private static List<PartitionBound> bounds(TableDescriptor partition, CatalogSnapshot catalog) {
+    return PartitionTree.lineage(catalog, partition).stream()
+        .flatMap(it ->
+            Stream.ofNullable(PartitionTree.bounding(catalog, it))
+                .map(parent -> parent.partitioning().boundOf(it.id())))
+        .toList();
   }
 
   static String bound(TableDescriptor parent, long id, EvaluationContext session) {
@@ -125,7 +152,7 @@ public final class PartitionTexts {
       ColumnDescriptor column = table.column(ids.get(place));
       String key =
           column.hidden()
-              ? database.deparser().indexKey(Definition.of(table, column.id()), Style.PLAIN)
+              ? database.printed(Definition.of(table, column.id()), (deparser, it) -> deparser.indexKey(it, Style.PLAIN))
               : Quoting.identifier(column.name());
       OrderedClass named = AccessMethods.ofPartitionKey(table, place);
       text.add(
@@ -140,10 +167,15 @@ public final class PartitionTexts {
   public static @Nullable String constraint(long oid, DatabaseView database) {
     TableDescriptor table = database.table(oid).orElse(null);
     String text = table == null ? null : PartitionConstraint.of(database.catalog(), table);
-    return table == null || text == null
-        ? null
-        : database
-            .deparser()
-            .shown(new Definition(table, Definition.Kind.CHECK, 0, text), Style.PLAIN);
+    if (table == null || text == null) {
+      return null;
+    }
+    // The constraint of a default partition lists the bounds of all others.
+    Rights rights = database.context().rights();
+    CatalogSnapshot today = rights.catalog();
+    return Each.any(PartitionTree.lineage(database.catalog(), table), rights::maySeeTextsOf)
+            || today.table(oid).filter(it -> text.equals(PartitionConstraint.of(today, it))).isPresent()
+        ? database.derivedText(new Definition(table, Definition.Kind.CHECK, 0, text))
+        : DatabaseView.HIDDEN;
   }
 }

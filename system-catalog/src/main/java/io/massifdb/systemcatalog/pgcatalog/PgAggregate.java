@@ -21,6 +21,7 @@ public final class PgAggregate extends ListedTable {
     for (RoutineDescriptor routine : RoutineRows.all(database)) {
       AggregateParts parts = routine.body().aggregate();
       if (parts != null) {
+        String initial = parts.initial();
         rows.add()
             .set("aggfnoid", routine.id())
             .set("aggkind", "n")
@@ -31,7 +32,7 @@ public final class PgAggregate extends ListedTable {
             .set("aggfinalmodify", "r")
             .set("aggmfinalmodify", "r")
             .set("aggtranstype", parts.state().catalogOid())
-            .set("agginitval", parts.initial());
+            .set("agginitval", initial == null ? null : database.shown(routine, initial));
       }
     }
   }

@@ -67,7 +67,7 @@ public final class PgAuthid extends ListedTable {
                 .set("rolvaliduntil", role.validUntil())
                 .set("rolpassword", password);
         if (!showsVerifiers) {
-          row.set("rolconfig", PgDbRoleSetting.everywhere(role));
+          row.set("rolconfig", PgDbRoleSetting.everywhere(role, database));
         }
       } else if (role.login()) {
         rows.add()
@@ -76,7 +76,7 @@ public final class PgAuthid extends ListedTable {
             .set("valuntil", role.validUntil())
             .set("usecreatedb", role.createDatabase())
             .set("usesuper", role.superuser())
-            .set("useconfig", PgDbRoleSetting.everywhere(role))
+            .set("useconfig", PgDbRoleSetting.everywhere(role, database))
             .set("userepl", role.showsReplication())
             .set("usebypassrls", role.showsBypassRowSecurity())
             .set("passwd", password);

@@ -2,6 +2,8 @@ package io.massifdb.systemcatalog.pgcatalog;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Commented;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Installations;
 import io.massifdb.catalog.descriptor.InstalledExtension;
@@ -64,12 +66,41 @@ public final class PgDescription extends CatalogTable {
 
   @Override
   public void fill(RowSet rows, DatabaseView database) {
-    for (Description description : wanted(rows, database)) {
+    if (rows.wantsRest()) {
+      database.descriptor().ifPresent(it -> add(rows, it, ofExtensions(database)));
+      for (SchemaDescriptor schema : database.catalog().schemas(database.id())) {
+        add(rows, schema, whole(schema.comment(), schema.id(), PgNamespace.OID));
+      }
+      database.descriptor().ifPresent(it -> add(rows, it, ofDatabase(it)));
+    }
+    for (SequenceDescriptor sequence : rows.wantedSequences(database)) {
+      add(rows, sequence, whole(commentOn(sequence), sequence.id(), PgClass.OID));
+    }
+    for (TypeDescriptor type : rows.wantedTypes(database)) {
+      add(rows, type, whole(commentOn(type), type.id(), TYPES));
+      add(rows, type, ofParts(type, database));
+    }
+    for (RoutineDescriptor routine : rows.wantedRoutines(database)) {
+      add(rows, routine, whole(routine.comment(), routine.id(), RoutineRows.catalogOf(routine)));
+    }
+    for (TableDescriptor table : rows.wantedTables(database)) {
+      for (Trigger trigger : table.triggers().list()) {
+        add(rows, table, whole(trigger.comment(), trigger.oid(), PgTrigger.OID));
+      }
+      for (ObjectComments.Comment comment : table.comments().list()) {
+        add(rows, table, describe(table, comment, database).stream().toList());
+      }
+    }
+  }
+
+  /// @param holder the descriptor that stores the comments
+  private static void add(RowSet rows, Descriptor holder, List<Description> descriptions) {
+    for (Description description : descriptions) {
       rows.add()
           .set("objoid", description.object())
           .set("classoid", description.catalog())
           .set("objsubid", description.column())
-          .set("description", description.text());
+          .setOnRead("description", session -> session.shown(holder, description.text()));
     }
   }
 
@@ -108,7 +139,7 @@ public final class PgDescription extends CatalogTable {
 
     for (List<@Nullable Object> row :
         TABLE.rows(
-            context, List.of(), TABLE.keys().getFirst(), new KeyValues.OneOf(Set.of(object)))) {
+            context, List.of(DESCRIPTION), TABLE.keys().getFirst(), new KeyValues.OneOf(Set.of(object)))) {
       if (Long.valueOf(column).equals(row.get(OBJSUBID))
           && row.get(CLASSOID) instanceof Long listedIn
           && catalog.test(listedIn)) {
@@ -116,36 +147,6 @@ public final class PgDescription extends CatalogTable {
       }
     }
     return null;
-  }
-
-  private static List<Description> wanted(RowSet rows, DatabaseView database) {
-    List<Description> found = new ArrayList<>();
-    if (rows.wantsRest()) {
-      found.addAll(ofExtensions(database));
-      found.addAll(ofDatabase(database));
-    }
-    for (SequenceDescriptor sequence : rows.wantedSequences(database)) {
-      add(found, sequence, sequence.id(), PgClass.OID);
-    }
-    for (TypeDescriptor type : rows.wantedTypes(database)) {
-      add(found, type, type.id(), TYPES);
-      found.addAll(ofParts(type, database));
-    }
-    for (RoutineDescriptor routine : rows.wantedRoutines(database)) {
-      Optional.ofNullable(routine.comment())
-          .ifPresent(text ->
-              found.add(new Description(routine.id(), RoutineRows.catalogOf(routine), 0, text)));
-    }
-    for (TableDescriptor table : rows.wantedTables(database)) {
-      for (Trigger trigger : table.triggers().list()) {
-        Optional.ofNullable(trigger.comment())
-            .ifPresent(text -> found.add(new Description(trigger.oid(), PgTrigger.OID, 0, text)));
-      }
-      for (ObjectComments.Comment comment : table.comments().list()) {
-        describe(table, comment, database).ifPresent(found::add);
-      }
-    }
-    return found;
   }
 
   private static Optional<Description> describe(
@@ -191,11 +192,12 @@ public final class PgDescription extends CatalogTable {
     };
   }
 
-  private static void add(List<Description> found, Commented object, long oid, long catalog) {
-    object
-        .comments()
-        .on(ObjectComments.Target.WHOLE)
-        .ifPresent(text -> found.add(new Description(oid, catalog, 0, text)));
+  private static List<Description> whole(@Nullable String text, long oid, long catalog) {
+    return text == null ? List.of() : List.of(new Description(oid, catalog, 0, text));
+  }
+
+  private static @Nullable String commentOn(Commented object) {
+    return object.comments().on(ObjectComments.Target.WHOLE).orElse(null);
   }
 
   /// The comments on the checks of a domain and on the fields of a composite type.
@@ -221,15 +223,10 @@ public final class PgDescription extends CatalogTable {
     return found;
   }
 
-  /// The comments on schemas, casts, collations and publications.
-  private static List<Description> ofDatabase(DatabaseView database) {
+  /// The comments on casts, collations and publications.
+  private static List<Description> ofDatabase(DatabaseDescriptor database) {
     List<Description> found = new ArrayList<>();
-    for (SchemaDescriptor schema : database.catalog().schemas(database.id())) {
-      Optional.ofNullable(schema.comment())
-          .ifPresent(text -> found.add(new Description(schema.id(), PgNamespace.OID, 0, text)));
-    }
-    for (ObjectComments.Comment comment :
-        database.descriptor().map(it -> it.comments().list()).orElse(List.of())) {
+    for (ObjectComments.Comment comment : database.comments().list()) {
       Long catalog = CATALOGS.get(comment.target().kind());
       if (catalog != null) {
         found.add(new Description(comment.target().id(), catalog, 0, comment.text()));

@@ -1,6 +1,7 @@
 package io.massifdb.systemcatalog.pgcatalog;
 
 import io.massifdb.catalog.descriptor.Commented;
+import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.ObjectComments;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.table.ListedTable;
@@ -20,30 +21,32 @@ public final class PgShdescription extends ListedTable {
 
   @Override
   public void fill(RowSet rows, DatabaseView database) {
-    database.catalog().databases().forEach(it -> add(rows, it.id(), DATABASES, it));
-    database.catalog().roles().forEach(it -> add(rows, it.id(), ROLES, it));
+    database.catalog().databases().forEach(it -> add(rows, DATABASES, it, database));
+    database.catalog().roles().forEach(it -> add(rows, ROLES, it, database));
   }
 
-  private static void add(RowSet rows, long oid, long catalog, Commented object) {
-    comment(object)
+  private static <T extends Descriptor & Commented> void add(
+      RowSet rows, long catalog, T object, DatabaseView database) {
+    comment(object, database)
         .ifPresent(text ->
-            rows.add().set("objoid", oid).set("classoid", catalog).set("description", text));
+            rows.add().set("objoid", object.id()).set("classoid", catalog).set("description", text));
   }
 
   /// `shobj_description`.
   ///
   /// @param catalog the name of the system table that lists the object
   public static @Nullable String of(long oid, String catalog, DatabaseView database) {
-    Optional<? extends Commented> object =
+    Optional<String> text =
         switch (catalog) {
-          case "pg_database" -> database.catalog().database(oid);
-          case "pg_authid" -> database.catalog().role(oid);
+          case "pg_database" -> database.catalog().database(oid).flatMap(it -> comment(it, database));
+          case "pg_authid" -> database.catalog().role(oid).flatMap(it -> comment(it, database));
           default -> Optional.empty();
         };
-    return object.flatMap(PgShdescription::comment).orElse(null);
+    return text.orElse(null);
   }
 
-  private static Optional<String> comment(Commented object) {
-    return object.comments().on(ObjectComments.Target.WHOLE);
+  private static <T extends Descriptor & Commented> Optional<String> comment(
+      T object, DatabaseView database) {
+    return object.comments().on(ObjectComments.Target.WHOLE).map(it -> database.shown(object, it));
   }
 }

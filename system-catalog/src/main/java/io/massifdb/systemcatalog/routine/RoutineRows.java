@@ -51,9 +51,8 @@ public final class RoutineRows {
         .map(it -> CatalogRoutines.current(it, database.catalog()));
   }
 
-  /// A read of the past may not show a body that has been replaced.
   private static String source(RoutineDescriptor routine, DatabaseView session) {
-    return session.context().rights().maySeeBody(routine) ? routine.body().source() : "***";
+    return session.shown(routine, routine.body().source());
   }
 
   public static void fill(RowSet rows, DatabaseView database) {
@@ -84,13 +83,13 @@ public final class RoutineRows {
                   body.isStandard()
                       ? StoredText.replace(source(routine, session), it -> it.substring(1))
                       : null)
-          .set(
+          .setOnRead(
               "proconfig",
-              options.settings().isEmpty()
+              session -> options.settings().isEmpty()
                   ? null
                   : ArrayValue.of(
                       SqlType.TEXT,
-                      Each.map(options.settings(), it -> it.name() + "=" + it.value())))
+                      Each.map(options.settings(), it -> it.name() + "=" + session.shown(routine, it.value()))))
           .set(
               "proacl",
               AclItems.of(

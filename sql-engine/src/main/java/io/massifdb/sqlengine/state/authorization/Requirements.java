@@ -3,6 +3,8 @@ package io.massifdb.sqlengine.state.authorization;
 import static io.massifdb.sqlengine.state.authorization.Authorizer.refusal;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.PredefinedRole;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
@@ -226,7 +228,7 @@ public final class Requirements {
           case SCHEMA ->
               () -> {
                 ownSchema(name);
-                schema(name).ifPresent(_ -> createInDatabase());
+                schema(name).ifPresent(it -> alterSchema(it, alter.actions()));
               };
           case DATABASE -> () -> alterDatabase(name, alter.actions());
           case ROLE -> () -> roles().rename(name, alter.actions());
@@ -242,17 +244,28 @@ public final class Requirements {
     }
   }
 
+  private void alterSchema(SchemaDescriptor schema, List<AlterAction> actions) {
+    for (AlterAction action : actions) {
+      if (!(action instanceof AlterAction.SetOwner(var owner))
+          || changesOwner(owner, schema.owner())) {
+        createInDatabase();
+      }
+    }
+  }
+
   private void alterDatabase(SqlIdentifier name, List<AlterAction> actions) {
     ownDatabase(name);
-    if (catalog.database(last(name)).isEmpty()) {
+    DatabaseDescriptor database = catalog.database(last(name)).orElse(null);
+    if (database == null) {
       return;
     }
     for (AlterAction action : actions) {
       switch (action) {
         case AlterAction.RenameTo _ -> manageDatabases("rename database");
         case AlterAction.SetOwner(var owner) -> {
-          context.requireMember(context.roleName(owner));
-          manageDatabases("change owner of database");
+          if (changesOwner(owner, database.owner())) {
+            manageDatabases("change owner of database");
+          }
         }
         default -> {} // ownership is enough
       }
@@ -279,11 +292,18 @@ public final class Requirements {
 
   /// The new owner must be a role that could have created the object there.
   private void checkOwnerChange(Relation relation, SqlIdentifier name) {
-    String owner = context.roleName(name);
-    if (!owner.equals(relation.owner().name(context.catalog()))) {
-      context.requireMember(owner);
-      createIn(schemaOf(relation), rights.ofRole(owner));
+    checkOwnerChange(name, relation.owner(), schemaOf(relation));
+  }
+
+  private void checkOwnerChange(SqlIdentifier name, Owner present, SchemaDescriptor schema) {
+    if (changesOwner(name, present)) {
+      createIn(schema, rights.ofRole(context.roleName(name)));
     }
+  }
+
+  /// Fails if the user cannot become the new owner. Naming the present one needs no further right.
+  private boolean changesOwner(SqlIdentifier name, Owner present) {
+    return !context.newOwner(name, present).isNamed(present.name(catalog));
   }
 
   private void moveTo(SqlIdentifier target) {
@@ -351,11 +371,8 @@ public final class Requirements {
       case TypeChange.CreateCollation it -> create(it.name(), false);
       case TypeChange.SetCollationOwner it -> {
         ownCollation(it.name());
-        String owner = context.roleName(it.owner());
-        context.requireMember(owner);
         CollationDefinitions.find(it.name(), context)
-            .filter(found -> !owner.equals(found.owner(catalog).name(catalog)))
-            .ifPresent(found -> createIn(found.schema(), rights.ofRole(owner)));
+            .ifPresent(found -> checkOwnerChange(it.owner(), found.owner(catalog), found.schema()));
       }
       case TypeChange.AlterCollation it -> {
         ownCollation(it.name());
