@@ -33,6 +33,24 @@ RESET ROLE;
 SELECT has_function_privilege('extension_guest', 'crypt(text, text)', 'execute'), has_function_privilege('extension_guest', 'digest(text, text)', 'execute'), has_function_privilege('extension_guest', 'lower(text)', 'execute');
 SELECT proacl FROM pg_proc WHERE proname IN ('crypt', 'gen_random_bytes', 'similarity') ORDER BY proname;
 
+-- section: an operator needs EXECUTE on its function
+CREATE EXTENSION hstore SCHEMA tools;
+REVOKE EXECUTE ON FUNCTION tools.fetchval, tools.similarity_op(text, text) FROM PUBLIC;
+GRANT EXECUTE ON FUNCTION citext_ne TO extension_guest;
+SET search_path = public, tools;
+SET ROLE extension_guest;
+SELECT 'a'::citext = 'A';
+SELECT 'a'::citext IN ('A', 'B');
+SELECT 'a'::citext IS DISTINCT FROM 'A';
+SELECT 'a'::citext LIKE 'A';
+SELECT 'a'::citext <> 'A', 'a' = 'A', 'a=>b'::hstore ? 'a', 'a' <-> 'a';
+SELECT 'a=>b'::hstore -> 'a';
+SELECT 'a' % 'a';
+RESET ROLE;
+RESET search_path;
+SELECT proname, proacl FROM pg_proc WHERE proname IN ('citext_eq', 'citext_ne') ORDER BY proname;
+SELECT has_function_privilege('extension_guest', 'citext_eq(citext, citext)', 'execute');
+
 -- section: what a dump says of them
 REVOKE ALL ON FUNCTION tools.similarity(text, text) FROM PUBLIC;
 REVOKE ALL ON FUNCTION tools.gtrgm_out(tools.gtrgm) FROM PUBLIC;

@@ -25,6 +25,7 @@ import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.FormatFeature;
+import io.massifdb.sqlfrontend.algebra.SystemRelation;
 import io.massifdb.sqlfrontend.bind.query.RelationLookup;
 import io.massifdb.sqlfrontend.deparse.Deparser;
 import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
@@ -358,9 +359,13 @@ public record DdlContext(
   }
 
   public boolean isSystemRelation(SqlIdentifier name) {
+    return systemRelation(name) != null;
+  }
+
+  public @Nullable SystemRelation systemRelation(SqlIdentifier name) {
     return RelationLookup.find(name.names, order(), SystemTables.standard())
-        .filter(it -> it.system() != null)
-        .isPresent();
+        .map(RelationLookup.Found::system)
+        .orElse(null);
   }
 
   public Optional<TypeDescriptor> findType(SqlIdentifier name) {

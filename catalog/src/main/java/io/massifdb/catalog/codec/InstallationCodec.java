@@ -2,6 +2,7 @@ package io.massifdb.catalog.codec;
 
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.catalog.descriptor.BuiltInGrants;
 import io.massifdb.catalog.descriptor.DefinedConfiguration;
 import io.massifdb.catalog.descriptor.DefinedDictionary;
 import io.massifdb.catalog.descriptor.Installations;
@@ -38,13 +39,9 @@ final class InstallationCodec {
               .setSchemaId(it.schemaId())
               .setOwnerId(it.ownerId());
       Optional.ofNullable(it.comment()).ifPresent(message::setComment);
-      it.grants()
-          .forEach((signature, held) ->
-              message
-                  .addFunctionsBuilder()
-                  .setSignature(signature)
-                  .addAllPrivileges(AccessCodec.encodeGrants(held)));
+      message.addAllObjects(encode(it.grants()));
     }
+    database.addAllCoreObjects(encode(installations.coreGrants()));
     for (var each : installations.searchObjects()) {
       SearchObject.Builder message =
           database
@@ -76,8 +73,9 @@ final class InstallationCodec {
   static Installations decode(Database database) {
     List<InstalledExtension> extensions =
         Each.map(database.getExtensionsList(), InstallationCodec::extension);
+    BuiltInGrants core = grants(database.getCoreObjectsList());
     if (database.getSearchObjectsCount() == 0) {
-      return new Installations(extensions, List.of());
+      return new Installations(extensions, List.of(), core);
     }
     List<DefinedDictionary> defined =
         database.getSearchObjectsList().stream()
@@ -92,7 +90,7 @@ final class InstallationCodec {
             .filter(it -> it.getTemplate().isEmpty())
             .map(it -> configuration(it, dictionaries));
     return new Installations(
-        extensions, List.copyOf(Stream.concat(defined.stream(), configurations).toList()));
+        extensions, List.copyOf(Stream.concat(defined.stream(), configurations).toList()), core);
   }
 
   private static InstalledExtension extension(Database.Extension message) {
@@ -101,10 +99,25 @@ final class InstallationCodec {
         message.getSchemaId(),
         message.hasComment() ? message.getComment() : null,
         message.getOwnerId(),
-        message.getFunctionsList().stream()
+        grants(message.getObjectsList()));
+  }
+
+  private static List<Database.BuiltIn> encode(BuiltInGrants grants) {
+    return grants.changed().entrySet().stream()
+        .map(it ->
+            Database.BuiltIn.newBuilder()
+                .setKey(it.getKey())
+                .addAllPrivileges(AccessCodec.encodeGrants(it.getValue()))
+                .build())
+        .toList();
+  }
+
+  private static BuiltInGrants grants(List<Database.BuiltIn> objects) {
+    return new BuiltInGrants(
+        objects.stream()
             .collect(
                 Collectors.toMap(
-                    Database.ExtensionFunction::getSignature,
+                    Database.BuiltIn::getKey,
                     it -> AccessCodec.decodeGrants(it.getPrivilegesList()))));
   }
 

@@ -4,8 +4,10 @@ import static io.massifdb.catalog.descriptor.RoleDescriptor.DATABASE_OWNER_ID;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.Definition;
+import io.massifdb.catalog.descriptor.BuiltInGrants;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
+import io.massifdb.catalog.descriptor.Installations;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.PredefinedRole;
 import io.massifdb.catalog.descriptor.Relation;
@@ -19,7 +21,9 @@ import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.grant.Privilege;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.type.RangeDefinition;
+import io.massifdb.expression.type.SqlType;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -391,6 +395,31 @@ public final class Rights {
     return isOpen(routine)
         && may(privilege, now.owner(), now.privileges())
         && (past == null || past.lendsAsThen(routine, this));
+  }
+
+  /// Whether the user may call a function of the library in its database.
+  public boolean mayCall(Function function) {
+    return unrestricted
+        || may("execute", BuiltInGrants.OWNER, installations().privileges(function));
+  }
+
+  public void requireToCall(Function function) {
+    if (!mayCall(function)) {
+      throw denied(
+          function.kind() == Function.Kind.AGGREGATE ? "aggregate" : "function", function.name());
+    }
+  }
+
+  /// Whether the user may name a built-in type in a definition.
+  public boolean mayUseBuiltIn(SqlType type) {
+    return may("usage", BuiltInGrants.OWNER, installations().privileges(type));
+  }
+
+  private Installations installations() {
+    return catalog
+        .database(databaseId)
+        .map(DatabaseDescriptor::installations)
+        .orElse(Installations.NONE);
   }
 
   /// Whether the user may name the type in a definition.

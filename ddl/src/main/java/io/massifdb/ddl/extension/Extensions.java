@@ -89,8 +89,7 @@ public final class Extensions {
     InstalledExtension installed =
         new InstalledExtension(
             extension, schemaId(schema, extension, context), extension.comment(), context.userId());
-    return DefaultGrants.forExtension(context)
-        .then(install(DefaultGrants.applied(installed, context), context));
+    return install(DefaultGrants.applied(installed, context), context);
   }
 
   /// Lists an extension whose objects every database has. Releases that did not list it accepted

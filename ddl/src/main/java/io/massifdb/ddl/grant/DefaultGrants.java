@@ -4,6 +4,7 @@ import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.DescriptorChange;
+import io.massifdb.catalog.descriptor.BuiltInGrants;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.InstalledExtension;
 import io.massifdb.catalog.descriptor.Relation;
@@ -22,7 +23,7 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Function;
-import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -184,39 +185,29 @@ public final class DefaultGrants {
     return granted;
   }
 
-  /// Gives the functions of a new extension the default privileges of the superuser who creates it.
-  /// For any other role, PostgreSQL runs the extension's script as the first superuser.
+  /// Gives the functions and types of a new extension the default privileges of the superuser who
+  /// creates it. For any other role, PostgreSQL runs the extension's script as the first superuser.
   public static InstalledExtension applied(InstalledExtension extension, DdlContext context) {
-    long creator =
-        context.rights().isUnrestricted() ? context.userId() : RoleDescriptor.BOOTSTRAP_ID;
-    List<Privilege> held =
-        context
-            .catalog()
-            .role(creator)
-            .map(it -> granted(context.database(), it, extension.schemaId(), Kind.FUNCTION))
-            .orElse(Kind.FUNCTION.usual());
-    InstalledExtension result = extension;
+    BuiltInGrants grants = extension.grants();
+    List<Privilege> onFunctions = ofCreator(extension, Kind.FUNCTION, context);
     for (Function function : extension.functions()) {
-      result = result.withPrivileges(function, held);
+      grants = grants.with(function, onFunctions);
     }
-    return result;
+    for (SqlType type : extension.types()) {
+      grants = grants.with(type, ofCreator(extension, Kind.TYPE, context));
+    }
+    return extension.withGrants(grants);
   }
 
-  /// Warns if the user's defaults would withhold a new extension's types from other roles, which is
-  /// not enforced.
-  public static SchemaChange forExtension(DdlContext context) {
-    long roleId = context.userId();
-    boolean withheld =
-        Each.any(
-            context.database().defaultPrivileges(),
-            it ->
-                it.roleId() == roleId
-                    && it.schemaId() == 0
-                    && it.kind() == Kind.TYPE
-                    && !it.privileges().containsAll(it.kind().usual()));
-    return withheld
-        ? UnenforcedGrants.warning("the types of extensions", context)
-        : SchemaChange.of(context.catalog());
+  private static List<Privilege> ofCreator(
+      InstalledExtension extension, Kind kind, DdlContext context) {
+    long creator =
+        context.rights().isUnrestricted() ? context.userId() : RoleDescriptor.BOOTSTRAP_ID;
+    return context
+        .catalog()
+        .role(creator)
+        .map(it -> granted(context.database(), it, extension.schemaId(), kind))
+        .orElse(kind.usual());
   }
 
   /// Removes the default privileges of a dropped schema.

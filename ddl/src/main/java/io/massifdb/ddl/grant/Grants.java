@@ -1,11 +1,12 @@
 package io.massifdb.ddl.grant;
 
 import static io.massifdb.ddl.DdlContext.last;
-import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.descriptor.BuiltInGrants;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
-import io.massifdb.catalog.descriptor.InstalledExtension;
+import io.massifdb.catalog.descriptor.Installations;
 import io.massifdb.catalog.descriptor.LanguagePrivileges;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Relation;
@@ -26,9 +27,16 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.call.Function;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.RangeDefinition;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.algebra.SystemRelation;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Ddl.GrantedPrivilege;
+import io.massifdb.systemcatalog.SystemTables;
+import io.massifdb.systemcatalog.builtin.GrantableFunctions;
+import io.massifdb.systemcatalog.builtin.TypeCatalog;
+import io.massifdb.systemcatalog.table.SystemTable;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -39,8 +47,8 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
 /// Implements GRANT and REVOKE on objects. A grant by the owner or a superuser counts as made by
-/// the current owner, even after the owner changes. [UnenforcedGrants] handles the objects that
-/// have no privileges.
+/// the current owner, even after the owner changes. [FixedPrivileges] describes the objects that
+/// store no privileges.
 public final class Grants {
   private static final List<String> OF_TABLES = DefaultPrivileges.Kind.TABLE.names();
   private static final List<String> OF_COLUMNS =
@@ -66,7 +74,7 @@ public final class Grants {
 
   public static SchemaChange grant(
       Ddl.Grant statement, DdlContext context, GrantAuthority authority) {
-    return new Grants(statement, context, authority).run();
+    return recognizing(statement, context, authority).run();
   }
 
   /// Applies the statement to a list of default privileges, acting as their owner.
@@ -81,8 +89,7 @@ public final class Grants {
       boolean everywhere,
       List<Privilege> held,
       DdlContext context) {
-    Grants grants = new Grants(statement, context, (_, wanted) -> Permit.ofOwner(wanted));
-    grants.requireRecognized();
+    Grants grants = recognizing(statement, context, (_, wanted) -> Permit.ofOwner(wanted));
     return grants
         .held(
             new Held(
@@ -92,34 +99,44 @@ public final class Grants {
                 everywhere ? Owner.named(owner) : Owner.NOBODY,
                 held,
                 List.of()),
-            grants.wanted(known, null))
+            grants.wanted(known))
         .privileges();
   }
 
-  /// @param routine null for a built-in function of that name
   public static SchemaChange onRoutine(
-      Ddl.Grant statement,
-      SqlIdentifier name,
-      @Nullable RoutineDescriptor routine,
-      DdlContext context,
-      GrantAuthority authority) {
-    Grants grants = new Grants(statement, context, authority);
-    grants.requireRecognized();
-    return routine == null
-        ? UnenforcedGrants.apply(statement, name, context)
-        : grants.routine(routine, context.catalog());
+      Ddl.Grant statement, RoutineDescriptor routine, DdlContext context, GrantAuthority authority) {
+    return recognizing(statement, context, authority).routine(routine, context.catalog());
   }
 
-  /// Applies the statement to a function of an installed extension.
-  public static SchemaChange onFunction(
-      Ddl.Grant statement, Function function, DdlContext context, GrantAuthority authority) {
+  /// Applies the statement to functions of the library.
+  public static SchemaChange onFunctions(
+      Ddl.Grant statement, List<Function> functions, DdlContext context, GrantAuthority authority) {
+    return recognizing(statement, context, authority).functions(functions, context.catalog());
+  }
+
+  /// Applies the statement to a built-in function whose use no privilege can prevent.
+  public static SchemaChange onOpenFunction(
+      Ddl.Grant statement, String name, DdlContext context, GrantAuthority authority) {
+    return recognizing(statement, context, authority)
+        .fixed(FixedPrivileges.ofFunction(name), context.catalog());
+  }
+
+  /// Checks a statement about a function that only PostgreSQL has, as dumps contain them.
+  public static SchemaChange onMissingFunction(
+      Ddl.Grant statement, String name, DdlContext context, GrantAuthority authority) {
+    return recognizing(statement, context, authority)
+        .fixed(FixedPrivileges.ofMissingFunction(name), context.catalog())
+        .with(new SchemaChange.Notice("00000", "function " + name + " does not exist here, skipping"));
+  }
+
+  private static Grants recognizing(
+      Ddl.Grant statement, DdlContext context, GrantAuthority authority) {
     Grants grants = new Grants(statement, context, authority);
     grants.requireRecognized();
-    return grants.function(function, context.catalog());
+    return grants;
   }
 
   private SchemaChange run() {
-    requireRecognized();
     SchemaChange change = SchemaChange.of(context.catalog());
     for (SqlIdentifier name : statement.objects()) {
       change = change.then(object(name, change.catalog()));
@@ -144,12 +161,11 @@ public final class Grants {
     return switch (statement.objectKind()) {
       case "table" -> {
         DdlContext present = context.with(catalog);
-        if (present.findRelation(name).isEmpty() && present.isSystemRelation(name)) {
-          throw new SqlException(
-              SqlState.FEATURE_NOT_SUPPORTED,
-              "changing the privileges on a system relation is not supported");
-        }
-        yield relation(present.existing(name), catalog);
+        SystemRelation system =
+            present.findRelation(name).isEmpty() ? present.systemRelation(name) : null;
+        yield system != null
+            ? fixed(FixedPrivileges.of(system), catalog)
+            : relation(present.existing(name), catalog);
       }
       case "sequence" -> {
         Relation found = context.with(catalog).existing(name);
@@ -159,7 +175,10 @@ public final class Grants {
         }
         yield sequence(sequence, catalog);
       }
-      case "schema" -> schema(context.with(catalog).schemaNamed(last(name)), catalog);
+      case "schema" ->
+          SystemSchemas.isSystem(last(name))
+              ? fixed(FixedPrivileges.ofSystemSchema(last(name)), catalog)
+              : schema(context.with(catalog).schemaNamed(last(name)), catalog);
       case "database" ->
           database(
               catalog
@@ -173,22 +192,33 @@ public final class Grants {
       case "all tables", "all sequences" -> everything(name, catalog);
       case "type", "domain" -> type(name, context.with(catalog));
       case "language" -> language(name, context.with(catalog));
-      default -> UnenforcedGrants.apply(statement, name, context.with(catalog));
+      case "tablespace" -> {
+        if (!List.of("pg_default", "pg_global").contains(last(name))) {
+          throw missing("tablespace", name);
+        }
+        yield fixed(FixedPrivileges.ofTablespace(last(name)), catalog);
+      }
+      default ->
+          throw new SqlException(
+              SqlState.FEATURE_NOT_SUPPORTED,
+              "privileges on " + statement.objectKind() + " are not supported");
     };
+  }
+
+  private static SqlException missing(String kind, SqlIdentifier name) {
+    return new SqlException(
+        SqlState.UNDEFINED_OBJECT,
+        kind + " \"" + String.join(".", name.names) + "\" does not exist");
   }
 
   private SchemaChange type(SqlIdentifier name, DdlContext now) {
     TypeDescriptor type = now.findType(name).orElse(null);
     if (type == null) {
-      return UnenforcedGrants.apply(statement, name, now);
+      return typeWithoutDescriptor(name, now);
     }
-    if (statement.objectKind().equals("domain") && !type.isDomain()) {
-      throw new SqlException(SqlState.WRONG_OBJECT_TYPE, "\"" + type.name() + "\" is not a domain");
-    }
+    requireDomainIfSaid(type.name(), type.isDomain());
     if (type.type().user() instanceof RangeDefinition half && half.isMultirange()) {
-      throw new SqlException(
-              SqlState.INVALID_GRANT_OPERATION, "cannot set privileges of multirange types")
-          .withHint("Set the privileges of the range type instead.");
+      throw withoutPrivileges("multirange", "range");
     }
     Held held =
         held(
@@ -197,10 +227,54 @@ public final class Grants {
     return held.change(now.catalog().with(type.withPrivileges(held.privileges())));
   }
 
+  private SchemaChange typeWithoutDescriptor(SqlIdentifier name, DdlContext now) {
+    Relation table = now.findRelation(name).orElse(null);
+    TypeCatalog.PgType listed = TypeCatalog.byName(last(name));
+    if (table == null && listed == null) {
+      throw missing("type", name);
+    }
+    requireDomainIfSaid(last(name), false);
+    SqlType type = table != null || listed == null ? null : TypeCatalog.holderOfPrivileges(listed.oid());
+    if (type == null || listed == null) {
+      Owner owner = table == null ? BuiltInGrants.OWNER : table.owner();
+      return fixed(FixedPrivileges.ofType(last(name), owner), now.catalog());
+    }
+    if (type.oid() != listed.oid()) {
+      throw listed.isArray()
+          ? withoutPrivileges("array", "element")
+          : withoutPrivileges("multirange", "range");
+    }
+    Installations installed = now.database().installations();
+    Extension owner = Extension.of(type);
+    if (owner != null && installed.find(owner) == null) {
+      return fixed(FixedPrivileges.ofType(last(name), BuiltInGrants.OWNER), now.catalog());
+    }
+    Held held =
+        held(
+            new Held("type", listed.name(), BuiltInGrants.OWNER, installed.privileges(type)),
+            wanted(List.of("usage")));
+    return held.change(with(installed.withPrivileges(type, held.privileges()), now.catalog()));
+  }
+
+  private void requireDomainIfSaid(String name, boolean isDomain) {
+    if (statement.objectKind().equals("domain") && !isDomain) {
+      throw new SqlException(SqlState.WRONG_OBJECT_TYPE, "\"" + name + "\" is not a domain");
+    }
+  }
+
+  private static SqlException withoutPrivileges(String kind, String holder) {
+    return new SqlException(
+            SqlState.INVALID_GRANT_OPERATION, "cannot set privileges of " + kind + " types")
+        .withHint("Set the privileges of the " + holder + " type instead.");
+  }
+
   private SchemaChange language(SqlIdentifier name, DdlContext now) {
     String language = last(name);
     if (!RoutineBody.LANGUAGES.contains(language)) {
-      return UnenforcedGrants.apply(statement, name, now);
+      throw List.of("c", "internal").contains(language)
+          ? new SqlException(
+              SqlState.WRONG_OBJECT_TYPE, "language \"" + language + "\" is not trusted")
+          : missing("language", name);
     }
     DatabaseDescriptor database = now.database();
     Held held =
@@ -217,9 +291,17 @@ public final class Grants {
   }
 
   private SchemaChange everything(SqlIdentifier schemaName, CatalogSnapshot catalog) {
-    SchemaDescriptor schema = context.with(catalog).schemaNamed(last(schemaName));
     boolean sequences = statement.objectKind().equals("all sequences");
     SchemaChange change = SchemaChange.of(catalog);
+    if (SystemSchemas.isSystem(last(schemaName))) {
+      for (SystemTable table : SystemTables.standard().all()) {
+        if (!sequences && table.relation().schema().equals(last(schemaName))) {
+          change = change.then(fixed(FixedPrivileges.of(table.relation()), catalog));
+        }
+      }
+      return change;
+    }
+    SchemaDescriptor schema = context.with(catalog).schemaNamed(last(schemaName));
     for (Relation relation : catalog.relationsIn(schema.id())) {
       boolean wanted =
           sequences ? relation instanceof SequenceDescriptor : relation instanceof TableDescriptor;
@@ -231,9 +313,15 @@ public final class Grants {
   }
 
   private SchemaChange routines(SqlIdentifier schemaName, CatalogSnapshot catalog) {
-    SchemaChange change = UnenforcedGrants.apply(statement, schemaName, context.with(catalog));
-    long schemaId =
-        catalog.schema(context.databaseId(), last(schemaName)).map(SchemaDescriptor::id).orElse(0L);
+    // The statement must be valid even if the schema has no routine.
+    var _ = wanted(List.of("execute"));
+    statement.grantees().forEach(this::grantee);
+    boolean withFunctions = !statement.objectKind().equals("all procedures");
+    if (SystemSchemas.isSystem(last(schemaName))) {
+      return withFunctions ? systemFunctions(last(schemaName), catalog) : SchemaChange.of(catalog);
+    }
+    long schemaId = context.with(catalog).schemaNamed(last(schemaName)).id();
+    SchemaChange change = SchemaChange.of(catalog);
     for (RoutineDescriptor routine : catalog.routinesIn(schemaId)) {
       boolean procedure = routine.kind() == RoutineDescriptor.Kind.PROCEDURE;
       if (!routine.isOperator()
@@ -241,35 +329,63 @@ public final class Grants {
         change = change.then(routine(routine, change.catalog()));
       }
     }
-    for (InstalledExtension extension : context.database().installations().extensions()) {
-      if (schemaId != 0
-          && extension.schemaId() == schemaId
-          && !statement.objectKind().equals("all procedures")) {
-        for (Function function : extension.functions()) {
-          change = change.then(function(function, change.catalog()));
-        }
-      }
+    return withFunctions ? change.then(ofExtensions(schemaId, change.catalog())) : change;
+  }
+
+  private SchemaChange systemFunctions(String schema, CatalogSnapshot catalog) {
+    SchemaChange change = fixed(FixedPrivileges.ofFunction(schema + ".*"), catalog);
+    if (schema.equals(SystemSchemas.PG_CATALOG)) {
+      change = change.then(functions(GrantableFunctions.all(), change.catalog()));
+      change = change.then(ofExtensions(0, change.catalog()));
     }
     return change;
   }
 
-  private SchemaChange function(Function function, CatalogSnapshot catalog) {
+  /// @param schemaId 0 for `pg_catalog`
+  private SchemaChange ofExtensions(long schemaId, CatalogSnapshot catalog) {
+    return functions(
+        context.database().installations().extensions().stream()
+            .filter(it -> it.schemaId() == schemaId)
+            .flatMap(it -> it.functions().stream())
+            .toList(),
+        catalog);
+  }
+
+  private SchemaChange functions(List<Function> functions, CatalogSnapshot catalog) {
+    Installations installed = context.with(catalog).database().installations();
+    // The overloads that stand for one function of PostgreSQL give one warning.
+    Set<SchemaChange.Notice> notices = new LinkedHashSet<>();
+    for (Function function : functions) {
+      Held held =
+          held(
+              new Held(
+                  "function", function.name(), BuiltInGrants.OWNER, installed.privileges(function)),
+              wanted(List.of("execute")));
+      installed = installed.withPrivileges(function, held.privileges());
+      notices.addAll(held.notices());
+    }
+    return new SchemaChange(with(installed, catalog), List.copyOf(notices));
+  }
+
+  private CatalogSnapshot with(Installations installed, CatalogSnapshot catalog) {
     DatabaseDescriptor database = context.with(catalog).database();
-    InstalledExtension old =
-        requireNonNull(database.installations().find(requireNonNull(Extension.of(function))));
+    return installed.equals(database.installations())
+        ? catalog
+        : catalog.with(database.withInstallations(installed));
+  }
+
+  /// A privilege on a column of a system table counts as one on the table.
+  private SchemaChange fixed(FixedPrivileges object, CatalogSnapshot catalog) {
+    List<GrantedPrivilege> asked =
+        object.kind().equals("table")
+            ? Each.map(statement.privileges(), it -> new GrantedPrivilege(it.name(), List.of()))
+            : statement.privileges();
     Held held =
         held(
-            new Held(
-                "function",
-                function.name(),
-                InstalledExtension.FUNCTION_OWNER,
-                old.privileges(function)),
-            wanted(List.of("execute")));
-    InstalledExtension changed = old.withPrivileges(function, held.privileges());
-    return held.change(
-        changed.equals(old)
-            ? catalog
-            : catalog.with(database.withInstallations(database.installations().with(changed))));
+            new Held(object.kind(), object.name(), object.owner(), object.held()),
+            wanted(asked, object.known(), null));
+    object.requireSameRights(held.privileges());
+    return held.change(catalog);
   }
 
   private SchemaChange routine(RoutineDescriptor routine, CatalogSnapshot catalog) {
@@ -291,7 +407,7 @@ public final class Grants {
         held(
             new Held(
                 table.kindName(), table.name(), table.owner(), table.properties().privileges()),
-            wanted(OF_TABLES, table));
+            wanted(statement.privileges(), OF_TABLES, table));
     return held.change(
         catalog.with(
             table
@@ -355,12 +471,12 @@ public final class Grants {
   }
 
   private Set<Wanted> wanted(List<String> known) {
-    return wanted(known, null);
+    return wanted(statement.privileges(), known, null);
   }
 
-  private Set<Wanted> wanted(List<String> known, @Nullable TableDescriptor table) {
+  private Set<Wanted> wanted(List<GrantedPrivilege> asked, List<String> known, @Nullable TableDescriptor table) {
     Set<Wanted> wanted = new LinkedHashSet<>();
-    for (GrantedPrivilege privilege : statement.privileges()) {
+    for (GrantedPrivilege privilege : asked) {
       String name = privilege.name().equals("temp") ? "temporary" : privilege.name();
       if (table == null && !privilege.columns().isEmpty()) {
         throw new SqlException(

@@ -137,6 +137,7 @@ final class AggregateDefinition {
     if (builtIn == null || builtIn.function().kind() != Function.Kind.SCALAR) {
       throw FunctionLibrary.undefined(simple, types);
     }
+    context.rights().requireToCall(builtIn.function());
     return new Found(
         new Support(0, simple),
         polymorphic ? builtIn.function().result() : builtIn.result(),

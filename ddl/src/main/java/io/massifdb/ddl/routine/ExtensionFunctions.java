@@ -15,6 +15,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.registry.ExtensionOperators;
 import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.registry.ResolvedFunction;
 import io.massifdb.expression.type.SqlType;
@@ -22,6 +23,7 @@ import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.RoutineChange;
 import io.massifdb.systemcatalog.extension.ExtensionCatalog;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Applies GRANT and REVOKE to a named function of an installed extension.
@@ -41,7 +43,7 @@ final class ExtensionFunctions {
         && owner != null
         && extensions.schema(owner) != null
         && extensions.provides(owner, schema)) {
-      return Grants.onFunction(statement, function, context, authority);
+      return Grants.onFunctions(statement, List.of(function), context, authority);
     }
     boolean isCore =
         function != null && (schema == null || SystemSchemas.isSystem(schema)) && owner == null;
@@ -68,8 +70,9 @@ final class ExtensionFunctions {
   /// Returns the function of the library that a call with the signature's types would run.
   private static @Nullable Function resolve(RoutineChange.Name name, DdlContext context) {
     String simple = last(name.name());
+    List<Function> standIns = Each.filter(ExtensionOperators.standIns(), it -> it.name().equals(simple));
     if (name.parameters() == null) {
-      List<Function> all = FunctionLibrary.functions(simple);
+      List<Function> all = Stream.concat(FunctionLibrary.functions(simple).stream(), standIns.stream()).toList();
       if (all.size() > 1 && Each.all(all, it -> Extension.of(it) != null)) {
         throw new SqlException(
             SqlState.AMBIGUOUS_FUNCTION, "function name \"" + simple + "\" is not unique");
@@ -77,12 +80,17 @@ final class ExtensionFunctions {
       return all.isEmpty() ? null : all.getFirst();
     }
     List<SqlType> types = types(name, context);
+    for (Function standIn : standIns) {
+      if (standIn.arguments().equals(types)) {
+        return standIn;
+      }
+    }
     ResolvedFunction resolved = types == null ? null : FunctionLibrary.resolve(simple, types);
     return resolved == null ? null : resolved.function();
   }
 
-  /// Returns null if the signature has a type that only PostgreSQL's extension has.
-  private static @Nullable List<SqlType> types(RoutineChange.Name name, DdlContext context) {
+  /// Returns null if the signature has a type that only PostgreSQL has.
+  static @Nullable List<SqlType> types(RoutineChange.Name name, DdlContext context) {
     try {
       return Signatures.inputTypes(requireNonNullElse(name.parameters(), List.of()), context);
     } catch (SqlException e) {

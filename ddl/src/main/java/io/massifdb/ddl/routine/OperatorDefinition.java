@@ -96,6 +96,7 @@ final class OperatorDefinition {
                   "an operator over the built-in function " + simple + " is not supported")
               .withHint("Wrap the function in one in SQL.");
         }
+        context.rights().requireToCall(function);
         return new Code(RoutineBody.of("internal", simple), function.result(), false);
       }
     }

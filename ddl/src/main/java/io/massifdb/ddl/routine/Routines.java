@@ -179,13 +179,11 @@ public final class Routines {
     for (RoutineChange.Name name : grant.routines()) {
       DdlContext next = context.with(change.catalog());
       RoutineDescriptor routine = find(name, next);
-      SchemaChange ofExtension =
-          routine == null ? ExtensionFunctions.grant(grant.grant(), name, authority, next) : null;
       change =
           change.then(
-              ofExtension != null
-                  ? ofExtension
-                  : Grants.onRoutine(grant.grant(), name.name(), routine, next, authority));
+              routine == null
+                  ? BuiltInFunctions.grant(grant.grant(), name, authority, next)
+                  : Grants.onRoutine(grant.grant(), routine, next, authority));
     }
     return change;
   }

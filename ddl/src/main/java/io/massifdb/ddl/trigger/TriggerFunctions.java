@@ -9,6 +9,7 @@ import io.massifdb.ddl.DdlContext;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Extension;
+import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.type.TypeKind;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -30,6 +31,7 @@ final class TriggerFunctions {
       if (means(name, builtIn, context)
           && (function == null
               || !context.order().hides(function.schemaId(), builtIn.extension()))) {
+        FunctionLibrary.functions(builtIn.sqlName()).forEach(context.rights()::requireToCall);
         return new Trigger.Action(0, builtIn, arguments);
       }
     }

@@ -1,6 +1,7 @@
 package io.massifdb.expression.call;
 
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -70,7 +71,11 @@ public enum Extension {
 
   /// Returns the extension that defines the type or its element type; null for a core type.
   public static @Nullable Extension of(SqlType type) {
-    return switch ((type.isArray() ? type.elementType() : type).kind().catalogName()) {
+    return of((type.isArray() ? type.elementType() : type).kind());
+  }
+
+  public static @Nullable Extension of(TypeKind kind) {
+    return switch (kind.catalogName()) {
       case "citext" -> CITEXT;
       case "hstore" -> HSTORE;
       case "ltree", "lquery", "ltxtquery" -> LTREE;

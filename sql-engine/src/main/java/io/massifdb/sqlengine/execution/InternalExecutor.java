@@ -37,7 +37,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the server's own statements inside the session's transaction, without output and without
-/// checking the user's privileges. Each caller names the role under which the expressions run.
+/// checking the user's privileges on tables. Each caller names the role under which the expressions run.
 public final class InternalExecutor {
   private final PlanExecutor executor;
   private final SessionPlans plans;
@@ -101,6 +101,7 @@ public final class InternalExecutor {
     return roles.get(
         role,
         () -> {
+          requireCalls(plan);
           try (ResultCursor cursor =
               executor.open(
                   plan.withBatchedWrites(), executor.evaluation(List.of()), /* guards= */ true)) {
@@ -128,6 +129,7 @@ public final class InternalExecutor {
   }
 
   private long runWithoutKeyActions(PlannedStatement plan, Arguments arguments) {
+    requireCalls(plan);
     try (ResultCursor cursor =
         executor.open(
             plan.withBatchedWrites(),
@@ -164,11 +166,18 @@ public final class InternalExecutor {
   }
 
   private @Nullable Object firstValue(PlannedStatement plan) {
+    requireCalls(plan);
     try (ResultCursor cursor =
         executor.open(plan, executor.evaluation(List.of()), /* guards= */ false)) {
       Batch batch = cursor.next();
       return batch == null ? null : batch.get(0, 0);
     }
+  }
+
+  /// The statements of DDL contain users' expressions, whose functions the running role must be
+  /// allowed to call.
+  private void requireCalls(PlannedStatement plan) {
+    executor.requireRights(Each.filter(plan.accesses(), Access.OnFunction.class::isInstance));
   }
 
   public SessionTriggers triggers() {

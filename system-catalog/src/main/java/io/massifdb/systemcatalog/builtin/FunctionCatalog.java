@@ -5,6 +5,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.Casts;
+import io.massifdb.expression.registry.ExtensionOperators;
 import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.registry.FunctionResolver;
 import io.massifdb.expression.registry.Polymorphism;
@@ -200,6 +201,10 @@ public final class FunctionCatalog {
         long oid = own.of(function);
         entries.put(oid, entry(oid, function));
       }
+    }
+    for (Function function : ExtensionOperators.standIns()) {
+      long oid = own.of(function);
+      entries.put(oid, entry(oid, function));
     }
     ioFunctions().forEach(entry -> entries.putIfAbsent(entry.oid(), entry));
     supportFunctions().forEach(entry -> entries.putIfAbsent(entry.oid(), entry));

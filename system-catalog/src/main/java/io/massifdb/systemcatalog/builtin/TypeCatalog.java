@@ -98,6 +98,17 @@ public final class TypeCatalog {
     return BY_OID.get(oid);
   }
 
+  /// The type whose privileges apply to a built-in one: itself, its element or its range. Null for
+  /// any other oid.
+  public static @Nullable SqlType holderOfPrivileges(long oid) {
+    PgType listed = byOid(oid);
+    if (listed == null) {
+      return null;
+    }
+    PgType holder = byName(listed.name().replaceFirst("^_", "").replace("multirange", "range"));
+    return holder == null ? null : SqlType.fromOid((int) holder.oid(), -1);
+  }
+
   public static @Nullable PgType byName(String name) {
     return BY_OID.values().stream().filter(it -> it.name().equals(name)).findFirst().orElse(null);
   }

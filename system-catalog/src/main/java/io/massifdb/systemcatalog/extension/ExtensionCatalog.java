@@ -5,9 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.DefinedDictionary;
 import io.massifdb.catalog.descriptor.InstalledExtension;
-import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SearchObject;
-import io.massifdb.catalog.grant.Privilege;
 import io.massifdb.catalog.name.CatalogExtensions;
 import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.call.Extension;
@@ -180,15 +178,6 @@ public final class ExtensionCatalog {
 
   public static @Nullable Extension ownerOfFunction(long oid) {
     return owner(requireNonNull(FunctionCatalog.function(oid)));
-  }
-
-  /// The privileges on the built-in function with this oid.
-  public static List<Privilege> privileges(long oid, DatabaseView database) {
-    FunctionCatalog.Entry entry = FunctionCatalog.function(oid);
-    Function function = entry == null ? null : entry.function();
-    return function == null
-        ? RoutineDescriptor.OF_EVERYBODY
-        : names(database).installations().privileges(function);
   }
 
   /// Whether the extension has a function of this name in PostgreSQL, where it also has those that

@@ -4,24 +4,28 @@ import static io.massifdb.systemcatalog.function.CatalogFunctionImplementations.
 import static io.massifdb.systemcatalog.function.CatalogFunctionImplementations.text;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.BuiltInGrants;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
-import io.massifdb.catalog.descriptor.InstalledExtension;
+import io.massifdb.catalog.descriptor.Installations;
 import io.massifdb.catalog.descriptor.LanguagePrivileges;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.grant.Privilege;
+import io.massifdb.catalog.name.CatalogExtensions;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.text.Quoting;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.systemcatalog.builtin.FunctionCatalog;
 import io.massifdb.systemcatalog.builtin.TypeCatalog;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.database.SystemRelationViews;
-import io.massifdb.systemcatalog.extension.ExtensionCatalog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -31,8 +35,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// `has_table_privilege` and related functions. Every role may read system tables and use built-in
-/// functions and types; none may change system tables.
+/// `has_table_privilege` and related functions. Every role may read system tables, and none
+/// may change them.
 final class PrivilegeFunctions {
   private static final Set<String> PRIVILEGES =
       Set.of(
@@ -258,15 +262,30 @@ final class PrivilegeFunctions {
                   may(
                       rights,
                       asked,
-                      InstalledExtension.FUNCTION_OWNER,
-                      ExtensionCatalog.privileges(oid, database)));
+                      BuiltInGrants.OWNER,
+                      ofBuiltInFunction(oid)));
       case "has_type_privilege" ->
           database
               .type(oid)
               .map(it -> may(rights, asked, it.owner(), it.privileges()))
-              .orElse(!asked.option() || rights.isUnrestricted());
+              .orElseGet(() -> may(rights, asked, BuiltInGrants.OWNER, ofBuiltInType(oid)));
       default -> !asked.option() || rights.isUnrestricted();
     };
+  }
+
+  private List<Privilege> ofBuiltInType(long oid) {
+    SqlType type = TypeCatalog.holderOfPrivileges(oid);
+    return type == null ? Privilege.USAGE_FOR_ALL : installations().privileges(type);
+  }
+
+  private List<Privilege> ofBuiltInFunction(long oid) {
+    FunctionCatalog.Entry entry = FunctionCatalog.function(oid);
+    Function function = entry == null ? null : entry.function();
+    return function == null ? RoutineDescriptor.OF_EVERYBODY : installations().privileges(function);
+  }
+
+  private Installations installations() {
+    return new CatalogExtensions(currentCatalog(), database.id()).installations();
   }
 
   private static boolean may(

@@ -3,9 +3,10 @@ package io.massifdb.systemcatalog.pgcatalog;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.SystemSchemas;
-import io.massifdb.catalog.descriptor.InstalledExtension;
-import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.BuiltInGrants;
+import io.massifdb.catalog.descriptor.Installations;
 import io.massifdb.expression.PostgresVersion;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.registry.PostgresSignature.Parameter;
 import io.massifdb.expression.type.SqlType;
@@ -82,21 +83,26 @@ public final class PgProc extends CatalogTable {
     List<List<@Nullable Object>> rows =
         new ExtensionCatalog(database)
             .placed(builtInRows, ordinal("pronamespace"), ExtensionCatalog::ownerOfFunction);
-    return Each.all(
-            ExtensionCatalog.names(database).installations().extensions(),
-            it -> it.grants().isEmpty())
-        ? rows
-        : Each.map(rows, row -> withPrivileges(row, database));
+    Installations installed = ExtensionCatalog.names(database).installations();
+    return installed.hasChangedPrivileges()
+        ? Each.map(rows, row -> withPrivileges(row, installed, database))
+        : rows;
   }
 
-  private List<@Nullable Object> withPrivileges(List<@Nullable Object> row, DatabaseView database) {
+  private List<@Nullable Object> withPrivileges(
+      List<@Nullable Object> row, Installations installed, DatabaseView database) {
+    long oid = (Long) requireNonNull(row.getFirst());
+    Function function =
+        requireNonNull(FunctionCatalog.of(database.postgresVersion()).find(oid)).function();
     ArrayValue items =
-        AclItems.of(
-            "f",
-            InstalledExtension.FUNCTION_OWNER,
-            ExtensionCatalog.privileges((Long) requireNonNull(row.getFirst()), database),
-            RoutineDescriptor.OF_EVERYBODY,
-            database);
+        function == null
+            ? null
+            : AclItems.of(
+                "f",
+                BuiltInGrants.OWNER,
+                installed.privileges(function),
+                BuiltInGrants.initial(function),
+                database);
     if (items == null) {
       return row;
     }

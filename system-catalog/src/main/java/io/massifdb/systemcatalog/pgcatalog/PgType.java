@@ -3,6 +3,8 @@ package io.massifdb.systemcatalog.pgcatalog;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.Definition;
+import io.massifdb.catalog.descriptor.BuiltInGrants;
+import io.massifdb.catalog.descriptor.Installations;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.grant.Privilege;
 import io.massifdb.catalog.name.ArrayTypeNames;
@@ -86,11 +88,30 @@ public final class PgType extends CatalogTable {
   @Override
   protected List<List<@Nullable Object>> inDatabase(
       List<List<@Nullable Object>> builtInRows, DatabaseView database) {
-    return new ExtensionCatalog(database)
+    List<List<@Nullable Object>> rows = new ExtensionCatalog(database)
         .placed(
             Each.filter(builtInRows, row -> existsAt(row, database.postgresVersion())),
             ordinal("typnamespace"),
             ExtensionCatalog::ownerOfType);
+    Installations installed = ExtensionCatalog.names(database).installations();
+    return installed.hasChangedPrivileges()
+        ? Each.map(rows, row -> withPrivileges(row, installed, database))
+        : rows;
+  }
+
+  private List<@Nullable Object> withPrivileges(
+      List<@Nullable Object> row, Installations installed, DatabaseView database) {
+    long oid = (Long) requireNonNull(row.getFirst());
+    SqlType type = TypeCatalog.holderOfPrivileges(oid);
+    if (type == null || type.oid() != oid) {
+      return row;
+    }
+    List<@Nullable Object> changed = new ArrayList<>(row);
+    changed.set(
+        ordinal("typacl"),
+        AclItems.of(
+            "T", BuiltInGrants.OWNER, installed.privileges(type), Privilege.USAGE_FOR_ALL, database));
+    return changed;
   }
 
   /// The row type of a system table exists only with its table.

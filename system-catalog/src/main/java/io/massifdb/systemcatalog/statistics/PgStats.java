@@ -36,7 +36,10 @@ final class PgStats extends ListedTable {
         continue;
       }
       for (ColumnSummary summary : database.state().statistics().columns(table)) {
-        if (rights.mayOnColumn("select", table, summary.column().id())) {
+        int id = summary.column().id();
+        // With the target 0, PostgreSQL keeps a column's values out of the statistics.
+        if (rights.mayOnColumn("select", table, id)
+            && table.declarations().column(id).statisticsTarget() != 0) {
           RowSet.Row row =
               rows.add()
                   .set("schemaname", database.schemaName(table.schemaId()))

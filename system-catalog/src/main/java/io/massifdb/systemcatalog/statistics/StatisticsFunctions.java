@@ -1,6 +1,6 @@
 package io.massifdb.systemcatalog.statistics;
 
-import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.RecordValue;
@@ -40,8 +40,11 @@ public final class StatisticsFunctions {
       String function, List<@Nullable Object> arguments, DatabaseView database) {
     StatisticsPort statistics = database.state().statistics();
     long first = number(arguments, 0);
-    if (function.contains("_reset") && !database.context().rights().isUnrestricted()) {
-      throw Rights.denied("function", function);
+    if (function.contains("_reset")) {
+      // A trigger's condition or a domain's check could else call it for any role.
+      FunctionLibrary.functions(function).stream()
+          .filter(it -> it.arguments().size() == arguments.size())
+          .forEach(database.context().rights()::requireToCall);
     }
     switch (function) {
       case "pg_stat_reset" -> statistics.resetCounters(0);

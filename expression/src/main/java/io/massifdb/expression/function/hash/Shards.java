@@ -5,7 +5,6 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.collation.KeyOrder;
 import io.massifdb.expression.datatype.DataTypes;
-import io.massifdb.expression.function.Arguments;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.type.SqlType;
@@ -34,12 +33,16 @@ public final class Shards {
     registry.lax(
         FUNCTION + "(int4,variadic any) int4",
         (arguments, site) -> {
+          if (!(arguments[0] instanceof Long count) || count <= 0) {
+            throw new SqlException(
+                SqlState.INVALID_PARAMETER_VALUE, "the number of shards must be positive");
+          }
           StringBuilder values = new StringBuilder();
           for (int i = 1; i < arguments.length; i++) {
             values.append(text(arguments[i], site.arguments().get(i))).append(SEPARATOR);
           }
           int hash = PostgresHash.of(values.toString().getBytes(StandardCharsets.UTF_8));
-          return (long) Math.floorMod(hash, Math.toIntExact(Arguments.integer(arguments, 0)));
+          return (long) Math.floorMod(hash, Math.toIntExact(count));
         });
   }
 

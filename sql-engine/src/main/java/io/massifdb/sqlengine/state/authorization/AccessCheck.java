@@ -1,7 +1,6 @@
 package io.massifdb.sqlengine.state.authorization;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.descriptor.InstalledExtension;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
@@ -9,8 +8,6 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
-import io.massifdb.catalog.grant.Privilege;
-import io.massifdb.catalog.name.CatalogExtensions;
 import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
@@ -35,7 +32,7 @@ public final class AccessCheck {
             now.schema(schemaId)
                 .or(() -> catalog.schema(schemaId))
                 .ifPresent(schema -> requireUsage(schema, user));
-        case Access.OnFunction it -> requireExecute(it, now, user);
+        case Access.OnFunction it -> user.requireToCall(it.function());
         case Access.OnPolicies _ -> {} // the plan itself applies the policies
         case Access.LargeObjectWrite _, Access.WithoutIdentity _ -> {} // these are no privileges
         case Access.InPast _ -> {} // the caller checks these under their own catalog
@@ -79,14 +76,6 @@ public final class AccessCheck {
           ? new SqlException(
               SqlState.FEATURE_NOT_SUPPORTED, "cannot access temporary tables of other sessions")
           : Rights.denied("schema", schema);
-    }
-  }
-
-  private static void requireExecute(Access.OnFunction call, CatalogSnapshot now, Rights user) {
-    List<Privilege> held =
-        new CatalogExtensions(now, call.databaseId()).installations().privileges(call.function());
-    if (!user.may("execute", InstalledExtension.FUNCTION_OWNER, held)) {
-      throw Rights.denied("function", call.function().name());
     }
   }
 

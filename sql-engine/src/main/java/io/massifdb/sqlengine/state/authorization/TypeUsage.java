@@ -15,6 +15,7 @@ import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.systemcatalog.builtin.TypeCatalog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -48,6 +49,10 @@ public final class TypeUsage {
     if (context.catalog().relation(oid).orElse(null) instanceof TypeDescriptor type
         && !context.rights().mayUse(type)) {
       throw Rights.denied("type", type.name());
+    }
+    SqlType builtIn = TypeCatalog.holderOfPrivileges(oid);
+    if (builtIn != null && !context.rights().mayUseBuiltIn(builtIn)) {
+      throw Rights.denied("type", builtIn.displayName());
     }
   }
 

@@ -40,6 +40,7 @@ import io.massifdb.sqlengine.execution.portal.Arguments;
 import io.massifdb.sqlengine.execution.retry.Attempts;
 import io.massifdb.sqlengine.state.RangeAdministration;
 import io.massifdb.sqlengine.state.authorization.Authorizer;
+import io.massifdb.sqlengine.state.authorization.DefinedCalls;
 import io.massifdb.sqlengine.state.authorization.TypeUsage;
 import io.massifdb.sqlengine.state.plancache.StatementPlanner;
 import io.massifdb.sqlengine.statement.ddl.job.DetachSteps;
@@ -308,6 +309,7 @@ public final class DdlRunner {
     CatalogSnapshot handedOver = OwnerGrants.handedOver(context.catalog(), change.catalog());
     change = change.then(SchemaChange.of(DefaultGrants.applied(context, handedOver)));
     TypeUsage.requireForNewUses(change.catalog(), context);
+    DefinedCalls.requireForNewDefinitions(change.catalog(), context);
     return KeyChange.withRewrites(change, context.catalog());
   }
 

@@ -240,8 +240,10 @@ public final class SessionLargeObjects implements LargeObjects {
   }
 
   public void changeOwner(long oid, String owner) {
-
-    Authorizer.checkNewOwner(user.rights(), owner);
+    LargeObjectEntry present = entry(oid);
+    if (present == null || !present.owner(user.rights().catalog()).equals(owner)) {
+      Authorizer.checkNewOwner(user.rights(), owner);
+    }
     long length = existing(oid);
     put(LargeObjectKeys.entry(databaseId, oid), owned(length, owner).encode());
   }

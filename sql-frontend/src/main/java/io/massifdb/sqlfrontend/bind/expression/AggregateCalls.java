@@ -133,6 +133,7 @@ final class AggregateCalls {
           Comparisons.resolve(
               name, new DatabaseOrder(binding).types(name, arguments, types), call.position());
       binding.resolutions().noteFunction(null, resolved.function());
+      binding.noteFunction(resolved.function());
       types = resolved.arguments();
       function = new AggregateOperator(name);
       result = binding.types().type(resolved.result(), true);

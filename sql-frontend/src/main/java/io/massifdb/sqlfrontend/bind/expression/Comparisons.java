@@ -11,6 +11,7 @@ import io.massifdb.expression.call.Function;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.DataTypes;
 import io.massifdb.expression.function.system.MonitoringFunctions;
+import io.massifdb.expression.registry.ExtensionOperators;
 import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.registry.ResolvedFunction;
 import io.massifdb.expression.type.SqlType;
@@ -65,7 +66,7 @@ public final class Comparisons {
             new DatabaseOrder(binding)
                 .types(name, values, operandTypes(symbol, values.getFirst(), values.getLast())),
             position);
-    binding.resolutions().noteFunction(left.source(), resolved.function());
+    note(left, resolved);
     requireInstalled(resolved, Value.types(values), position);
     List<RexNode> operands =
         new TidOperands(binding)
@@ -80,6 +81,20 @@ public final class Comparisons {
     return known == null
         ? binding.call(resolved.result(), true, new ResolvedOperator(function), operands)
         : binding.call(resolved.result(), known, operands);
+  }
+
+  private void note(Value operand, ResolvedFunction operator) {
+    binding.resolutions().noteFunction(operand.source(), operator.function());
+    notePrivilege(operator);
+  }
+
+  /// An extension's operator needs EXECUTE on its function. That of a core operator cannot be
+  /// revoked.
+  private void notePrivilege(ResolvedFunction operator) {
+    Function function = ExtensionOperators.functionOf(operator.function());
+    if (function != null) {
+      binding.noteFunction(function);
+    }
   }
 
   /// An untyped operand beside a vector is a vector too. It is an array if it is appended, and in a
@@ -123,7 +138,7 @@ public final class Comparisons {
 
   RexNode prefix(String symbol, Value value, int position) {
     ResolvedFunction resolved = resolve(symbol, List.of(value.type()), position);
-    binding.resolutions().noteFunction(value.source(), resolved.function());
+    note(value, resolved);
     List<RexNode> operand = new Coercion(binding).implicit(List.of(value), resolved.arguments());
     return switch (symbol) {
       case "+" -> operand.getFirst();
@@ -178,7 +193,9 @@ public final class Comparisons {
       return negated ? and(tests) : or(tests);
     }
     List<Value> values = List.of(left, right);
-    List<SqlType> types = resolve("=", operandTypes("=", left, right), position).arguments();
+    ResolvedFunction equals = resolve("=", operandTypes("=", left, right), position);
+    notePrivilege(equals);
+    List<SqlType> types = equals.arguments();
     return binding.call(
         SqlType.BOOLEAN,
         false,
@@ -202,7 +219,7 @@ public final class Comparisons {
             new DatabaseOrder(binding)
                 .types(symbol, List.of(left, array), Value.types(List.of(left, item))),
             position);
-    binding.resolutions().noteFunction(left.source(), resolved.function());
+    note(left, resolved);
     // Released versions take the other operators of pg_trgm here without the extension.
     if (symbol.equals("%")) {
       requireInstalled(resolved, List.of(left.type(), element), position);

@@ -63,10 +63,15 @@ final class Inlining {
       }
       ExpressionBinder binder =
           new ExpressionBinder(Scope.root(binding, binding.user()).in(Clause.WHERE));
+      int restricted = binding.restrictedCalls();
       Value value =
           binding
               .routines()
               .inlining(new RoutineUses.Inlined(routine, inputs), () -> binder.bind(body));
+      // Only a call checks the body's privileges wherever it stands, as in the check of a domain.
+      if (binding.restrictedCalls() > restricted) {
+        return null;
+      }
       Value typed = Value.of(binder.coercion().resolveUnknown(value));
       if (!Coercion.isAssignable(typed, result)) {
         return null;

@@ -166,6 +166,7 @@ final class RoutineCalls {
             operator.body().source(),
             Each.map(inputs, it -> CollationDerivation.inherited(collation, it.type())),
             call.position());
+    binding.noteFunction(resolved.function());
     return binding.call(
         resolved.result(),
         true,

@@ -25,8 +25,8 @@ public sealed interface Access {
   /// Naming or searching a schema requires USAGE.
   record OnSchema(long schemaId) implements Access {}
 
-  /// Calling a function of an extension requires EXECUTE, also inside a view.
-  record OnFunction(long databaseId, Function function) implements Access {}
+  /// Calling a function of the library requires EXECUTE, also inside a view.
+  record OnFunction(Function function) implements Access {}
 
   /// Writing a large object requires a read-write transaction.
   record LargeObjectWrite() implements Access {}

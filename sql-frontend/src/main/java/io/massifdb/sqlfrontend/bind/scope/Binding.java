@@ -1,9 +1,11 @@
 package io.massifdb.sqlfrontend.bind.scope;
 
+import io.massifdb.catalog.descriptor.Installations;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.name.CatalogExtensions;
 import io.massifdb.expression.Limits;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
@@ -36,6 +38,7 @@ public final class Binding {
   private final CodePointCollations codePointCollations;
   private final SystemColumnUses systemColumns = new SystemColumnUses();
   private boolean callsWritingFunction;
+  private int restrictedCalls;
   private boolean lenient;
   private @Nullable QueryLevel statement;
   private int ids;
@@ -147,12 +150,20 @@ public final class Binding {
     callsWritingFunction = true;
   }
 
-  /// Records the call of a function of the library, which needs a privilege if it is an
-  /// extension's.
+  /// Records the call of a function of the library, which needs a privilege.
   public void noteFunction(Function function) {
-    if (Extension.of(function) != null) {
-      accesses.add(new Access.OnFunction(context.databaseId(), function));
+    accesses.add(new Access.OnFunction(function));
+    resolutions.noteCall(function);
+    Installations installed =
+        new CatalogExtensions(context.catalog(), context.databaseId()).installations();
+    if (!installed.privileges(function).containsAll(RoutineDescriptor.OF_EVERYBODY)) {
+      restrictedCalls++;
     }
+  }
+
+  /// Counts the calls so far of functions of the library that not every role may call.
+  public int restrictedCalls() {
+    return restrictedCalls;
   }
 
   public void noteWritingFunction() {

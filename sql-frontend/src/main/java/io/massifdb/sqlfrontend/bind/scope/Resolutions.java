@@ -41,6 +41,7 @@ public final class Resolutions {
 
   private final boolean keeps;
   private final boolean ofStored;
+  private final Set<Function> calls = new LinkedHashSet<>();
   private final IdentityHashMap<ReturningClause, ReturnedRows> returnedRows =
       new IdentityHashMap<>();
   private final IdentityHashMap<SqlIdentifier, ChangedTable> changedTables =
@@ -207,6 +208,17 @@ public final class Resolutions {
     }
     if (keeps && expression != null && Extension.of(function) != null) {
       extensionFunctions.computeIfAbsent(expression, _ -> new LinkedHashSet<>()).add(function);
+    }
+  }
+
+  /// The functions of the library that were bound and that need a privilege.
+  public Set<Function> calls() {
+    return calls;
+  }
+
+  void noteCall(Function function) {
+    if (keeps) {
+      calls.add(function);
     }
   }
 

@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.massifdb.sqltests.TestCluster;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -213,6 +215,126 @@ class ErasedValuesTest {
     assertThat(outcome(query.formatted("pg_get_functiondef(oid)"))).isEqualTo(DENIED);
     administer("GRANT pg_read_history TO @_new");
     assertThat(outcome(query.formatted("prosrc"))).isEqualTo("[SELECT 12345]");
+  }
+
+  /// Each text holds a mark, and is then replaced or dropped.
+  private static final String MARKED =
+      """
+      CREATE TABLE m (a text DEFAULT 'Mark' CHECK (a <> 'Mark'),
+        b text GENERATED ALWAYS AS (a || 'Mark') STORED, at timestamptz);
+      CREATE INDEX m_index ON m ((a || 'Mark')) WHERE a <> 'Mark';
+      CREATE POLICY p ON m USING (a = 'Mark') WITH CHECK (a = 'Mark');
+      CREATE FUNCTION fire() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NEW; END';
+      CREATE TRIGGER t BEFORE INSERT ON m FOR EACH ROW WHEN (NEW.a = 'Mark')
+        EXECUTE FUNCTION fire('Mark');
+      CREATE PUBLICATION p FOR TABLE m WHERE (a = 'Mark');
+      CREATE TABLE listed (a text) PARTITION BY LIST ((a || 'Mark'));
+      CREATE TABLE listed_one PARTITION OF listed FOR VALUES IN ('Mark');
+      CREATE TABLE listed_rest PARTITION OF listed DEFAULT;
+      CREATE VIEW v AS SELECT 'Mark'::text AS a; CREATE MATERIALIZED VIEW mv AS SELECT 'Mark' AS a;
+      CREATE DOMAIN d AS text DEFAULT 'Mark' CHECK (VALUE <> 'Mark');
+      CREATE FUNCTION f(a text DEFAULT 'Mark') RETURNS text SET app.key = 'Mark' LANGUAGE sql
+        AS $$ SELECT 'Mark' $$;
+      CREATE FUNCTION g() RETURNS text RETURN 'Mark';
+      CREATE AGGREGATE joined(text) (SFUNC = textcat, STYPE = text, INITCOND = 'Mark');
+      COMMENT ON TABLE m IS 'Mark'; COMMENT ON COLUMN m.a IS 'Mark'; COMMENT ON SCHEMA s IS 'Mark';
+      COMMENT ON FUNCTION g IS 'Mark'; COMMENT ON PUBLICATION p IS 'Mark';
+      COMMENT ON DATABASE @ IS 'Mark'; COMMENT ON ROLE @_staff IS 'Mark';
+      ALTER ROLE @_staff SET app.key = 'Mark'; ALTER DATABASE @ SET app.key = 'Mark';
+      GRANT ALL ON m, v, mv, listed TO PUBLIC;
+      CREATE VIEW kept AS SELECT 'Kept' AS a; COMMENT ON VIEW kept IS 'Kept';
+      SET ROLE @; CREATE VIEW own AS SELECT 'Own' AS a; RESET ROLE\
+      """;
+
+  private static final String UNMARKED =
+      """
+      DROP PUBLICATION p; DROP TABLE listed; DROP MATERIALIZED VIEW mv; DROP DOMAIN d;
+      DROP FUNCTION f, g; DROP AGGREGATE joined(text); DROP TRIGGER t ON m; DROP POLICY p ON m;
+      DROP INDEX m_index; ALTER TABLE m DROP b, DROP CONSTRAINT m_a_check, ALTER a DROP DEFAULT;
+      CREATE OR REPLACE VIEW v AS SELECT ''::text AS a;
+      COMMENT ON TABLE m IS NULL; COMMENT ON COLUMN m.a IS NULL; COMMENT ON SCHEMA s IS NULL;
+      COMMENT ON DATABASE @ IS NULL; COMMENT ON ROLE @_staff IS NULL;
+      ALTER ROLE @_staff RESET ALL; ALTER DATABASE @ RESET ALL;
+      GRANT SELECT ON kept TO PUBLIC; DROP VIEW own; SELECT pg_sleep(5.1)\
+      """;
+
+  private static final List<String> DESCRIBING =
+      List.of(
+          "pg_get_viewdef(oid) FROM pg_class",
+          "pg_get_ruledef(oid) FROM pg_rewrite",
+          "pg_get_indexdef(indexrelid), pg_get_expr(indpred, indrelid) FROM pg_index",
+          "pg_get_indexdef(indexrelid, 1, true) FROM pg_index",
+          "pg_get_expr(adbin, adrelid) FROM pg_attrdef",
+          "pg_get_expr(relpartbound, oid) FROM pg_class",
+          "pg_get_partkeydef(oid) FROM pg_class",
+          "pg_get_partition_constraintdef(oid) FROM pg_class",
+          "pg_get_constraintdef(oid) FROM pg_constraint",
+          "pg_get_triggerdef(oid) FROM pg_trigger",
+          "encode(tgargs, 'escape') FROM pg_trigger",
+          "pg_get_expr(prqual, prrelid) FROM pg_publication_rel",
+          "pg_get_functiondef(oid) FROM pg_proc WHERE proname = 'f'",
+          "pg_get_function_sqlbody(oid) FROM pg_proc WHERE proname = 'g'",
+          "pg_get_function_arguments(oid) FROM pg_proc WHERE proname = 'f'",
+          "pg_get_function_arg_default(oid, 1) FROM pg_proc WHERE proname = 'f'",
+          "obj_description(oid), col_description(oid, 1) FROM pg_class",
+          "shobj_description(oid, 'pg_authid') FROM pg_roles");
+
+  @Test
+  void theSystemTablesShowAFormerTextOnlyToItsOwner() throws SQLException {
+    administer(MARKED);
+    erase();
+    administer(UNMARKED);
+    List<String> queries = new ArrayList<>(DESCRIBING);
+    queries.addAll(
+        rows(
+            admin,
+            "SELECT '* FROM ' || oid::regclass FROM pg_class"
+                + " WHERE oid < 16384 AND relkind IN ('r', 'v')"));
+    assertThat(showing("Mark", queries)).isEmpty();
+    assertThat(showing("Kept", queries)).contains("* FROM pg_views", "* FROM pg_description");
+    assertThat(showing("Own", queries)).contains("* FROM pg_views");
+    assertThat(outcome("(SELECT definition FROM pg_views # WHERE viewname = 'v')"))
+        .isEqualTo("[***]");
+
+    administer("GRANT pg_read_history TO @");
+    assertThat(showing("Mark", DESCRIBING)).isEqualTo(DESCRIBING);
+  }
+
+  private List<String> showing(String text, List<String> queries) throws SQLException {
+    List<String> found = new ArrayList<>();
+    for (String query : queries) {
+      String rows = outcome("BEGIN #; SELECT r::text FROM (SELECT " + query + ") r");
+      assertThat(rows).as(query).matches("(?s)\\[.*|" + DENIED);
+      if (Pattern.compile("\\b" + text + "\\b").matcher(rows).find()) {
+        found.add(query);
+      }
+    }
+    return found;
+  }
+
+  @Test
+  void thePastRestoresNoPrivilegeOnABuiltInFunction() throws SQLException {
+    erase();
+    administer("REVOKE EXECUTE ON FUNCTION md5(text) FROM PUBLIC");
+    assertThat(outcome("SELECT md5('a') FROM own_table #")).isEqualTo(DENIED);
+  }
+
+  /// As in PostgreSQL, the sample keeps an erased value until the next ANALYZE.
+  @Test
+  void theStatisticsOfThePastAreThoseOfToday() throws SQLException {
+    administer(
+        "CREATE TABLE sampled AS SELECT 'secret' a, 'secret' b, 'secret' c FROM generate_series(1, 9);"
+            + " ALTER TABLE sampled ALTER c SET STATISTICS 0;"
+            + " GRANT SELECT ON sampled TO @; GRANT pg_read_history TO @");
+    administer("ANALYZE sampled");
+    erase();
+    String query = "SELECT most_common_vals FROM pg_stats %s WHERE tablename = 'sampled'";
+    administer("ALTER TABLE sampled ALTER b TYPE text USING ''; UPDATE sampled SET a = ''");
+    assertThat(outcome(query.formatted(""))).isEqualTo("[{secret}]");
+    administer("ANALYZE sampled");
+    assertThat(outcome(query.formatted("")) + outcome(query.formatted("#")))
+        .doesNotContain("secret")
+        .doesNotContain(DENIED);
   }
 
   private static String export(Connection connection) throws SQLException {
