@@ -155,6 +155,17 @@ SET ROLE built_in_clerk;
 SELECT initcap(md5('a'));
 RESET ROLE;
 
+-- section: INSERT gives no privilege on the sequence of an identity column
+CREATE TABLE numbered (id int GENERATED ALWAYS AS IDENTITY, v text);
+GRANT ALL ON numbered TO built_in_guest;
+SET ROLE built_in_guest;
+INSERT INTO numbered (v) VALUES ('a') RETURNING id;
+UPDATE numbered SET id = DEFAULT RETURNING id;
+MERGE INTO numbered USING (VALUES (1)) one ON false WHEN NOT MATCHED THEN INSERT DEFAULT VALUES RETURNING id;
+SELECT nextval('numbered_id_seq');
+SELECT lastval();
+RESET ROLE;
+
 -- section: naming the present owner needs no right to become it
 CREATE ROLE built_in_heir;
 GRANT built_in_clerk TO built_in_heir WITH SET FALSE;

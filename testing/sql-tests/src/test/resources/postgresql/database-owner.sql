@@ -42,6 +42,7 @@ SELECT count(*) FROM guarded;
 RESET ROLE;
 ALTER ROLE dbo_other NOINHERIT;
 SET SESSION AUTHORIZATION dbo_other;
+-- differs: as in PostgreSQL 18, the owner needs no INHERIT for the rights of pg_database_owner
 SELECT * FROM granted;
 SET ROLE pg_database_owner;
 SELECT * FROM granted;

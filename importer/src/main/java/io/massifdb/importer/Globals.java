@@ -142,9 +142,6 @@ final class Globals {
       throws ImportException {
     boolean seesPasswords = seesPasswords(source);
     boolean newerSource = source.majorVersion() >= Memberships.OPTIONS_SINCE;
-    String owner =
-        source.value(
-            "SELECT pg_get_userbyid(datdba) FROM pg_database WHERE datname = current_database()");
     Map<String, Boolean> created = new HashMap<>();
     for (List<String> role :
         source.rows(
@@ -165,12 +162,6 @@ final class Globals {
         String name = Sql.name(role.get(0));
         boolean superuser = role.get(4).equals("t");
         boolean inherits = role.get(5).equals("t");
-        if (!inherits && newerSource && role.get(0).equals(owner)) {
-          inherits = true;
-          report.warn(
-              "role %s gets INHERIT, which it needs at the target to have the privileges of pg_database_owner; this also holds for roles that it is granted later"
-                  .formatted(name));
-        }
         created.put(role.get(0), inherits);
         boolean createsRoles = role.get(6).equals("t");
         if (createsRoles && !superuser && !newerSource) {

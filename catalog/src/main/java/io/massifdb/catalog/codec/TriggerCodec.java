@@ -16,13 +16,15 @@ final class TriggerCodec {
     return CatalogProto.Triggers.newBuilder()
         .addAllTriggers(Each.map(triggers.list(), TriggerCodec::encodeTrigger))
         .setForeignKeysDisabled(triggers.foreignKeysDisabled())
+        .addAllLaterKeyIds(triggers.laterKeys())
         .build();
   }
 
   static TableTriggers decode(CatalogProto.Triggers triggers) {
     return new TableTriggers(
         Each.map(triggers.getTriggersList(), TriggerCodec::decodeTrigger),
-        triggers.getForeignKeysDisabled());
+        triggers.getForeignKeysDisabled(),
+        triggers.getLaterKeyIdsList());
   }
 
   private static CatalogProto.Trigger encodeTrigger(Trigger trigger) {

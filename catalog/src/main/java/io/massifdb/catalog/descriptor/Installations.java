@@ -19,8 +19,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param searchObjects by their oids
 /// @param coreGrants on the functions and types of no extension
-public record Installations(List<InstalledExtension> extensions, List<SearchObject> searchObjects, BuiltInGrants coreGrants) {
-  public static final Installations NONE = new Installations(List.of(), List.of(), BuiltInGrants.INITIAL);
+public record Installations(
+    List<InstalledExtension> extensions,
+    List<SearchObject> searchObjects,
+    BuiltInGrants coreGrants) {
+  public static final Installations NONE =
+      new Installations(List.of(), List.of(), BuiltInGrants.INITIAL);
 
   public Installations {
     extensions = List.copyOf(extensions);
@@ -45,7 +49,8 @@ public record Installations(List<InstalledExtension> extensions, List<SearchObje
     return new Installations(
         Stream.concat(without(installed.extension()).extensions.stream(), Stream.of(installed))
             .toList(),
-        searchObjects, coreGrants);
+        searchObjects,
+        coreGrants);
   }
 
   public Installations without(SearchObject defined) {
@@ -69,7 +74,9 @@ public record Installations(List<InstalledExtension> extensions, List<SearchObje
 
   public Installations withOwners(UnaryOperator<Owner> change) {
     return new Installations(
-        extensions, Each.map(searchObjects, it -> it.withOwner(change.apply(it.owner()))), coreGrants);
+        extensions,
+        Each.map(searchObjects, it -> it.withOwner(change.apply(it.owner()))),
+        coreGrants);
   }
 
   /// The privileges on a function of the library.
@@ -96,7 +103,8 @@ public record Installations(List<InstalledExtension> extensions, List<SearchObje
     return installed == null ? coreGrants : installed.grants();
   }
 
-  private Installations withGrantsOf(@Nullable Extension owner, UnaryOperator<BuiltInGrants> change) {
+  private Installations withGrantsOf(
+      @Nullable Extension owner, UnaryOperator<BuiltInGrants> change) {
     return owner == null || find(owner) == null
         ? new Installations(extensions, searchObjects, change.apply(coreGrants))
         : new Installations(
@@ -118,7 +126,8 @@ public record Installations(List<InstalledExtension> extensions, List<SearchObje
   }
 
   private Stream<BuiltInGrants> allGrants() {
-    return Stream.concat(Stream.of(coreGrants), extensions.stream().map(InstalledExtension::grants));
+    return Stream.concat(
+        Stream.of(coreGrants), extensions.stream().map(InstalledExtension::grants));
   }
 
   public Installations withGrants(UnaryOperator<List<Privilege>> change) {
@@ -134,6 +143,7 @@ public record Installations(List<InstalledExtension> extensions, List<SearchObje
         Each.map(
             extensions,
             it -> it.ownerId() == 0 ? it : it.withOwner(change.applyAsLong(it.ownerId()))),
-        searchObjects, coreGrants);
+        searchObjects,
+        coreGrants);
   }
 }

@@ -41,8 +41,10 @@ public record InstalledExtension(
 
   /// The functions that a call can name, and those behind its operators.
   public List<Function> functions() {
-    return Stream.concat(FunctionLibrary.functions().stream(), ExtensionOperators.standIns().stream())
-        .filter(it -> Extension.of(it) == extension && !it.isOperator() && !FunctionLibrary.isInternal(it))
+    return Stream.concat(
+            FunctionLibrary.functions().stream(), ExtensionOperators.standIns().stream())
+        .filter(it ->
+            Extension.of(it) == extension && !it.isOperator() && !FunctionLibrary.isInternal(it))
         .toList();
   }
 

@@ -13,7 +13,8 @@ import java.util.function.Predicate;
 /// @param list in the order in which they fire, which is that of their names
 /// @param foreignKeysDisabled after DISABLE TRIGGER ALL: changes of this table neither check nor
 ///   act on foreign keys, which are triggers in PostgreSQL
-public record TableTriggers(List<Trigger> list, boolean foreignKeysDisabled) {
+/// @param laterKeys the oids of the keys that were added after that statement, which work as usual
+public record TableTriggers(List<Trigger> list, boolean foreignKeysDisabled, List<Long> laterKeys) {
 
   private static final Comparator<Trigger> ORDER =
       Comparator.comparing(
@@ -23,6 +24,16 @@ public record TableTriggers(List<Trigger> list, boolean foreignKeysDisabled) {
 
   public TableTriggers {
     list = list.stream().sorted(ORDER).toList();
+    laterKeys = List.copyOf(laterKeys);
+  }
+
+  public TableTriggers(List<Trigger> list, boolean foreignKeysDisabled) {
+    this(list, foreignKeysDisabled, List.of());
+  }
+
+  /// Whether changes of this table neither check nor act on the key.
+  public boolean disables(ForeignKey key) {
+    return foreignKeysDisabled && !laterKeys.contains(key.oid());
   }
 
   public Optional<Trigger> named(String name) {
@@ -43,10 +54,11 @@ public record TableTriggers(List<Trigger> list, boolean foreignKeysDisabled) {
   public TableTriggers with(Trigger trigger) {
     List<Trigger> all = new ArrayList<>(without(it -> it.oid() == trigger.oid()).list);
     all.add(trigger);
-    return new TableTriggers(all, foreignKeysDisabled);
+    return new TableTriggers(all, foreignKeysDisabled, laterKeys);
   }
 
   public TableTriggers without(Predicate<Trigger> dropped) {
-    return new TableTriggers(list.stream().filter(dropped.negate()).toList(), foreignKeysDisabled);
+    return new TableTriggers(
+        list.stream().filter(dropped.negate()).toList(), foreignKeysDisabled, laterKeys);
   }
 }

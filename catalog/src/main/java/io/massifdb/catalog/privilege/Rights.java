@@ -90,7 +90,7 @@ public final class Rights {
       return this;
     }
     Set<Long> roles = inheritedBy(role, catalog);
-    if (ownerOf(database).filter(it -> it.inherit() && roles.contains(it.id())).isPresent()) {
+    if (ownerOf(database).filter(it -> roles.contains(it.id())).isPresent()) {
       roles.add(DATABASE_OWNER_ID);
     } else if (databaseId != NO_DATABASE) {
       // After SET ROLE pg_database_owner a session must not count as the owner of other databases.

@@ -87,8 +87,7 @@ record FixedPrivileges(
   void requireSameRights(List<Privilege> after) {
     for (Privilege each : held()) {
       if (!after.contains(each)) {
-        throw refusal("revoking", each)
-            .withDetail("Every role would keep the privilege.");
+        throw refusal("revoking", each).withDetail("Every role would keep the privilege.");
       }
     }
     for (Privilege each : Privilege.grants(after)) {
@@ -101,6 +100,7 @@ record FixedPrivileges(
   private SqlException refusal(String action, Privilege privilege) {
     return new SqlException(
         SqlState.FEATURE_NOT_SUPPORTED,
-        "%s %s on %s %s is not supported".formatted(action, privilege.name().toUpperCase(Locale.ROOT), kind, name));
+        "%s %s on %s %s is not supported"
+            .formatted(action, privilege.name().toUpperCase(Locale.ROOT), kind, name));
   }
 }

@@ -104,7 +104,10 @@ public final class Grants {
   }
 
   public static SchemaChange onRoutine(
-      Ddl.Grant statement, RoutineDescriptor routine, DdlContext context, GrantAuthority authority) {
+      Ddl.Grant statement,
+      RoutineDescriptor routine,
+      DdlContext context,
+      GrantAuthority authority) {
     return recognizing(statement, context, authority).routine(routine, context.catalog());
   }
 
@@ -126,7 +129,9 @@ public final class Grants {
       Ddl.Grant statement, String name, DdlContext context, GrantAuthority authority) {
     return recognizing(statement, context, authority)
         .fixed(FixedPrivileges.ofMissingFunction(name), context.catalog())
-        .with(new SchemaChange.Notice("00000", "function " + name + " does not exist here, skipping"));
+        .with(
+            new SchemaChange.Notice(
+                "00000", "function " + name + " does not exist here, skipping"));
   }
 
   private static Grants recognizing(
@@ -234,7 +239,8 @@ public final class Grants {
       throw missing("type", name);
     }
     requireDomainIfSaid(last(name), false);
-    SqlType type = table != null || listed == null ? null : TypeCatalog.holderOfPrivileges(listed.oid());
+    SqlType type =
+        table != null || listed == null ? null : TypeCatalog.holderOfPrivileges(listed.oid());
     if (type == null || listed == null) {
       Owner owner = table == null ? BuiltInGrants.OWNER : table.owner();
       return fixed(FixedPrivileges.ofType(last(name), owner), now.catalog());
@@ -474,7 +480,8 @@ public final class Grants {
     return wanted(statement.privileges(), known, null);
   }
 
-  private Set<Wanted> wanted(List<GrantedPrivilege> asked, List<String> known, @Nullable TableDescriptor table) {
+  private Set<Wanted> wanted(
+      List<GrantedPrivilege> asked, List<String> known, @Nullable TableDescriptor table) {
     Set<Wanted> wanted = new LinkedHashSet<>();
     for (GrantedPrivilege privilege : asked) {
       String name = privilege.name().equals("temp") ? "temporary" : privilege.name();

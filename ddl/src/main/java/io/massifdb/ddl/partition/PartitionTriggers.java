@@ -71,8 +71,8 @@ final class PartitionTriggers {
       return change;
     }
     for (TableDescriptor below : PartitionTree.subtree(context.catalog(), table)) {
-      if (below.triggers().foreignKeysDisabled() != disables) {
-        TableTriggers switched = new TableTriggers(below.triggers().list(), disables);
+      TableTriggers switched = new TableTriggers(below.triggers().list(), disables);
+      if (!switched.equals(below.triggers())) {
         change = change.then(context.with(change.catalog()).store(below.withTriggers(switched)));
       }
     }

@@ -83,7 +83,8 @@ final class BuiltInFunctions {
     }
     List<Long> oids = Each.map(types, it -> (long) it.catalogOid());
     return named.stream()
-        .filter(it -> Each.map(it.arguments(), type -> type == XID8 ? SqlType.INT8.oid() : type).equals(oids))
+        .filter(it ->
+            Each.map(it.arguments(), type -> type == XID8 ? SqlType.INT8.oid() : type).equals(oids))
         .findFirst()
         .orElseThrow(() -> Signatures.missing(name, context));
   }

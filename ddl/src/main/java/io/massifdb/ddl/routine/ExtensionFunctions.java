@@ -70,9 +70,11 @@ final class ExtensionFunctions {
   /// Returns the function of the library that a call with the signature's types would run.
   private static @Nullable Function resolve(RoutineChange.Name name, DdlContext context) {
     String simple = last(name.name());
-    List<Function> standIns = Each.filter(ExtensionOperators.standIns(), it -> it.name().equals(simple));
+    List<Function> standIns =
+        Each.filter(ExtensionOperators.standIns(), it -> it.name().equals(simple));
     if (name.parameters() == null) {
-      List<Function> all = Stream.concat(FunctionLibrary.functions(simple).stream(), standIns.stream()).toList();
+      List<Function> all =
+          Stream.concat(FunctionLibrary.functions(simple).stream(), standIns.stream()).toList();
       if (all.size() > 1 && Each.all(all, it -> Extension.of(it) != null)) {
         throw new SqlException(
             SqlState.AMBIGUOUS_FUNCTION, "function name \"" + simple + "\" is not unique");

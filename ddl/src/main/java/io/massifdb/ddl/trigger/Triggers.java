@@ -13,6 +13,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
 import io.massifdb.sqlfrontend.tree.TriggerChange;
+import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
@@ -99,7 +100,8 @@ public final class Triggers {
     TableTriggers after =
         new TableTriggers(
             Each.map(before.list(), it -> it.withMode(set.mode())),
-            switches ? disables : before.foreignKeysDisabled());
+            switches ? disables : before.foreignKeysDisabled(),
+            switches ? List.of() : before.laterKeys());
     return after.equals(before)
         ? SchemaChange.of(context.catalog())
         : context.store(table.withTriggers(after));

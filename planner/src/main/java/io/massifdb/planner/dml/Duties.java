@@ -70,7 +70,7 @@ final class Duties {
   private static List<WriteDuties.PeriodReference> periods(
       TableDescriptor table, TableLayout layout, CatalogSnapshot catalog) {
     return PartitionTree.foreignKeys(catalog, table).stream()
-        .filter(it -> it.period() && it.enforced() && !table.triggers().foreignKeysDisabled())
+        .filter(it -> it.period() && it.enforced() && !table.triggers().disables(it))
         .map(it ->
             new WriteDuties.PeriodReference(
                 it.oid(), Each.map(it.columnIds(), layout::ordinal), it.matchFull()))

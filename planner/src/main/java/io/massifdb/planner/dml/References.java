@@ -41,13 +41,11 @@ public final class References {
       TableLayout layout,
       TableDefinitions definitions,
       @Nullable List<Integer> changed) {
-    if (table.triggers().foreignKeysDisabled()) {
-      return List.of();
-    }
     CatalogSnapshot catalog = definitions.catalog();
     List<ReferenceCheck> checks = new ArrayList<>();
     for (ForeignKey key : PartitionTree.foreignKeys(catalog, table)) {
       if (key.enforced()
+          && !table.triggers().disables(key)
           && !key.period()
           && (changed == null || key.columnIds().stream().anyMatch(changed::contains))) {
         // If the referenced table was dropped, so were the constraints that refer to it.
@@ -167,15 +165,14 @@ public final class References {
       TableLayout layout,
       CatalogSnapshot catalog,
       @Nullable List<Integer> changed) {
-    if (table.triggers().foreignKeysDisabled()) {
-      return List.of();
-    }
     List<ReferencedKey> found = new ArrayList<>();
     // A key that refers to a partitioned table refers to the rows of its partitions.
     for (TableDescriptor whole : PartitionTree.lineage(catalog, table)) {
       for (TableDescriptor child : catalog.referencing(whole.id())) {
         for (ForeignKey key : child.foreignKeys()) {
-          if (key.referencedTableId() != whole.id() || !key.enforced()) {
+          if (key.referencedTableId() != whole.id()
+              || !key.enforced()
+              || table.triggers().disables(key)) {
             continue;
           }
           List<Integer> columns = PartitionTree.columnIds(whole, key.referencedColumnIds(), table);

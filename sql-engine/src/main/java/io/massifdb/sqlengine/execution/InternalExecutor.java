@@ -37,7 +37,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the server's own statements inside the session's transaction, without output and without
-/// checking the user's privileges on tables. Each caller names the role under which the expressions run.
+/// checking the user's privileges on tables. Each caller names the role under which the expressions
+/// run.
 public final class InternalExecutor {
   private final PlanExecutor executor;
   private final SessionPlans plans;

@@ -45,6 +45,10 @@ public final class GrantableFunctions {
           "pg_timezone_abbrevs",
           "pg_timezone_names");
 
+  /// The binder turns these into other expressions.
+  private static final Set<String> REWRITTEN =
+      Set.of("int2send", "int4send", "int8send", "uuid_send", "nullif");
+
   private static final Set<Long> OF_OPERATORS_AND_CASTS =
       Stream.concat(
               PostgresListing.operators().stream().map(PostgresListing.Operator::function),
@@ -102,10 +106,12 @@ public final class GrantableFunctions {
             .flatMap(it -> Stream.ofNullable(it.function()))
             .findFirst()
             .orElse(null);
-    List<Entry> others = Each.filter(namesakes, it -> it.oid() != entry.oid() && !isVariant(it, entry, function));
+    List<Entry> others =
+        Each.filter(namesakes, it -> it.oid() != entry.oid() && !isVariant(it, entry, function));
     if (function == null
         || !entry.kind().equals("f")
         || isCalledUnnamed(entry)
+        || REWRITTEN.contains(entry.name())
         || Each.any(others, it -> function.equals(it.function()))) {
       return List.of();
     }

@@ -73,7 +73,8 @@ public final class ObjectDefinitions {
     if (!column.hidden() || !column.isGenerated() || expression == null) {
       return Quoting.identifier(column.name());
     }
-    return database.printed(Definition.of(table, columnId), (deparser, it) -> deparser.indexKey(it, style(pretty)));
+    return database.printed(
+        Definition.of(table, columnId), (deparser, it) -> deparser.indexKey(it, style(pretty)));
   }
 
   private String key(TableIndex found, int place, IndexColumn column, boolean pretty) {
@@ -224,7 +225,8 @@ public final class ObjectDefinitions {
 
   /// @param width the line width at which lists wrap
   public String view(TableDescriptor view, boolean pretty, int width) {
-    return database.printed(Definition.queryOf(view), (deparser, it) -> deparser.shown(it, style(pretty), width) + ";");
+    return database.printed(
+        Definition.queryOf(view), (deparser, it) -> deparser.shown(it, style(pretty), width) + ";");
   }
 
   static String columnNames(TableDescriptor table, List<Integer> columnIds) {

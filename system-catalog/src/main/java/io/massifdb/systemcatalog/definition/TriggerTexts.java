@@ -103,7 +103,8 @@ public record TriggerTexts(DatabaseView database, TableDescriptor table, Trigger
     if (trigger.conditionSql() == null) {
       return null;
     }
-    String query = new ObjectDefinitions(database).expression(Definition.of(table, trigger), pretty);
+    String query =
+        new ObjectDefinitions(database).expression(Definition.of(table, trigger), pretty);
     return query.equals(DatabaseView.HIDDEN) ? query : Trigger.conditionOf(query);
   }
 
@@ -111,8 +112,7 @@ public record TriggerTexts(DatabaseView database, TableDescriptor table, Trigger
     return "EXECUTE FUNCTION "
         + function()
         + "("
-        + String.join(
-            ", ", Each.map(arguments(), it -> "'" + it.replace("'", "''") + "'"))
+        + String.join(", ", Each.map(arguments(), it -> "'" + it.replace("'", "''") + "'"))
         + ")";
   }
 

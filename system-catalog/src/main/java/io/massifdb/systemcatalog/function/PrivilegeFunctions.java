@@ -35,8 +35,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// `has_table_privilege` and related functions. Every role may read system tables, and none
-/// may change them.
+/// `has_table_privilege` and related functions. Every role may read system tables, and none may
+/// change them.
 final class PrivilegeFunctions {
   private static final Set<String> PRIVILEGES =
       Set.of(
@@ -258,12 +258,7 @@ final class PrivilegeFunctions {
               .routine(oid)
               .map(rights::governing)
               .map(it -> may(rights, asked, it.owner(), it.privileges()))
-              .orElseGet(() ->
-                  may(
-                      rights,
-                      asked,
-                      BuiltInGrants.OWNER,
-                      ofBuiltInFunction(oid)));
+              .orElseGet(() -> may(rights, asked, BuiltInGrants.OWNER, ofBuiltInFunction(oid)));
       case "has_type_privilege" ->
           database
               .type(oid)

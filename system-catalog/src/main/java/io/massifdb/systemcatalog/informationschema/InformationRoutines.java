@@ -34,7 +34,9 @@ public final class InformationRoutines extends ListedTable {
               .set("routine_body", body.language().equals(RoutineBody.SQL) ? "SQL" : "EXTERNAL")
               .set(
                   "routine_definition",
-                  !rights.owns(routine.owner()) ? null : body.isStandard() ? "" : database.shown(routine, body.source()))
+                  !rights.owns(routine.owner())
+                      ? null
+                      : body.isStandard() ? "" : database.shown(routine, body.source()))
               .set("external_language", body.language().toUpperCase(Locale.ROOT))
               .set("parameter_style", "GENERAL")
               .set(

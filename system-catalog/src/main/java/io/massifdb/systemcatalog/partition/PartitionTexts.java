@@ -152,7 +152,9 @@ public final class PartitionTexts {
       ColumnDescriptor column = table.column(ids.get(place));
       String key =
           column.hidden()
-              ? database.printed(Definition.of(table, column.id()), (deparser, it) -> deparser.indexKey(it, Style.PLAIN))
+              ? database.printed(
+                  Definition.of(table, column.id()),
+                  (deparser, it) -> deparser.indexKey(it, Style.PLAIN))
               : Quoting.identifier(column.name());
       OrderedClass named = AccessMethods.ofPartitionKey(table, place);
       text.add(
@@ -174,7 +176,10 @@ public final class PartitionTexts {
     Rights rights = database.context().rights();
     CatalogSnapshot today = rights.catalog();
     return Each.any(PartitionTree.lineage(database.catalog(), table), rights::maySeeTextsOf)
-            || today.table(oid).filter(it -> text.equals(PartitionConstraint.of(today, it))).isPresent()
+            || today
+                .table(oid)
+                .filter(it -> text.equals(PartitionConstraint.of(today, it)))
+                .isPresent()
         ? database.derivedText(new Definition(table, Definition.Kind.CHECK, 0, text))
         : DatabaseView.HIDDEN;
   }

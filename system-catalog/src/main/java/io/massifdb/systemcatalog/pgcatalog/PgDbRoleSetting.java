@@ -46,7 +46,11 @@ public final class PgDbRoleSetting extends ListedTable {
     return setting.name() + "=" + database.shown(holder, setting.value());
   }
 
-  private static void add(RowSet rows, long roleId, List<DefaultSetting> settings, Function<DefaultSetting, String> text) {
+  private static void add(
+      RowSet rows,
+      long roleId,
+      List<DefaultSetting> settings,
+      Function<DefaultSetting, String> text) {
     Map<Long, List<String>> byDatabase =
         settings.stream()
             .collect(

@@ -139,7 +139,10 @@ public final class PgDescription extends CatalogTable {
 
     for (List<@Nullable Object> row :
         TABLE.rows(
-            context, List.of(DESCRIPTION), TABLE.keys().getFirst(), new KeyValues.OneOf(Set.of(object)))) {
+            context,
+            List.of(DESCRIPTION),
+            TABLE.keys().getFirst(),
+            new KeyValues.OneOf(Set.of(object)))) {
       if (Long.valueOf(column).equals(row.get(OBJSUBID))
           && row.get(CLASSOID) instanceof Long listedIn
           && catalog.test(listedIn)) {

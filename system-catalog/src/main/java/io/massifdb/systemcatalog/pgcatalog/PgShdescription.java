@@ -29,7 +29,10 @@ public final class PgShdescription extends ListedTable {
       RowSet rows, long catalog, T object, DatabaseView database) {
     comment(object, database)
         .ifPresent(text ->
-            rows.add().set("objoid", object.id()).set("classoid", catalog).set("description", text));
+            rows.add()
+                .set("objoid", object.id())
+                .set("classoid", catalog)
+                .set("description", text));
   }
 
   /// `shobj_description`.
@@ -38,7 +41,8 @@ public final class PgShdescription extends ListedTable {
   public static @Nullable String of(long oid, String catalog, DatabaseView database) {
     Optional<String> text =
         switch (catalog) {
-          case "pg_database" -> database.catalog().database(oid).flatMap(it -> comment(it, database));
+          case "pg_database" ->
+              database.catalog().database(oid).flatMap(it -> comment(it, database));
           case "pg_authid" -> database.catalog().role(oid).flatMap(it -> comment(it, database));
           default -> Optional.empty();
         };

@@ -64,7 +64,9 @@ public final class PgTrigger extends CatalogTable {
                 SqlType.INT2, Each.map(trigger.columnIds(), id -> (long) table.columnNumber(id))))
         .setOnRead(
             "tgargs",
-            session -> String.join("", Each.map(arguments, it -> session.shown(table, it) + '\0')).getBytes(StandardCharsets.UTF_8))
+            session ->
+                String.join("", Each.map(arguments, it -> session.shown(table, it) + '\0'))
+                    .getBytes(StandardCharsets.UTF_8))
         .set(
             "tgqual",
             trigger.conditionSql() == null ? null : NodeTrees.of(Definition.of(table, trigger)))

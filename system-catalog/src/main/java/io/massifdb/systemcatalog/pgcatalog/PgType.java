@@ -88,11 +88,12 @@ public final class PgType extends CatalogTable {
   @Override
   protected List<List<@Nullable Object>> inDatabase(
       List<List<@Nullable Object>> builtInRows, DatabaseView database) {
-    List<List<@Nullable Object>> rows = new ExtensionCatalog(database)
-        .placed(
-            Each.filter(builtInRows, row -> existsAt(row, database.postgresVersion())),
-            ordinal("typnamespace"),
-            ExtensionCatalog::ownerOfType);
+    List<List<@Nullable Object>> rows =
+        new ExtensionCatalog(database)
+            .placed(
+                Each.filter(builtInRows, row -> existsAt(row, database.postgresVersion())),
+                ordinal("typnamespace"),
+                ExtensionCatalog::ownerOfType);
     Installations installed = ExtensionCatalog.names(database).installations();
     return installed.hasChangedPrivileges()
         ? Each.map(rows, row -> withPrivileges(row, installed, database))
@@ -110,7 +111,11 @@ public final class PgType extends CatalogTable {
     changed.set(
         ordinal("typacl"),
         AclItems.of(
-            "T", BuiltInGrants.OWNER, installed.privileges(type), Privilege.USAGE_FOR_ALL, database));
+            "T",
+            BuiltInGrants.OWNER,
+            installed.privileges(type),
+            Privilege.USAGE_FOR_ALL,
+            database));
     return changed;
   }
 

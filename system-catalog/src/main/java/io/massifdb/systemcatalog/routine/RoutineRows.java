@@ -85,11 +85,14 @@ public final class RoutineRows {
                       : null)
           .setOnRead(
               "proconfig",
-              session -> options.settings().isEmpty()
-                  ? null
-                  : ArrayValue.of(
-                      SqlType.TEXT,
-                      Each.map(options.settings(), it -> it.name() + "=" + session.shown(routine, it.value()))))
+              session ->
+                  options.settings().isEmpty()
+                      ? null
+                      : ArrayValue.of(
+                          SqlType.TEXT,
+                          Each.map(
+                              options.settings(),
+                              it -> it.name() + "=" + session.shown(routine, it.value()))))
           .set(
               "proacl",
               AclItems.of(

@@ -50,7 +50,8 @@ final class RestoredInstallations {
         Each.filter(
             installed.extensions(),
             each -> needed.stream().anyMatch(it -> it.extension() == each.extension()));
-    return database.withInstallations(new Installations(extensions, objects, installed.coreGrants()));
+    return database.withInstallations(
+        new Installations(extensions, objects, installed.coreGrants()));
   }
 
   /// The rows of a column of type `regconfig` may name any configuration.

@@ -26,6 +26,7 @@ import io.massifdb.ddl.publication.ReplicatedTables;
 import io.massifdb.ddl.table.KeyChange;
 import io.massifdb.ddl.table.NotNullUpkeep;
 import io.massifdb.ddl.table.Truncation;
+import io.massifdb.ddl.trigger.LaterKeys;
 import io.massifdb.ddl.type.DroppedFields;
 import io.massifdb.ddl.type.TableRowTypes;
 import io.massifdb.expression.SqlException;
@@ -308,6 +309,7 @@ public final class DdlRunner {
     // New owners take over grants, and new objects get their default grants.
     CatalogSnapshot handedOver = OwnerGrants.handedOver(context.catalog(), change.catalog());
     change = change.then(SchemaChange.of(DefaultGrants.applied(context, handedOver)));
+    change = change.then(SchemaChange.of(LaterKeys.noted(context.catalog(), change.catalog())));
     TypeUsage.requireForNewUses(change.catalog(), context);
     DefinedCalls.requireForNewDefinitions(change.catalog(), context);
     return KeyChange.withRewrites(change, context.catalog());

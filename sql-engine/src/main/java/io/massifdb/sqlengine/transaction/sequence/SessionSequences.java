@@ -2,7 +2,6 @@ package io.massifdb.sqlengine.transaction.sequence;
 
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.SequencePosition;
-import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -57,9 +56,7 @@ public final class SessionSequences implements SequenceAccess {
   public long next(long sequenceOid, int expected) {
     requireWritable("nextval");
     SequenceDescriptor sequence = find(sequenceOid);
-    if (!mayTakeForIdentity(sequence)) {
-      require(sequence, "usage", "update");
-    }
+    require(sequence, "usage", "update");
     return allocate(sequence, expected);
   }
 
@@ -133,17 +130,6 @@ public final class SessionSequences implements SequenceAccess {
     }
   }
 
-  /// Inserting into a table with an identity column needs no privilege on its sequence.
-  private boolean mayTakeForIdentity(SequenceDescriptor sequence) {
-    TableDescriptor table = schema.catalog().table(sequence.ownerTableId()).orElse(null);
-    return table != null
-        && table
-            .findColumn(sequence.ownerColumnId())
-            .filter(column -> column.filling().isIdentity())
-            .isPresent()
-        && rights.get().mayOnAnyColumn("insert", table);
-  }
-
   private void require(SequenceDescriptor sequence, String privilege, String other) {
     Rights user = rights.get();
     if (!user.may(privilege, sequence) && !user.may(other, sequence)) {
@@ -181,8 +167,8 @@ public final class SessionSequences implements SequenceAccess {
       throw new SqlException(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, "lastval is not yet defined in this session");
     }
-    if (schema.catalog().relation(lastSequence).orElse(null) instanceof SequenceDescriptor sequence
-        && !mayTakeForIdentity(sequence)) {
+    if (schema.catalog().relation(lastSequence).orElse(null)
+        instanceof SequenceDescriptor sequence) {
       require(sequence, "usage", "select");
     }
     return value;

@@ -83,6 +83,13 @@ public final class Comparisons {
         : binding.call(resolved.result(), known, operands);
   }
 
+  /// Resolves the operator by which a construct such as IN compares.
+  ResolvedFunction used(String symbol, List<SqlType> types, int position) {
+    ResolvedFunction operator = resolve(symbol, types, position);
+    notePrivilege(operator);
+    return operator;
+  }
+
   private void note(Value operand, ResolvedFunction operator) {
     binding.resolutions().noteFunction(operand.source(), operator.function());
     notePrivilege(operator);
@@ -193,9 +200,7 @@ public final class Comparisons {
       return negated ? and(tests) : or(tests);
     }
     List<Value> values = List.of(left, right);
-    ResolvedFunction equals = resolve("=", operandTypes("=", left, right), position);
-    notePrivilege(equals);
-    List<SqlType> types = equals.arguments();
+    List<SqlType> types = used("=", operandTypes("=", left, right), position).arguments();
     return binding.call(
         SqlType.BOOLEAN,
         false,

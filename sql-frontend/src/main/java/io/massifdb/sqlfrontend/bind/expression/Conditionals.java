@@ -83,7 +83,8 @@ final class Conditionals {
   /// NULLIF compares its operands by `=` and has the type that this takes on the left.
   RexNode nullIf(List<Value> values, int position) {
     OperatorCalls.requireBuiltIn("NULLIF", "=", Value.types(values), expressions.scope());
-    List<SqlType> compared = Comparisons.resolve("=", Value.types(values), position).arguments();
+    List<SqlType> compared =
+        new Comparisons(binding).used("=", Value.types(values), position).arguments();
     Function function = Comparisons.resolve("nullif", compared, position).function();
     return binding.call(
         compared.getFirst(),

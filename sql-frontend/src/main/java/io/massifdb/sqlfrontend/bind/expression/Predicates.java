@@ -121,7 +121,7 @@ final class Predicates {
     Value left = shared.of(operand, single.size() + (common == null ? 0 : 1));
     List<RexNode> tests = new ArrayList<>();
     if (common != null) {
-      var _ = Comparisons.resolve("=", List.of(common, common), in.position());
+      var _ = operators.used("=", List.of(common, common), in.position());
       List<Value> all = withFirst(left, together);
       List<RexNode> operands = listOperands(all, common);
       tests.add(

@@ -120,7 +120,8 @@ final class SubQueries {
       List<Value> compared = List.of(sides.get(i), found.get(i));
       List<SqlType> given =
           new DatabaseOrder(binding).types(symbol, compared, Value.types(compared));
-      List<SqlType> types = Comparisons.resolve(test.symbol(), given, test.position()).arguments();
+      List<SqlType> types =
+          new Comparisons(binding).used(test.symbol(), given, test.position()).arguments();
       List<RexNode> pair =
           new TidOperands(binding)
               .checked(

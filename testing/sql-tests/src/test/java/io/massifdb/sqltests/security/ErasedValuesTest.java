@@ -323,9 +323,9 @@ class ErasedValuesTest {
   @Test
   void theStatisticsOfThePastAreThoseOfToday() throws SQLException {
     administer(
-        "CREATE TABLE sampled AS SELECT 'secret' a, 'secret' b, 'secret' c FROM generate_series(1, 9);"
-            + " ALTER TABLE sampled ALTER c SET STATISTICS 0;"
-            + " GRANT SELECT ON sampled TO @; GRANT pg_read_history TO @");
+        "CREATE TABLE sampled AS SELECT 'secret' a, 'secret' b, 'secret' c FROM generate_series(1,"
+            + " 9); ALTER TABLE sampled ALTER c SET STATISTICS 0; GRANT SELECT ON sampled TO @;"
+            + " GRANT pg_read_history TO @");
     administer("ANALYZE sampled");
     erase();
     String query = "SELECT most_common_vals FROM pg_stats %s WHERE tablename = 'sampled'";
