@@ -29,7 +29,7 @@ final class RecordedClientsTest {
       for (Path file : files.sorted().toList()) {
         for (String statement : Files.readString(file).split(";\\s*\\n")) {
           try {
-            parsed += SqlParser.parse(statement).size();
+            parsed += SqlParser.parseNew(statement).size();
           } catch (SqlException e) {
             // Recordings cut long statements off; types and commands of later versions are refused.
             boolean expected =
