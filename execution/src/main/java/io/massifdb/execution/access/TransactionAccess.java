@@ -1,5 +1,6 @@
 package io.massifdb.execution.access;
 
+import io.massifdb.planner.plan.Parents;
 import io.massifdb.execution.flow.FlowTargets;
 import io.massifdb.execution.flow.Flows;
 import io.massifdb.execution.usage.TableUsage;

@@ -1,6 +1,6 @@
 package io.massifdb.execution.reference;
 
-import io.massifdb.execution.access.Parents;
+import io.massifdb.planner.plan.Parents;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.execution.spill.Workspace;

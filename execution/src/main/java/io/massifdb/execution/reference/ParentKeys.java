@@ -2,7 +2,7 @@ package io.massifdb.execution.reference;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.execution.access.Parents;
+import io.massifdb.planner.plan.Parents;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.vector.Batch;

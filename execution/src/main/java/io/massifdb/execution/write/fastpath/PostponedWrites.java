@@ -2,7 +2,7 @@ package io.massifdb.execution.write.fastpath;
 
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.access.Journal;
-import io.massifdb.execution.access.Parents;
+import io.massifdb.planner.plan.Parents;
 import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;

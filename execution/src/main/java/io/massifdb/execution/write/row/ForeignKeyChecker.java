@@ -2,7 +2,7 @@ package io.massifdb.execution.write.row;
 
 import io.massifdb.catalog.layout.TableColumn;
 import io.massifdb.catalog.layout.TableLayout;
-import io.massifdb.execution.access.Parents;
+import io.massifdb.planner.plan.Parents;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.reference.KeyEvents.Kind;
 import io.massifdb.execution.reference.ParentKeys;

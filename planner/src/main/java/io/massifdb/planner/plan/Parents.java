@@ -1,4 +1,4 @@
-package io.massifdb.execution.access;
+package io.massifdb.planner.plan;
 
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
