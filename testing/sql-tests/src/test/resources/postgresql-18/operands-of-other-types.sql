@@ -15,3 +15,10 @@ SELECT CASE 'a' WHEN 'b' THEN 1 WHEN 'a' THEN 2 END;
 SELECT CASE '1' WHEN i THEN 1 END FROM w;
 CREATE VIEW chosen AS SELECT CASE 'AB' WHEN mail THEN 1 END AS found FROM w;
 SELECT * FROM chosen;
+
+-- In GROUP BY, a system column wins over a result of its name.
+INSERT INTO w (i) VALUES (2);
+SELECT i AS tableoid FROM w GROUP BY tableoid;
+SELECT count(*) AS tableoid FROM w GROUP BY tableoid;
+SELECT tableoid::regclass AS tableoid, count(*) FROM w GROUP BY tableoid;
+SELECT 1 AS tableoid FROM w, w other GROUP BY tableoid;

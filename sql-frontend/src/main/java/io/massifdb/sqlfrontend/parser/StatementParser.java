@@ -208,6 +208,10 @@ final class StatementParser {
       withData = !in.accept("no");
       in.expect("data");
     }
+    if (concurrently && !withData) {
+      throw in.invalid(
+          "REFRESH options CONCURRENTLY and WITH NO DATA cannot be used together", in.peek(0));
+    }
     return new Ddl.RefreshMaterializedView(name, concurrently, withData);
   }
 

@@ -151,8 +151,7 @@ final class TypeNames {
       return type;
     }
     SqlToken at = in.peek(2);
-    List<Integer> modifiers = modifiers(in);
-    int length = modifiers.getFirst();
+    int length = soleModifier(in);
     String name = type.kind() == TypeKind.CHAR ? "char" : type.kind().catalogName();
     int lengthMax = type.kind().category() == 'V' ? BitType.LENGTH_MAX : 10_485_760;
     if (length < 1) {
@@ -174,7 +173,7 @@ final class TypeNames {
       return SqlType.FLOAT8;
     }
     SqlToken at = in.peek(2);
-    int bits = modifiers(in).getFirst();
+    int bits = precision(in);
     if (bits < 1) {
       throw invalidModifier(in, at, "precision for type float must be at least 1 bit");
     }
@@ -185,7 +184,7 @@ final class TypeNames {
   }
 
   private static SqlType dateTime(QueryParser in, String name) {
-    int precision = in.at(MassifGrammarConstants.LPAREN) ? modifiers(in).getFirst() : -1;
+    int precision = in.at(MassifGrammarConstants.LPAREN) ? precision(in) : -1;
     boolean zone = false;
     if (in.at(MassifGrammarConstants.WITH) && in.word(2, "time")) {
       in.next();
@@ -207,7 +206,7 @@ final class TypeNames {
   /// Reads the fields and precision after INTERVAL, or after an interval literal's string.
   static SqlType intervalFields(QueryParser in, SqlType type) {
     if (in.at(MassifGrammarConstants.LPAREN)) {
-      return interval(modifiers(in).getFirst(), IntervalFields.ALL);
+      return interval(precision(in), IntervalFields.ALL);
     }
     if (!atIntervalField(in.peek(1))) {
       return type;
@@ -223,7 +222,7 @@ final class TypeNames {
       throw in.syntaxError(last);
     }
     boolean precise = last.value.equals("second") && in.at(MassifGrammarConstants.LPAREN);
-    return interval(precise ? modifiers(in).getFirst() : -1, fields);
+    return interval(precise ? precision(in) : -1, fields);
   }
 
   private static boolean atIntervalField(SqlToken token) {
@@ -258,9 +257,13 @@ final class TypeNames {
       return type;
     }
     SqlToken at = in.peek(2);
-    return switch (type.kind()) {
+    // Stored definitions of earlier releases may have `text(n)`, which meant `varchar(n)`.
+    return switch (type.kind() == TypeKind.TEXT && at.stored ? TypeKind.VARCHAR : type.kind()) {
       case NUMERIC -> {
         List<Integer> modifiers = modifiers(in);
+        if (modifiers.size() > 2 && !at.stored) {
+          throw invalidModifier(in, at, "invalid NUMERIC type modifier");
+        }
         int precision = modifiers.get(0);
         int scale = modifiers.size() > 1 ? modifiers.get(1) : 0;
         if (precision < 1 || precision > 1000) {
@@ -273,10 +276,10 @@ final class TypeNames {
         }
         yield SqlType.numeric(precision, scale);
       }
-      case TEXT, VARCHAR, CHAR, BIT, VARBIT ->
+      case VARCHAR, CHAR, BIT, VARBIT ->
           withLength(in, type.kind() == TypeKind.TEXT ? SqlType.VARCHAR : type);
       case TIMESTAMPTZ, TIMESTAMP, TIME, TIMETZ ->
-          new SqlType(type.kind(), Math.min(modifiers(in).getFirst(), 6), -1, null);
+          new SqlType(type.kind(), Math.min(precision(in), 6), -1, null);
 
       default ->
           throw new SqlException(
@@ -284,6 +287,24 @@ final class TypeNames {
                   "type modifier is not allowed for type \"" + type.kind().catalogName() + "\"")
               .withPosition(in.position(at));
     };
+  }
+
+  private static int precision(QueryParser in) {
+    SqlToken first = in.peek(2);
+    if (first.kind == MassifGrammarConstants.MINUS && !first.stored) {
+      throw in.syntaxError(first);
+    }
+    return soleModifier(in);
+  }
+
+  /// A stored definition may have further modifiers, which earlier releases passed over.
+  private static int soleModifier(QueryParser in) {
+    SqlToken first = in.peek(2);
+    List<Integer> modifiers = modifiers(in);
+    if (modifiers.size() > 1 && !first.stored) {
+      throw in.invalid("this type takes only one modifier", first);
+    }
+    return modifiers.getFirst();
   }
 
   private static List<Integer> modifiers(QueryParser in) {

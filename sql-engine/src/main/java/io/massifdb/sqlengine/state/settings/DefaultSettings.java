@@ -38,8 +38,8 @@ public final class DefaultSettings {
         values == null
             ? null
             : values.isEmpty() ? current.apply(name) : SessionSettings.joined(name, values);
-    if (value != null && definition != null && !SettingDefinition.namesUser(name)) {
-      var _ = definition.normalise(value);
+    if (value != null && !SettingDefinition.namesUser(name)) {
+      var _ = definition == null ? PlPgSqlSettings.normalise(name, value) : definition.normalise(value);
     }
     return Databases.set(statement, definition == null ? name : definition.name(), value, context);
   }

@@ -471,7 +471,7 @@ public record SettingDefinition(
       case TEXT -> value;
       case TENANT_GROUP -> value.isEmpty() ? value : StorageParameter.groupName(name, value);
       case MEMBERSHIP_OPTIONS -> membershipOptions(value);
-      case BOOLEAN -> bool(value);
+      case BOOLEAN -> bool(name, value);
       case INTEGER -> notNegative(value);
       case MESSAGE_LEVEL ->
           value.matches("(?i)debug[1-5]")
@@ -479,7 +479,7 @@ public record SettingDefinition(
               : oneOf(value, "debug", "log", "info", "notice", "warning", "error");
       case COMMIT_LEVEL ->
           value.matches("(?i)true|false|yes|no|1|0")
-              ? bool(value)
+              ? bool(name, value)
               : oneOf(value, "on", "off", "local", "remote_write", "remote_apply");
       case XML_OPTION -> oneOf(value, "content", "document");
       case TABLESPACE -> tablespace(value);
@@ -502,7 +502,7 @@ public record SettingDefinition(
     };
   }
 
-  private String bool(String value) {
+  static String bool(String name, String value) {
     return switch (value.toLowerCase(Locale.ROOT)) {
       case "on", "true", "tru", "tr", "t", "yes", "ye", "y", "1" -> "on";
       case "off", "of", "false", "fals", "fal", "fa", "f", "no", "n", "0" -> "off";
@@ -666,7 +666,7 @@ public record SettingDefinition(
 
   /// Reads a value of a Boolean setting.
   public static boolean isOn(String name, String value) {
-    return Objects.requireNonNull(find(name)).bool(value).equals("on");
+    return bool(Objects.requireNonNull(find(name)).name(), value).equals("on");
   }
 
   /// Whether a setting only shows a mode of the running transaction.

@@ -1,5 +1,6 @@
 package io.massifdb.sqlengine.statement.plpgsql;
 
+import io.massifdb.expression.ignored.IgnoredOptions;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.pgwire.ResultSink;
@@ -17,7 +18,6 @@ import io.massifdb.txnlayer.LockNotAvailableException;
 import io.massifdb.txnlayer.ProgramFailedException;
 import io.massifdb.txnlayer.WriteBufferFullException;
 import java.util.Locale;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The session services that PL/pgSQL programs use.
@@ -55,6 +55,6 @@ record PlEnvironment(
   }
 
   boolean isOn(String name, boolean otherwise) {
-    return !Set.of("off", "false", "no", "0").contains(setting(name, Boolean.toString(otherwise)));
+    return !IgnoredOptions.isOff(setting(name, Boolean.toString(otherwise)));
   }
 }

@@ -104,6 +104,11 @@ public final class SystemColumns {
     return NAMES.contains(name.parts().getLast());
   }
 
+  /// Whether a bare name finds a system column in this FROM clause.
+  public static boolean isAmong(Namespace names, Expr.ColumnRef name) {
+    return includes(name) && Each.any(names.unjoined(), SystemColumns::hasThem);
+  }
+
   /// Returns the table whose system column a bare name means, or null. As in PostgreSQL, that
   /// column hides those of outer queries, and competes with those of its own query.
   @Nullable RangeEntry owner() {

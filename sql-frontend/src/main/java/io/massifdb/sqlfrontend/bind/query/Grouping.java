@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.bind.query;
 
+import io.massifdb.sqlfrontend.bind.expression.SystemColumns;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlException;
@@ -75,7 +76,8 @@ final class Grouping {
   private int key(Expr key) {
     boolean ofFrom =
         key instanceof Expr.ColumnRef name
-            && !scope.names().find(scope.names().columns(), name.parts().getLast()).isEmpty();
+            && (!scope.names().find(scope.names().columns(), name.parts().getLast()).isEmpty()
+                || (scope.isNewText() && SystemColumns.isAmong(scope.names(), name)));
     int result = ofFrom ? -1 : targets.result(key, "GROUP BY");
     if (result < 0) {
       ExpressionBinder expressions = new ExpressionBinder(scope.in(Clause.GROUP_BY));
