@@ -10,6 +10,8 @@ import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.SequencePosition;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.grant.Privilege;
@@ -76,6 +78,12 @@ public record DdlContext(
 
     /// The setting `default_tenant_group`, which is empty for none.
     String defaultTenantGroup();
+
+    /// Where the sequence stands for this transaction. From now on, that no longer follows from its
+    /// start value.
+    default SequencePosition pin(SequenceDescriptor sequence) {
+      return new SequencePosition(sequence.start(), false);
+    }
 
     /// The words of the setting `createrole_self_grant`, in lower case.
     default List<String> selfGrant() {

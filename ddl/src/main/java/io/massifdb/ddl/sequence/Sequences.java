@@ -134,10 +134,13 @@ public final class Sequences {
       changed = owned(changed, owner, context);
     }
     SchemaChange change = stored(changed, options, context);
+    boolean countsAlike = countAlike(sequence, changed);
+    if (options.restart() || (countsAlike && sequence.start() == changed.start())) {
+      return change;
+    }
+    requireWithinLimits(context.values().pin(sequence).value(), changed);
     // If draws under the new rules outlasted a rollback, the old rules could repeat values.
-    return options.restart() || countAlike(sequence, changed)
-        ? change
-        : change.with(new SchemaChange.Restart(changed, null));
+    return countsAlike ? change : change.with(new SchemaChange.Restart(changed, null));
   }
 
   private static boolean countAlike(SequenceDescriptor one, SequenceDescriptor other) {

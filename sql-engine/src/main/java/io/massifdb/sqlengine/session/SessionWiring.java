@@ -190,7 +190,8 @@ final class SessionWiring {
             services.version(),
             status,
             schema,
-            executor.internal());
+            executor.internal(),
+            resources.sequences());
     var ddl = ddlRunner(contexts);
     var deferred = new DeferredChecks(executor.internal(), transaction, session);
     temporary =

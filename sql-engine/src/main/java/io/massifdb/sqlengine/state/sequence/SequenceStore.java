@@ -198,6 +198,15 @@ public final class SequenceStore {
     }
   }
 
+  /// Stores the position of a sequence that has no entry, and so stands at its start value.
+  public void pin(SequenceDescriptor sequence) {
+    if (settled(sequence) == null) {
+      byte[] entry = SequenceEntry.encode(sequence, SequenceEntry.position(sequence, null), 0);
+      // If this fails, another session has stored an entry meanwhile.
+      var _ = entries.compareAndSet(CatalogKeys.sequence(sequence.id()), null, entry);
+    }
+  }
+
   public SequencePosition position(SequenceDescriptor sequence) {
     byte[] stored = entries.get(CatalogKeys.sequence(sequence.id()));
     return SequenceEntry.position(sequence, SequenceEntry.current(sequence, stored));

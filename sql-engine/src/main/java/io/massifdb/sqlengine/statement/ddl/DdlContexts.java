@@ -12,6 +12,7 @@ import io.massifdb.sqlengine.statement.ddl.rows.DdlValues;
 import io.massifdb.sqlengine.transaction.BlockStatus;
 import io.massifdb.sqlengine.transaction.CatalogView;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
+import io.massifdb.sqlengine.transaction.sequence.SessionSequences;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.List;
@@ -25,6 +26,7 @@ public final class DdlContexts {
   private final BlockStatus status;
   private final CatalogView catalogView;
   private final InternalExecutor ownStatements;
+  private final SessionSequences sequences;
 
   public DdlContexts(
       SessionContext session,
@@ -33,7 +35,8 @@ public final class DdlContexts {
       ClusterVersion version,
       BlockStatus status,
       CatalogView catalogView,
-      InternalExecutor ownStatements) {
+      InternalExecutor ownStatements,
+      SessionSequences sequences) {
     this.session = session;
     this.catalogStore = catalogStore;
     this.planner = planner;
@@ -41,6 +44,7 @@ public final class DdlContexts {
     this.status = status;
     this.catalogView = catalogView;
     this.ownStatements = ownStatements;
+    this.sequences = sequences;
   }
 
   DdlContext of(CatalogSnapshot catalog) {
@@ -61,7 +65,7 @@ public final class DdlContexts {
         session.user().session(),
         searchPath,
         catalogStore::newId,
-        new DdlValues(session, catalogView, planner, ownStatements, version),
+        new DdlValues(session, catalogView, planner, ownStatements, version, sequences),
         () -> session.searchPath().makeTemporarySchema(catalogStore::newId),
         false,
         session.user().isTrusted());

@@ -84,6 +84,12 @@ public final class SessionSequences implements SequenceAccess {
     return restart != null && restart.hasPosition() ? restart.position() : store.position(sequence);
   }
 
+  /// Returns the position, which a new start value will then leave as it is.
+  public SequencePosition pin(SequenceDescriptor sequence) {
+    store.pin(sequence);
+    return position(sequence);
+  }
+
   /// Null if the sequence has handed out no value since its start or restart.
   public @Nullable Long lastValue(long sequenceId) {
     if (!(schema.catalog().relation(sequenceId).orElse(null)

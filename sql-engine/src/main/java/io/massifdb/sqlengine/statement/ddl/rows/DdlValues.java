@@ -3,6 +3,8 @@ package io.massifdb.sqlengine.statement.ddl.rows;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.SequencePosition;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.catalog.privilege.Rights;
@@ -22,6 +24,7 @@ import io.massifdb.sqlengine.state.plancache.StatementPlanner;
 import io.massifdb.sqlengine.state.settings.SettingDefinition;
 import io.massifdb.sqlengine.transaction.CatalogView;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
+import io.massifdb.sqlengine.transaction.sequence.SessionSequences;
 import io.massifdb.sqlfrontend.bind.context.BindContext;
 import io.massifdb.sqlfrontend.deparse.Deparser;
 import io.massifdb.systemcatalog.SystemTables;
@@ -34,8 +37,14 @@ public record DdlValues(
     CatalogView catalogView,
     StatementPlanner planner,
     InternalExecutor ownStatements,
-    ClusterVersion version)
+    ClusterVersion version,
+    SessionSequences sequences)
     implements DdlContext.ValueReader {
+  @Override
+  public SequencePosition pin(SequenceDescriptor sequence) {
+    return sequences.pin(sequence);
+  }
+
   @Override
   public @Nullable String text(String sql, SqlType type) {
 
