@@ -155,7 +155,7 @@ public record CatalogCollations(CatalogSnapshot catalog, long databaseId) {
   /// The type of a column, a field or a domain that is declared with COLLATE.
   SqlType declared(SqlType type, Collation written, List<String> searchPath) {
     Collation collation = resolve(written, searchPath);
-    if (collation.isByCodePoints() && type.collation() == null) {
+    if (collation.isByCodePoints() && type.collation() == null && isString(type)) {
       return type;
     }
     requireCollatable(type);
@@ -168,11 +168,16 @@ public record CatalogCollations(CatalogSnapshot catalog, long databaseId) {
     return collated;
   }
 
+  /// Whether the type takes COLLATE in PostgreSQL. Here some of these take only "C" and its like.
+  public static boolean isString(SqlType type) {
+    return type.isCollatable()
+        || (type.isArray() ? type.elementType() : type).kind().category() == 'S';
+  }
+
   public static void requireCollatable(SqlType type) {
     if (!type.isCollatable()) {
-      boolean isString = (type.isArray() ? type.elementType() : type).kind().category() == 'S';
       throw new SqlException(
-          isString ? SqlState.FEATURE_NOT_SUPPORTED : SqlState.DATATYPE_MISMATCH,
+          isString(type) ? SqlState.FEATURE_NOT_SUPPORTED : SqlState.DATATYPE_MISMATCH,
           "collations are not supported by type " + type.displayName());
     }
   }

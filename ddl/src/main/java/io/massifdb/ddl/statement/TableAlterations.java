@@ -46,6 +46,7 @@ import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
 import io.massifdb.sqlfrontend.tree.Declaration;
 import io.massifdb.sqlfrontend.tree.Only;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -146,6 +147,7 @@ public final class TableAlterations {
       return missing(statement, name, context);
     }
     context.requireOwner(found.get());
+    requireKind(statement.kind(), found.get());
     return switch (found.get()) {
       case TableDescriptor table ->
           PartitionAlterations.alter(
@@ -158,6 +160,15 @@ public final class TableAlterations {
       case TypeDescriptor _, RoutineDescriptor _ ->
           throw new AssertionError("types have statements of their own");
     };
+  }
+
+  /// As in PostgreSQL, only ALTER TABLE also takes relations of other kinds.
+  private static void requireKind(Ddl.ObjectKind named, Relation relation) {
+    String kind = named.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    if (named != Ddl.ObjectKind.TABLE && !kind.equals(relation.kindName())) {
+      throw new SqlException(
+          SqlState.WRONG_OBJECT_TYPE, "\"%s\" is not a %s".formatted(relation.name(), kind));
+    }
   }
 
   private static SchemaChange sequence(

@@ -1,6 +1,5 @@
 package io.massifdb.execution.access;
 
-import io.massifdb.planner.plan.Parents;
 import io.massifdb.execution.flow.FlowTargets;
 import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.execution.write.row.DuplicateKeys;
@@ -13,6 +12,7 @@ import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.RowOutcome;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.planner.plan.Locking;
+import io.massifdb.planner.plan.Parents;
 import io.massifdb.txnlayer.HeldWrites;
 import io.massifdb.txnlayer.PartOfRow;
 import io.massifdb.txnlayer.Transaction;

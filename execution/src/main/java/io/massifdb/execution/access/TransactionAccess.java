@@ -1,6 +1,5 @@
 package io.massifdb.execution.access;
 
-import io.massifdb.planner.plan.Parents;
 import io.massifdb.execution.flow.FlowTargets;
 import io.massifdb.execution.flow.Flows;
 import io.massifdb.execution.usage.TableUsage;
@@ -14,6 +13,7 @@ import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.RowOutcome;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.planner.plan.Locking;
+import io.massifdb.planner.plan.Parents;
 import io.massifdb.txnlayer.ConditionFailedException;
 import io.massifdb.txnlayer.HeldWrites;
 import io.massifdb.txnlayer.IsolationLevel;

@@ -1,6 +1,5 @@
 package io.massifdb.execution.reference;
 
-import io.massifdb.planner.plan.Parents;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.execution.spill.Workspace;
@@ -8,6 +7,7 @@ import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.Key;
+import io.massifdb.planner.plan.Parents;
 import io.massifdb.planner.plan.ReferenceCheck;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -2,12 +2,12 @@ package io.massifdb.execution.reference;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.planner.plan.Parents;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
 import io.massifdb.kvapi.Key;
+import io.massifdb.planner.plan.Parents;
 import io.massifdb.planner.plan.PartitionedKey;
 import io.massifdb.planner.plan.ReferenceCheck;
 import java.util.ArrayList;

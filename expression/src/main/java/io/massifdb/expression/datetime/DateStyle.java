@@ -2,7 +2,9 @@ package io.massifdb.expression.datetime;
 
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.util.EnumSet;
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The `DateStyle` setting: how dates are written, and which field comes first in `1/2/03`.
@@ -31,27 +33,27 @@ public record DateStyle(Form form, Order order) {
 
   /// Applies the words of a SET to this style. Returns null if one is unknown.
   public @Nullable DateStyle with(String words) {
-    Form newForm = form;
-    Order newOrder = null;
-    Order implied = order;
+    Set<Form> forms = EnumSet.noneOf(Form.class);
+    Set<Order> orders = EnumSet.noneOf(Order.class);
     for (String word : words.toUpperCase(Locale.ROOT).split(",", -1)) {
       switch (word.strip()) {
-        case "ISO", "SQL", "POSTGRES" -> newForm = Form.valueOf(word.strip());
-        case "POSTGRESQL" -> newForm = Form.POSTGRES;
-        case "GERMAN" -> {
-          newForm = Form.GERMAN;
-          implied = Order.DMY;
-        }
-        case "MDY", "US", "NONEURO", "NONEUROPEAN" -> newOrder = Order.MDY;
-        case "DMY", "EURO", "EUROPEAN" -> newOrder = Order.DMY;
-        case "YMD" -> newOrder = Order.YMD;
+        case "ISO", "SQL", "POSTGRES", "GERMAN" -> forms.add(Form.valueOf(word.strip()));
+        case "POSTGRESQL" -> forms.add(Form.POSTGRES);
+        case "MDY", "US", "NONEURO", "NONEUROPEAN" -> orders.add(Order.MDY);
+        case "DMY", "EURO", "EUROPEAN" -> orders.add(Order.DMY);
+        case "YMD" -> orders.add(Order.YMD);
         case "" -> {}
         default -> {
           return null;
         }
       }
     }
-    return new DateStyle(newForm, newOrder == null ? implied : newOrder);
+    if (forms.size() > 1 || orders.size() > 1) {
+      return null;
+    }
+    Order implied = forms.contains(Form.GERMAN) ? Order.DMY : order;
+    return new DateStyle(
+        forms.stream().findAny().orElse(form), orders.stream().findAny().orElse(implied));
   }
 
   /// Formats the style as SHOW does.

@@ -160,6 +160,17 @@ final class CursorParser {
     in.expect(FOR);
     SqlToken first = in.peek(1);
     Query query = statements.query();
+    if ((hold || scroll || insensitive) && !query.node().locks().isEmpty()) {
+      String clause = query.node().locks().getFirst().lock().clause();
+      throw hold || scroll
+          ? new SqlException(
+              SqlState.FEATURE_NOT_SUPPORTED,
+              "DECLARE %s ... %s is not supported"
+                  .formatted(hold ? "CURSOR WITH HOLD" : "SCROLL CURSOR", clause))
+          : new SqlException(
+              SqlState.INVALID_CURSOR_DEFINITION,
+              "DECLARE INSENSITIVE CURSOR ... %s is not valid".formatted(clause));
+    }
     return new Utility.DeclareCursor(name, scroll, hold, binary, query, statements.heldText(first));
   }
 

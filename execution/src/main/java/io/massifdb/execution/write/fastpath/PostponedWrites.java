@@ -2,7 +2,6 @@ package io.massifdb.execution.write.fastpath;
 
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.access.Journal;
-import io.massifdb.planner.plan.Parents;
 import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -11,6 +10,7 @@ import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.planner.plan.Locking;
+import io.massifdb.planner.plan.Parents;
 import io.massifdb.txnlayer.KeyRead;
 import java.util.ArrayList;
 import java.util.List;

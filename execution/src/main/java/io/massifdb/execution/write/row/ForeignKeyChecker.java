@@ -2,7 +2,6 @@ package io.massifdb.execution.write.row;
 
 import io.massifdb.catalog.layout.TableColumn;
 import io.massifdb.catalog.layout.TableLayout;
-import io.massifdb.planner.plan.Parents;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.reference.KeyEvents.Kind;
 import io.massifdb.execution.reference.ParentKeys;
@@ -17,6 +16,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.Datums;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.Key;
+import io.massifdb.planner.plan.Parents;
 import io.massifdb.planner.plan.ReferenceCheck;
 import io.massifdb.planner.plan.ReferencedKey;
 import io.massifdb.planner.plan.WriteDuties;

@@ -39,7 +39,8 @@ public final class DefaultSettings {
             ? null
             : values.isEmpty() ? current.apply(name) : SessionSettings.joined(name, values);
     if (value != null && !SettingDefinition.namesUser(name)) {
-      var _ = definition == null ? PlPgSqlSettings.normalise(name, value) : definition.normalise(value);
+      var _ =
+          definition == null ? PlPgSqlSettings.normalise(name, value) : definition.normalise(value);
     }
     return Databases.set(statement, definition == null ? name : definition.name(), value, context);
   }

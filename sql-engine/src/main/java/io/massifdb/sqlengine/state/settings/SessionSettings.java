@@ -55,7 +55,8 @@ public final class SessionSettings {
   public void startWith(String name, String value) {
     SettingDefinition definition = definition(name);
     SettingDefinition.requireKnown(name);
-    String shown = definition == null ? PlPgSqlSettings.normalise(name, value) : definition.normalise(value);
+    String shown =
+        definition == null ? PlPgSqlSettings.normalise(name, value) : definition.normalise(value);
     startup.put(key(name), shown);
     values.put(key(name), shown);
     version++;
@@ -190,7 +191,10 @@ public final class SessionSettings {
     } else if (key.equals(Configurations.SETTING)) {
       after = searchConfigurations.apply(value);
     } else {
-      after = definition == null ? PlPgSqlSettings.normalise(name, value) : definition.normalise(value, get(name));
+      after =
+          definition == null
+              ? PlPgSqlSettings.normalise(name, value)
+              : definition.normalise(value, get(name));
     }
     if (!onRollback.containsKey(key)) {
       onRollback.put(key, before);
@@ -216,7 +220,8 @@ public final class SessionSettings {
           SqlState.FEATURE_NOT_SUPPORTED, "a routine cannot set parameter \"" + name + "\"");
     }
     String value = given.isEmpty() ? get(name) : joined(name, given);
-    var _ = definition == null ? PlPgSqlSettings.normalise(name, value) : definition.normalise(value);
+    var _ =
+        definition == null ? PlPgSqlSettings.normalise(name, value) : definition.normalise(value);
     return new DefaultSetting(0, definition == null ? name : definition.name(), value);
   }
 

@@ -2,6 +2,7 @@ package io.massifdb.sqlengine.statement.commit;
 
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.partition.PartitionTree;
@@ -56,6 +57,17 @@ public record TableLocks(
     LockMode mode = mode(lock.mode());
     // Authorizer checked the grants of the past, but a strong lock blocks current sessions.
     boolean checkAll = mode.isStrong() && kv.readsPast();
+    Relation found =
+        CatalogNames.relation(
+                name.names, catalogView.catalog(), session.databaseId(), session.searchPath().all())
+            .orElse(null);
+    if (found instanceof SequenceDescriptor
+        || (found instanceof TableDescriptor table
+            && table.kind() == TableDescriptor.Kind.MATERIALIZED_VIEW)) {
+      throw new SqlException(
+              SqlState.WRONG_OBJECT_TYPE, "cannot lock relation \"" + found.name() + "\"")
+          .withDetail("This operation is not supported for " + found.kindName() + "s.");
+    }
     // This query finds the tables below views. The privileges are checked again after each wait.
     String query =
         "SELECT 1 FROM "

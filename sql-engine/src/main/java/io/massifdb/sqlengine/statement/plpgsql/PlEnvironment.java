@@ -1,8 +1,8 @@
 package io.massifdb.sqlengine.statement.plpgsql;
 
-import io.massifdb.expression.ignored.IgnoredOptions;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.ignored.IgnoredOptions;
 import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.nested.NestedStatements;

@@ -65,7 +65,8 @@ final class CollateClauses {
       binding.resolutions().noteFeature(FormatFeature.QUALIFIED_COLLATIONS);
     }
     SqlType type = operand.type();
-    if (collation.isByCodePoints() && type.collation() == null) {
+    boolean fits = operand.isUnknown() || CatalogCollations.isString(type) || !scope.isNewText();
+    if (collation.isByCodePoints() && type.collation() == null && fits) {
       return type.isCollatable() || operand.isUnknown()
           ? new Value(operand.rex(), type.withCollation(collation), null, null)
           : operand;

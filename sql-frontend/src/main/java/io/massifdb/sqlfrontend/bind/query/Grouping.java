@@ -1,6 +1,5 @@
 package io.massifdb.sqlfrontend.bind.query;
 
-import io.massifdb.sqlfrontend.bind.expression.SystemColumns;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlException;
@@ -10,6 +9,7 @@ import io.massifdb.sqlfrontend.algebra.SystemRelation;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
 import io.massifdb.sqlfrontend.bind.expression.SortKeys;
+import io.massifdb.sqlfrontend.bind.expression.SystemColumns;
 import io.massifdb.sqlfrontend.bind.scope.Attribute;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
