@@ -90,6 +90,7 @@ final class BackupJob implements JobRunner {
         spec.name(),
         spec.parent(),
         backups.clusterId(),
+        services.version().active(),
         spec.start(),
         spec.end(),
         spec.revisions(),

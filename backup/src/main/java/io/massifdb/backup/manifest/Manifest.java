@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// Describes the contents of one backup.
 ///
 /// @param parent the backup that it continues; null for a full one
+/// @param clusterFormat the format version that was active; 0 if a release before 0.4.0 wrote it
 /// @param start the parent's end; [Timestamp#ZERO] for a full backup
 /// @param revisions whether it has every version after its start, and not only the newest
 /// @param systemEntries unversioned entries, such as the positions of sequences, as of some time
@@ -21,6 +22,7 @@ public record Manifest(
     String name,
     @Nullable String parent,
     String clusterId,
+    int clusterFormat,
     Timestamp start,
     Timestamp end,
     boolean revisions,

@@ -35,6 +35,7 @@ final class ManifestCodec {
             .setName(manifest.name())
             .setParent(Objects.requireNonNullElse(manifest.parent(), ""))
             .setClusterId(manifest.clusterId())
+            .setClusterFormat(manifest.clusterFormat())
             .setStart(manifest.start().value())
             .setEnd(manifest.end().value())
             .setRevisions(manifest.revisions())
@@ -83,6 +84,7 @@ final class ManifestCodec {
         message.getName(),
         message.getParent().isEmpty() ? null : message.getParent(),
         message.getClusterId(),
+        message.getClusterFormat(),
         new Timestamp(message.getStart()),
         new Timestamp(message.getEnd()),
         message.getRevisions(),

@@ -34,6 +34,7 @@ import io.massifdb.cluster.job.Job;
 import io.massifdb.cluster.job.JobDefinition;
 import io.massifdb.cluster.job.JobKind;
 import io.massifdb.cluster.job.JobProgress;
+import io.massifdb.ddl.definition.EarlierBehaviour;
 import io.massifdb.ddl.store.IdCounter;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -221,6 +222,9 @@ public final class RestoreCommand {
     Set<String> remarks = new LinkedHashSet<>(restoration.remarks());
     remarks.addAll(names.remarks(statement.targets()));
     remarks.addAll(EntryRewriter.remarks(selection));
+    if (chain.manifests().getFirst().clusterFormat() <= EarlierBehaviour.LAST_FORMAT) {
+      remarks.addAll(EarlierBehaviour.ofChangedFunctions(selection.chosen().relations(), source));
+    }
     LossReport losses = new LossReport(selection, ids, source, restored, sameCluster);
     remarks.addAll(losses.lines(List.of(), Map.of()));
     List<ReturningPolicies.Lost> restrictions = losses.restrictions().lost();

@@ -58,8 +58,7 @@ public final class EarlierBehaviour {
     PostgresVersion version = catalog.postgresVersion();
     EarlierBehaviour search = new EarlierBehaviour(catalog);
     search.rows(catalog.relations(), version);
-    search.found.addAll(EarlierTextRules.of(catalog));
-    search.quarters();
+    search.found.addAll(ofChangedFunctions(catalog.relations(), catalog));
     if (version.hadBehaviourOfItsOwn()) {
       for (Relation relation : catalog.relations()) {
         switch (relation) {
@@ -73,8 +72,18 @@ public final class EarlierBehaviour {
     return search.found;
   }
 
-  /// Searches restored relations for rows and index entries that today's rules would not give. A
-  /// backup does not say which release has written it.
+  /// Searches relations that were written up to [#LAST_FORMAT] for results of functions and orders
+  /// that have changed since. Their definitions do not tell their age, so the caller must know it.
+  public static List<String> ofChangedFunctions(
+      Collection<Relation> relations, CatalogSnapshot catalog) {
+    EarlierBehaviour search = new EarlierBehaviour(catalog);
+    search.found.addAll(EarlierTextRules.of(relations, catalog));
+    search.quarters(relations);
+    return search.found;
+  }
+
+  /// Searches restored relations of any age for rows and index entries that today's rules would not
+  /// give.
   ///
   /// @param saved the version that the backup's cluster reported
   public static List<String> ofRestored(
@@ -102,9 +111,9 @@ public final class EarlierBehaviour {
     }
   }
 
-  private void quarters() {
+  private void quarters(Collection<Relation> relations) {
     for (StoredResults.Use use :
-        StoredResults.of(EXTRACTS, QUARTER.asPredicate(), catalog.relations(), catalog)) {
+        StoredResults.of(EXTRACTS, QUARTER.asPredicate(), relations, catalog)) {
       found.add(
           "%s takes a QUARTER, which has changed for negative intervals; if it meets those, %s"
               .formatted(use.object(), use.repair()));

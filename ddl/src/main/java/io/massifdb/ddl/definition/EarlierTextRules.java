@@ -13,6 +13,7 @@ import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -39,10 +40,10 @@ final class EarlierTextRules {
     this.catalog = catalog;
   }
 
-  static List<String> of(CatalogSnapshot catalog) {
+  static List<String> of(Collection<Relation> relations, CatalogSnapshot catalog) {
     EarlierTextRules search = new EarlierTextRules(catalog);
     List<Relation> withNames = new ArrayList<>();
-    for (Relation relation : catalog.relations()) {
+    for (Relation relation : relations) {
       if (relation instanceof TypeDescriptor type && type.isDomain()) {
         search.checks(type);
       } else if (relation instanceof TableDescriptor table) {
@@ -53,7 +54,7 @@ final class EarlierTextRules {
       }
     }
     search.results(
-        StoredResults.of(Set.of("unaccent"), catalog.relations(), catalog),
+        StoredResults.of(Set.of("unaccent"), relations, catalog),
         "results of unaccent, which now also replaces signs such as º and ª");
     search.results(
         StoredResults.of(OF_LETTERS, withNames, catalog),

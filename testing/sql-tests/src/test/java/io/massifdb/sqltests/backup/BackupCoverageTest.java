@@ -148,6 +148,7 @@ class BackupCoverageTest {
             last.name(),
             last.parent(),
             last.clusterId(),
+            last.clusterFormat(),
             last.start(),
             last.end(),
             true,

@@ -58,6 +58,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -694,6 +695,52 @@ class RestoreTest {
   }
 
   @Test
+  void onlyAnOlderBackupWarnsOfResultsThatHaveChanged() throws SQLException {
+    run(
+        session,
+        "CREATE EXTENSION unaccent",
+        "CREATE FUNCTION plain(text) RETURNS text IMMUTABLE LANGUAGE sql AS 'SELECT unaccent($1)'",
+        "CREATE TABLE t (name text)",
+        "CREATE INDEX by_name ON t (plain(name))");
+    backUp("");
+    assertThat(warningsOfRestoringT()).isEmpty();
+
+    BackupCollection collection = new BackupCollection(STORAGE.open(uri));
+    Manifest real = collection.load(collection.resolve(null), Seal.NONE).last();
+    Timestamp end = Timestamp.endOfMillis(Instant.parse("2100-01-01T00:00:00Z").toEpochMilli());
+    String name = BackupNames.of(end, 1);
+    collection.publish(
+        new Manifest(
+            name,
+            name,
+            null,
+            real.clusterId(),
+            /* clusterFormat= */ 0,
+            real.start(),
+            end,
+            false,
+            real.scope(),
+            real.catalog(),
+            real.systemEntries(),
+            real.spans(),
+            List.of(),
+            real.sizes()),
+        Seal.NONE,
+        new SeededRandom(1));
+    assertThat(warningsOfRestoringT()).singleElement().asString().contains("by_name", "unaccent");
+  }
+
+  private List<String> warningsOfRestoringT() throws SQLException {
+    run(session, "DROP TABLE t");
+    try (Statement statement = session.createStatement()) {
+      statement.execute("RESTORE TABLE t" + latest);
+      return Stream.iterate(statement.getWarnings(), Objects::nonNull, SQLWarning::getNextWarning)
+          .map(SQLWarning::getMessage)
+          .toList();
+    }
+  }
+
+  @Test
   void aBackupFromThisClustersFutureIsRestored() throws SQLException {
     run(session, "CREATE TABLE t (id int PRIMARY KEY)", "INSERT INTO t VALUES (1), (2)");
     backUp("");
@@ -716,6 +763,7 @@ class RestoreTest {
             name,
             null,
             real.clusterId(),
+            real.clusterFormat(),
             Timestamp.ZERO,
             end,
             false,
