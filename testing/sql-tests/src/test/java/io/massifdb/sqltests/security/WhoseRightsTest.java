@@ -66,12 +66,9 @@ class WhoseRightsTest {
     }
   }
 
-  /// The clause that reads the present state later. The pauses keep the moment apart from the
-  /// timestamps of the commits before and after it.
+  /// The clause that reads the present state later.
   private String moment() throws Exception {
-    Thread.sleep(20);
-    String now = rows(admin, "SELECT clock_timestamp()").getFirst();
-    Thread.sleep(20);
+    String now = rows(admin, "SELECT massif_cluster_time()").getFirst();
     return " AS OF SYSTEM TIME '" + now + "'";
   }
 

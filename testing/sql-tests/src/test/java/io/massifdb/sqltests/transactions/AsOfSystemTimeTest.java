@@ -43,16 +43,14 @@ class AsOfSystemTimeTest {
             SQLException.class, e -> assertThat(e.getSQLState()).as(sql).isEqualTo(state));
   }
 
-  /// A moment after everything before and before everything after.
-  private static String moment(Connection connection) throws SQLException, InterruptedException {
-    Thread.sleep(20);
-    String now = ask(connection, "SELECT clock_timestamp()").replace(";", "");
-    Thread.sleep(20);
-    return "'" + now + "'";
+  /// A moment after everything before and before everything after. The wall clock would not do,
+  /// since a new oracle runs ahead of it for a while.
+  private static String moment(Connection connection) throws SQLException {
+    return "'" + ask(connection, "SELECT massif_cluster_time()").replace(";", "") + "'";
   }
 
   @Test
-  void rowsAndCatalogAreReadAsOfThen() throws SQLException, InterruptedException {
+  void rowsAndCatalogAreReadAsOfThen() throws SQLException {
     try (Connection one = CLUSTER.connect(0)) {
       run(one, "CREATE TABLE history (id int PRIMARY KEY, v text)");
       run(one, "INSERT INTO history VALUES (1, 'old'), (2, 'kept')");
