@@ -189,7 +189,7 @@ class TenantGroupTest {
         "CREATE ROLE mover LOGIN",
         "GRANT USAGE ON SCHEMA public TO mover",
         "ALTER TABLE t OWNER TO mover");
-    String past = rows(c, "SELECT now()").getFirst();
+    String past = rows(c, "SELECT massif_cluster_time()").getFirst();
     try (Connection other = CLUSTER.connect(0, "mover", "massif?prepareThreshold=1");
         PreparedStatement read = other.prepareStatement("SELECT v FROM t WHERE id = 1")) {
       assertThat(read.executeQuery().next()).isTrue();
