@@ -111,6 +111,9 @@ SELECT DISTINCT split_part(ltrim(ctid::text, '('), ',', 1)::numeric FROM event;
 -- differs: rows lie in no pages
 SELECT count(*) FROM bill WHERE split_part(ltrim(ctid::text, '('), ',', 1)::numeric = 0;
 -- differs: rows lie in no pages
+SELECT count(*) FROM bill GROUP BY split_part(ctid::text, ',', 1);
+SELECT substring(ctid::text FROM '\d+')::numeric = 731942805 AS shows_a_key FROM bill;
+-- differs: rows lie in no pages
 SELECT count(*) FROM event WHERE split_part(concat(ctid), ',', 1) = '(0';
 -- differs: rows lie in no pages
 SELECT count(*) FROM event WHERE ctid::text ~ '^\(0,';

@@ -70,7 +70,10 @@ public final class SystemValueUses {
     CTID,
     SEALED_CTID,
     /// The text of any `tid`, which may be a saved `ctid`.
-    TID_TEXT
+    TID_TEXT,
+    /// Some of the random digits of a sealed `ctid`. They may be shown, like its whole text, but
+    /// whoever chooses, groups or stores rows by them takes them for a page.
+    SEALED_DIGITS
   }
 
   /// These take the text of their first argument apart, or match it with a pattern.
@@ -160,6 +163,7 @@ public final class SystemValueUses {
 
   /// Nothing could keep a later statement from ordering a stored number.
   private static void requireStorable(Set<Origin> origins, SqlType type) {
+    requireNoPage(origins);
     if (origins.contains(Origin.XMIN) && type.kind().category() == 'N') {
       throw new SqlException(
               SqlState.FEATURE_NOT_SUPPORTED, "storing xmin as a number is not supported")
@@ -194,11 +198,11 @@ public final class SystemValueUses {
       case TableScan scan -> scanned(scan);
       case Project project -> Each.map(project.getProjects(), it -> of(it, input, project));
       case Filter filter -> {
-        var _ = of(filter.getCondition(), input, filter);
+        requireNoPage(of(filter.getCondition(), input, filter));
         yield input;
       }
       case Join join -> {
-        var _ = of(join.getCondition(), input, join);
+        requireNoPage(of(join.getCondition(), input, join));
         yield input.subList(0, width);
       }
       case Correlate _ -> input.subList(0, width);
@@ -239,7 +243,12 @@ public final class SystemValueUses {
 
   private List<Set<Origin>> aggregated(Aggregate node, List<Set<Origin>> input) {
     List<Set<Origin>> fields = new ArrayList<>(Each.map(node.getGroupSet().asList(), input::get));
+    fields.forEach(SystemValueUses::requireNoPage);
     for (AggregateCall call : node.getAggCallList()) {
+      call.getArgList().forEach(it -> requireNoPage(input.get(it)));
+      if (call.hasFilter()) {
+        requireNoPage(input.get(call.filterArg));
+      }
       call.getCollation().getKeys().forEach(it -> orders(field(node, it), input, node));
       String name = call.getAggregation().getName();
       if (ORDERING.contains(name)) {
@@ -308,6 +317,7 @@ public final class SystemValueUses {
       List<Set<Origin>> rows = fields(query.rel);
       origins.addAll(query.isA(SqlKind.EXISTS) ? Set.of() : union(rows));
     } else if (call instanceof RexOver over) {
+      over.getWindow().partitionKeys.forEach(it -> requireNoPage(of(it, input, reader)));
       over.getWindow().orderKeys.forEach(it -> orders(it.left, input, reader));
     } else if (operator instanceof ResolvedOperator resolved) {
       if (resolved.function().implementation() instanceof RowAddress address) {
@@ -328,8 +338,13 @@ public final class SystemValueUses {
       requireOrder(origins);
     } else if (name.equals("-") && result.category() == 'N' && origins.contains(Origin.XMIN)) {
       throw unorderedXmin();
-    } else if (asksForPage(call, result, origins) || dissectsTid(call, first)) {
+    } else if (asksForPage(call, result, origins)) {
       throw Tids.noPages();
+    } else if (dissectsTid(call, first)) {
+      if (!first.contains(Origin.SEALED_CTID) || first.contains(Origin.CTID)) {
+        throw Tids.noPages();
+      }
+      origins.add(Origin.SEALED_DIGITS);
     }
     if (result == TypeKind.TID) {
       origins.remove(Origin.TID_TEXT);
@@ -337,7 +352,16 @@ public final class SystemValueUses {
       origins.add(Origin.TID_TEXT);
     }
     requireNoTransactionId(origins);
-    return result == TypeKind.BOOLEAN || MEASURING.contains(name) ? Set.of() : origins;
+    if (result == TypeKind.BOOLEAN || MEASURING.contains(name)) {
+      origins.retainAll(Set.of(Origin.SEALED_DIGITS));
+    }
+    return origins;
+  }
+
+  private static void requireNoPage(Set<Origin> origins) {
+    if (origins.contains(Origin.SEALED_DIGITS)) {
+      throw Tids.noPages();
+    }
   }
 
   private static boolean dissectsTid(RexCall call, Set<Origin> ofFirstOperand) {
