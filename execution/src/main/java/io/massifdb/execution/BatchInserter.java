@@ -107,6 +107,7 @@ public final class BatchInserter {
     if (whole instanceof PhysicalPlan.PartitionedWrite routed) {
       return new PartitionedWriteOperator(
           routed,
+          routed.input(),
           rows,
           new LeafWriters(new OperatorFactory(context), context.references()),
           new ChangedRows(context),

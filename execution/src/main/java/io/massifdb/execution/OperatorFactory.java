@@ -370,6 +370,7 @@ public final class OperatorFactory implements OperatorBuilder {
     }
     return new PartitionedWriteOperator(
         plan,
+        enclosing != null && isInMerge() ? enclosing.steps().getFirst().plan() : plan.input(),
         create(plan.input()),
         new LeafWriters(this, context.references()),
         changed,

@@ -11,17 +11,17 @@ import java.util.stream.Stream;
 
 /// Refuses to change a published partition whose rows a subscriber could not find.
 record LeafIdentities(PhysicalPlan.PartitionedWrite plan, EvaluationContext context) {
-  /// As in PostgreSQL, an UPDATE or DELETE fails for each partition that its constants and
+  /// As in PostgreSQL, an UPDATE, DELETE or MERGE fails for each partition that its constants and
   /// parameters do not prune, even if no row matches there.
-  void requireOfUnpruned() {
-    if (plan.identityErrors().isEmpty() || plan.statement() instanceof PhysicalPlan.Insert) {
+  ///
+  /// @param search the plan that finds the rows to change
+  void requireOfUnpruned(PhysicalPlan search) {
+    if (plan.identityErrors().isEmpty()
+        || plan.statement() instanceof PhysicalPlan.Insert
+        || isEmpty(plan.input())) {
       return;
     }
-    List<PhysicalPlan.Append> reads = reads(plan.input()).toList();
-    if (reads.isEmpty() && !isEmpty(plan.input())) {
-      plan.identityErrors().keySet().forEach(this::require);
-    }
-    for (PhysicalPlan.Append read : reads) {
+    for (PhysicalPlan.Append read : reads(search).toList()) {
       List<Integer> unpruned = new ArrayList<>();
       read.choice().addTo(unpruned, KnownValues.of(context));
       for (int input : unpruned) {
@@ -44,6 +44,7 @@ record LeafIdentities(PhysicalPlan.PartitionedWrite plan, EvaluationContext cont
     }
   }
 
+  /// A MERGE that can only do nothing is planned as a DELETE of no rows.
   private static boolean isEmpty(PhysicalPlan node) {
     return node instanceof PhysicalPlan.Compute compute
         ? isEmpty(compute.input())

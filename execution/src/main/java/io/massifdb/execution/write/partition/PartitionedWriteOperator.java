@@ -52,6 +52,7 @@ public final class PartitionedWriteOperator extends WritingOperator {
       new MapMaker().weakKeys().makeMap();
 
   private final PhysicalPlan.PartitionedWrite plan;
+  private final PhysicalPlan search;
   private final LeafWriters leaves;
   private final ChangedRows changed;
   private final RowRouter router;
@@ -65,8 +66,10 @@ public final class PartitionedWriteOperator extends WritingOperator {
 
   private final Map<Integer, LeafUpdateTriggers> updateTriggers = new HashMap<>();
 
+  /// @param search the plan that finds the rows to change: the input, or the join of a MERGE
   public PartitionedWriteOperator(
       PhysicalPlan.PartitionedWrite plan,
+      PhysicalPlan search,
       Operator input,
       LeafWriters leaves,
       ChangedRows changed,
@@ -74,6 +77,7 @@ public final class PartitionedWriteOperator extends WritingOperator {
       ExecutionContext context) {
     super(plan, input, plan.returning(), context);
     this.plan = plan;
+    this.search = search;
     this.leaves = leaves;
     this.identities = new LeafIdentities(plan, context.evaluation());
     this.changed = changed;
@@ -97,7 +101,7 @@ public final class PartitionedWriteOperator extends WritingOperator {
   @Override
   public void open() {
     super.open();
-    identities.requireOfUnpruned();
+    identities.requireOfUnpruned(search);
   }
 
   @Override

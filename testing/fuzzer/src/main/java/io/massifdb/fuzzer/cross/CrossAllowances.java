@@ -39,11 +39,6 @@ final class CrossAllowances {
               "55006",
               "pending trigger events"),
           new Limit(
-              "a MERGE beside a pruned partition without a replica identity",
-              "MERGE .*",
-              "55000",
-              "does not have a replica identity"),
-          new Limit(
               "a write through a view that prunes a partition without a replica identity",
               "(UPDATE|DELETE FROM) t\\d+_v\\d+ .*",
               "55000",
