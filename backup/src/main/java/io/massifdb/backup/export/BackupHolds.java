@@ -21,6 +21,7 @@ import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -164,7 +165,7 @@ public final class BackupHolds {
     if (mayJoinGroups(scope, now)) {
       spans.add(GroupKeys.ALL);
     }
-    return spans;
+    return Collections.unmodifiableList(spans);
   }
 
   private static boolean mayJoinGroups(BackupScope scope, CatalogSnapshot catalog) {

@@ -38,8 +38,8 @@ public record Declarations(
     statistics = List.copyOf(statistics);
   }
 
-  /// @param storage the letter of `attstorage`; empty for that of the type
-  /// @param compression the letter of `attcompression`; empty for the default
+  /// @param storage the letter of `pg_attribute.attstorage`; empty for that of the type
+  /// @param compression the letter of `pg_attribute.attcompression`; empty for the default
   public record OfColumn(
       String storage, String compression, int statisticsTarget, OptionList options) {
 

@@ -2,6 +2,7 @@ package io.massifdb.catalog.descriptor;
 
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.DomainType;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,7 +36,7 @@ public final class NotNullNames {
         name.isEmpty()
             ? GeneratedNames.choose(table.name(), List.of(table.column(id).name()), LABEL, isTaken)
             : name);
-    return names;
+    return Collections.unmodifiableMap(names);
   }
 
   /// Finds the column whose NOT NULL constraint has this name.

@@ -19,6 +19,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -209,7 +210,7 @@ public record InvertedLayout(
     addSpans(
         overKeys(guard, query.equals(TermQuery.ALL) ? TermQuery.prefix(new byte[0]) : query),
         spans);
-    return spans;
+    return Collections.unmodifiableList(spans);
   }
 
   /// Returns keys that belong to no entry and that the row shares only with conflicting rows. A row
@@ -231,7 +232,7 @@ public record InvertedLayout(
             Objects.requireNonNull(row[part.ordinal()]),
             part.type(),
             term -> keys.add(new Key(start(join(guard, term)))));
-    return keys;
+    return Collections.unmodifiableList(keys);
   }
 
   /// A row that satisfies n of m queries satisfies at least one of any m - n + 1.

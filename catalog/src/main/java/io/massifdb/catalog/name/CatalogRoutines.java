@@ -16,6 +16,7 @@ import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +43,7 @@ public final class CatalogRoutines {
         found.add(current(routine, catalog));
       }
     }
-    return found;
+    return Collections.unmodifiableList(found);
   }
 
   /// Updates the user-defined types in a routine, which stores them as they were at its creation.

@@ -26,6 +26,7 @@ import io.massifdb.kvapi.KeyValue;
 import io.massifdb.sqlengine.state.plancache.StatementPlanner;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -117,7 +118,7 @@ final class TableShape {
       }
       compiled.add(Evaluator.compile(planner.rowFilter(filter, descriptor, catalog)));
     }
-    return compiled;
+    return Collections.unmodifiableList(compiled);
   }
 
   boolean isMadeOf(List<PublishedTable> others, String schema) {

@@ -18,6 +18,7 @@ import io.massifdb.systemcatalog.state.SlotStatus;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -169,7 +170,7 @@ public final class Slots implements AutoCloseable {
               holder == null ? 0 : holder.processId(),
               holder == null ? null : holder.sender()));
     }
-    return shown;
+    return Collections.unmodifiableList(shown);
   }
 
   /// Ends the renewal of this node's leases.

@@ -81,7 +81,7 @@ public final class Conformance {
                   + ", has "
                   + text(List.of(leaseholder))));
     }
-    return found;
+    return Collections.unmodifiableList(found);
   }
 
   /// A cluster of one or two nodes does not try to have the usual three.

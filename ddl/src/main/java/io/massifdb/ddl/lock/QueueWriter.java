@@ -10,6 +10,7 @@ import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.port.KvSender;
 import io.massifdb.kvapi.seam.Scheduler;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -192,7 +193,7 @@ final class QueueWriter {
         finish(step, batch);
       }
     }
-    return conflicts;
+    return Collections.unmodifiableList(conflicts);
   }
 
   private void finish(Step step, Map<LockName, List<Change>> batch) {

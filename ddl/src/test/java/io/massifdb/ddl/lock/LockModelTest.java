@@ -249,7 +249,7 @@ class LockModelTest {
         }
       }
       next.add(state.withoutBarriersOf(index));
-      return next;
+      return Collections.unmodifiableList(next);
     }
     if (nodeOf(index) == 2 && (state.lease() == Lease.ENDED || state.lease() == Lease.WRITTEN)) {
       return List.of();
@@ -330,7 +330,7 @@ class LockModelTest {
                     owner.fast())));
       }
     }
-    return next;
+    return Collections.unmodifiableList(next);
   }
 
   private static Owner granted(Owner owner, boolean fast) {

@@ -11,6 +11,7 @@ import io.massifdb.planner.plan.Parents;
 import io.massifdb.planner.plan.PartitionedKey;
 import io.massifdb.planner.plan.ReferenceCheck;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -85,7 +86,7 @@ public final class ParentKeys {
         }
       }
     }
-    return found;
+    return Collections.unmodifiableMap(found);
   }
 
   private static List<@Nullable Object> valuesOf(Vector[] values, int row) {

@@ -31,7 +31,8 @@ public interface ConflictUpdate {
     CompiledExpression condition = Expressions.compile(action.condition());
     List<SqlType> types =
         Stream.concat(
-                Stream.concat(table.columns().stream(), table.columns().stream())
+                Stream.of(table.columns(), table.columns())
+                    .flatMap(List::stream)
                     .map(TableColumn::type),
                 readsStamp ? Stream.of(SqlType.INT8) : Stream.empty())
             .toList();

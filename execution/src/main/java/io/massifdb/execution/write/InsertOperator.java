@@ -231,7 +231,7 @@ public final class InsertOperator extends WritingOperator {
   }
 
   private List<SqlType> pairTypes() {
-    return Stream.concat(tableTypes().stream(), tableTypes().stream()).toList();
+    return Stream.of(tableTypes(), tableTypes()).flatMap(List::stream).toList();
   }
 
   /// Returns each new row followed by the one that it replaced.

@@ -68,15 +68,16 @@ public final class KeyWriter {
     int start = out.size();
     out.writeByte(1);
     TypeKind kind = type.kind();
-    if (values instanceof LongVector numbers && kind != TypeKind.BOOLEAN) {
-      writeLong(numbers.getLong(row), kind);
-    } else if (values instanceof BytesVector bytes && kind == TypeKind.UUID) {
-      out.writeBytes(bytes.data(), bytes.start(row), bytes.end(row));
-    } else if (values instanceof BytesVector bytes && kind != TypeKind.JSONB) {
-      int end = kind == TypeKind.CHAR ? bytes.unpaddedEnd(row) : bytes.end(row);
-      writeEscaped(bytes.data(), bytes.start(row), end);
-    } else {
-      writeValue(Objects.requireNonNull(values.get(row)), type);
+    switch (values) {
+      case LongVector numbers when kind != TypeKind.BOOLEAN ->
+          writeLong(numbers.getLong(row), kind);
+      case BytesVector bytes when kind == TypeKind.UUID ->
+          out.writeBytes(bytes.data(), bytes.start(row), bytes.end(row));
+      case BytesVector bytes when kind != TypeKind.JSONB -> {
+        int end = kind == TypeKind.CHAR ? bytes.unpaddedEnd(row) : bytes.end(row);
+        writeEscaped(bytes.data(), bytes.start(row), end);
+      }
+      default -> writeValue(Objects.requireNonNull(values.get(row)), type);
     }
     if (column.descending()) {
       out.invertFrom(start);

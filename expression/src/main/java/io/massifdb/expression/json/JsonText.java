@@ -330,28 +330,30 @@ public final class JsonText {
 
   private static void write(StringBuilder out, @Nullable Object value, LongLoop loop) {
     loop.turn();
-    if (value instanceof Map<?, ?> object) {
-      String separator = "{";
-      for (var entry : object.entrySet()) {
-        out.append(separator);
-        quote(out, (String) entry.getKey());
-        out.append(": ");
-        write(out, entry.getValue(), loop);
-        separator = ", ";
+    switch (value) {
+      case Map<?, ?> object -> {
+        String separator = "{";
+        for (var entry : object.entrySet()) {
+          out.append(separator);
+          quote(out, (String) entry.getKey());
+          out.append(": ");
+          write(out, entry.getValue(), loop);
+          separator = ", ";
+        }
+        out.append(object.isEmpty() ? "{}" : "}");
       }
-      out.append(object.isEmpty() ? "{}" : "}");
-    } else if (value instanceof List<?> array) {
-      String separator = "[";
-      for (Object element : array) {
-        out.append(separator);
-        write(out, element, loop);
-        separator = ", ";
+      case List<?> array -> {
+        String separator = "[";
+        for (Object element : array) {
+          out.append(separator);
+          write(out, element, loop);
+          separator = ", ";
+        }
+        out.append(array.isEmpty() ? "[]" : "]");
       }
-      out.append(array.isEmpty() ? "[]" : "]");
-    } else if (value instanceof String || value instanceof JsonDateTime) {
-      quote(out, value.toString());
-    } else {
-      LongTexts.append(out, value == null || value instanceof Null ? "null" : value.toString());
+      case String _, JsonDateTime _ -> quote(out, value.toString());
+      case null, default ->
+          LongTexts.append(out, value == null || value instanceof Null ? "null" : value.toString());
     }
   }
 

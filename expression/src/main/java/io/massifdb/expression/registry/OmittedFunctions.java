@@ -8,6 +8,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -69,7 +70,7 @@ final class OmittedFunctions {
         candidates.add(candidate(name, types, signature.optional(), signature.variadic() != 0));
       }
     }
-    return candidates;
+    return Collections.unmodifiableList(candidates);
   }
 
   private static Function candidate(

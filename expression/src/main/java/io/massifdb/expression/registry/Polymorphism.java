@@ -13,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The actual types of a signature's polymorphic types in one call: `anyelement` and `anyarray`
-/// share one element type exactly, `anycompatible` and `anycompatiblearray` the common type of the
+/// share one element type exactly, and the types named `anycompatible…` the common type of the
 /// arguments.
 ///
 /// @param ranges the range type behind `anyrange` and `anymultirange`

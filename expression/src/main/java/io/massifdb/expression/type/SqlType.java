@@ -6,6 +6,7 @@ import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.FormatFeature;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -251,7 +252,7 @@ public record SqlType(
         new ArrayList<>(
             row.isOfTable() && !row.isOfSystem() ? List.of((long) row.oid()) : List.of());
     row.types().forEach(field -> ids.addAll(field.rowTypeTables()));
-    return ids;
+    return Collections.unmodifiableList(ids);
   }
 
   /// Returns the base type of a domain, or else this type.

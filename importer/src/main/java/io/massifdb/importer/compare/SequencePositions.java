@@ -25,7 +25,7 @@ final class SequencePositions {
 
     /// On a circle no position is ahead of another, so there only the same one will do.
     boolean isBehind(Position primary) {
-      boolean before = next().compareTo(primary.next()) * primary.step.signum() < 0;
+      boolean before = next().subtract(primary.next()).signum() * primary.step.signum() < 0;
       return before || (primary.cycles && !last.equals(primary.last) && !isLevelWith(primary));
     }
 

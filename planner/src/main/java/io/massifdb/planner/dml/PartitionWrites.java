@@ -17,6 +17,7 @@ import io.massifdb.planner.plan.Routing;
 import io.massifdb.planner.translate.QueryPlanner;
 import io.massifdb.sqlfrontend.bind.result.BoundStatement;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -73,7 +74,7 @@ public final class PartitionWrites {
     for (TableDescriptor leaf : leaves) {
       ReplicaIdentity.refusal(action, leaf, catalog).ifPresent(it -> errors.put(leaf.id(), it));
     }
-    return errors;
+    return Collections.unmodifiableMap(errors);
   }
 
   private static List<Integer> assigned(BoundStatement.Change statement) {

@@ -17,6 +17,7 @@ import io.massifdb.planner.plan.SessionReads;
 import io.massifdb.planner.rex.TableDefinitions;
 import io.massifdb.sqlfrontend.bind.Binder;
 import io.massifdb.systemcatalog.dependency.IndexZoneRules;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +60,7 @@ public final class IndexExpressions {
         expressions.put(layout.ordinal(column.id()), bare(value));
       }
     }
-    return expressions;
+    return Collections.unmodifiableMap(expressions);
   }
 
   private static boolean hasOtherZoneRules(

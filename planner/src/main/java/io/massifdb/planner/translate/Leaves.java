@@ -39,6 +39,7 @@ import io.massifdb.sqlfrontend.algebra.StoredRows;
 import io.massifdb.sqlfrontend.algebra.SystemRelation;
 import io.massifdb.sqlfrontend.algebra.TableFunctionOperator;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -242,7 +243,7 @@ public final class Leaves {
         exact.add(index.condition());
       }
     }
-    return exact;
+    return Collections.unmodifiableSet(exact);
   }
 
   Piece function(TableFunctionScan scan, RexTranslator rex) {

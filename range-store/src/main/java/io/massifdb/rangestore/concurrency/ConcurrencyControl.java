@@ -446,6 +446,7 @@ public final class ConcurrencyControl {
     return take(lockWaits, granted);
   }
 
+  @SuppressWarnings("UndefinedEquals") // tells futures apart by identity
   private static <K> Set<CompletableFuture<Void>> take(
       Map<K, CompletableFuture<Void>> waits, List<K> granted) {
     Set<CompletableFuture<Void>> woken = new LinkedHashSet<>();

@@ -10,6 +10,7 @@ import io.massifdb.kvapi.port.KeyLock;
 import io.massifdb.rangestore.intents.Intent;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -393,7 +394,7 @@ final class LockTable {
         granted.addAll(grant(queue, key));
       }
     }
-    return granted;
+    return Collections.unmodifiableList(granted);
   }
 
   /// Downgrades the transaction's locks in the span to at most `kept`.

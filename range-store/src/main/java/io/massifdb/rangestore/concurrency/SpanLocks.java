@@ -9,6 +9,7 @@ import io.massifdb.kvapi.TransactionId;
 import io.massifdb.rangestore.concurrency.LockTable.Holder;
 import io.massifdb.rangestore.concurrency.LockTable.Holding;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +63,7 @@ public final class SpanLocks {
         holders.add(new Holder(owner.transaction, owner.strength, extent.holding, null));
       }
     });
-    return holders;
+    return Collections.unmodifiableList(holders);
   }
 
   /// Whether a span of the transaction covers the key with at least this strength.

@@ -4,6 +4,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -49,7 +50,7 @@ record DeadSpan(KeySpan keys, Timestamp since, KeySpan rows, Weight weight) {
     if (parts.size() == 2) {
       weight.addPart();
     }
-    return parts;
+    return Collections.unmodifiableList(parts);
   }
 
   private void addPart(Key from, Key to, List<DeadSpan> parts) {

@@ -7,6 +7,7 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.rangestore.intents.Intent;
 import io.massifdb.rangestore.intents.IntentCursor;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -75,6 +76,6 @@ record RefreshPage(BatchEvaluation evaluation, KeySpan span, Timestamp from, boo
         }
       }
     }
-    return found;
+    return Collections.unmodifiableMap(found);
   }
 }

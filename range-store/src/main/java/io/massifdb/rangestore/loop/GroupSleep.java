@@ -225,20 +225,16 @@ final class GroupSleep {
   ///
   /// @return false if the message must be dropped, because it was sent before the sleep began
   boolean admits(Message message, long sleep) {
-    switch (state) {
-      case Awake _, Asking _ -> {
-        return true;
-      }
+    return switch (state) {
+      case Awake _, Asking _ -> true;
       case Leading _ -> {
         if (!isQuietAnswer(message)) {
           wake();
         }
-        return true;
+        yield true;
       }
-      case Following following -> {
-        return admits(message, sleep, following);
-      }
-    }
+      case Following following -> admits(message, sleep, following);
+    };
   }
 
   private boolean admits(Message message, long sleep, Following following) {

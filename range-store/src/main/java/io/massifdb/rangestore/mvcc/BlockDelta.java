@@ -7,6 +7,7 @@ import io.massifdb.rangestore.versions.Version;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
@@ -102,7 +103,7 @@ final class BlockDelta {
         visible.add(entry);
       }
     }
-    return visible;
+    return Collections.unmodifiableList(visible);
   }
 
   private int ceiling(Key key) {

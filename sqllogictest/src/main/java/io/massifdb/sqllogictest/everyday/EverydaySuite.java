@@ -9,6 +9,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 
@@ -57,7 +58,7 @@ public final class EverydaySuite {
       if (!query.isOrdered()) {
         lines.sort(null);
       }
-      return lines;
+      return Collections.unmodifiableList(lines);
     }
   }
 

@@ -11,6 +11,7 @@ import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.collect.Each;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -121,7 +122,7 @@ public sealed interface ConstraintView {
         }
         number++;
       }
-      return listed;
+      return Collections.unmodifiableList(listed);
     }
   }
 

@@ -20,6 +20,7 @@ import io.massifdb.systemcatalog.state.RangeActivity;
 import io.massifdb.systemcatalog.state.SystemState.RangeStatus;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
@@ -69,7 +70,7 @@ final class RelationRanges {
       PartitionTree.part(child, whole.index().oid())
           .ifPresent(it -> leaves.addAll(leaves(new TableIndex(child, it), catalog)));
     }
-    return leaves;
+    return Collections.unmodifiableList(leaves);
   }
 
   private static void requireSelect(Rights rights, TableDescriptor table) {

@@ -55,26 +55,25 @@ final class Probes {
 
   /// A message arrived.
   void received(Channel channel, byte[] payload) {
-    if (channel == Channel.KV) {
-      BatchRequest batch = CallCodec.batch(payload);
-      batch.requests().forEach(this::received);
-      TransactionHeader header = batch.transaction();
-      count(Probe.RANGE_SNAPSHOT, header != null && header.needsSnapshot() ? 1 : 0);
-      for (Request request : batch.requests()) {
-        if (request instanceof Request.WriteRun run && isResent(batch, run)) {
-          count(Probe.RUN_RESENT, 1);
+    switch (channel) {
+      case KV -> {
+        BatchRequest batch = CallCodec.batch(payload);
+        batch.requests().forEach(this::received);
+        TransactionHeader header = batch.transaction();
+        count(Probe.RANGE_SNAPSHOT, header != null && header.needsSnapshot() ? 1 : 0);
+        for (Request request : batch.requests()) {
+          if (request instanceof Request.WriteRun run && isResent(batch, run)) {
+            count(Probe.RUN_RESENT, 1);
+          }
         }
       }
-    } else if (channel == Channel.SNAPSHOT) {
-      count(Probe.SNAPSHOT, 1);
-    } else if (channel == Channel.RELAY_KV) {
-      count(Probe.RELAYED_CALL, 1);
-    } else if (channel == Channel.ORACLE) {
-      count(Probe.COMBINED_DRAW, MessageCodec.drawRequest(payload).pace() == null ? 0 : 1);
-    } else if (channel == Channel.WAITS) {
-      count(Probe.WAIT, 1);
-    } else if (channel == Channel.TRANSACTION_STATUS) {
-      count(Probe.STATUS_INQUIRY, 1);
+      case SNAPSHOT -> count(Probe.SNAPSHOT, 1);
+      case RELAY_KV -> count(Probe.RELAYED_CALL, 1);
+      case ORACLE ->
+          count(Probe.COMBINED_DRAW, MessageCodec.drawRequest(payload).pace() == null ? 0 : 1);
+      case WAITS -> count(Probe.WAIT, 1);
+      case TRANSACTION_STATUS -> count(Probe.STATUS_INQUIRY, 1);
+      default -> {}
     }
   }
 

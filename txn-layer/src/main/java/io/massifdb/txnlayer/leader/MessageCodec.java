@@ -16,6 +16,7 @@ import io.massifdb.kvapi.port.WaitsForSink;
 import io.massifdb.txnlayer.proto.TxnLayerProto;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -78,7 +79,7 @@ public final class MessageCodec {
     }
     Map<NodeId, Integer> shares = new TreeMap<>();
     request.getSharesList().forEach(it -> shares.put(new NodeId(it.getNode()), it.getCount()));
-    return shares;
+    return Collections.unmodifiableMap(shares);
   }
 
   private static int micros(Duration pace) {

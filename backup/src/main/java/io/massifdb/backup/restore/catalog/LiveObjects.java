@@ -69,8 +69,7 @@ public final class LiveObjects {
           .filter(it ->
               !(old instanceof SequenceDescriptor sequence
                       && restored.contains(sequence.ownerTableId()))
-                  || (request.fromHistory()
-                      && hasOutlivedOwner((SequenceDescriptor) old, it, source)))
+                  || (request.fromHistory() && hasOutlivedOwner(sequence, it, source)))
           .ifPresent(it -> live.put(old.id(), it.id()));
     }
     return request.withLive(live);

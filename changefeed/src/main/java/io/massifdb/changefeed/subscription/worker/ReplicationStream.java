@@ -60,7 +60,9 @@ final class ReplicationStream {
     ByteBuffer in = ByteBuffer.wrap(data);
     byte kind = data.length == 0 ? 0 : in.get();
     if (kind == 'w' && in.remaining() > 3 * Long.BYTES) {
-      receivedLsn = Math.max(receivedLsn, Math.max(in.getLong(), in.getLong()));
+      long startLsn = in.getLong();
+      long endLsn = in.getLong();
+      receivedLsn = Math.max(receivedLsn, Math.max(startLsn, endLsn));
       sentMicros = in.getLong() + DateTimes.MICROS_2000;
       return new Data(Message.read(in), data.length);
     }

@@ -14,6 +14,7 @@ import io.massifdb.planner.plan.AggregateCall;
 import io.massifdb.planner.plan.GroupingMark;
 import io.massifdb.planner.plan.PhysicalPlan.Aggregate;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -163,7 +164,7 @@ final class Grouping implements AutoCloseable {
         taken.add(file);
       }
     }
-    return taken;
+    return Collections.unmodifiableList(taken);
   }
 
   int size() {

@@ -15,6 +15,7 @@ import io.massifdb.planner.plan.ColumnSpan;
 import io.massifdb.planner.plan.SpanTemplate;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -50,7 +51,7 @@ public final class SpanEncoder {
         apart.add(new KeySpan(apart.removeLast().start(), span.end()));
       }
     }
-    return apart;
+    return Collections.unmodifiableList(apart);
   }
 
   private void addSpans(List<ColumnSpan> columns, List<KeySpan> spans) {

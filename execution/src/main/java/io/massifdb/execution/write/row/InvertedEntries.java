@@ -7,6 +7,7 @@ import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -87,7 +88,7 @@ final class InvertedEntries {
     if (other != null) {
       table.keys(index, other).forEach(keys::remove);
     }
-    return keys;
+    return Collections.unmodifiableSet(keys);
   }
 
   private boolean isSame(IndexLayout index, @Nullable Object[] one, @Nullable Object[] other) {

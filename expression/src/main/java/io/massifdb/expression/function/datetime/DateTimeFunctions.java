@@ -207,14 +207,14 @@ public final class DateTimeFunctions {
 
   public static Interval multiply(Interval interval, double factor) {
     if (interval.infinite() || Double.isInfinite(factor)) {
-      return infinity(interval.compareTo(Interval.ZERO) * factor);
+      return infinity(Integer.signum(interval.compareTo(Interval.ZERO)) * factor);
     }
     return scale(interval, part -> part * factor);
   }
 
   public static Interval divide(Interval interval, double divisor) {
     return interval.infinite()
-        ? infinity(interval.compareTo(Interval.ZERO) / divisor)
+        ? infinity(Integer.signum(interval.compareTo(Interval.ZERO)) / divisor)
         : scale(interval, part -> part / divisor);
   }
 

@@ -16,6 +16,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -132,7 +133,7 @@ final class RowKey {
         spans.addAll(storedRows(layout, index, KeySpan.prefix(index.keyOf(values)), timeline));
       }
     }
-    return spans;
+    return Collections.unmodifiableList(spans);
   }
 
   /// A primary key that is a secondary index leads to each hidden row id that has had its values.

@@ -34,7 +34,7 @@ final class VersionsOfRow extends ComputedRows {
 
   private boolean ended;
 
-  /// @param text tells apart what `jsonb` takes as equal, such as 1.0 and 1.00
+  /// @param text tells apart values that are equal as JSON, such as 1.0 and 1.00
   private record Row(@Nullable Object json, @Nullable Object text) {}
 
   VersionsOfRow(TablePast table, List<String> values, PlanExecutor executor) {

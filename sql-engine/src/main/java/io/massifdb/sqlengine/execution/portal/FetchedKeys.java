@@ -175,7 +175,7 @@ final class FetchedKeys implements AutoCloseable {
         stored.add(new StoredKey(leaf, primary.keyOf(values)));
       }
     }
-    return stored;
+    return Collections.unmodifiableList(stored);
   }
 
   /// Returns the positions of the leaf's primary key columns within a fetched key.

@@ -17,6 +17,7 @@ import io.massifdb.systemcatalog.state.Activity;
 import io.massifdb.systemcatalog.state.Activity.Party;
 import io.massifdb.systemcatalog.state.LockTarget;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -188,7 +189,7 @@ final class LockGraph {
     if (waitsForPrepared(pid, wait)) {
       pids.add(0); // as in PostgreSQL
     }
-    return pids;
+    return Collections.unmodifiableList(pids);
   }
 
   private boolean waitsForPrepared(int pid, Blocked wait) {

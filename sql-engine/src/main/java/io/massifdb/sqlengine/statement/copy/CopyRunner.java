@@ -25,6 +25,7 @@ import io.massifdb.sqlfrontend.tree.AsOf;
 import io.massifdb.sqlfrontend.tree.Utility;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
@@ -180,7 +181,7 @@ public final class CopyRunner {
       }
       columns.add(column);
     }
-    return columns;
+    return Collections.unmodifiableList(columns);
   }
 
   // ---- out

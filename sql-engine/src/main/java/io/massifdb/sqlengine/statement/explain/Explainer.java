@@ -20,6 +20,7 @@ import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -181,7 +182,7 @@ public final class Explainer {
       lines.add(output.line());
     }
     times.forEach(it -> lines.add(it.getKey() + ": " + millis(it) + " ms"));
-    return lines;
+    return Collections.unmodifiableList(lines);
   }
 
   private static String millis(Map.Entry<String, Double> time) {

@@ -21,6 +21,7 @@ import io.massifdb.sqlengine.transaction.BlockStatus;
 import io.massifdb.sqlengine.transaction.KvTransaction;
 import io.massifdb.sqlengine.transaction.TransactionSchema;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -256,7 +257,7 @@ public final class SessionJournal implements Journal {
       addIfChanged(catalog.schema(each.schemaId()), committed.schema(each.schemaId()), own);
       addIfChanged(Optional.of(each), committed.table(each.id()), own);
     }
-    return own;
+    return Collections.unmodifiableList(own);
   }
 
   private static <D extends Descriptor> void addIfChanged(

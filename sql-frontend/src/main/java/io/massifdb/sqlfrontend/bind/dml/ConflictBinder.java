@@ -28,6 +28,7 @@ import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -220,7 +221,7 @@ final class ConflictBinder {
         return Set.of();
       }
     }
-    return keys;
+    return Collections.unmodifiableSet(keys);
   }
 
   /// An index stores an operator class with another equality as a cast to the class's type.

@@ -355,7 +355,7 @@ public final class SystemValueUses {
     if (result == TypeKind.BOOLEAN || MEASURING.contains(name)) {
       origins.retainAll(Set.of(Origin.SEALED_DIGITS));
     }
-    return origins;
+    return Collections.unmodifiableSet(origins);
   }
 
   private static void requireNoPage(Set<Origin> origins) {

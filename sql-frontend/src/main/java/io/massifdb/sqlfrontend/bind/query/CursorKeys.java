@@ -11,6 +11,7 @@ import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.bind.scope.Value;
 import io.massifdb.sqlfrontend.tree.QueryBody;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /// The primary key columns that a cursor's query appends to its results for WHERE CURRENT OF: those
@@ -55,6 +56,6 @@ public final class CursorKeys {
                 new Heading.Origin(table.id(), id)));
       }
     }
-    return keys;
+    return Collections.unmodifiableList(keys);
   }
 }

@@ -6,6 +6,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.tree.FromItem;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -140,6 +141,6 @@ public final class Namespace {
         found.add(attribute);
       }
     }
-    return found;
+    return Collections.unmodifiableList(found);
   }
 }

@@ -3,6 +3,7 @@ package io.massifdb.fuzzer.cross;
 import io.massifdb.fuzzer.cases.Choices;
 import io.massifdb.fuzzer.cross.CrossDraft.Feature;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /// Makes the column `x` a `vector` or a `halfvec` in some cases, and generates searches, arithmetic
@@ -38,7 +39,7 @@ final class CrossEmbeddings {
     while (all.size() <= LITERALS) {
       all.add(literal());
     }
-    return all;
+    return Collections.unmodifiableList(all);
   }
 
   /// Adds steps at times.

@@ -39,7 +39,7 @@ final class CrossGenerator {
     CLONE
   }
 
-  /// @param vectors whether the servers offer the extension `vector`
+  /// @param vectors whether the servers offer pgvector
   CrossGenerator(Choices choices, boolean newerSql, boolean vectors) {
     this.choices = choices;
     draft = new CrossDraft(choices, newerSql);

@@ -2,6 +2,7 @@ package io.massifdb.simulation.workload;
 
 import io.massifdb.testkit.SeededRandom;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /// Where the accounts of the bank are kept, and by which way they are reached.
@@ -82,7 +83,7 @@ enum Banks {
     for (int i = 0; i < accounts; i++) {
       queries.add("SELECT id, balance FROM accounts" + i);
     }
-    return queries;
+    return Collections.unmodifiableList(queries);
   }
 
   String split(int accounts, SeededRandom random) {

@@ -9,6 +9,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -114,7 +115,7 @@ record PublishedHistory(Map<String, List<String>> parts) {
         messages.add(message);
       }
     }
-    return messages;
+    return Collections.unmodifiableList(messages);
   }
 
   static Connection connect(int port, String database) throws SQLException {

@@ -1,6 +1,7 @@
 package io.massifdb.sqltests.subscription;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 
@@ -78,7 +79,7 @@ final class TypedTable {
       statements.add(
           "CREATE TABLE %s_%d PARTITION OF %s %s".formatted(name, i, name, bounds.get(i)));
     }
-    return statements;
+    return Collections.unmodifiableList(statements);
   }
 
   String insert() {
