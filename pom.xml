@@ -81,58 +81,57 @@
     <massif.processes.required>true</massif.processes.required>
     <!-- The build directory of each module; the profiles "quick" and "lint" have their own. -->
     <massif.target>target</massif.target>
-    <!-- Where Maven runs on an older JDK, the toolchain resolves this name. -->
-    <massif.java>java</massif.java>
-    <massif.toolchain.phase>validate</massif.toolchain.phase>
-    <maven.compiler.fork>true</maven.compiler.fork>
     <!-- Modules that no application depends on set this, and get no Maven artifacts in the profile "release". -->
     <maven.deploy.skip>false</maven.deploy.skip>
     <maven.javadoc.skip>${maven.deploy.skip}</maven.javadoc.skip>
     <!-- Libraries, in alphabetical order. -->
     <assertj.version>3.27.7</assertj.version>
-    <archunit.version>1.5.0</archunit.version>
-    <awaitility.version>4.4.0</awaitility.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
+    <archunit.version>1.5.1</archunit.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <commons-codec.version>1.23.0</commons-codec.version>
     <!-- Stored vectors and indexes hold what its stemmers gave: see docs/internals/formats/search.md. -->
     <lucene.version>9.12.3</lucene.version>
     <caffeine.version>3.3.1</caffeine.version>
-    <calcite.version>1.42.0</calcite.version>
+    <calcite.version>1.43.0</calcite.version>
     <commons-lang3.version>3.22.0</commons-lang3.version>
-    <errorprone.version>2.50.0</errorprone.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <google-java-format.version>2.0.0</google-java-format.version>
     <guava.version>33.8.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <hikaricp.version>7.1.0</hikaricp.version>
-    <jackson.version>2.23.0</jackson.version>
+    <!-- Calcite needs Jackson 2, so Jackson 3 would be a second copy. -->
+    <jackson.version>2.23.1</jackson.version>
     <jacoco.version>0.8.16</jacoco.version>
-    <japicmp.version>0.27.0</japicmp.version>
+    <japicmp.version>1.1.0</japicmp.version>
     <narayana.version>7.3.4.Final</narayana.version>
     <!-- Indexes hold its sort keys: see docs/internals/formats before you change it. -->
     <icu4j.version>76.1</icu4j.version>
-    <jline.version>4.5.0</jline.version>
+    <jline.version>4.7.1</jline.version>
     <jmh.version>1.37</jmh.version>
     <!-- From 1.10 on, jqwik prints an unrelated message into every test run. -->
     <jqwik.version>1.9.3</jqwik.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <junit.version>5.14.4</junit.version>
-    <logback.version>1.6.8</logback.version>
-    <netty.version>4.2.20.Final</netty.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <junit.version>6.1.3</junit.version>
+    <logback.version>1.6.10</logback.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <opentelemetry.version>1.69.1</opentelemetry.version>
     <pgvector.version>0.1.6</pgvector.version>
     <picocli.version>4.7.7</picocli.version>
-    <postgresql.version>42.7.14</postgresql.version>
-    <preact.version>10.26.4</preact.version>
-    <prometheus.version>1.9.0</prometheus.version>
-    <protobuf.version>4.36.2</protobuf.version>
-    <rocksdb.version>11.8.1</rocksdb.version>
-    <selenium.version>4.53.0</selenium.version>
+    <postgresql.version>42.7.15</postgresql.version>
+    <preact.version>10.28.0</preact.version>
+    <prometheus.version>1.10.0</prometheus.version>
+    <protobuf.version>4.37.1</protobuf.version>
+    <!-- Generated code refuses an older library than its generator, and embedded mode must run on Spring Boot's. -->
+    <protoc.version>4.36.2</protoc.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
+    <selenium.version>4.55.0</selenium.version>
     <slf4j.version>2.0.20</slf4j.version>
     <sql-logic-test.version>0.3</sql-logic-test.version>
-    <stringprep.version>2.2</stringprep.version>
-    <tpch.version>1.2</tpch.version>
+    <stringprep.version>2.4</stringprep.version>
+    <tpch.version>1.4</tpch.version>
     <uplot.version>1.6.30</uplot.version>
   </properties>
 
@@ -190,11 +189,11 @@
         </exclusions>
       </dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-lang3</artifactId><version>${commons-lang3.version}</version></dependency>
-      <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><version>2.52.0</version></dependency>
+      <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><version>${errorprone.version}</version></dependency>
       <!-- google-java-format's; Calcite brings an older one. -->
-      <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId><version>0.29.0</version></dependency>
-      <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-gfm-tables</artifactId><version>0.29.0</version></dependency>
-      <dependency><groupId>org.checkerframework</groupId><artifactId>checker-qual</artifactId><version>3.55.1</version></dependency>
+      <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId><version>0.33.0</version></dependency>
+      <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-gfm-tables</artifactId><version>0.33.0</version></dependency>
+      <dependency><groupId>org.checkerframework</groupId><artifactId>checker-qual</artifactId><version>4.5.0</version></dependency>
       <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>${guava.version}</version></dependency>
       <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>${caffeine.version}</version></dependency>
       <dependency><groupId>com.ongres.stringprep</groupId><artifactId>stringprep</artifactId><version>${stringprep.version}</version></dependency>
@@ -247,7 +246,7 @@
       <dependency><groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp</artifactId><version>${japicmp.version}</version></dependency>
       <dependency><groupId>org.jboss.narayana.jta</groupId><artifactId>narayana-jta</artifactId><version>${narayana.version}</version></dependency>
       <dependency><groupId>jakarta.transaction</groupId><artifactId>jakarta.transaction-api</artifactId><version>2.0.1</version></dependency>
-      <dependency><groupId>org.jboss.logging</groupId><artifactId>jboss-logging</artifactId><version>3.6.1.Final</version></dependency>
+      <dependency><groupId>org.jboss.logging</groupId><artifactId>jboss-logging</artifactId><version>3.6.3.Final</version></dependency>
       <dependency><groupId>org.jboss</groupId><artifactId>jboss-transaction-spi</artifactId><version>8.0.0.Final</version></dependency>
       <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version></dependency>
     </dependencies>
@@ -277,55 +276,47 @@
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>3.10.3</version>
+          <version>5.1.14</version>
           <configuration>
-            <protocVersion>${protobuf.version}</protocVersion>
+            <protoc>${protoc.version}</protoc>
             <embedSourcesInClassOutputs>true</embedSourcesInClassOutputs>
           </configuration>
           <executions><execution><goals><goal>generate</goal></goals></execution></executions>
         </plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.6.1</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>3.6.1</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.7.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>3.7.0</version></plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
           <configuration>
             <archive><manifest><addDefaultImplementationEntries>true</addDefaultImplementationEntries></manifest></archive>
           </configuration>
         </plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version></plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.2</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.8.1</version></plugin>
       </plugins>
     </pluginManagement>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.7.0</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <goals><goal>enforce</goal></goals>
             <configuration>
               <rules>
-                <requireMavenVersion><version>[3.8.6,)</version></requireMavenVersion>
-                <requireJavaVersion><version>[17,)</version></requireJavaVersion>
+                <requireMavenVersion><version>[3.10,)</version></requireMavenVersion>
+                <requireJavaVersion><version>[25,)</version></requireJavaVersion>
                 <requireUpperBoundDeps/>
                 <banDuplicatePomDependencyVersions/>
               </rules>
             </configuration>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <!-- Finds a JDK 25 by itself; must stand before every plugin that forks java. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
-        <executions><execution><phase>${massif.toolchain.phase}</phase><goals><goal>select-jdk-toolchain</goal></goals></execution></executions>
-        <configuration><version>[25,)</version></configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -356,21 +347,11 @@
 
   <profiles>
     <profile>
-      <!-- Maven selects no toolchain on this JDK, and the java on the PATH may be an older one. -->
-      <id>maven-on-jdk-25</id>
-      <activation><jdk>[25,)</jdk></activation>
-      <properties>
-        <massif.java>${java.home}/bin/java</massif.java>
-        <maven.compiler.fork>false</maven.compiler.fork>
-      </properties>
-    </profile>
-    <profile>
-      <!-- One warm JVM stands in for all forks of javac. It finds the JDK itself, and an earlier toolchain would be warned about. -->
+      <!-- One warm JVM stands in for the forks of javac that Error Prone needs. -->
       <id>compile-server</id>
       <activation><os><family>unix</family></os></activation>
       <properties>
         <maven.compiler.executable>${maven.multiModuleProjectDirectory}/.mvn/javac</maven.compiler.executable>
-        <massif.toolchain.phase>process-test-classes</massif.toolchain.phase>
       </properties>
     </profile>
     <profile>
@@ -495,7 +476,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
+            <version>3.5.0</version>
             <configuration><skipSource>${maven.deploy.skip}</skipSource></configuration>
             <executions><execution><goals><goal>jar-no-fork</goal></goals></execution></executions>
           </plugin>

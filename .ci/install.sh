@@ -8,9 +8,8 @@ build_release() { # COMMIT
   local release=$1 sources
   if [ ! -x "$cache/$release/massif" ]; then
     sources=$(mktemp -d -p "$cache")
-    # Another Maven may be downloading the same files, and earlier releases lack this option of .mvn/maven.config.
     git archive "$release" | tar -x -C "$sources" &&
-      MAVEN_OPTS="-Daether.connector.resumeDownloads=false ${MAVEN_OPTS:-}" MASSIF_NO_CACHE=1 "$sources/massif" build &&
+      MASSIF_NO_CACHE=1 "$sources/massif" build &&
       mv "$sources/distribution/target/massif" "$cache/$release"
     rm -rf "$sources"
   fi

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 
 /// Runs javac for all modules of one Maven build, and ends with that build.
 ///
-/// Maven forks javac when it runs on an older JDK, and for Error Prone. A build would then start
-/// more than 60 compilers, and each would spend most of its life warming up.
+/// Maven forks javac for Error Prone. A build would then start more than 60 compilers, and each
+/// would spend most of its life warming up.
 ///
 /// The script `javac` beside this file is the client. It puts javac's arguments into a file of the
 /// server's private folder and sends only that file's number, so that another user of the machine

@@ -122,7 +122,7 @@
             <goals><goal>exec</goal></goals>
             <configuration>
               <skip>${massif.assemble.skip}</skip>
-              <executable>${massif.java}</executable>
+              <executable>${java.home}/bin/java</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-classpath</argument>
@@ -194,7 +194,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-assembly-plugin</artifactId>
-            <version>3.7.1</version>
+            <version>3.8.0</version>
             <executions>
               <execution>
                 <id>archive</id>

@@ -9,7 +9,7 @@
     <!-- A driver must run in any Java application. -->
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
-    <spring.version>7.1.0</spring.version>
+    <spring.version>7.1.1</spring.version>
   </properties>
   <dependencies>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></dependency>

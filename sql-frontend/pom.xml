@@ -42,22 +42,18 @@
                     <errorfilterchain><linecontains negate="true"><contains value="USER_TOKEN_MANAGER"/></linecontains></errorfilterchain>
                   </redirector>
                 </java>
-                <!-- Each parser makes one of these to leave a lookahead, and would spend more on its stack trace than on a short statement. -->
-                <replace unless:set="current" file="${parser}/MassifGrammar.java" failOnNoReplacements="true"
-                    token="class LookaheadSuccess extends java.lang.Error { }"
-                    value="class LookaheadSuccess extends java.lang.Error { LookaheadSuccess() { super(null, null, false, false); } }"/>
               </target>
             </configuration>
           </execution>
         </executions>
         <dependencies>
-          <dependency><groupId>net.java.dev.javacc</groupId><artifactId>javacc</artifactId><version>4.0</version></dependency>
+          <dependency><groupId>net.java.dev.javacc</groupId><artifactId>javacc</artifactId><version>7.0.13</version></dependency>
         </dependencies>
       </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.6.0</version>
+        <version>3.9.1</version>
         <executions>
           <execution>
             <goals><goal>add-source</goal></goals>

@@ -29,7 +29,7 @@ jobs:
       - name: Install the base tools
         run: |
           apt-get update
-          apt-get install -y --no-install-recommends bzip2 ca-certificates curl git iproute2 jq maven openssl procps unzip
+          apt-get install -y --no-install-recommends bzip2 ca-certificates curl git iproute2 jq openssl procps unzip
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v4
         with:
@@ -40,6 +40,12 @@ jobs:
         with:
           distribution: temurin
           java-version: "25"
+      - name: Install Maven, since Debian's is too old
+        env:
+          VERSION: 3.10.3
+        run: |
+          curl -fsSL "https://repo.maven.apache.org/maven2/org/apache/maven/apache-maven/$VERSION/apache-maven-$VERSION-bin.tar.gz" | tar -xz -C /opt
+          echo "/opt/apache-maven-$VERSION/bin" >>"$GITHUB_PATH"
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none

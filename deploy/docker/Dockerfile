@@ -1,6 +1,6 @@
 # An image of MassifDB, built from the sources. From the top folder of a checkout:
 #   docker build -t massifdb -f deploy/docker/Dockerfile .
-FROM maven:3.9-eclipse-temurin-25 AS build
+FROM maven:3.10-eclipse-temurin-25 AS build
 
 WORKDIR /src
 COPY . .

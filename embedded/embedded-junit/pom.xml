@@ -4,11 +4,13 @@
   <parent><groupId>io.massifdb</groupId><artifactId>massifdb</artifactId><version>0.4.0-SNAPSHOT</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>embedded-junit</artifactId>
   <name>MassifDB embedded-junit</name>
-  <description>A JUnit 5 extension: a clean embedded cluster for each test.</description>
+  <description>A JUnit extension: a clean embedded cluster for each test.</description>
   <properties>
     <!-- On an older JDK these classes load, and the driver says which Java the server needs. -->
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
+    <!-- The extension also serves tests on JUnit 5, so it is built against that. The example jdbc-hikari runs it on JUnit 6. -->
+    <junit.version>5.14.5</junit.version>
   </properties>
   <dependencies>
     <dependency><groupId>io.massifdb</groupId><artifactId>embedded</artifactId></dependency>

@@ -30,7 +30,7 @@ resolve() { # GROUP ARTIFACT VERSION [CLASSIFIER]
 </project>
 POM
   mvn -B -q -f "$work/pom.xml" -Dmaven.repo.local="$work/downloads" -Dmdep.outputFile="$work/$2" \
-    org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath >"$work/log" 2>&1 ||
+    org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath >"$work/log" 2>&1 ||
     { cat "$work/log" >&2; exit 1; }
   local jars
   IFS=: read -ra jars <<<"$(cat "$work/$2")"

@@ -18,7 +18,7 @@ compile() {
   for artifact in org.postgresql:postgresql:$version org.junit.platform:junit-platform-console-standalone:1.14.4 \
     org.hamcrest:hamcrest:3.0 org.checkerframework:checker-qual:3.55.1 net.bytebuddy:byte-buddy:1.17.7 \
     net.bytebuddy:byte-buddy-agent:1.17.7 uk.org.webcompere:system-stubs-{core,jupiter}:2.1.8; do
-    (cd "$work" && mvn -B -q -ntp org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy \
+    (cd "$work" && mvn -B -q -ntp org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy \
       -Dartifact="$artifact" -DoutputDirectory=lib)
   done
   find "$source/pgjdbc/src/test/java" "$source/testkit/src/main/java" -name '*.java' | grep -v /osgi/ >"$work/sources"

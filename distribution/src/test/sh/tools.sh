@@ -3,18 +3,11 @@
 #
 #   tools.sh [rails] [postgraphile] [pgtap] [django]   without names, all four
 #
-# The scripts install their tools from Debian and npm, so this needs root. PostGraphile 5 needs
-# Node 22, which comes from conda-forge if the PATH has an older one.
+# The scripts install their tools from Debian and npm, so this needs root and Node.js 26.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 source "$here/two-servers.sh"
 [ $# -gt 0 ] || set -- rails postgraphile pgtap django
-
-if [[ " $* " == *' postgraphile '* ]] && [ "$(node -p 'parseInt(process.versions.node)')" -lt 22 ]; then
-  node22=${XDG_CACHE_HOME:-$HOME/.cache}/massif-ci/node-22
-  [ -x "$node22/bin/node" ] || micromamba create -y -q -p "$node22" --override-channels -c conda-forge nodejs=22
-  PATH=$node22/bin:$PATH
-fi
 
 start postgresql
 start massifdb

@@ -73,7 +73,7 @@ import_stand_ins() {
   find "$state/maven/root/.m2" -name _remote.repositories -delete
   printf '#!/bin/sh\nexec /opt/maven/bin/mvn --offline "$@"\n' >"$state/maven/usr/local/bin/mvn"
   chmod +x "$state/maven/usr/local/bin/mvn"
-  import_image maven:3.9-eclipse-temurin-25 "$state/maven"
+  import_image maven:3.10-eclipse-temurin-25 "$state/maven"
 }
 
 [ $# -gt 0 ] || { sed -n '2,8s/^# \{0,1\}//p' "$0" >&2; exit 2; }

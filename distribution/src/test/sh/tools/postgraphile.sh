@@ -5,7 +5,7 @@
 #   postgraphile.sh HOST MASSIFDB_PORT POSTGRESQL_PORT [MAJOR_VERSION...]
 #
 # Both servers must trust the superuser massif. The script replaces the database postgraphile and the
-# role postgraphile_visitor on both. It needs psql, npm and Node 22 (an older one does for version 4), and
+# role postgraphile_visitor on both. It needs psql, npm and Node.js 26, and
 # installs PostGraphile into TOOLS. WORK keeps the results.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
@@ -17,6 +17,7 @@ shift 3
 tools=${TOOLS:-$HOME/.cache/massif-ci}
 work=${WORK:-$(mktemp -d)}
 mkdir -p "$work"
+[ "$(node -p 'parseInt(process.versions.node)')" -ge 26 ] || { echo 'This needs Node.js 26 or later on the PATH' >&2; exit 1; }
 
 sql() { # SERVER DATABASE ARGUMENT...
   psql -Xq -v ON_ERROR_STOP=1 -h "$host" -p "${ports[$1]}" -U massif -d "$2" "${@:3}"
@@ -30,10 +31,6 @@ remove() { # SERVER
 status=0
 for major; do
   release=${releases[$major]:?PostGraphile $major is not among the versions that this script knows}
-  if [ "$major" = 5 ] && [ "$(node -p 'parseInt(process.versions.node)')" -lt 22 ]; then
-    echo 'PostGraphile 5 needs Node 22 or later on the PATH, such as the nodejs of conda-forge' >&2
-    exit 1
-  fi
   installed=$tools/postgraphile-$release
   [ -d "$installed/node_modules/postgraphile" ] ||
     npm install --prefix "$installed" --no-audit --no-fund --ignore-scripts --loglevel error "postgraphile@$release"

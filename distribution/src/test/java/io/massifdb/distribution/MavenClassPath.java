@@ -20,7 +20,7 @@ final class MavenClassPath {
                 "-q",
                 "-f",
                 pom.toString(),
-                "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath",
+                "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath",
                 "-Dmdep.outputFile=" + file)
             .redirectErrorStream(true)
             .redirectOutput(directory.resolve("maven.log").toFile())

@@ -1,4 +1,4 @@
-/// JUnit 5 tests on an embedded cluster: see [io.massifdb.junit.MassifTest].
+/// JUnit tests on an embedded cluster: see [io.massifdb.junit.MassifTest].
 @NullMarked
 package io.massifdb.junit;
 

@@ -69,7 +69,7 @@ class LibrariesTest {
         .extracting(File::getName)
         .noneMatch(DROPPED.asMatchPredicate())
         .hasSizeBetween(40, 59);
-    assertThat(libraries.stream().mapToLong(File::length).sum()).isLessThan(150_000_000);
+    assertThat(libraries.stream().mapToLong(File::length).sum()).isLessThan(159_800_000);
   }
 
   /// `DriverManager` silently gives up at the first driver that does not load, and Calcite and

@@ -238,6 +238,8 @@ public final class RocksEngine implements Engine {
         .setKeepLogFileNum(4)
         .setMaxLogFileSize(4 << 20)
         .setStatsDumpPeriodSec(0)
+        // Without writes, only this check compacts the tombstones that an ended snapshot has kept.
+        .setMaxCompactionTriggerWakeupSeconds(5)
         .setParanoidChecks(true);
   }
 

@@ -27,7 +27,7 @@ class TombstoneCompactionTest {
     }
   }
 
-  /// RocksDB moves such a file to the last level as it is, and compacts it there on this cue.
+  /// RocksDB moves such a file to the last level as it is, and compacts it there soon after this.
   @Test
   void tombstonesOverNothingGoWhenASnapshotEnds(@TempDir Path directory)
       throws InterruptedException {

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 final class StaticFiles {
   private static final String PREFIX = "/console/";
   private static final String ICON = "/favicon.ico";
-  private static final String PREACT = "/META-INF/resources/webjars/preact/10.26.4/dist/";
+  private static final String PREACT = "/META-INF/resources/webjars/preact/10.28.0/dist/";
   private static final String UPLOT = "/META-INF/resources/webjars/uplot/1.6.30/dist/";
   private static final Map<String, String> LIBRARIES =
       Map.of(

@@ -30,6 +30,7 @@ class SqlCompleterTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '#',
+      commentCharacter = '%',
       quoteCharacter = '`',
       textBlock =
           """

@@ -22,7 +22,7 @@ final class FileRoutes {
       "ERKNSt7__cxx1112basic_stringIcSt11char_traitsIcESaIcEEERKNS_";
   private static final String OPENING =
       STRING + "11FileOptionsEPSt10unique_ptrINS_%sESt14default_deleteISD_EEPNS_14IODebugContextE";
-  private static final int WRAPPER_METHODS = 65;
+  private static final int WRAPPER_METHODS = 66;
 
   /// The encrypted file system adds `AddCipher`.
   private static final int METHODS = WRAPPER_METHODS + 1;

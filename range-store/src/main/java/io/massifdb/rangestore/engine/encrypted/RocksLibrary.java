@@ -18,10 +18,10 @@ import org.rocksdb.RocksDB;
 
 /// Decides whether the loaded native library is the one whose object layouts this package knows.
 final class RocksLibrary {
-  /// The hash of `librocksdbjni-linux64.so` in rocksdbjni 11.8.1. ADR 0115 lists what to check
+  /// The hash of `librocksdbjni-linux64.so` in rocksdbjni 11.14.0. ADR 0115 lists what to check
   /// before it is changed.
   private static final String SHA_256 =
-      "265c656af5c6502cb8d71db1a74858509f706cc47f1a5b6f603c736d11ce677d";
+      "0d14658d8e552cdf0e271a00615d884040df71740a40e7dc08c4681507f1e237";
 
   private static final String ADVICE = "; use an encrypted volume instead";
 
