@@ -123,9 +123,8 @@
     <postgresql.version>42.7.15</postgresql.version>
     <preact.version>10.28.0</preact.version>
     <prometheus.version>1.10.0</prometheus.version>
-    <protobuf.version>4.37.1</protobuf.version>
-    <!-- Generated code refuses an older library than its generator, and embedded mode must run on Spring Boot's. -->
-    <protoc.version>4.36.2</protoc.version>
+    <!-- Our classes do not run on an older Protobuf than they were built with, and embedded mode must run on Spring Boot's. -->
+    <protobuf.version>4.36.2</protobuf.version>
     <rocksdb.version>11.14.0</rocksdb.version>
     <selenium.version>4.55.0</selenium.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -278,7 +277,7 @@
           <artifactId>protobuf-maven-plugin</artifactId>
           <version>5.1.14</version>
           <configuration>
-            <protoc>${protoc.version}</protoc>
+            <protoc>${protobuf.version}</protoc>
             <embedSourcesInClassOutputs>true</embedSourcesInClassOutputs>
           </configuration>
           <executions><execution><goals><goal>generate</goal></goals></execution></executions>

@@ -10,6 +10,7 @@ updates:
     ignore:
       - dependency-name: "io.massifdb:*"
       # pom.xml says why each of these keeps its version.
+      - dependency-name: "com.google.protobuf:*"
       - dependency-name: "com.ibm.icu:icu4j"
       - dependency-name: "org.apache.lucene:*"
       - dependency-name: "org.webjars.npm:*"

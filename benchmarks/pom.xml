@@ -18,6 +18,8 @@
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></dependency>
     <dependency><groupId>io.trino.tpch</groupId><artifactId>tpch</artifactId></dependency>
+    <!-- Annotations in PgJDBC's classes; javac wants to see them, nobody at run time. -->
+    <dependency><groupId>org.checkerframework</groupId><artifactId>checker-qual</artifactId><scope>provided</scope></dependency>
   </dependencies>
   <build>
     <plugins>

@@ -161,6 +161,7 @@ class SavedFilesTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '#',
+      commentCharacter = '%',
       quoteCharacter = '`',
       textBlock =
           """

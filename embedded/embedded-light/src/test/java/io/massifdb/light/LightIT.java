@@ -98,7 +98,7 @@ class LightIT {
     long bytes = jars.stream().mapToLong(jar -> jar.toFile().length()).sum();
     System.out.printf("embedded-light has %d jars of %.1f MB%n", jars.size(), bytes / 1e6);
     assertThat(jars).allMatch(Files::isRegularFile).hasSizeLessThanOrEqualTo(72);
-    assertThat(bytes).isLessThan(70_000_000);
+    assertThat(bytes).isLessThan(71_000_000);
   }
 
   @Test

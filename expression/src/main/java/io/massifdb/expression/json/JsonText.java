@@ -351,7 +351,8 @@ public final class JsonText {
         }
         out.append(array.isEmpty() ? "[]" : "]");
       }
-      case String _, JsonDateTime _ -> quote(out, value.toString());
+      case String text -> quote(out, text);
+      case JsonDateTime time -> quote(out, time.toString());
       case null, default ->
           LongTexts.append(out, value == null || value instanceof Null ? "null" : value.toString());
     }

@@ -165,6 +165,10 @@ final class EmbeddedNode {
             } catch (RuntimeException e) {
               LOG.debug("{} tries again", node.id(), e);
               LockSupport.parkNanos(RETRY.toNanos());
+            } catch (Error e) {
+              // The application's libraries may not fit, and it must not wait for its deadline.
+              done.completeExceptionally(e);
+              throw e;
             }
           }
         });
