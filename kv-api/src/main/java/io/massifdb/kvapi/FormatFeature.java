@@ -35,7 +35,37 @@ public enum FormatFeature {
   EXPRESSION_STATISTICS(16),
 
   /// An index records the time zone rules that computed its entries.
-  INDEX_ZONE_RULES(16);
+  INDEX_ZONE_RULES(16),
+
+  /// A refresh carries the filter of the scan that it validates.
+  FILTERED_REFRESHES(16),
+
+  /// The statistics of statements and databases count the repeats of transactions.
+  REPEAT_COUNTS(16),
+
+  /// A table names the tables that it inherits from.
+  TABLE_INHERITANCE(16),
+
+  /// The catalog holds event triggers.
+  EVENT_TRIGGERS(16),
+
+  /// The catalog holds casts that call a function.
+  FUNCTION_CASTS(16),
+
+  /// A large object has privileges.
+  LARGE_OBJECT_GRANTS(16),
+
+  /// A scan returns a sample of its table.
+  TABLE_SAMPLES(16),
+
+  /// The types `xid8` and `pg_snapshot`, and their functions.
+  TRANSACTION_SNAPSHOTS(16),
+
+  /// The extensions fuzzystrmatch, intarray, tablefunc, cube and earthdistance.
+  MORE_EXTENSIONS(16),
+
+  /// The other built-in functions that this version adds.
+  FUNCTIONS_OF_16(16);
 
   private final int version;
 
