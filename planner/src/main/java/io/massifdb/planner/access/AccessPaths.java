@@ -214,7 +214,7 @@ public final class AccessPaths {
         rows / path.entries());
   }
 
-  /// The primary index comes first.
+  /// The primary index comes first, unless it gives way to another index.
   private List<Path> paths(TableRead read) {
     SpanBuilder builder = new SpanBuilder(read.conjuncts());
     List<Path> paths = new ArrayList<>();
@@ -224,7 +224,8 @@ public final class AccessPaths {
         addPaths(read, index, builder, paths);
       }
     }
-    return paths;
+    return FixedKey.preferred(
+        paths, path -> FixedKey.of(read, path.index(), path.spans().template()), estimator);
   }
 
   private void addPaths(TableRead read, IndexLayout index, SpanBuilder builder, List<Path> paths) {

@@ -7,6 +7,7 @@ import io.massifdb.expression.tree.Expression.Cast;
 import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.access.AccessPaths;
+import io.massifdb.planner.access.FixedKey;
 import io.massifdb.planner.access.HashShards;
 import io.massifdb.planner.access.KeyFacts;
 import io.massifdb.planner.algebra.EqualValues;
@@ -15,6 +16,10 @@ import io.massifdb.planner.cost.JoinCosts;
 import io.massifdb.planner.index.IndexExpressions;
 import io.massifdb.planner.index.TableRead;
 import io.massifdb.planner.piece.LookupTarget;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -47,19 +52,22 @@ public final class LookupPaths {
   /// @param given whether the join gives a value for the column of the table with this ordinal
   @Nullable Path cheapest(LookupTarget target, IntPredicate given) {
     TableRead read = target.read();
-    Path best = path(target, read.table().primary(), given);
+    List<@Nullable Path> found = new ArrayList<>();
+    found.add(path(target, read.table().primary(), given));
     for (IndexLayout index : read.table().secondaries()) {
       if (secondaries
           && index.isOrdered()
           && index.state().isPublic()
           && AccessPaths.applies(read, index)) {
-        Path path = path(target, index, given);
-        if (path != null && (best == null || path.cost() < best.cost())) {
-          best = path;
-        }
+        found.add(path(target, index, given));
       }
     }
-    return best;
+    List<Path> paths = found.stream().filter(Objects::nonNull).toList();
+    return paths.isEmpty()
+        ? null
+        : Collections.min(
+            FixedKey.preferred(paths, it -> FixedKey.of(read, it.index(), it.keys()), estimator),
+            Comparator.comparingDouble(Path::cost));
   }
 
   /// Whether `side` is this column of the table, and a value of type `value` has the column's key
