@@ -1,7 +1,10 @@
 package io.massifdb.planner.explain;
 
+import io.massifdb.expression.SqlException;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.datatype.TextFormat;
+import io.massifdb.expression.search.Configuration;
+import io.massifdb.expression.datatype.search.Configurations;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.Expression.And;
 import io.massifdb.expression.tree.Expression.ArrayConstructor;
@@ -24,11 +27,20 @@ import io.massifdb.expression.tree.Expression.RowConstructor;
 import io.massifdb.expression.tree.Expression.When;
 import io.massifdb.expression.tree.RoutineFunctions;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /// Expressions as SQL-like text, for EXPLAIN.
 final class ExpressionPrinter {
+  private static final EvaluationContext SHOWING_OIDS =
+      new EvaluationContext() {
+        @Override
+        public boolean showsOids() {
+          return true;
+        }
+      };
+
   private final List<String> columns;
 
   ExpressionPrinter(List<String> columns) {
@@ -88,11 +100,25 @@ final class ExpressionPrinter {
     if (value == null) {
       return "NULL::" + type.sqlName();
     }
-    String text = TextFormat.format(value, type, EvaluationContext.NONE);
+    String text = text(value, type);
     return switch (type.kind()) {
       case INT2, INT4, INT8, NUMERIC, BOOLEAN, FLOAT4, FLOAT8 -> text;
       default -> "'" + text.replace("'", "''") + "'::" + type.sqlName();
     };
+  }
+
+  /// A plan is printed without a catalog, so an object that is not built in appears as its oid.
+  private static String text(Object value, SqlType type) {
+    Configuration configuration =
+        type.kind() == TypeKind.REGCONFIG ? Configurations.find((Long) value) : null;
+    if (configuration != null) {
+      return configuration.name();
+    }
+    try {
+      return TextFormat.format(value, type, EvaluationContext.NONE);
+    } catch (SqlException _) {
+      return TextFormat.format(value, type, SHOWING_OIDS);
+    }
   }
 
   private String call(Call call) {
