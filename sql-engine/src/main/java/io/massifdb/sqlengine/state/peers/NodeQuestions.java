@@ -101,6 +101,11 @@ public final class NodeQuestions {
     return ask(others, topic, question, timeout, enough);
   }
 
+  /// The number of members, with this node.
+  public int nodes() {
+    return allNodes().size();
+  }
+
   private List<NodeId> allNodes() {
     List<NodeId> all = new ArrayList<>(members.get());
     if (!all.contains(transport.self())) {

@@ -2,7 +2,6 @@ package io.massifdb.sqlengine.state.statistics;
 
 import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.ddl.store.StatisticsKeys;
-import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.planner.statistics.Statistics;
@@ -156,8 +155,13 @@ public final class StatisticsStore {
     state(tableId).restartCounts();
   }
 
-  /// Returns the tables that have changed enough to be analysed again, in id order.
-  public List<Long> due() {
-    return Each.filter(trackedTables(), id -> state(id).isDue());
+  /// Returns the rows that this node's transactions have changed since the table's last analysis.
+  public long changes(long tableId) {
+    return state(tableId).changed();
+  }
+
+  /// Whether the table is to be analysed again after so many changes.
+  public boolean isDue(long tableId, long changes) {
+    return state(tableId).isDue(changes);
   }
 }

@@ -9,9 +9,6 @@ import org.jspecify.annotations.Nullable;
 /// A node's statistics of one table: its last analysis, and the rows that this node's sessions have
 /// written since. Thread-safe.
 final class TableState {
-  private static final long CHANGES_MIN = 500;
-  private static final double CHANGES_SHARE = 0.1;
-
   /// A table that grew by fewer rows is cheap to read by any plan.
   private static final long GROWTH_MIN = 250;
 
@@ -123,9 +120,13 @@ final class TableState {
     return uncommitted.get() > 0;
   }
 
-  /// Whether so much has changed that the table is to be analysed again.
-  boolean isDue() {
+  long changed() {
+    return changed.get();
+  }
+
+  /// Whether the table is to be analysed again after so many changes.
+  boolean isDue(long changes) {
     TableStatistics known = analyzed;
-    return changed.get() > CHANGES_MIN + CHANGES_SHARE * (known == null ? 0 : known.rows());
+    return AnalysisRule.isDue(changes, known == null ? 0 : known.rows());
   }
 }

@@ -11,6 +11,7 @@ import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.state.peers.NodeQuestions;
 import io.massifdb.sqlengine.state.statistics.StatisticsStore;
 import io.massifdb.systemcatalog.state.Counter;
+import io.massifdb.systemcatalog.state.Counts;
 import io.massifdb.systemcatalog.state.StatementCost;
 import io.massifdb.systemcatalog.state.StatisticsPort.FullText;
 import io.massifdb.systemcatalog.state.StatisticsPort.Statements;
@@ -99,6 +100,21 @@ public final class NodeUsage {
     var _ =
         questions.askOthers(
             UsageCodec.ANALYZED, UsageCodec.numbers(tableIds), TELLING_TIMEOUT, _ -> false);
+  }
+
+  int nodes() {
+    return questions.nodes();
+  }
+
+  /// Returns the summed counts of the other nodes that answer, for the relations of a database.
+  Counts ofOtherNodes(long databaseId) {
+    Counts counts = new Counts();
+    byte[] question = UsageCodec.numbers(List.of(databaseId));
+    questions
+        .askOthers(UsageCodec.RELATIONS, question, TELLING_TIMEOUT, _ -> false)
+        .byNode()
+        .forEach((_, answer) -> UsageCodec.addFigures(answer, counts));
+    return counts;
   }
 
   /// Marks tables as never analyzed on all nodes, after a TRUNCATE has committed. Does not throw.

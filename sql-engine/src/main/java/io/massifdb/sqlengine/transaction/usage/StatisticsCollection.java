@@ -1,16 +1,23 @@
 package io.massifdb.sqlengine.transaction.usage;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.task.PeriodicTask;
 import io.massifdb.sqlengine.state.plancache.PlanCache;
 import io.massifdb.sqlengine.state.plancache.StatementPlanner;
+import io.massifdb.sqlengine.state.statistics.AnalysisRule;
 import io.massifdb.sqlengine.state.statistics.StatisticsStore;
 import io.massifdb.sqlengine.state.statistics.TableSampler;
+import io.massifdb.systemcatalog.state.Counter;
+import io.massifdb.systemcatalog.state.Counts;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.slf4j.Logger;
@@ -19,7 +26,6 @@ import org.slf4j.LoggerFactory;
 /// Keeps statistics up to date in the background. Thread-safe.
 public final class StatisticsCollection {
   private static final Logger LOG = LoggerFactory.getLogger(StatisticsCollection.class);
-  private static final Duration INTERVAL = Duration.ofSeconds(30);
 
   /// Short, because a starting node plans without statistics until it has read them.
   private static final Duration FIRST = Duration.ofSeconds(1);
@@ -35,6 +41,9 @@ public final class StatisticsCollection {
 
   /// The tables that had statistics or counts but were not in the catalog, in the last round.
   private Set<Long> missing = Set.of();
+
+  /// This node's changes of each table at the last round.
+  private Map<Long, Long> changes = Map.of();
 
   public StatisticsCollection(
       CatalogStore catalog,
@@ -54,7 +63,7 @@ public final class StatisticsCollection {
         new PeriodicTask(
             "statistics",
             clock,
-            () -> known ? INTERVAL : FIRST,
+            () -> known ? AnalysisRule.INTERVAL : FIRST,
             this::round,
             e -> LOG.debug("statistics not refreshed", e));
   }
@@ -70,10 +79,39 @@ public final class StatisticsCollection {
   private void round() {
     store.refresh();
     known = true;
-    store.due().forEach(this::collect);
+    due().forEach(this::collect);
     usage.sweep();
     removeOrphans();
     plans.dropOutdated();
+  }
+
+  /// Returns the tables that have changed enough, in id order. A balancer spreads the changes over
+  /// the nodes. Some node then has at least its even share of them, and that one asks the others,
+  /// as long as it goes on writing.
+  private List<Long> due() {
+    Map<Long, Long> before = changes;
+    changes = new HashMap<>();
+    Map<Long, Counts> byDatabase = new HashMap<>();
+    List<Long> due = new ArrayList<>();
+    int nodes = usage.nodes();
+    for (long id : store.trackedTables()) {
+      long own = store.changes(id);
+      changes.put(id, own);
+      TableDescriptor table = catalog.latest().table(id).orElse(null);
+      if (table == null || !store.isDue(id, own * nodes)) {
+        continue;
+      }
+      long others =
+          store.isDue(id, own) || own == before.getOrDefault(id, 0L)
+              ? 0
+              : byDatabase
+                  .computeIfAbsent(table.databaseId(), usage::ofOtherNodes)
+                  .get(id, Counter.MODIFIED_SINCE_ANALYSIS);
+      if (store.isDue(id, own + others)) {
+        due.add(id);
+      }
+    }
+    return due;
   }
 
   /// A table must be missing in two rounds, since this node may not have seen a new table yet.
@@ -87,7 +125,8 @@ public final class StatisticsCollection {
   private void collect(long tableId) {
     CatalogSnapshot latest = catalog.latest();
     var table = latest.table(tableId);
-    if (table.isEmpty() || rounds.isClosed()) {
+    // Without changes, another node has analysed the table since it was found due.
+    if (table.isEmpty() || rounds.isClosed() || store.changes(tableId) == 0) {
       return;
     }
     store.put(tableId, sampler.sample(planner.indexedLayout(table.get(), latest), () -> {}));
