@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param text the statement with `$1`, `$2` ... where the literals stood, blanks and comments
 ///   shortened to one space
+/// @param sql the text as the parser takes it, with `CAST($1 AS DATE)` for `DATE $1`
 /// @param literals the values of the parameters, as they were written
-public record Fingerprint(String text, List<Literal> literals) {
+public record Fingerprint(String text, String sql, List<Literal> literals) {
   public Fingerprint {
     literals = List.copyOf(literals);
   }

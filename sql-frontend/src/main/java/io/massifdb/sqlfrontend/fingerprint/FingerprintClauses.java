@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.fingerprint;
 
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.value.NumberSpelling;
 import io.massifdb.sqlfrontend.fingerprint.Fingerprint.Kind;
 import io.massifdb.sqlfrontend.fingerprint.Fingerprint.Literal;
@@ -96,6 +97,17 @@ final class FingerprintClauses {
   private static final Set<String> ENDING =
       Set.of("and", "or", "where", "order", "limit", "offset", "returning", "on", "group", "for");
 
+  private static final Set<String> COMPARISONS = Set.of("=", "<>", "!=", "<", ">", "<=", ">=");
+
+  /// Operators that search for a typed value, and give no value that an index could store.
+  private static final Set<String> SEARCHES =
+      Set.of("=", "<>", "!=", "<", ">", "<=", ">=", "@>", "<@", "&&");
+
+  private static final Set<String> SIGNS = Set.of("+", "-");
+  private static final Set<String> QUANTIFIERS = Set.of("any", "all", "some");
+  private static final Set<String> CLOCKS =
+      Set.of("current_timestamp", "current_date", "localtimestamp");
+
   private enum Clause {
     NONE,
     SELECT_LIST,
@@ -108,7 +120,7 @@ final class FingerprintClauses {
   private enum Frame {
     QUERY,
     EXPRESSION,
-    /// A row of VALUES or the list of IN.
+    /// A row of VALUES, the list of IN, the operand of ANY or the elements of an array.
     LIST
   }
 
@@ -121,6 +133,14 @@ final class FingerprintClauses {
   private boolean comparing;
   private boolean conflictTarget;
 
+  /// The token after the last typed constant that became a parameter.
+  private int typedEnd = -1;
+
+  /// A literal that becomes a parameter.
+  ///
+  /// @param first the first token of the type that stands before it; else its own
+  private record Taken(int first, int token, Literal literal) {}
+
   FingerprintClauses(String sql, TokenList tokens) {
     this.sql = sql;
     this.tokens = tokens;
@@ -130,7 +150,7 @@ final class FingerprintClauses {
     for (int i = 0; i < tokens.count; i++) {
       String word = tokens.words[i];
       if (word != null) {
-        if (BEYOND.contains(word)) {
+        if (BEYOND.contains(word) && !TypedConstant.isZone(tokens, i)) {
           return null;
         }
         comparing |= COMPARING.contains(word);
@@ -138,10 +158,32 @@ final class FingerprintClauses {
     }
     clauses[0] = Clause.NONE;
     frames[0] = Frame.QUERY;
-    StringBuilder text = new StringBuilder(sql.length() + 8);
-    List<Literal> literals = new ArrayList<>();
+    List<Taken> taken = new ArrayList<>();
+    for (int i = 0; i < tokens.count; i++) {
+      Taken literal = literal(i);
+      if (literal != null) {
+        taken.add(literal);
+      }
+      if (!follow(i)) {
+        return null;
+      }
+    }
+    if (taken.isEmpty()) {
+      return null;
+    }
+    String text = text(taken, /* casts= */ false);
+    return new Fingerprint(
+        text,
+        Each.any(taken, it -> it.first() < it.token()) ? text(taken, /* casts= */ true) : text,
+        Each.map(taken, Taken::literal));
+  }
+
+  /// @param casts whether a type before a parameter becomes a cast
+  private String text(List<Taken> taken, boolean casts) {
+    StringBuilder text = new StringBuilder();
     // The text is copied in runs, which end at a literal or at a gap that is not one space.
     int copied = tokens.starts[0];
+    int next = 0;
     for (int i = 0; i < tokens.count; i++) {
       int start = tokens.starts[i];
       int gap = i == 0 ? start : tokens.ends[i - 1];
@@ -149,18 +191,21 @@ final class FingerprintClauses {
         text.append(sql, copied, gap).append(' ');
         copied = start;
       }
-      Literal literal = literal(i);
-      if (literal != null) {
-        literals.add(literal);
-        text.append(sql, copied, start).append('$').append(literals.size());
+      Taken literal = next < taken.size() ? taken.get(next) : null;
+      if (literal != null && i == (casts ? literal.first() : literal.token())) {
+        text.append(sql, copied, start);
+        next++;
+        if (i == literal.token()) {
+          text.append('$').append(next);
+        } else {
+          text.append("CAST($").append(next).append(" AS ");
+          text.append(sql, start, tokens.ends[literal.token() - 1]).append(')');
+          i = literal.token();
+        }
         copied = tokens.ends[i];
       }
-      if (!follow(i)) {
-        return null;
-      }
     }
-    text.append(sql, copied, tokens.ends[tokens.count - 1]);
-    return literals.isEmpty() ? null : new Fingerprint(text.toString(), literals);
+    return text.append(sql, copied, tokens.ends[tokens.count - 1]).toString();
   }
 
   // ---- tracking the current clause
@@ -177,11 +222,21 @@ final class FingerprintClauses {
     }
     switch (first(i)) {
       case '(' -> open(i);
-      case '[' -> push(Clause.NONE, Frame.EXPRESSION);
+      case '[' -> push(beginsArray(i) ? clauses[depth] : Clause.NONE, Frame.LIST);
       case ')', ']' -> depth--;
       default -> {}
     }
     return depth >= 0;
+  }
+
+  /// Whether the bracket is that of an `ARRAY[…]` whose elements may become parameters.
+  private boolean beginsArray(int i) {
+    return tokens.isWord(i - 1, "array")
+        && switch (clauses[depth]) {
+          case VALUES, SET -> true;
+          case CONDITION -> isSearchedFor(i - 1);
+          case NONE, SELECT_LIST, LIMIT -> false;
+        };
   }
 
   private char first(int i) {
@@ -195,12 +250,12 @@ final class FingerprintClauses {
       return;
     }
     String before = wordAt(i - 1);
-    if (before != null && TYPES.contains(before)) {
+    if (before != null && (TYPES.contains(before) || tokens.is(i - 2, "::"))) {
       push(Clause.NONE, Frame.EXPRESSION);
       return;
     }
     boolean list =
-        (before != null && before.equals("in"))
+        (before != null && (before.equals("in") || QUANTIFIERS.contains(before)))
             || (clauses[depth] == Clause.VALUES && frames[depth] == Frame.QUERY);
     push(clauses[depth], list ? Frame.LIST : Frame.EXPRESSION);
   }
@@ -251,9 +306,12 @@ final class FingerprintClauses {
 
   // ---- choosing the literals to replace
 
-  private @Nullable Literal literal(int i) {
+  private @Nullable Taken literal(int i) {
     return switch (tokens.kinds[i]) {
-      case INTEGER, DECIMAL -> number(i);
+      case INTEGER, DECIMAL -> {
+        Literal number = number(i);
+        yield number == null ? null : new Taken(i, i, number);
+      }
       case PLAIN_STRING -> string(i);
       default -> null;
     };
@@ -305,29 +363,78 @@ final class FingerprintClauses {
     };
   }
 
-  private @Nullable Literal string(int i) {
-    boolean possible =
-        switch (clauses[depth]) {
-          case NONE, SELECT_LIST, LIMIT -> false;
-          case CONDITION, VALUES, SET -> true;
-        };
-    return possible && isOperand(i) && endsOperand(i + 1)
-        ? new Literal(
-            Kind.STRING, sql.substring(tokens.starts[i] + 1, tokens.ends[i] - 1).replace("''", "'"))
-        : null;
+  private @Nullable Taken string(int i) {
+    TypedConstant typed = TypedConstant.around(tokens, i);
+    if (typed == null ? !isPlainValue(i) : !isValue(typed, i)) {
+      return null;
+    }
+    if (typed != null) {
+      typedEnd = typed.end();
+    }
+    String text = sql.substring(tokens.starts[i] + 1, tokens.ends[i] - 1).replace("''", "'");
+    return new Taken(
+        typed != null && typed.prefixed() ? typed.first() : i, i, new Literal(Kind.STRING, text));
+  }
+
+  private boolean isPlainValue(int i) {
+    return switch (clauses[depth]) {
+      case NONE, SELECT_LIST, LIMIT -> false;
+      case CONDITION, VALUES, SET -> isOperand(i, depth) && endsOperand(i + 1);
+    };
+  }
+
+  private boolean isValue(TypedConstant typed, int string) {
+    int first = typed.first();
+    int level = first < string && !typed.prefixed() ? depth - 1 : depth;
+    if (!TypedConstant.mayBegin(tokens, first)) {
+      return false;
+    }
+    return switch (clauses[level]) {
+      case NONE, LIMIT -> false;
+      case VALUES, SET -> true;
+      case SELECT_LIST ->
+          !comparing
+              && frames[level] == Frame.QUERY
+              && (tokens.is(first - 1, ",") || tokens.isWord(first - 1, "select"))
+              && endsValue(typed.end());
+      case CONDITION -> isCompared(typed, level);
+    };
+  }
+
+  /// The planner computes `DATE '…' - INTERVAL '…'` and estimates by the result, so such terms
+  /// stay. It cannot compute what depends on the time zone or the clock, so those may go.
+  private boolean isCompared(TypedConstant typed, int level) {
+    int first = typed.first();
+    if (tokens.isOperator(first - 1, SIGNS)) {
+      return typedEnd == first - 1
+          || tokens.isWord(first - 2, CLOCKS)
+          || (tokens.is(first - 2, ")") && tokens.is(first - 3, "("));
+    }
+    if (isOperand(first, level) || tokens.isOperator(first - 1, SEARCHES)) {
+      return endsValue(typed.end())
+          || (typed.type().equals("timestamptz") && tokens.isOperator(typed.end(), SIGNS));
+    }
+    return tokens.kinds[first - 1] != SqlScanner.Kind.OPERATOR
+        && (tokens.isOperator(typed.end(), SEARCHES) || tokens.isWord(typed.end(), "between"));
+  }
+
+  private boolean isSearchedFor(int i) {
+    return isOperand(i, depth) || tokens.isOperator(i - 1, SEARCHES);
+  }
+
+  private boolean endsValue(int next) {
+    return endsOperand(next) || tokens.kinds[next] == SqlScanner.Kind.WORD;
   }
 
   /// Beside a comparison, in a list of values, or one end of BETWEEN.
-  private boolean isOperand(int i) {
+  ///
+  /// @param level the depth at which the token stands
+  private boolean isOperand(int i, int level) {
     return switch (tokens.kinds[i - 1]) {
-      case PUNCTUATION -> beginsItem(i - 1) && frames[depth] == Frame.LIST;
-      case OPERATOR ->
-          switch (sql.substring(tokens.starts[i - 1], tokens.ends[i - 1])) {
-            case "=", "<>", "!=", "<", ">", "<=", ">=" -> true;
-            default -> false;
-          };
+      case PUNCTUATION -> beginsItem(i - 1) && frames[level] == Frame.LIST;
+      case OPERATOR -> tokens.isOperator(i - 1, COMPARISONS);
       case WORD ->
-          between[depth]
+          between[level]
               && (String.valueOf(tokens.words[i - 1]).equals("between")
                   || String.valueOf(tokens.words[i - 1]).equals("and"));
       default -> false;
@@ -335,7 +442,7 @@ final class FingerprintClauses {
   }
 
   private boolean beginsItem(int i) {
-    return first(i) == '(' || first(i) == ',';
+    return first(i) == '(' || first(i) == '[' || first(i) == ',';
   }
 
   private boolean endsOperand(int next) {
@@ -343,7 +450,7 @@ final class FingerprintClauses {
       return true;
     }
     return switch (tokens.kinds[next]) {
-      case PUNCTUATION -> first(next) == ')' || first(next) == ',';
+      case PUNCTUATION -> first(next) == ')' || first(next) == ']' || first(next) == ',';
       case WORD -> ENDING.contains(String.valueOf(tokens.words[next]));
       default -> false;
     };

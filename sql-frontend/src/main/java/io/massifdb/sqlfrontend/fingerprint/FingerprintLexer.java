@@ -21,12 +21,17 @@ import org.jspecify.annotations.Nullable;
 /// select list, RETURNING          yes       no; neither of both beside GROUP BY, DISTINCT, set
 ///                                           operations and windows, which compare expressions
 /// FROM, GROUP BY, ORDER BY ...    no        no: ordinals, arguments that decide types
-/// type modifiers, subscripts, typed strings, right sides of JSON operators: never
+/// type modifiers, subscripts, right sides of JSON operators: never
 /// ```
+///
+/// A string that names its type ([TypedConstant]) is taken anywhere in SET and VALUES, and as a
+/// whole item of a select list. In a condition it must be what is compared, since an index on an
+/// expression matches only with the expression's constants.
 public final class FingerprintLexer {
-  /// Longer texts are bulk loads: their constants are better kept as a table.
-  private static final int CHARACTERS_MAX = 4096;
+  /// A mapper's query names each column of its tables twice, which takes thousands of characters.
+  private static final int CHARACTERS_MAX = 32 << 10;
 
+  /// Texts with more are bulk loads: their constants are better kept as a table.
   private static final int LITERALS_MAX = 64;
 
   private static final Set<String> FIRST_WORDS = Set.of("select", "insert", "update", "delete");
@@ -42,7 +47,7 @@ public final class FingerprintLexer {
 
   private static @Nullable TokenList tokens(String sql) {
     SqlScanner scanner = new SqlScanner(sql);
-    TokenList tokens = new TokenList();
+    TokenList tokens = new TokenList(sql);
     int literals = 0;
     for (Kind kind = scanner.nextToken(); kind != Kind.END; kind = scanner.nextToken()) {
       int start = scanner.start();
@@ -95,11 +100,41 @@ public final class FingerprintLexer {
 
   /// The tokens of a statement as parallel arrays: no object for each.
   static final class TokenList {
+    private final String sql;
     int count;
     Kind[] kinds = new Kind[48];
     int[] starts = new int[48];
     int[] ends = new int[48];
     @Nullable String[] words = new String[48];
+
+    TokenList(String sql) {
+      this.sql = sql;
+    }
+
+    String text(int token) {
+      return sql.substring(starts[token], ends[token]);
+    }
+
+    /// Whether there is such a token, and it is this operator or punctuation.
+    boolean is(int token, String symbol) {
+      return token >= 0
+          && token < count
+          && ends[token] - starts[token] == symbol.length()
+          && sql.startsWith(symbol, starts[token]);
+    }
+
+    boolean isOperator(int token, Set<String> operators) {
+      return token < count && kinds[token] == Kind.OPERATOR && operators.contains(text(token));
+    }
+
+    boolean isWord(int token, String word) {
+      return token >= 0 && token < count && word.equals(words[token]);
+    }
+
+    boolean isWord(int token, Set<String> choices) {
+      String word = token >= 0 && token < count ? words[token] : null;
+      return word != null && choices.contains(word);
+    }
 
     void add(Kind kind, int start, int end, @Nullable String word) {
       if (count == kinds.length) {

@@ -47,17 +47,17 @@ class FingerprintLexerTest {
         "select a from t where cast(b as varchar(5)) = 'x'|select a from t where cast(b as"
             + " varchar(5)) = $1|STRING x",
         "select a from t where d > date '2020-01-01' and k = 1|select a from t where d > date"
-            + " '2020-01-01' and k = $1|INT4 1",
+            + " $1 and k = $2|STRING 2020-01-01, INT4 1",
         "select a from t where d > now() - interval '1 day' and k = 1|select a from t where d >"
-            + " now() - interval '1 day' and k = $1|INT4 1",
+            + " now() - interval $1 and k = $2|STRING 1 day, INT4 1",
         "select a from t where extract(year from d) = 2020|select a from t where extract(year from"
             + " d) = $1|INT4 2020",
         "select a from t where j -> 0 = '1' and k = 1|select a from t where j -> 0 = $1 and k ="
             + " $2|STRING 1, INT4 1",
         "select a from t where n like 'x%' and k = 1|select a from t where n like 'x%' and k ="
             + " $1|INT4 1",
-        "select a from t where n = 'x'::text and k = 1|select a from t where n = 'x'::text and k ="
-            + " $1|INT4 1",
+        "select a from t where n = 'x'::text and k = 1|select a from t where n = $1::text and k ="
+            + " $2|STRING x, INT4 1",
         "select a from generate_series(1, 3) as g(a) where a = 2|select a from generate_series(1,"
             + " 3) as g(a) where a = $1|INT4 2",
         "select a from t where b = (select max(b) from u where c = 4)|select a from t where b ="
@@ -70,6 +70,43 @@ class FingerprintLexerTest {
     assertThat(found.text()).isEqualTo(text);
     List<String> values = found.literals().stream().map(it -> it.kind() + " " + it.text()).toList();
     assertThat(String.join(", ", values)).isEqualTo(literals);
+  }
+
+  /// Each `'p'` becomes a parameter, and each `'k'` is kept.
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "update t set a = 'p'::timestamptz, b = 'p'::uuid, c = c || 'p'::jsonb where d = 'p'::bytea",
+        "update t set a = extract(epoch from 'p'::timestamp(3) with time zone - b)",
+        "update t set a = case when b then ('p')::s.\"Mood\" else cast('p' as int[]) end",
+        "insert into t values ('p'::vector(3), array['p'::date, 'p'], f('p'::varchar(5)))",
+        "insert into t select 'p'::uuid, 'p'::date as d, a -> 'k'::text from u",
+        "select from t where a in ('p'::uuid, cast('p' as uuid)) and 'p'::uuid = b",
+        "select from t where a between 'p'::date and date 'p' and b @> 'p'::jsonb",
+        "select from t where a = any('p'::int[]) and b = any(array['p', 'p']) and c && array['p']",
+        "select from t where a > 'p'::timestamptz - 'p'::interval",
+        "select from t where a < date 'k' - interval 'k' and b = 'p'",
+        "select from t where coalesce(a, 'k'::date) > 'p'::date and b + 'k'::interval < c",
+        "select from t where j #>> array['k', 'k'] = 'p' and j -> 'k'::text = 'p'::jsonb",
+        "select from t where oid = 'k'::pg_catalog.regclass and a = 'p'",
+        "update t set a = nextval('k'::regclass), b = interval 'k' day, c = 'p'",
+        "update t set a = 'k'::interval hour[], b = point 'k'::text, c = 'p'",
+        "select distinct 'k'::date from t where a = 'p' order by b <-> 'k'::vector",
+      })
+  void takesTypedConstantsThatAreValues(String sql) {
+    Fingerprint found = of(sql);
+    assertThat(found.text().replaceAll("\\$\\d+", "'p'")).isEqualTo(sql);
+    assertThat(found.text()).doesNotContain("'p'");
+  }
+
+  @Test
+  void aTypeBeforeItsStringBecomesACastForTheParser() {
+    Fingerprint found = of("update t set a = DATE 'x' , b =  timestamp with time zone  'y'");
+    assertThat(found.text())
+        .isEqualTo("update t set a = DATE $1 , b = timestamp with time zone $2");
+    assertThat(found.sql())
+        .isEqualTo(
+            "update t set a = CAST($1 AS DATE) , b = CAST($2 AS timestamp with time zone)");
   }
 
   @Test
@@ -97,6 +134,8 @@ class FingerprintLexerTest {
         "select a from t where n between'a'and'b'",
         "select a from t limit.5",
         "select a from t where id = 1)",
+        "select a from t where 'x'::",
+        "select a from t where cast('x' as",
         "select a from t as of system time '-1s' where id = 1",
         "select a from t where id = 2147483648",
         "",
@@ -117,7 +156,7 @@ class FingerprintLexerTest {
   void longTextsAndManyLiteralsAreLeftAlone() {
     assertThat(FingerprintLexer.of("select a from t where id in (" + "1,".repeat(70) + "1)"))
         .isNull();
-    assertThat(FingerprintLexer.of("select a from t where n = '" + "x".repeat(5000) + "'"))
+    assertThat(FingerprintLexer.of("select a from t where n = '" + "x".repeat(40_000) + "'"))
         .isNull();
   }
 }

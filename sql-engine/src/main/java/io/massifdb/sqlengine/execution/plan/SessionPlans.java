@@ -499,7 +499,7 @@ public final class SessionPlans {
     PlannedStatement chosen = known;
     if (known.variants().varies()) {
       PlanCache.Key key = key(shape);
-      chosen = variant(known, key, values, it -> plan(key, catalogView.catalog(), it));
+      chosen = variant(known, key, values, it -> plan(shape, key, it));
     }
     PlannedStatement plan = pruned(chosen, values);
     return locks.admit(plan) ? plan : null;
@@ -507,13 +507,16 @@ public final class SessionPlans {
 
   /// @param plan the plan of the text from which the shape was taken
   public void learn(Fingerprint shape, PlannedStatement plan) {
-    CatalogSnapshot catalog = catalogView.catalog();
     PlanCache.Key key = key(shape);
     planCache.learnShape(
         key,
         Each.map(shape.literals(), Fingerprint.Literal::text).hashCode(),
         plan,
-        () -> plan(key, catalog));
+        () -> plan(shape, key, RunValues.NONE));
+  }
+
+  private PlannedStatement plan(Fingerprint shape, PlanCache.Key key, RunValues values) {
+    return planTree(SqlParser.parseOne(shape.sql()), key, catalogView.catalog(), null, values);
   }
 
   private PlanCache.Key key(Fingerprint shape) {

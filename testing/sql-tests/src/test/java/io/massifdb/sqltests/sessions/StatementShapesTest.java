@@ -228,7 +228,7 @@ class StatementShapesTest {
   }
 
   /// Everything that a client sees of the statement.
-  private static String outcome(Connection connection, String sql) throws SQLException {
+  static String outcome(Connection connection, String sql) throws SQLException {
     StringBuilder seen = new StringBuilder();
     boolean done = false;
     try (Statement statement = connection.createStatement()) {
