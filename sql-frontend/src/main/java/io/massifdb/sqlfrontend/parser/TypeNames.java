@@ -101,6 +101,9 @@ final class TypeNames {
     if (type == null || (parts.size() == 1 && mayBeOfUser(in, word, type))) {
       return SqlType.named(parts);
     }
+    if (type.kind() == TypeKind.ANYARRAY) {
+      return SqlType.named(parts); // The binder accepts it in a cast, and nothing else finds it.
+    }
     if (type.kind().isPolymorphic()) {
       throw new SqlException(SqlState.UNDEFINED_OBJECT, "type \"" + name + "\" does not exist")
           .withPosition(in.position(word));

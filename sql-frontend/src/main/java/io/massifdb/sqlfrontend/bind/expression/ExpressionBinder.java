@@ -168,6 +168,9 @@ public final class ExpressionBinder {
   }
 
   private Value cast(Expr.Cast cast) {
+    if (AnyArrayCasts.isOne(cast)) {
+      return AnyArrayCasts.of(bind(cast.operand()), cast.position(), coercion());
+    }
     SqlType type = scope.resolve(cast.type(), cast.position());
     Value operand =
         switch (cast.operand()) {
