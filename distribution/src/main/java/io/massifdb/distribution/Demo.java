@@ -1,6 +1,7 @@
 package io.massifdb.distribution;
 
 import io.massifdb.distribution.demo.DemoCluster;
+import io.massifdb.expression.PostgresVersion;
 import io.massifdb.kvapi.Locality;
 import io.massifdb.server.command.IsolationOption;
 import io.massifdb.server.command.PostgresVersionOption;
@@ -9,6 +10,7 @@ import io.massifdb.server.embedded.EmbeddedCluster;
 import io.massifdb.server.memory.MemoryOptions;
 import io.massifdb.server.memory.MemoryPlan;
 import io.massifdb.server.memory.ProcessMemory;
+import io.massifdb.server.process.FirstSettings;
 import io.massifdb.server.seam.ProcessExit;
 import io.massifdb.server.security.encryption.KeySource;
 import io.massifdb.server.security.encryption.StoreEncryption;
@@ -88,7 +90,7 @@ public final class Demo implements Callable<Integer> {
   @Option(names = "--exercise", hidden = true)
   private int exerciseMillis;
 
-  private Demo() {}
+  Demo() {}
 
   /// Ends the process with 0, 1 (failed) or 2 (bad usage).
   public static void main(String[] arguments) {
@@ -135,9 +137,13 @@ public final class Demo implements Callable<Integer> {
       }
     }
     ProcessMemory budget = memory.budget(MemoryPlan.DEMO_PERCENT);
+    FirstSettings first =
+        new FirstSettings(
+            postgres.version().orElse(PostgresVersion.DEFAULT), isolation.level().orElse(null));
     try (DemoCluster demo =
-        DemoCluster.start(places, sqlPort, httpPort, rpcPort, data, keys, budget)) {
+        DemoCluster.start(places, sqlPort, httpPort, rpcPort, data, keys, budget, first)) {
       String url = demo.url();
+      // A kept cluster takes the options only by these statements.
       if (isolation.level().isPresent()) {
         execute(url, DefaultIsolation.statement(isolation.level().get()));
       }

@@ -13,6 +13,7 @@ import io.massifdb.server.embedded.FreePorts;
 import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.ProcessMemory;
 import io.massifdb.server.node.Node;
+import io.massifdb.server.process.FirstSettings;
 import io.massifdb.server.process.NodeProcess;
 import io.massifdb.server.seam.archive.DirectoryRules;
 import io.massifdb.server.security.Certificates;
@@ -107,7 +108,7 @@ public final class TestNodes implements AutoCloseable {
   public TestNodes found(String password) throws Exception {
     launchFounders();
     // Tests run the tools of PostgreSQL 15 against these nodes.
-    process(1).initialise(password, PostgresVersion.V15);
+    process(1).initialise(password, FirstSettings.of(PostgresVersion.V15));
     return awaitReady();
   }
 

@@ -281,9 +281,9 @@ public final class Membership {
   }
 
   /// As `massif init` at this node. Blocks.
-  public void initialiseHere(String password, String postgresVersion) {
+  public void initialiseHere(String password, String defaultIsolation, String postgresVersion) {
     try {
-      if (initialise(new ClusterRequest.Initialise(password, "", postgresVersion))
+      if (initialise(new ClusterRequest.Initialise(password, defaultIsolation, postgresVersion))
           instanceof ClusterReply.Refused(String message)) {
         throw new IllegalStateException(message);
       }

@@ -6,6 +6,7 @@ import io.massifdb.server.embedded.EmbeddedCluster;
 import io.massifdb.server.embedded.NodeFaults;
 import io.massifdb.server.memory.ProcessMemory;
 import io.massifdb.server.node.Node;
+import io.massifdb.server.process.FirstSettings;
 import io.massifdb.server.process.NodeProcess;
 import io.massifdb.server.security.encryption.KeySource;
 import java.nio.file.Path;
@@ -35,10 +36,19 @@ public final class DemoCluster implements DemoControls, AutoCloseable {
   /// Takes the arguments of [EmbeddedCluster#start].
   public static DemoCluster start(
       int nodes, int sqlPort, int httpPort, @Nullable Path data, ProcessMemory memory) {
-    return start(Locality.parseRoundRobin("", nodes), sqlPort, httpPort, 0, data, null, memory);
+    return start(
+        Locality.parseRoundRobin("", nodes),
+        sqlPort,
+        httpPort,
+        0,
+        data,
+        null,
+        memory,
+        FirstSettings.DEFAULT);
   }
 
-  /// The same with a locality for each node, the first node's RPC port or 0, and a store key.
+  /// The same with a locality for each node, the first node's RPC port or 0, a store key, and the
+  /// settings of a new cluster.
   public static DemoCluster start(
       List<Locality> nodes,
       int sqlPort,
@@ -46,9 +56,11 @@ public final class DemoCluster implements DemoControls, AutoCloseable {
       int rpcPort,
       @Nullable Path data,
       @Nullable KeySource storeKey,
-      ProcessMemory memory) {
+      ProcessMemory memory,
+      FirstSettings first) {
     DemoCluster demo =
-        new DemoCluster(new NodeFaults(nodes, sqlPort, httpPort, rpcPort, data, storeKey, memory));
+        new DemoCluster(
+            new NodeFaults(nodes, sqlPort, httpPort, rpcPort, data, storeKey, memory, first));
     demo.cluster().nodes().forEach(node -> node.console().offer(demo));
     return demo;
   }

@@ -7,6 +7,7 @@ import io.massifdb.cluster.rpc.HostAndPort;
 import io.massifdb.kvapi.Locality;
 import io.massifdb.server.embedded.FreePorts;
 import io.massifdb.server.memory.ProcessMemory;
+import io.massifdb.server.process.FirstSettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -25,7 +26,14 @@ class DemoPortsTest {
 
   private DemoCluster start(int rpcPort) {
     return DemoCluster.start(
-        Locality.parseRoundRobin("", 1), 0, 0, rpcPort, data, null, ProcessMemory.ofThisProcess());
+        Locality.parseRoundRobin("", 1),
+        0,
+        0,
+        rpcPort,
+        data,
+        null,
+        ProcessMemory.ofThisProcess(),
+        FirstSettings.DEFAULT);
   }
 
   private static int portOf(DemoCluster demo) {

@@ -3,6 +3,7 @@ package io.massifdb.distribution.manual;
 import static io.massifdb.distribution.manual.Page.code;
 import static io.massifdb.distribution.manual.Page.plain;
 
+import io.massifdb.sqlengine.state.settings.ServerSettings;
 import io.massifdb.sqlengine.state.settings.SessionSettings;
 import io.massifdb.sqlengine.state.settings.ShownSettings;
 import io.massifdb.systemcatalog.state.SystemState.Setting;
@@ -17,12 +18,15 @@ final class SettingReference {
     SessionSettings defaults = new SessionSettings();
     List<List<String>> effective = new ArrayList<>();
     List<List<String>> readOnly = new ArrayList<>();
+    List<String> off = new ArrayList<>();
     List<String> restricted = new ArrayList<>();
     List<String> ignored = new ArrayList<>();
     for (Setting setting : ShownSettings.all()) {
       String name = code(setting.name());
       String meaning = plain(setting.description());
-      if (setting.context().equals("internal")) {
+      if (meaning.equals(ServerSettings.OFF)) {
+        off.add(name);
+      } else if (!List.of("user", "superuser").contains(setting.context())) {
         readOnly.add(List.of(name, meaning));
       } else if (meaning.equals("No effect")) {
         ignored.add(name);
@@ -42,7 +46,15 @@ final class SettingReference {
             """)
         .table(List.of("setting", "type", "default", "meaning"), effective)
         .add("## Read-only")
+        .add(
+            """
+            `SET` of these fails with 55P02. Of PostgreSQL's other server settings, those that \
+            tune a part that MassifDB lacks, such as `checkpoint_timeout`, are unknown. So are \
+            paths, such as `data_directory`.
+            """)
         .table(List.of("setting", "meaning"), readOnly)
+        .add("These say that a feature of PostgreSQL is off:")
+        .add(String.join(", ", off))
         .add("## Restricted")
         .add("These accept [only the values](../sql/ignored.md#refused) that describe MassifDB.")
         .add(String.join(", ", restricted))

@@ -111,6 +111,7 @@ public record FixedKey(
   private boolean isPrefix(List<FixedKey> all) {
     return open
         || (!index.unique()
-            && Each.any(all, it -> it.open && it.index.unique() && it.columns.containsAll(columns)));
+            && Each.any(
+                all, it -> it.open && it.index.unique() && it.columns.containsAll(columns)));
   }
 }

@@ -12,6 +12,7 @@ import io.massifdb.server.configuration.TelemetrySettings;
 import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.ProcessMemory;
 import io.massifdb.server.node.Node;
+import io.massifdb.server.process.FirstSettings;
 import io.massifdb.server.process.NodeProcess;
 import io.massifdb.server.seam.archive.DirectoryRules;
 import io.massifdb.sqlengine.state.audit.AuditSettings;
@@ -64,13 +65,13 @@ public final class EmbeddedCluster implements AutoCloseable {
         0,
         data,
         memory,
-        PostgresVersion.V15,
+        FirstSettings.of(PostgresVersion.V15),
         (_, node) -> NodeProcess.start(node));
   }
 
   /// @param localities one for each node
   /// @param rpcPort as `sqlPort`, but 0 keeps the ports that `data` has
-  /// @param reported the version of PostgreSQL if the cluster is new
+  /// @param first takes effect if the cluster is new
   /// @param starter is given a node's place, counted from 0, and its configuration
   static EmbeddedCluster start(
       List<Locality> localities,
@@ -79,7 +80,7 @@ public final class EmbeddedCluster implements AutoCloseable {
       int rpcPort,
       @Nullable Path data,
       ProcessMemory memory,
-      PostgresVersion reported,
+      FirstSettings first,
       BiFunction<Integer, NodeConfiguration, NodeProcess> starter) {
     int count = localities.size();
     Path root = data == null ? temporaryDirectory() : data;
@@ -118,7 +119,7 @@ public final class EmbeddedCluster implements AutoCloseable {
                     TelemetrySettings.OFF,
                     DirectoryRules.ANYWHERE)));
       }
-      nodes.getFirst().initialise("", reported);
+      nodes.getFirst().initialise("", first);
       nodes.forEach(EmbeddedCluster::loadFirstCatalog);
       nodes.forEach(node -> node.ready().join());
       for (NodeProcess node : nodes) {

@@ -118,7 +118,7 @@ final class EmbeddedNode {
       beginServing =
           () -> {
             node.directory().serve(self.locality().zone());
-            sql.serve(node.services(), node.directory());
+            sql.serve(node.services(), node.directory(), storage.cacheBytes(), hasFileSystem);
             console.show(new Console.View(self, node, Objects.requireNonNull(sql.logins()), audit));
           };
     } catch (Exception | LinkageError e) {

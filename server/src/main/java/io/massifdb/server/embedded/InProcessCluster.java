@@ -78,13 +78,7 @@ final class InProcessCluster implements EmbeddedServer, ClusterControl {
           node.store().electFirstLeaders(InitialRanges.of(node.identity().founders()));
         }
       }
-      cluster.initialise(version == null ? PostgresVersion.DEFAULT : version);
-      if (version != null) {
-        cluster.requireVersion(version);
-      }
-      if (isolation != null) {
-        cluster.setDefaultIsolation(isolation);
-      }
+      cluster.initialise(isolation, version);
       started = true;
       return cluster;
     } finally {
@@ -109,7 +103,7 @@ final class InProcessCluster implements EmbeddedServer, ClusterControl {
     }
   }
 
-  private void initialise(PostgresVersion version) {
+  private void initialise(@Nullable String isolation, @Nullable PostgresVersion version) {
     OperationDeadline patience = new OperationDeadline("start the nodes", START);
     EmbeddedNode first = runs.getFirst();
     Node node = first.node();
@@ -121,8 +115,17 @@ final class InProcessCluster implements EmbeddedServer, ClusterControl {
                 node.catalog(),
                 node.transactions(),
                 null,
-                version,
+                version == null ? PostgresVersion.DEFAULT : version,
                 node.version()::activateNewest));
+    // This comes before the nodes serve, since a client may be waiting at a node's port.
+    if (version != null) {
+      first.repeat(patience, node.catalog()::refresh);
+      requireVersion(version);
+    }
+    if (isolation != null) {
+      first.repeat(
+          patience, () -> node.storedSettings().set(DefaultIsolation.SETTING.name(), isolation));
+    }
     runs.forEach(run -> run.awaitServing(patience));
     first.repeat(patience, () -> CatalogMigration.run(node));
   }
@@ -135,14 +138,6 @@ final class InProcessCluster implements EmbeddedServer, ClusterControl {
           "the folder has postgresqlVersion=%s; to change it, run %s"
               .formatted(present, asked.statement()));
     }
-  }
-
-  private void setDefaultIsolation(String level) {
-    OperationDeadline patience = new OperationDeadline("set the default isolation level");
-    EmbeddedNode first = runs.getFirst();
-    first.repeat(
-        patience, () -> first.node().storedSettings().set(DefaultIsolation.SETTING.name(), level));
-    runs.forEach(run -> run.repeat(patience, run.node().storedSettings()::reload));
   }
 
   // ---- connections

@@ -1,10 +1,10 @@
 package io.massifdb.server.embedded;
 
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.kvapi.Locality;
 import io.massifdb.server.embedded.network.NodeNetworkFaults;
 import io.massifdb.server.memory.ProcessMemory;
 import io.massifdb.server.node.Node;
+import io.massifdb.server.process.FirstSettings;
 import io.massifdb.server.process.NodeProcess;
 import io.massifdb.server.security.encryption.KeySource;
 import java.nio.file.Path;
@@ -53,7 +53,8 @@ public final class NodeFaults implements AutoCloseable {
       int rpcPort,
       @Nullable Path data,
       @Nullable KeySource storeKey,
-      ProcessMemory memory) {
+      ProcessMemory memory,
+      FirstSettings first) {
     int count = localities.size();
     List<NodeNetworkFaults> made = Stream.generate(NodeNetworkFaults::new).limit(count).toList();
     cables = made;
@@ -65,7 +66,7 @@ public final class NodeFaults implements AutoCloseable {
             rpcPort,
             data,
             memory,
-            PostgresVersion.DEFAULT,
+            first,
             (place, configuration) ->
                 NodeProcess.startBehind(made.get(place), configuration.withStoreKey(storeKey)));
     states = new AtomicReferenceArray<>(count);

@@ -541,12 +541,7 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
         new Quoted(database));
     discovery = Discovery.of(parameters, started(server.directory()), services().clock());
     audit = opened.auditTo(server.audit(), client.getAddress().getHostAddress());
-    opened.fixSettings(
-        Map.of(
-            "max_connections",
-            String.valueOf(server.settings().maxConnections()),
-            "ssl",
-            offersTls() ? "on" : "off"));
+    opened.fixSettings(server.shownSettings());
     // A client in this process has no port, like one on a Unix socket of PostgreSQL.
     if (client.getPort() != 0) {
       opened.connectedBy(

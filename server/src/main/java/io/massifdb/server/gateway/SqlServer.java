@@ -20,6 +20,7 @@ import io.netty.channel.DefaultEventLoop;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,6 +34,9 @@ import org.jspecify.annotations.Nullable;
     "FutureReturnValueIgnored") // Netty's futures end in listeners or in channel closing
 public final class SqlServer implements AutoCloseable {
   private static final Duration GRACE = Duration.ofSeconds(3);
+
+  /// The unit of `shared_buffers`.
+  private static final int PAGE_BYTES = 8192;
 
   private final boolean trust;
   private final @Nullable TlsSource tls;
@@ -51,6 +55,7 @@ public final class SqlServer implements AutoCloseable {
   private volatile @Nullable NodeDirectory directory;
   private volatile Supplier<String> starting =
       () -> "the cluster is not initialised or still starting";
+  private volatile Map<String, String> shownSettings = Map.of();
   private volatile boolean draining;
   private volatile boolean driversMayMove = true;
   private volatile CompletableFuture<Void> released = CompletableFuture.completedFuture(null);
@@ -142,7 +147,23 @@ public final class SqlServer implements AutoCloseable {
   }
 
   /// Clients are served from now on.
-  public void serve(SqlServices running, NodeDirectory nodes) {
+  ///
+  /// @param cacheBytes the size of the node's block cache
+  /// @param durable whether the node syncs its commits to a disk
+  public void serve(SqlServices running, NodeDirectory nodes, long cacheBytes, boolean durable) {
+    InetSocketAddress bound = listener == null ? null : (InetSocketAddress) listener.localAddress();
+    shownSettings =
+        Map.of(
+            "port", String.valueOf(bound == null ? 0 : bound.getPort()),
+            "listen_addresses", bound == null ? "" : bound.getAddress().getHostAddress(),
+            "max_connections", String.valueOf(settings.maxConnections()),
+            "max_wal_senders", String.valueOf(settings.maxConnections()),
+            "superuser_reserved_connections", String.valueOf(LoginSettings.RESERVED_CONNECTIONS),
+            "authentication_timeout",
+                String.valueOf(Math.ceilDiv(settings.timeout().toMillis(), 1000)),
+            "ssl", tls == null ? "off" : "on",
+            "shared_buffers", String.valueOf(cacheBytes / PAGE_BYTES),
+            "fsync", durable ? "on" : "off");
     Logins gate = new Logins(running.catalog(), running.clock(), random, settings, audit);
     if (!trust) {
       gate.prepare();
@@ -150,6 +171,11 @@ public final class SqlServer implements AutoCloseable {
     directory = nodes;
     services = running;
     logins = gate;
+  }
+
+  /// This node's values of PostgreSQL's server settings.
+  Map<String, String> shownSettings() {
+    return shownSettings;
   }
 
   /// Null until clients are served.

@@ -21,7 +21,6 @@ import io.massifdb.cluster.rpc.NettyTransport;
 import io.massifdb.cluster.rpc.TransportConfiguration;
 import io.massifdb.cluster.settings.MemberSettings;
 import io.massifdb.cluster.version.StoreFormat;
-import io.massifdb.expression.PostgresVersion;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.encryption.EncryptedDisk;
@@ -363,7 +362,11 @@ public final class NodeProcess implements AutoCloseable {
       member.awaitReady();
       member.awaitSettings();
       CatalogMigration.await(member, member.services().clock(), () -> closed);
-      sql.serve(member.services(), member.directory());
+      sql.serve(
+          member.services(),
+          member.directory(),
+          configuration.memory().cacheBytes(),
+          /* durable= */ true);
       NodeDescriptor numbered = numbered(identity.self());
       console.show(new Console.View(numbered, member, Objects.requireNonNull(sql.logins()), audit));
       LOG.info("serving SQL: node={}", identity.self());
@@ -640,12 +643,13 @@ public final class NodeProcess implements AutoCloseable {
 
   /// Initialises the cluster through this node, as `massif init` does. Blocks.
   public void initialise(String password) {
-    initialise(password, PostgresVersion.DEFAULT);
+    initialise(password, FirstSettings.DEFAULT);
   }
 
-  /// @param version has no effect on a cluster that was initialised before
-  public void initialise(String password, PostgresVersion version) {
-    membership.initialiseHere(password, version.toString());
+  /// @param first has no effect on a cluster that was initialised before
+  public void initialise(String password, FirstSettings first) {
+    membership.initialiseHere(
+        password, Objects.requireNonNullElse(first.isolation(), ""), first.version().toString());
   }
 
   /// Drains and stops. Open transactions get a short grace; what was acknowledged stays.

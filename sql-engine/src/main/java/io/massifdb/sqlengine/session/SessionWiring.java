@@ -33,7 +33,6 @@ import io.massifdb.sqlengine.session.resources.StateReports;
 import io.massifdb.sqlengine.session.services.SqlServices;
 import io.massifdb.sqlengine.state.activity.ShownActivity;
 import io.massifdb.sqlengine.state.authorization.ErrorDetails;
-import io.massifdb.sqlengine.state.prepared.PreparedTransactions;
 import io.massifdb.sqlengine.state.settings.Interruption;
 import io.massifdb.sqlengine.state.settings.SessionSettings;
 import io.massifdb.sqlengine.state.settings.Timeouts;
@@ -138,7 +137,7 @@ final class SessionWiring {
             round,
             session.user());
     timeouts = new Timeouts(settings);
-    settings.askForMaxPrepared(() -> services.settings().get(PreparedTransactions.MAX));
+    settings.showCluster(services.settings());
     resources =
         new SessionResources(
             session, services, writer, transaction, processId, round, statements, portals);

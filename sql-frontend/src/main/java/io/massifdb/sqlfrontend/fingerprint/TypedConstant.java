@@ -6,7 +6,8 @@ import io.massifdb.sqlfrontend.lexer.SqlScanner.Kind;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The tokens of a string that names its type: `'…'::t`, `('…')::t`, `CAST('…' AS t)` or `DATE '…'`.
+/// The tokens of a string that names its type: `'…'::t`, `('…')::t`, `CAST('…' AS t)` or `DATE
+/// '…'`.
 ///
 /// @param first the first token
 /// @param end the token after the last

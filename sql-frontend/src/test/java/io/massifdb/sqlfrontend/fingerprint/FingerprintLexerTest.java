@@ -76,7 +76,8 @@ class FingerprintLexerTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "update t set a = 'p'::timestamptz, b = 'p'::uuid, c = c || 'p'::jsonb where d = 'p'::bytea",
+        "update t set a = 'p'::timestamptz, b = 'p'::uuid, c = c || 'p'::jsonb where d ="
+            + " 'p'::bytea",
         "update t set a = extract(epoch from 'p'::timestamp(3) with time zone - b)",
         "update t set a = case when b then ('p')::s.\"Mood\" else cast('p' as int[]) end",
         "insert into t values ('p'::vector(3), array['p'::date, 'p'], f('p'::varchar(5)))",
@@ -105,8 +106,7 @@ class FingerprintLexerTest {
     assertThat(found.text())
         .isEqualTo("update t set a = DATE $1 , b = timestamp with time zone $2");
     assertThat(found.sql())
-        .isEqualTo(
-            "update t set a = CAST($1 AS DATE) , b = CAST($2 AS timestamp with time zone)");
+        .isEqualTo("update t set a = CAST($1 AS DATE) , b = CAST($2 AS timestamp with time zone)");
   }
 
   @Test

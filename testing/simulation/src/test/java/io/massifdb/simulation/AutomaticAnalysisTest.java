@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 class AutomaticAnalysisTest {
   private static final Duration ROUND = Duration.ofSeconds(32);
   private static final String KNOWN_ROWS =
-      "SELECT reltuples::int FROM pg_class WHERE relname IN ('by_one', 'by_all') ORDER BY relname DESC";
+      "SELECT reltuples::int FROM pg_class WHERE relname IN ('by_one', 'by_all') ORDER BY relname"
+          + " DESC";
 
   private final ThreeSessions s = new ThreeSessions(new ScriptedCluster(3, NodeSettings.DEFAULT));
 

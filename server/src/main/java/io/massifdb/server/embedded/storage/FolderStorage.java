@@ -27,10 +27,12 @@ public final class FolderStorage implements NodeStorage {
   private final Path data;
   private final Disk disk;
   private final Engine engine;
+  private final long cacheBytes;
 
   /// Opens or creates the directory; RocksDB's lock keeps a second user out.
   public FolderStorage(Path data, RocksSettings settings) throws IOException {
     this.data = data;
+    this.cacheBytes = settings.cacheBytes();
     PrivateDirectory.prepare(data);
     this.disk = new FileDisk(data.toAbsolutePath());
     StoreFormat format = new StoreFormat(disk, data.toString());
@@ -53,6 +55,11 @@ public final class FolderStorage implements NodeStorage {
   @Override
   public Engine engine() {
     return engine;
+  }
+
+  @Override
+  public long cacheBytes() {
+    return cacheBytes;
   }
 
   @Override

@@ -12,6 +12,9 @@ public interface NodeStorage extends AutoCloseable {
 
   Engine engine();
 
+  /// The size of the engine's block cache; 0 for an engine that begins on the heap.
+  long cacheBytes();
+
   /// For one run of the node, which closes it.
   AuditLog openAuditLog(Clock clock) throws IOException;
 

@@ -29,6 +29,11 @@ public final class ScratchStorage implements NodeStorage {
   }
 
   @Override
+  public long cacheBytes() {
+    return 0;
+  }
+
+  @Override
   public AuditLog openAuditLog(Clock clock) {
     return AuditLog.OFF;
   }

@@ -10,6 +10,7 @@ import io.massifdb.expression.datetime.DateStyle;
 import io.massifdb.expression.datetime.IntervalStyle;
 import io.massifdb.expression.ignored.PostgresSetting;
 import io.massifdb.expression.text.Quoting;
+import io.massifdb.kvapi.settings.ClusterSettings;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -34,7 +36,7 @@ public final class SessionSettings {
   private UnaryOperator<String> searchConfigurations = UnaryOperator.identity();
   private Supplier<PostgresVersion> clusterVersion = () -> PostgresVersion.DEFAULT;
   private PostgresVersion postgresVersion = PostgresVersion.DEFAULT;
-  private Supplier<Long> maxPrepared = () -> 0L;
+  private ClusterSettings cluster = new ClusterSettings(List.of());
   private long version;
   private long committedVersion;
   private TextStyle textStyle = TextStyle.DEFAULT;
@@ -91,8 +93,14 @@ public final class SessionSettings {
     if (definition.kind() != SettingDefinition.Kind.FIXED) {
       return definition.defaultValue();
     }
+    ServerSetting server = definition.server();
+    if (server != null) {
+      return Optional.ofNullable(server.clusterSetting())
+          .flatMap(cluster::named)
+          .map(it -> cluster.get(it).toString())
+          .orElseGet(() -> startup.getOrDefault(definition.key(), server.value()));
+    }
     return switch (definition.key()) {
-      case SettingDefinition.MAX_PREPARED -> maxPrepared.get().toString();
       case "server_version" -> postgresVersion().release();
       case "server_version_num" -> Integer.toString(postgresVersion().number());
       default -> definition.defaultValue();
@@ -105,8 +113,9 @@ public final class SessionSettings {
     postgresVersion = current.get();
   }
 
-  public void askForMaxPrepared(Supplier<Long> current) {
-    maxPrepared = current;
+  /// Sets the cluster's settings, which some read-only settings show.
+  public void showCluster(ClusterSettings settings) {
+    cluster = settings;
   }
 
   /// Called between transactions. A client that is told of a new version, as libpq and PgJDBC are,
@@ -130,6 +139,10 @@ public final class SessionSettings {
     SettingDefinition definition = definition(name);
     if (definition != null && definition.kind() == SettingDefinition.Kind.POSTGRES) {
       return definition.postgres().show(value);
+    }
+    ServerSetting server = definition == null ? null : definition.server();
+    if (server != null) {
+      return server.show(value);
     }
     String unit = definition == null ? null : definition.unit();
     return unit == null || value.equals("0") ? value : withUnit(Long.parseLong(value), unit);
@@ -172,6 +185,10 @@ public final class SessionSettings {
   /// Refuses an unknown setting, and one that the current user may not change.
   public void requireSettable(String name) {
     SettingDefinition.requireKnown(name);
+    SettingDefinition definition = definition(name);
+    if (definition != null && definition.kind() == SettingDefinition.Kind.FIXED) {
+      throw definition.fixedContext().refusal(definition.name());
+    }
     PostgresSetting.requirePermission(name, superuser);
   }
 

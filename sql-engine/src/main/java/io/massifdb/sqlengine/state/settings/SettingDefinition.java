@@ -111,11 +111,16 @@ public record SettingDefinition(
     fixed("block_size", "8192", false, "Kept for clients that ask");
     fixed("lc_collate", "C", false, "The database's datcollate");
     fixed("lc_ctype", "C.UTF-8", false, "The database's datctype");
-    fixed("wal_level", "logical", false, "Changes can always be streamed");
     fixed("data_directory_mode", "0700", false, "Kept for clients that ask");
-    fixed("max_connections", "1000", false, "Most connections of a node");
-    fixed(MAX_PREPARED, "1000", false, "Shows the cluster setting sql.max_prepared_transactions");
-    fixed("ssl", "off", false, "Whether TLS is on");
+    for (ServerSetting setting : ServerSettings.all()) {
+      define(
+          setting.name(),
+          Kind.FIXED,
+          setting.value(),
+          false,
+          setting.unit(),
+          setting.description());
+    }
     define("client_encoding", Kind.ENCODING, "UTF8", true, null, "Encoding of the client");
     define("DateStyle", Kind.DATE_STYLE, "ISO, MDY", true, null, "Form of dates");
     define("IntervalStyle", Kind.INTERVAL_STYLE, "postgres", true, null, "Form of intervals");
@@ -455,7 +460,22 @@ public record SettingDefinition(
     return Objects.requireNonNull(PostgresSetting.find(name));
   }
 
+  /// Null unless it is one of PostgreSQL's server.
+  @Nullable ServerSetting server() {
+    return kind == Kind.FIXED ? ServerSettings.find(key) : null;
+  }
+
+  /// For the kind [Kind#FIXED].
+  ServerSetting.Context fixedContext() {
+    ServerSetting server = server();
+    return server == null ? ServerSetting.Context.INTERNAL : server.context();
+  }
+
   String shownType() {
+    ServerSetting server = server();
+    if (server != null) {
+      return server.type();
+    }
     return kind == Kind.POSTGRES ? postgres().type() : kind.shownType;
   }
 
@@ -496,9 +516,7 @@ public record SettingDefinition(
       case INTERVAL_STYLE -> intervalStyle(value);
       case ISOLATION ->
           oneOf(value, "serializable", "repeatable read", "read committed", "read uncommitted");
-      case FIXED ->
-          throw new SqlException(
-              SqlState.CANT_CHANGE_RUNTIME_PARAM, "parameter \"" + name + "\" cannot be changed");
+      case FIXED -> throw fixedContext().refusal(name);
     };
   }
 

@@ -30,7 +30,7 @@ public final class ShownSettings {
 
   private static String context(SettingDefinition definition) {
     if (definition.kind() == SettingDefinition.Kind.FIXED) {
-      return "internal";
+      return definition.fixedContext().shown;
     }
     return PostgresSetting.needsSuperuser(definition.name()) ? "superuser" : "user";
   }

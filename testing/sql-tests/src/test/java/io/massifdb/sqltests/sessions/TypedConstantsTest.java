@@ -191,7 +191,12 @@ class TypedConstantsTest {
         for (int i = 1; i <= 5; i++) {
           run(c, query + line.substring(index.length() + 1).replace("#", "" + i));
         }
-        assertThat(rows(c, "SELECT plan FROM massif_internal.massif_statements WHERE query LIKE '" + query + "%'"))
+        assertThat(
+                rows(
+                    c,
+                    "SELECT plan FROM massif_internal.massif_statements WHERE query LIKE '"
+                        + query
+                        + "%'"))
             .singleElement()
             .asString()
             .contains("using " + index, "$");
