@@ -10,6 +10,7 @@ import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Inheritance;
 import io.massifdb.catalog.descriptor.Installations;
 import io.massifdb.catalog.descriptor.LanguagePrivileges;
 import io.massifdb.catalog.descriptor.ObjectComments;
@@ -141,6 +142,7 @@ final class LegacyDescriptors {
         TableReplication.NONE,
         ZoneConfiguration.INHERITED,
         Partitioning.NONE,
+        Inheritance.NONE,
         Declarations.NONE,
         RowRewrites.NONE,
         Tenancy.NONE,
@@ -233,7 +235,8 @@ final class LegacyDescriptors {
         requiredText(in),
         list(DataInputStream::readInt, in),
         in.readBoolean(),
-        true);
+        true,
+        /* noInherit= */ false);
   }
 
   private static ForeignKey readForeignKey(DataInputStream in) throws IOException {

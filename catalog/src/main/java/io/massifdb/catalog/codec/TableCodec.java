@@ -8,6 +8,7 @@ import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.IndexMethod;
+import io.massifdb.catalog.descriptor.Inheritance;
 import io.massifdb.catalog.descriptor.NotNullConstraint;
 import io.massifdb.catalog.descriptor.OptionList;
 import io.massifdb.catalog.descriptor.Owner;
@@ -31,6 +32,7 @@ import io.massifdb.catalog.proto.CatalogProto.State;
 import io.massifdb.catalog.proto.CatalogProto.Stored;
 import io.massifdb.catalog.proto.CatalogProto.Table;
 import java.util.Optional;
+import java.util.Set;
 
 /// The part of [DescriptorCodec] about tables and views.
 final class TableCodec {
@@ -74,6 +76,9 @@ final class TableCodec {
     }
     if (!table.partitioning().equals(Partitioning.NONE)) {
       message.setPartitions(PartitioningCodec.encode(table.partitioning()));
+    }
+    if (!table.inheritance().equals(Inheritance.NONE)) {
+      message.setInheritance(encodeInheritance(table.inheritance()));
     }
     if (!properties.zone().isInherited()) {
       message.setZone(ZoneCodec.encode(properties.zone()));
@@ -121,6 +126,7 @@ final class TableCodec {
             ReplicationCodec.decode(table.getReplication()),
             ZoneCodec.decode(table.getZone()),
             PartitioningCodec.decode(table.getPartitions()),
+            decodeInheritance(table.getInheritance()),
             DeclarationCodec.decode(table),
             new RowRewrites(table.getTruncations(), table.getConvertedColumnIdsList()),
             new Tenancy(
@@ -135,6 +141,25 @@ final class TableCodec {
             table.getCollationVersion().isEmpty()
                 ? TableProperties.FIRST_ICU
                 : table.getCollationVersion()));
+  }
+
+  private static Table.Inheritance encodeInheritance(Inheritance inheritance) {
+    return Table.Inheritance.newBuilder()
+        .addAllParentIds(inheritance.parentIds())
+        .addAllChildIds(inheritance.childIds())
+        .addAllColumns(inheritance.columns())
+        .addAllChecks(inheritance.checks())
+        .addAllNotNullColumns(inheritance.notNulls())
+        .build();
+  }
+
+  private static Inheritance decodeInheritance(Table.Inheritance inheritance) {
+    return new Inheritance(
+        inheritance.getParentIdsList(),
+        inheritance.getChildIdsList(),
+        Set.copyOf(inheritance.getColumnsList()),
+        Set.copyOf(inheritance.getChecksList()),
+        Set.copyOf(inheritance.getNotNullColumnsList()));
   }
 
   private static Column encodeColumn(ColumnDescriptor column) {
@@ -270,6 +295,7 @@ final class TableCodec {
         .addAllColumnIds(check.columnIds())
         .setValidated(check.validated())
         .setNotEnforced(!check.enforced())
+        .setNoInherit(check.noInherit())
         .build();
   }
 
@@ -279,7 +305,8 @@ final class TableCodec {
         check.getExpressionSql(),
         check.getColumnIdsList(),
         check.getValidated(),
-        !check.getNotEnforced());
+        !check.getNotEnforced(),
+        check.getNoInherit());
   }
 
   private static Reference encodeForeignKey(ForeignKey key) {

@@ -10,14 +10,16 @@ import java.util.function.Consumer;
 /// @param columnIds the columns that the expression reads
 /// @param validated false for NOT VALID: rows that were there before may violate it
 /// @param enforced false for NOT ENFORCED: any row may violate it, so it is not validated either
+/// @param noInherit NO INHERIT: the tables that inherit from this one do not get it
 public record CheckConstraint(
     String name,
     String expressionSql,
     List<Integer> columnIds,
     boolean validated,
-    boolean enforced) {
+    boolean enforced,
+    boolean noInherit) {
   public CheckConstraint(String name, String expressionSql, List<Integer> columnIds) {
-    this(name, expressionSql, columnIds, true, true);
+    this(name, expressionSql, columnIds, true, true, false);
   }
 
   public CheckConstraint {
@@ -39,8 +41,12 @@ public record CheckConstraint(
     return edit(copy -> copy.enforced = newEnforced);
   }
 
+  public CheckConstraint withNoInherit(boolean newNoInherit) {
+    return edit(copy -> copy.noInherit = newNoInherit);
+  }
+
   public CheckConstraint withExpression(String sql, List<Integer> readColumnIds) {
-    return new CheckConstraint(name, sql, readColumnIds, validated, enforced);
+    return new CheckConstraint(name, sql, readColumnIds, validated, enforced, noInherit);
   }
 
   private CheckConstraint edit(Consumer<Builder> change) {
@@ -53,9 +59,10 @@ public record CheckConstraint(
     String name = name();
     boolean validated = validated();
     boolean enforced = enforced();
+    boolean noInherit = noInherit();
 
     CheckConstraint build() {
-      return new CheckConstraint(name, expressionSql, columnIds, validated, enforced);
+      return new CheckConstraint(name, expressionSql, columnIds, validated, enforced, noInherit);
     }
   }
 }

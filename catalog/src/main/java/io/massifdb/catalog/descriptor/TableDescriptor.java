@@ -165,6 +165,7 @@ public record TableDescriptor(
         && triggers().equals(other.triggers())
         && foreignKeys.equals(other.foreignKeys)
         && readsLocally() == other.readsLocally()
+        && inheritance().childIds().equals(other.inheritance().childIds())
         && partitioning().routesAs(other.partitioning());
   }
 
@@ -498,6 +499,25 @@ public record TableDescriptor(
   /// Whether the rows are stored in partitions, in which case the table's own indexes are empty.
   public boolean isPartitioned() {
     return partitioning().strategy() != null;
+  }
+
+  public Inheritance inheritance() {
+    return properties.inheritance();
+  }
+
+  public TableDescriptor inheriting(UnaryOperator<Inheritance> change) {
+    return withProperties(properties.withInheritance(change.apply(inheritance())));
+  }
+
+  /// Whether this is no stored descriptor, but stands in a statement for a table together with
+  /// those that inherit from it.
+  public boolean spansHeirs() {
+    return inheritance().hasChildren() && column(Partitioning.TABLE_OID).isPresent();
+  }
+
+  /// Whether a statement finds the rows in several tables, which are called its leaves.
+  public boolean hasLeaves() {
+    return isPartitioned() || spansHeirs();
   }
 
   public boolean isPartition() {

@@ -28,6 +28,7 @@ public record TableProperties(
     TableReplication replication,
     ZoneConfiguration zone,
     Partitioning partitioning,
+    Inheritance inheritance,
     Declarations declarations,
     RowRewrites rewrites,
     Tenancy tenancy,
@@ -49,6 +50,7 @@ public record TableProperties(
           TableReplication.NONE,
           ZoneConfiguration.INHERITED,
           Partitioning.NONE,
+          Inheritance.NONE,
           Declarations.NONE,
           RowRewrites.NONE,
           Tenancy.NONE,
@@ -150,6 +152,10 @@ public record TableProperties(
     return edit(copy -> copy.partitioning = newPartitioning);
   }
 
+  TableProperties withInheritance(Inheritance newInheritance) {
+    return edit(copy -> copy.inheritance = newInheritance);
+  }
+
   public TableProperties withZone(ZoneConfiguration newZone) {
     return edit(copy -> copy.zone = newZone);
   }
@@ -175,6 +181,7 @@ public record TableProperties(
     TableReplication replication = replication();
     ZoneConfiguration zone = zone();
     Partitioning partitioning = partitioning();
+    Inheritance inheritance = inheritance();
     Declarations declarations = declarations();
     RowRewrites rewrites = rewrites();
     Tenancy tenancy = tenancy();
@@ -193,6 +200,7 @@ public record TableProperties(
           replication,
           zone,
           partitioning,
+          inheritance,
           declarations,
           rewrites,
           tenancy,

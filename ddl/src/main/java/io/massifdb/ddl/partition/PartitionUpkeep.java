@@ -167,7 +167,8 @@ public final class PartitionUpkeep {
               text,
               StoredText.ownColumns(text),
               check.validated() || (present != null && present.validated()),
-              check.enforced() || (present != null && present.enforced())));
+              check.enforced() || (present != null && present.enforced()),
+              /* noInherit= */ false));
     }
     return NotNullConstraints.inherited(
         table.withChecks(List.copyOf(checks.values())), old, ancestor, context);
@@ -177,6 +178,11 @@ public final class PartitionUpkeep {
       TableDescriptor table, TableDescriptor old, CatalogSnapshot catalog) {
     if (table.isPartitioned()) {
       PendingDetach.requireBoundKept(old, table, catalog);
+      if (Each.any(table.checks(), CheckConstraint::noInherit)) {
+        throw new SqlException(
+            SqlState.INVALID_TABLE_DEFINITION,
+            "cannot add NO INHERIT constraint to partitioned table \"" + table.name() + "\"");
+      }
       if (Each.any(
           table.partitioning().keyColumnIds(), id -> !table.column(id).state().isPublic())) {
         throw new SqlException(

@@ -39,6 +39,9 @@ public final class PartitionedTables {
   private PartitionedTables() {}
 
   public static SchemaChange create(Ddl.CreateTable written, DdlContext context) {
+    if (!written.partitions().parents().isEmpty()) {
+      throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "INHERITS is not supported");
+    }
     PartitionClauses.Of of = written.partitions().of();
     TableDescriptor parent = of == null ? null : parent(of.parent(), context);
     SchemaChange change =

@@ -247,6 +247,7 @@ public final class TableAlterations {
           TableDeclarations.alter(table, declaration, context);
       case AlterAction.Ignored _ -> SchemaChange.of(context.catalog());
       case AlterAction.SplitAt _,
+          AlterAction.SetParent _,
           AlterAction.AttachPartition _,
           AlterAction.DetachPartition _,
           AlterAction.Unsplit _,

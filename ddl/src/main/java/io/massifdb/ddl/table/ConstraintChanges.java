@@ -92,7 +92,8 @@ public final class ConstraintChanges {
                 table.columns(),
                 table.checks())
             .withValidated(!notValid)
-            .withEnforced(definition.enforced());
+            .withEnforced(definition.enforced())
+            .withNoInherit(definition.noInherit());
     List<CheckConstraint> checks = new ArrayList<>(table.checks());
     checks.add(check);
     SchemaChange stored = context.store(table.withChecks(checks));

@@ -179,7 +179,8 @@ final class TableCopies {
         if (check.kind() == Definition.Kind.CHECK) {
           CheckConstraint original = source.checks().get(check.number());
           constraints.add(
-              new TableConstraint.Check(name(original.name()), copied(check), original.enforced()));
+              new TableConstraint.Check(
+                  name(original.name()), copied(check), original.enforced(), original.noInherit()));
         }
       }
     }

@@ -306,10 +306,11 @@ public final class TableDefinition {
                 .withTiming(timing));
         keyParameters.put(indexes.getLast().oid(), options);
       }
-      case TableConstraint.Check(var given, var condition, boolean enforced) ->
+      case TableConstraint.Check(var given, var condition, boolean enforced, boolean noInherit) ->
           checks.add(
               check(given == null ? null : last(given), condition, name, columns, checks)
-                  .withEnforced(enforced));
+                  .withEnforced(enforced)
+                  .withNoInherit(noInherit));
       case TableConstraint.NotNull notNull -> {
         int place = columnId(notNull.column()) - 1;
         columns.set(place, NotNullConstraints.declared(columns.get(place), notNull));

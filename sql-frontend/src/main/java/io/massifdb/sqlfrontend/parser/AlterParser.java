@@ -198,14 +198,14 @@ final class AlterParser {
       }
       case "attach" -> new PartitionParser(statements).attach();
       case "detach" -> new PartitionParser(statements).detach();
-      case "inherit" -> throw in.unsupported("INHERIT", first);
+      case "inherit" -> new AlterAction.SetParent(statements.name(), true);
       case "depends" -> throw in.unsupported("DEPENDS ON EXTENSION", first);
       case "no" -> {
         if (in.word(1, "depends")) {
           throw in.unsupported("DEPENDS ON EXTENSION", first);
         }
         in.expect("inherit");
-        throw in.unsupported("NO INHERIT", first);
+        yield new AlterAction.SetParent(statements.name(), false);
       }
       case "of" -> throw in.unsupported("a typed table", first);
       case "not" -> {

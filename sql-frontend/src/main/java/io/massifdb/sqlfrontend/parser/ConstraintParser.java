@@ -209,13 +209,14 @@ final class ConstraintParser {
     Statement.Expression condition = statements.expression("check constraint");
     in.expect(RPAREN);
     if (column == null) {
+      ConstraintAttributes attributes = attributes().refuseDeferral("CHECK");
       return new TableConstraint.Check(
-          name, condition, attributes().refuseDeferral("CHECK").isEnforced());
+          name, condition, attributes.isEnforced(), attributes.noInherit());
     }
-    in.accept("no", "inherit");
+    boolean noInherit = in.accept("no", "inherit");
     boolean enforced =
         !ConstraintAttributes.isEnforcementAhead(in) || ConstraintAttributes.enforcement(in);
-    return new TableConstraint.Check(name, condition, enforced);
+    return new TableConstraint.Check(name, condition, enforced, noInherit);
   }
 
   private TableConstraint reference(Columns columns) throws ParseException {

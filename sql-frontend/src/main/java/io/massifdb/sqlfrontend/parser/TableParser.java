@@ -77,14 +77,28 @@ final class TableParser {
     if (listed) {
       in.expect(RPAREN);
     }
+    List<SqlIdentifier> parents = parent == null ? parents() : List.of();
     PartitionParser partitions = new PartitionParser(statements);
     PartitionClauses clauses =
         new PartitionClauses(
             parent == null ? null : new PartitionClauses.Of(parent, partitions.bound()),
-            partitions.by());
+            partitions.by(),
+            parents);
     Ddl.TableOptions options = new Ddl.TableOptions(unlogged, tail());
     return new Ddl.CreateTable(
         name, ifNotExists, temporary, onCommit, columns, constraints, likes, options, clauses);
+  }
+
+  private List<SqlIdentifier> parents() throws ParseException {
+    List<SqlIdentifier> parents = new ArrayList<>();
+    if (in.accept("inherits")) {
+      in.expect(LPAREN);
+      do {
+        parents.add(statements.name());
+      } while (in.accept(COMMA));
+      in.expect(RPAREN);
+    }
+    return parents;
   }
 
   /// LIKE has been read.
@@ -118,9 +132,7 @@ final class TableParser {
 
   private Map<String, String> tail() throws ParseException {
     Map<String, String> options = Map.of();
-    if (in.word(1, "inherits")) {
-      throw in.unsupported("INHERITS", in.peek(1));
-    }
+
     if (in.accept(USING)) {
       statements.ignored.accessMethod();
     }

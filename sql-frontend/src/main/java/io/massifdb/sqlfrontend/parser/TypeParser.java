@@ -116,7 +116,7 @@ final class TypeParser {
     if (ConstraintAttributes.isEnforcementAhead(in)) {
       throw in.unsupported("ENFORCED or NOT ENFORCED for a constraint of a domain", in.peek(1));
     }
-    return new TableConstraint.Check(name, condition, true);
+    return new TableConstraint.Check(name, condition, true, false);
   }
 
   Statement alterType() throws ParseException {

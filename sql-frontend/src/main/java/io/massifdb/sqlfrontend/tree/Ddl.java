@@ -188,7 +188,8 @@ public sealed interface Ddl extends Statement {
         @Nullable SqlIdentifier name, SqlIdentifier column, boolean noInherit, boolean standalone)
         implements TableConstraint {}
 
-    record Check(@Nullable SqlIdentifier name, Expression condition, boolean enforced)
+    record Check(
+        @Nullable SqlIdentifier name, Expression condition, boolean enforced, boolean noInherit)
         implements TableConstraint {}
 
     /// @param referencedColumns empty for the primary key of the referenced table
@@ -479,6 +480,9 @@ public sealed interface Ddl extends Statement {
 
     record DetachPartition(SqlIdentifier name, boolean concurrently, boolean finalizes)
         implements AlterAction {}
+
+    /// INHERIT, or NO INHERIT unless `inherits`.
+    record SetParent(SqlIdentifier parent, boolean inherits) implements AlterAction {}
 
     /// ENABLE or DISABLE TRIGGER.
     ///

@@ -5,12 +5,13 @@ import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/// The PARTITION OF and PARTITION BY clauses of CREATE TABLE.
+/// The PARTITION OF, PARTITION BY and INHERITS clauses of CREATE TABLE.
 ///
 /// @param of null without PARTITION OF
 /// @param by null without PARTITION BY
-public record PartitionClauses(@Nullable Of of, @Nullable By by) {
-  public static final PartitionClauses NONE = new PartitionClauses(null, null);
+/// @param parents those of INHERITS
+public record PartitionClauses(@Nullable Of of, @Nullable By by, List<SqlIdentifier> parents) {
+  public static final PartitionClauses NONE = new PartitionClauses(null, null, List.of());
 
   /// PARTITION OF. The statement's columns then have no types; they only add options to the
   /// parent's columns.
