@@ -149,14 +149,25 @@ public sealed interface Request {
   ///
   /// @param ofLock only checks that the transaction has held the row's lock since `from`
   /// @param patient waits for an intent that cannot be pushed, instead of treating it as a change
-  record Refresh(KeySpan span, Timestamp from, Timestamp to, boolean ofLock, boolean patient)
+  /// @param filter if present, a change counts only if it alters what the filter takes from its row
+  record Refresh(
+      KeySpan span,
+      Timestamp from,
+      Timestamp to,
+      boolean ofLock,
+      boolean patient,
+      @Nullable ScanFilter filter)
       implements Request {
+    public Refresh(KeySpan span, Timestamp from, Timestamp to, boolean ofLock, boolean patient) {
+      this(span, from, to, ofLock, patient, null);
+    }
+
     public Refresh(KeySpan span, Timestamp from, Timestamp to) {
       this(span, from, to, false, false);
     }
 
     public Refresh over(KeySpan part) {
-      return new Refresh(part, from, to, ofLock, patient);
+      return new Refresh(part, from, to, ofLock, patient, filter);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.ScanFilter;
 import io.massifdb.kvapi.WaitPolicy;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,11 @@ public record ScanSpec(
 
   public static ScanSpec program(KeySpan span, byte[] program) {
     return all(span).withProgram(program);
+  }
+
+  /// Returns what the scan takes from its spans, or null if it takes all that they hold.
+  public @Nullable ScanFilter filter() {
+    return program == null ? null : new ScanFilter(program, lock != LockStrength.NONE);
   }
 
   public ScanSpec withProgram(byte @Nullable [] newProgram) {

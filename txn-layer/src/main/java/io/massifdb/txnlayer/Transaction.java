@@ -6,6 +6,7 @@ import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.RowOutcome;
+import io.massifdb.kvapi.ScanFilter;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.WaitPolicy;
@@ -227,7 +228,9 @@ public interface Transaction {
 
   /// Adds to the read set the spans that another node read for this transaction at
   /// [#readTimestamp].
-  void addReads(List<KeySpan> spans, boolean guard);
+  ///
+  /// @param filter what was taken from the spans; null for all that they hold
+  void addReads(List<KeySpan> spans, @Nullable ScanFilter filter, boolean guard);
 
   /// Whether the commit validates a read of some key in the span.
   boolean validatesReadIn(KeySpan span);

@@ -369,7 +369,7 @@ public record TransactionAccess(
   @Override
   public <T> T readInPlaceOf(KeySpan witness, Supplier<T> reads) {
     T result = transaction.withoutValidation(reads);
-    transaction.addReads(List.of(witness), guards);
+    transaction.addReads(List.of(witness), null, guards);
     return result;
   }
 

@@ -6,6 +6,7 @@ import io.massifdb.expression.codec.BatchCodec;
 import io.massifdb.expression.codec.SqlFailures;
 import io.massifdb.expression.nearest.NearestProgram;
 import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.ScanFilter;
 import io.massifdb.kvapi.port.ScanEvaluator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,18 @@ public final class ScanProgramEvaluator implements ScanEvaluator {
       return rowKeys.get(program).keys(output);
     } catch (SqlException _) {
       return List.of(); // the gateway reads the rows itself, and meets the same error if it is one
+    }
+  }
+
+  @Override
+  public Selection selection(ScanFilter filter) {
+    if (NearestProgram.isEncodedIn(filter.program())) {
+      return ScanEvaluator.super.selection(filter); // Its choice of a row depends on the others.
+    }
+    try {
+      return new RowSelection(scans.get(filter.program()).program(), filter.wholeRows());
+    } catch (SqlException exception) {
+      throw SqlFailures.toProgramFailure(exception);
     }
   }
 

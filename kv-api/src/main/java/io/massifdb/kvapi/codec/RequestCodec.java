@@ -11,6 +11,7 @@ import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.MetaCounter;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.ScanFilter;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.kvapi.proto.KvProto;
@@ -28,14 +29,7 @@ final class RequestCodec {
     switch (request) {
       case Request.Get get -> builder.setGet(get(get));
       case Request.Scan scan -> builder.setScan(scan(scan));
-      case Request.Refresh refresh ->
-          builder.setRefresh(
-              KvProto.Refresh.newBuilder()
-                  .setSpan(PartsCodec.span(refresh.span()))
-                  .setFrom(refresh.from().value())
-                  .setTo(refresh.to().value())
-                  .setOfLock(refresh.ofLock())
-                  .setPatient(refresh.patient()));
+      case Request.Refresh refresh -> builder.setRefresh(refresh(refresh));
       case Request.Put put -> builder.setPut(WriteCodec.put(put));
       case Request.Lock lock -> builder.setLock(WriteCodec.lock(lock));
       case Request.WriteRun run -> builder.setWriteRun(WriteCodec.run(run));
@@ -152,7 +146,10 @@ final class RequestCodec {
             new Timestamp(refresh.getFrom()),
             new Timestamp(refresh.getTo()),
             refresh.getOfLock(),
-            refresh.getPatient());
+            refresh.getPatient(),
+            refresh.hasProgram()
+                ? new ScanFilter(refresh.getProgram().toByteArray(), refresh.getWholeRows())
+                : null);
       }
       case PUT -> WriteCodec.put(request.getPut());
       case LOCK -> WriteCodec.lock(request.getLock());
@@ -335,6 +332,20 @@ final class RequestCodec {
     spans.add(PartsCodec.span(scan.getSpan()));
     spans.addAll(PartsCodec.spans(scan.getFurtherSpansList()));
     return new KeySpans(spans);
+  }
+
+  private static KvProto.Refresh.Builder refresh(Request.Refresh refresh) {
+    KvProto.Refresh.Builder builder =
+        KvProto.Refresh.newBuilder()
+            .setSpan(PartsCodec.span(refresh.span()))
+            .setFrom(refresh.from().value())
+            .setTo(refresh.to().value())
+            .setOfLock(refresh.ofLock())
+            .setPatient(refresh.patient());
+    ScanFilter filter = refresh.filter();
+    return filter == null
+        ? builder
+        : builder.setProgram(PartsCodec.bytes(filter.program())).setWholeRows(filter.wholeRows());
   }
 
   private static Request.Scan scan(KvProto.Scan scan) {

@@ -1,6 +1,7 @@
 package io.massifdb.kvapi.port;
 
 import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.ScanFilter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,23 @@ public interface ScanEvaluator {
   /// The keys of the rows that the output of an index scan refers to; none if it cannot tell.
   default List<Key> rowKeys(byte[] program, byte[] output) {
     return List.of();
+  }
+
+  /// Returns what the filter's scan takes from single rows. An evaluator that cannot tell returns
+  /// their whole values, so that every change of a value matters.
+  ///
+  /// @throws ProgramFailure if the program cannot be decoded
+  default Selection selection(ScanFilter filter) {
+    return (_, value) -> value;
+  }
+
+  /// What a scan takes from a row. If two values of a row give equal bytes, the scan has the same
+  /// result with either. Confined to one thread.
+  interface Selection {
+    /// Returns null if the scan leaves the row out.
+    ///
+    /// @throws ProgramFailure when an expression fails on the row
+    byte @Nullable [] of(byte[] key, byte[] value);
   }
 
   /// The result of a write program.

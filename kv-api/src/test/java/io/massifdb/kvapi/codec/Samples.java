@@ -28,6 +28,7 @@ import io.massifdb.kvapi.RecordState;
 import io.massifdb.kvapi.ReplicaDescriptor;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.RowOutcome;
+import io.massifdb.kvapi.ScanFilter;
 import io.massifdb.kvapi.SortedEntries;
 import io.massifdb.kvapi.StagedWrite;
 import io.massifdb.kvapi.Timestamp;
@@ -147,7 +148,12 @@ final class Samples {
       }
       case 2 ->
           new Request.Refresh(
-              span(), timestamp(), timestamp(), sequence % 2 == 0, random.nextBoolean());
+              span(),
+              timestamp(),
+              timestamp(),
+              sequence % 2 == 0,
+              random.nextBoolean(),
+              sequence % 3 == 0 ? new ScanFilter(new byte[] {1, 2}, sequence % 4 < 2) : null);
       case 3 ->
           new Request.Put(
               key(),

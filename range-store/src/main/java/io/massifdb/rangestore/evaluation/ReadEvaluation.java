@@ -8,6 +8,7 @@ import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.LockCondition;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.ScanFilter;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.WaitPolicy;
@@ -469,7 +470,12 @@ public final class ReadEvaluation {
     if (page == null) {
       return new Answer.Partial(span.start());
     }
-    Answer refused = page.validate(refresh.to());
+    ScanFilter filter = refresh.filter();
+    FilteredRefresh filtered =
+        filter == null
+            ? null
+            : new FilteredRefresh(page, refresh.to(), () -> programs.selection(filter));
+    Answer refused = filtered == null ? page.validate(refresh.to()) : filtered.validate();
     BatchEvaluation.Conflict met = evaluation.conflict();
     if (met != null && refresh.patient()) {
       return evaluation.conflict(
@@ -478,8 +484,9 @@ public final class ReadEvaluation {
     if (refused != null || evaluation.conflict() != null) {
       return refused;
     }
-    evaluation.lease.cache().add(page.span(), refresh.to(), evaluation.own());
-    return page.span().equals(span) ? new Answer.Done() : new Answer.Partial(page.span().end());
+    KeySpan valid = filtered == null ? page.span() : filtered.span();
+    evaluation.lease.cache().add(valid, refresh.to(), evaluation.own());
+    return valid.equals(span) ? new Answer.Done() : new Answer.Partial(valid.end());
   }
 
   Answer queryIntent(BatchEvaluation evaluation, Request.QueryIntent query) {

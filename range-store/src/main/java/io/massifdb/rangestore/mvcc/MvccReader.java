@@ -217,6 +217,23 @@ public final class MvccReader {
     }
   }
 
+  /// Returns the first `max` rows of the span that have a version of another transaction in (from,
+  /// to].
+  public List<Key> changedRows(
+      KeySpan span, Timestamp from, Timestamp to, TransactionId own, int max) {
+    List<Key> rows = new ArrayList<>();
+    try (ForwardCursor cursor = new ForwardCursor(source, KeySpans.of(span), from)) {
+      while (rows.size() < max) {
+        Key row = cursor.passChangedRow(to, own);
+        if (row == null) {
+          break;
+        }
+        rows.add(row);
+      }
+    }
+    return rows;
+  }
+
   /// The row and the writer of the version that [#hasForeignVersion] has found.
   public Contention firstChange(KeySpan span, Timestamp from, Timestamp to, TransactionId own) {
     try (ForwardCursor cursor = new ForwardCursor(source, KeySpans.of(span), from)) {

@@ -114,6 +114,17 @@ public final class ForwardCursor extends VersionCursor {
     return false;
   }
 
+  /// Moves past the next row for which [#findsForeignVersion] holds, and returns its key. Returns
+  /// null at the end.
+  public @Nullable Key passChangedRow(Timestamp to, @Nullable TransactionId own) {
+    if (!findsForeignVersion(to, own)) {
+      return null;
+    }
+    Key changed = row;
+    leaveRow(null);
+    return changed;
+  }
+
   /// Moves past the next row that has a version, whether it is live or not, and returns its key.
   /// Returns null at the end.
   public @Nullable Key passRow() {

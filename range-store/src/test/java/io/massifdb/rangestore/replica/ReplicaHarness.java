@@ -18,6 +18,7 @@ import io.massifdb.kvapi.RangeEpoch;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.ReplicaDescriptor;
 import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.ScanFilter;
 import io.massifdb.kvapi.StagedWrite;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
@@ -496,6 +497,17 @@ final class ReplicaHarness implements ReplicaHost {
       return text.equals("-")
           ? new RowChange(true, null, seen)
           : new RowChange(true, (text(value) + text.substring(1)).getBytes(UTF_8), seen);
+    }
+
+    /// A filter selects the values that begin with its program, and fails on the value `!`.
+    @Override
+    public Selection selection(ScanFilter filter) {
+      return (_, value) -> {
+        if (text(value).equals("!")) {
+          throw new ProgramFailure("failed".getBytes(UTF_8), "failed");
+        }
+        return text(value).startsWith(text(filter.program())) ? value : null;
+      };
     }
 
     @Override

@@ -21,6 +21,7 @@ import io.massifdb.ddl.definition.EarlierBehaviour;
 import io.massifdb.ddl.gc.DroppedData;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.expression.program.ScanProgramEvaluator;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
@@ -168,7 +169,8 @@ final class StoragePart {
             scheduler,
             liveTransactions,
             new SnapshotHandover(snapshots, liveTransactions.statusSource(transport, clock)),
-            settings.transactions());
+            settings.transactions(),
+            () -> version().isActive(FormatFeature.FILTERED_REFRESHES));
 
     this.spareIds = new SpareIds(self.id(), oracle, sender, clock);
     transactions.useSpareIds(spareIds);

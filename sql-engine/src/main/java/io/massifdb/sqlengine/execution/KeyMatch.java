@@ -77,6 +77,11 @@ public final class KeyMatch {
     KeyMatch match = new KeyMatch(keys);
     List<@Nullable Object[]> few = keys.few();
     match.join(few == null ? storedName() + " AS changed" : match.values(few), columns);
+    List<Part> equal = Each.filter(columns, it -> it.operator().equals(KeyComparison.EQUALS));
+    if (few != null && !equal.isEmpty() && !equal.getLast().prunes()) {
+      // The scan of a child without an index then has a filter, and conflicts with fewer writers.
+      match.addValuesOf(equal.getLast());
+    }
     return match;
   }
 
@@ -124,21 +129,23 @@ public final class KeyMatch {
   /// Names the values of the partition key once more, in the one form that the planner carries to
   /// both sides of a join. The statement then reads and locks only the partitions of its keys.
   private void addPruning(List<Part> columns) {
-    for (Part part : Each.filter(columns, Part::prunes)) {
-      Set<@Nullable Object> values = new LinkedHashSet<>();
-      keys.forEach(rows -> {
-        for (int i = 0; i < rows.size() && values.size() <= PRUNING_VALUES_MAX; i++) {
-          values.add(rows.get(i, part.place()));
-        }
-      });
-      if (!values.isEmpty() && values.size() <= PRUNING_VALUES_MAX) {
-        List<String> operands = new ArrayList<>();
-        for (Object value : padded(new ArrayList<>(values))) {
-          operands.add(part.operand().apply(parameter(value, part.place())));
-        }
-        condition =
-            "(%s) AND %s IN (%s)".formatted(condition, part.own(), String.join(", ", operands));
+    Each.filter(columns, Part::prunes).forEach(this::addValuesOf);
+  }
+
+  private void addValuesOf(Part part) {
+    Set<@Nullable Object> values = new LinkedHashSet<>();
+    keys.forEach(rows -> {
+      for (int i = 0; i < rows.size() && values.size() <= PRUNING_VALUES_MAX; i++) {
+        values.add(rows.get(i, part.place()));
       }
+    });
+    if (!values.isEmpty() && values.size() <= PRUNING_VALUES_MAX) {
+      List<String> operands = new ArrayList<>();
+      for (Object value : padded(new ArrayList<>(values))) {
+        operands.add(part.operand().apply(parameter(value, part.place())));
+      }
+      condition =
+          "(%s) AND %s IN (%s)".formatted(condition, part.own(), String.join(", ", operands));
     }
   }
 

@@ -7,6 +7,7 @@ import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RowOutcome;
+import io.massifdb.kvapi.ScanFilter;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.WaitPolicy;
@@ -545,8 +546,8 @@ final class BufferedTransaction implements Transaction {
   }
 
   @Override
-  public void addReads(List<KeySpan> spans, boolean guard) {
-    spans.forEach(span -> reads.noteRead(span, guard));
+  public void addReads(List<KeySpan> spans, @Nullable ScanFilter filter, boolean guard) {
+    spans.forEach(span -> reads.noteScan(span, filter, guard));
   }
 
   @Override

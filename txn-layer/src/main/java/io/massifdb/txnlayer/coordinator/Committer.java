@@ -187,11 +187,11 @@ final class Committer {
     private final List<KeySpan> written;
     private final OwnRecord record;
 
-    /// Whether the range may validate the rows of [Refresher#looselyRead]. It treats any change of
-    /// such a row as a conflict.
+    /// Whether the range may validate the rows of [Refresher#looselyRead], and the spans that have
+    /// a filter. It treats any change in them as a conflict.
     private boolean offersLoose = true;
 
-    /// Whether the range validated such rows and refused the commit, which then had no effect.
+    /// Whether the range validated such reads and refused the commit, which then had no effect.
     private boolean metLooseChange;
 
     /// Whether the range draws the timestamp of a one-phase commit.
@@ -233,7 +233,7 @@ final class Committer {
         switch (outcome) {
           case SendOutcome.Answered(List<Answer> answers, boolean afterLoss, var _) -> {
             if (offersLoose
-                && !refresher.looselyRead().isEmpty()
+                && (reads.hasFilters() || !refresher.looselyRead().isEmpty())
                 && isConflict(answers.getLast())) {
               metLooseChange = !afterLoss;
             }
@@ -291,7 +291,7 @@ final class Committer {
           continue;
         }
         KeySpan part = read.span().intersect(range);
-        elsewhere |= !range.contains(read.span());
+        elsewhere |= !range.contains(read.span()) || (!offersLoose && read.filter() != null);
         if (part != null && !elsewhere) {
           here.add(part);
         }

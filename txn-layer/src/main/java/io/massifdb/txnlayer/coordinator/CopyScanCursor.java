@@ -151,7 +151,7 @@ final class CopyScanCursor implements ScanCursor {
   }
 
   private void noteRead(KeySpan span) {
-    reads.noteRead(span, spec.guard());
+    reads.noteScan(span, spec.filter(), spec.guard());
   }
 
   private void turnToRanges() {

@@ -180,7 +180,7 @@ final class FirstPages {
     Key boundary = resume != null ? resume : spec.reverse() ? hull.start() : hull.end();
     KeySpans read = spec.reverse() ? from(part, boundary) : before(part, boundary);
     if (read != null) {
-      read.all().forEach(span -> reads.noteRead(span, spec.guard()));
+      read.all().forEach(span -> reads.noteScan(span, spec.filter(), spec.guard()));
     }
     return spec.reverse() ? before(spec.spans(), boundary) : from(spec.spans(), boundary);
   }

@@ -7,8 +7,11 @@ import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.txnlayer.TransactionLimits;
 import io.massifdb.txnlayer.cleanup.Cleanup;
 import io.massifdb.txnlayer.routing.RangeSender;
+import java.util.function.BooleanSupplier;
 
 /// The services and limits that all transactions of a node share.
+///
+/// @param filtersRefreshes whether all nodes know the filters of refreshes
 record Gateway(
     NodeId self,
     RangeSender sender,
@@ -17,4 +20,5 @@ record Gateway(
     Scheduler scheduler,
     TransactionRegistry registry,
     Cleanup cleanup,
-    TransactionLimits limits) {}
+    TransactionLimits limits,
+    BooleanSupplier filtersRefreshes) {}

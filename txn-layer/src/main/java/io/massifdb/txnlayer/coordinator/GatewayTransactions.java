@@ -25,6 +25,7 @@ import io.massifdb.txnlayer.oracle.SpareIds;
 import io.massifdb.txnlayer.routing.RangeSender;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +45,8 @@ public final class GatewayTransactions implements TransactionCoordinator {
       Scheduler scheduler,
       TransactionRegistry registry,
       SnapshotHandover handover,
-      TransactionLimits limits) {
+      TransactionLimits limits,
+      BooleanSupplier filtersRefreshes) {
     this.handover = handover;
     this.gateway =
         new Gateway(
@@ -55,7 +57,8 @@ public final class GatewayTransactions implements TransactionCoordinator {
             scheduler,
             registry,
             new Cleanup(sender, clock, scheduler),
-            limits);
+            limits,
+            filtersRefreshes);
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.ScanFilter;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.WaitPolicy;
@@ -454,7 +455,8 @@ final class RangeScanCursor implements ScanCursor {
       return new ScanChunk.Output(page.output(), page.rows());
     }
     if (answer instanceof Answer.ProgramFailed(byte[] error)) {
-      part.all().forEach(this::noteSpan); // the failure depends on the data
+      // The failure depends on the data, also on rows that were never returned.
+      part.all().forEach(span -> noteSpan(span, null));
       throw new ProgramFailedException(error);
     }
     if (answer instanceof Answer.Unknown(String message)) {
@@ -494,7 +496,7 @@ final class RangeScanCursor implements ScanCursor {
     Key reached = resume == null ? order.end(part) : resume;
     KeySpans read = order.before(part, reached);
     if (read != null) {
-      read.all().forEach(this::noteSpan);
+      read.all().forEach(span -> noteSpan(span, spec.filter()));
     }
     rest = order.after(todo, reached);
     count(rows);
@@ -518,11 +520,11 @@ final class RangeScanCursor implements ScanCursor {
 
   /// Records the span as read, so that phantoms are detected. Below SERIALIZABLE that applies only
   /// to constraint checks, and it never applies to SKIP LOCKED.
-  private void noteSpan(KeySpan covered) {
+  private void noteSpan(KeySpan covered, @Nullable ScanFilter filter) {
     if (spec.waitPolicy() == WaitPolicy.SKIP_LOCKED) {
       statements.noteRead();
     } else {
-      reads.noteRead(covered, spec.guard());
+      reads.noteScan(covered, filter, spec.guard());
     }
   }
 

@@ -4,10 +4,12 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.ScanFilter;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.PartOfRow;
 import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.footprint.FilteredReads;
 import io.massifdb.txnlayer.footprint.ParentKeyOverflow;
 import io.massifdb.txnlayer.footprint.PartialReads;
 import io.massifdb.txnlayer.footprint.ReadSpans;
@@ -35,6 +37,7 @@ final class ReadSet {
   private final ReadSpans spans;
   private final Guards guards;
   private final RepeatableChecks checks;
+  private final FilteredReads filtered;
   private final PartialReads partialReads = new PartialReads();
 
   /// The rows that must still exist at the commit, each with the last timestamp at which it was
@@ -65,6 +68,7 @@ final class ReadSet {
     this.writes = writes;
     int spansMax = context.gateway.limits().readSpansMax();
     this.spans = new ReadSpans(spansMax);
+    this.filtered = new FilteredReads(spansMax);
     this.guards = new Guards(context.isolation, steps, writes, spans);
     this.checks = new RepeatableChecks(context.isolation, timestamps, steps, spansMax);
     this.manyParents = new ParentKeyOverflow(spansMax);
@@ -102,6 +106,21 @@ final class ReadSet {
       spans.add(span, timestamps.read());
     } else {
       checks.noteRead(span);
+    }
+  }
+
+  /// Like [#noteRead], for a scan that took from the span only what the filter selects.
+  void noteScan(KeySpan span, @Nullable ScanFilter filter, boolean guard) {
+    boolean isValidated =
+        !context.readOnly && !checks.takesGuards() && (guard || validatesPlainReads);
+    if (filter != null
+        && isValidated
+        && isOfTable(span.start())
+        && context.gateway.filtersRefreshes().getAsBoolean()
+        && filtered.add(span, timestamps.read(), filter, guard ? steps.next() : steps.current())) {
+      statements.noteRead();
+    } else {
+      noteRead(span, guard);
     }
   }
 
@@ -181,10 +200,12 @@ final class ReadSet {
 
   // ---- validation
 
-  /// Returns the spans in which any change is a conflict.
+  /// Returns the spans in which a change is a conflict, unless a span's filter passes over it. It
+  /// is always safe to ignore the filters.
   List<ReadSpan> validatedSpans() {
     List<ReadSpan> all = spans.all();
     guards.addTo(all);
+    filtered.addTo(all);
     return all;
   }
 
@@ -212,7 +233,14 @@ final class ReadSet {
 
   /// Whether a refresh of at most this many spans validates all plain reads.
   boolean fitsInSpans(int spansMax) {
-    return parents.isEmpty() && partialReads.all().isEmpty() && spans.size() <= spansMax;
+    return parents.isEmpty()
+        && partialReads.all().isEmpty()
+        && spans.size() + filtered.size() <= spansMax;
+  }
+
+  /// Whether some span has a filter.
+  boolean hasFilters() {
+    return filtered.size() > 0;
   }
 
   /// Whether some reads can be validated only by repeating them, which no range can do.
@@ -223,6 +251,7 @@ final class ReadSet {
   void allValidAt(Timestamp at) {
     spans.allValidAt(at);
     guards.allValidAt(at);
+    filtered.allValidAt(at);
     partialReads.allValidAt(at);
     parents.replaceAll((_, seen) -> Timestamp.max(seen, at));
   }
@@ -235,6 +264,7 @@ final class ReadSet {
     if (context.isolation != IsolationLevel.SERIALIZABLE) {
       long since = steps.undoableTo(undone);
       guards.forgetSince(since);
+      filtered.forgetSince(since);
       checks.forgetSince(undone);
       Map<Long, Key> later = parentsByStep.tailMap(since, false);
       later.values().forEach(parents::remove);
@@ -247,6 +277,7 @@ final class ReadSet {
   void forget(KeySpan span, Timestamp since) {
     spans.forget(span, since);
     guards.forget(span, since);
+    filtered.forget(span, since);
     partialReads.forget(span, since);
     parents.subMap(span.start(), span.end()).values().removeIf(at -> !at.isBefore(since));
   }
@@ -255,6 +286,7 @@ final class ReadSet {
   void forgetAll() {
     statements.forgetReads();
     spans.clear();
+    filtered.clear();
     partialReads.clear();
     parents.clear();
     parentsByStep.clear();

@@ -33,10 +33,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Validates a transaction's reads at a later timestamp, in one round (R5).
 ///
-/// Spans are refreshed. Rows of which only the existence or some columns matter are reread,
-/// ignoring the transaction's own writes. Like any read, that forces later writes above the
-/// timestamp. A row that is also written with its read timestamp needs neither, because the write
-/// is refused if the row has changed. Confined to the transaction's thread.
+/// Spans are refreshed, each with its scan's filter. Rows of which only the existence or some
+/// columns matter are reread, ignoring the transaction's own writes. Like any read, that forces
+/// later writes above the timestamp. A row that is also written with its read timestamp needs
+/// neither, because the write is refused if the row has changed. Confined to the transaction's
+/// thread.
 final class Refresher {
   private static final Duration ASKING = Duration.ofMillis(200);
 
@@ -172,7 +173,8 @@ final class Refresher {
     for (ReadSpan read : reads.validatedSpans()) {
       if (mayHaveChanged(read, to) && !(writesValidate && isValidatedByWrite(read))) {
         requests.add(
-            new Request.Refresh(read.span(), read.validAt(), to, /* ofLock= */ false, isPatient()));
+            new Request.Refresh(
+                read.span(), read.validAt(), to, /* ofLock= */ false, isPatient(), read.filter()));
       }
     }
     List<PartialReads.Read> parts = new ArrayList<>();

@@ -2,6 +2,7 @@ package io.massifdb.txnlayer.footprint;
 
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.ScanFilter;
 import io.massifdb.kvapi.Timestamp;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// The read set that must still be valid at the commit timestamp: disjoint spans, each with the
 /// last timestamp at which it was known to be valid.
@@ -27,7 +29,13 @@ public final class ReadSpans {
     this.spansMax = spansMax;
   }
 
-  public record ReadSpan(KeySpan span, Timestamp validAt) {}
+  /// @param filter null if any change in the span invalidates the read, as for all that this class
+  ///   holds
+  public record ReadSpan(KeySpan span, Timestamp validAt, @Nullable ScanFilter filter) {
+    public ReadSpan(KeySpan span, Timestamp validAt) {
+      this(span, validAt, null);
+    }
+  }
 
   public void add(KeySpan span, Timestamp validAt) {
     Key start = span.start();

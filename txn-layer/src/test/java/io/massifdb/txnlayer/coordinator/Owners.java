@@ -27,7 +27,8 @@ final class Owners {
             world.scheduler,
             world.registry,
             new Cleanup(world.sender, world.clock, world.scheduler),
-            TransactionLimits.DEFAULT);
+            TransactionLimits.DEFAULT,
+            () -> true);
     TransactionContext context = new TransactionContext(gateway, gateway.self(), isolation, false);
     timestamps = new Timestamps(context, statements, null);
     writes = new WriteSet(context, statements, timestamps);

@@ -96,7 +96,8 @@ final class World {
                 _ -> reported = registry.oldestNeeded().orElse(Timestamp.MAX),
                 (_, id) ->
                     registry.isAlive(id) ? CoordinatorStatus.ALIVE : CoordinatorStatus.ENDED),
-            limits.withBudgets(Duration.ofSeconds(2), Duration.ofSeconds(2)));
+            limits.withBudgets(Duration.ofSeconds(2), Duration.ofSeconds(2)),
+            () -> true);
     ranges.service = transactions.withDelegatedCommits(ranges::execute);
   }
 

@@ -9,6 +9,7 @@ import io.massifdb.execution.memory.MemoryBudget;
 import io.massifdb.execution.profile.PlanProfile;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.ScanFilter;
 import io.massifdb.kvapi.Waits;
 import io.massifdb.kvapi.admission.Priority;
 import io.massifdb.kvapi.admission.WaitEvent;
@@ -41,6 +42,7 @@ final class FlowSet implements AutoCloseable {
 
   private final Flows flows;
   private final Transaction transaction;
+  private final ScanFilter filter;
   private final Deque<RangePart> waiting;
   private final Deque<Started> started = new ConcurrentLinkedDeque<>();
   private final int window;
@@ -52,7 +54,9 @@ final class FlowSet implements AutoCloseable {
   private int frames;
   private volatile boolean closed;
 
-  FlowSet(FlowTargets targets) {
+  /// @param filter what the flows take from the spans that they scan
+  FlowSet(FlowTargets targets, ScanFilter filter) {
+    this.filter = filter;
     this.flows = targets.flows();
     this.transaction = targets.transaction();
     List<RangePart> parts = targets.parts();
@@ -73,7 +77,7 @@ final class FlowSet implements AutoCloseable {
     }
     while (started.size() < window && !waiting.isEmpty()) {
       RangePart part = waiting.removeFirst();
-      transaction.addReads(part.spans().all(), false);
+      transaction.addReads(part.spans().all(), filter, false);
       started.add(new Started(part, flows.newId(transaction.id())));
       if (!shunned.contains(part.node())) {
         // The flows of the window share the query's memory limit.

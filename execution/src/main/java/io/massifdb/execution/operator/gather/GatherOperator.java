@@ -14,9 +14,11 @@ import io.massifdb.execution.spill.SpillFile;
 import io.massifdb.execution.spill.SpilledRows;
 import io.massifdb.execution.usage.Reads;
 import io.massifdb.expression.hashtable.KeyFilter;
+import io.massifdb.expression.program.ScanProgram;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
+import io.massifdb.kvapi.ScanFilter;
 import io.massifdb.planner.plan.JoinKind;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.IndexScan;
@@ -83,13 +85,14 @@ public final class GatherOperator implements Operator {
       whole.open();
       return;
     }
-    flows = new FlowSet(possible);
+    ScanProgram program = ScanOperator.program(scan, context.evaluation());
+    flows = new FlowSet(possible, new ScanFilter(program.encode(), false));
     Reads.scan(context.data().usage(), scan, 1, 0);
     fragment =
         FragmentCodec.encode(
             new Fragment(
                 plan.input(),
-                ScanOperator.program(scan, context.evaluation()),
+                program,
                 broadcasts.stream().map(BroadcastOperator::collected).toList(),
                 List.of(),
                 Fragment.Counted.of(scan)),

@@ -10,6 +10,7 @@ import io.massifdb.execution.memory.MemoryBudget;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.ScanFilter;
 import io.massifdb.kvapi.admission.Priority;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.trace.Span;
@@ -78,11 +79,17 @@ final class ShuffleSet implements AutoCloseable {
   /// One fragment to run.
   ///
   /// @param scan the index of its scan among those of the set; -1 if it has none
+  /// @param filter what that scan takes from its spans
   /// @param inputs the flows that feed each of its Shuffles
   /// @param feedsShuffle false if its rows go to the gateway
   /// @param sharers the number of fragments that share the query's memory limit on a node
   record Job(
-      byte[] fragment, int scan, List<List<Address>> inputs, boolean feedsShuffle, int sharers) {}
+      byte[] fragment,
+      int scan,
+      @Nullable ScanFilter filter,
+      List<List<Address>> inputs,
+      boolean feedsShuffle,
+      int sharers) {}
 
   /// Returns when all its flows exist, so that no pull comes too early.
   ///
@@ -96,7 +103,7 @@ final class ShuffleSet implements AutoCloseable {
     for (NodeId node : job.scan() < 0 ? nodes : scans.get(job.scan()).keySet()) {
       List<KeySpan> spans = job.scan() < 0 ? null : scans.get(job.scan()).get(node);
       if (spans != null) {
-        transaction.addReads(spans, false);
+        transaction.addReads(spans, job.filter(), false);
       }
       FlowRequest.Open open = open(job, spans, own.size(), context);
       Address flow = new Address(node, flows.newId(transaction.id()));

@@ -17,9 +17,11 @@ import io.massifdb.execution.spill.SpillFile;
 import io.massifdb.execution.usage.Reads;
 import io.massifdb.expression.codec.BatchCodec;
 import io.massifdb.expression.hashtable.KeyFilter;
+import io.massifdb.expression.program.ScanProgram;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
+import io.massifdb.kvapi.ScanFilter;
 import io.massifdb.planner.plan.Distribution;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.IndexScan;
@@ -131,10 +133,11 @@ public final class ShuffledGatherOperator implements Operator {
       feeders.add(new Feeders(shuffle, inputs.getLast()));
     }
     IndexScan scan = Distribution.stages(root).getLast() instanceof IndexScan leaf ? leaf : null;
+    ScanProgram program = scan == null ? null : ScanOperator.program(scan, context.evaluation());
     Fragment fragment =
         new Fragment(
             root,
-            scan == null ? null : ScanOperator.program(scan, context.evaluation()),
+            program,
             Distribution.broadcasts(root).stream()
                 .map(broadcastOf)
                 .map(BroadcastOperator::collected)
@@ -148,6 +151,7 @@ public final class ShuffledGatherOperator implements Operator {
         new ShuffleSet.Job(
             FragmentCodec.encode(fragment, context.evaluation()),
             scan == null ? -1 : scansStarted++,
+            program == null ? null : new ScanFilter(program.encode(), false),
             inputs,
             above != null,
             plan.fragments().size()),

@@ -190,10 +190,22 @@ class FlowsTest {
   void whatFlowsReadIsValidatedAtTheCommit() throws SQLException {
     try (Connection one = forcing(0);
         Connection two = forcing(1)) {
-      run(one, "BEGIN", SORTED + " LIMIT 1");
-      run(two, "BEGIN", SORTED + " LIMIT 1");
-      run(one, "UPDATE facts SET n = n + 1 WHERE id = 1", "COMMIT");
+      run(one, "BEGIN", "SELECT id, n FROM facts ORDER BY n LIMIT 1");
+      run(two, "BEGIN", "SELECT id, n FROM facts ORDER BY n LIMIT 1");
+      run(one, "UPDATE facts SET n = n - 1 WHERE id = 1", "COMMIT");
       fails(two, "UPDATE facts SET n = n + 1 WHERE id = 25000; COMMIT", "40001");
+    }
+  }
+
+  @Test
+  void whatFlowsLeaveOutIsNoConflict() throws SQLException {
+    try (Connection one = forcing(0);
+        Connection two = forcing(1)) {
+      // The session's lock rules out that a repeat of the transaction hides a conflict.
+      run(two, "BEGIN", "SELECT pg_advisory_lock(1)", SORTED + " LIMIT 1");
+      run(one, "UPDATE facts SET n = n + 1 WHERE id = 2", "SELECT n FROM facts WHERE id = 25001");
+      run(two, "UPDATE facts SET n = n + 1 WHERE id = 25001", "COMMIT");
+      assertThat(rows(one, "SELECT n FROM facts WHERE id = 25001")).containsExactly("6251.25");
     }
   }
 
