@@ -70,12 +70,10 @@ COPY tg (a) FROM STDIN;
 \.
 SELECT * FROM tg ORDER BY a;
 COPY tg TO STDOUT;
--- differs: not supported yet
 COPY tg (a) FROM STDIN WHERE a > 5;
 3
 8
 \.
--- differs: not supported yet
 SELECT a FROM tg ORDER BY a;
 -- section: COPY: NULL in quotes, headers that must match
 CREATE TABLE forced (a text, b text, c text);

@@ -32,8 +32,13 @@ public final class BatchInserter {
     this.plan =
         (PhysicalPlan.Insert)
             (whole instanceof PhysicalPlan.PartitionedWrite routed ? routed.statement() : whole);
-    this.row = row(plan.input()).stream().map(BatchInserter::overColumns).toList();
+    this.row = overParameters(plan.input());
     this.values = new PhysicalPlan.Compute(plan.input().columns(), plan.input(), null, row);
+  }
+
+  /// Returns the values of a query without FROM, over a batch whose columns are its parameters.
+  public static List<Expression> overParameters(PhysicalPlan query) {
+    return row(query).stream().map(BatchInserter::overColumns).toList();
   }
 
   private static List<Expression> row(PhysicalPlan input) {

@@ -55,6 +55,9 @@ public enum FormatFeature {
   /// A large object has privileges.
   LARGE_OBJECT_GRANTS(16),
 
+  /// The progress of a COPY counts the rows that its WHERE excludes.
+  EXCLUDED_ROWS(16),
+
   /// A scan returns a sample of its table.
   TABLE_SAMPLES(16),
 

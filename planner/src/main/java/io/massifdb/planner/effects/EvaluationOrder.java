@@ -8,6 +8,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 
 /// The nodes of a plan that work row by row (ADR 0092). All others work in batches. Immutable.
 ///
@@ -34,6 +35,10 @@ public final class EvaluationOrder {
 
   public boolean isRowByRow(PhysicalPlan node) {
     return !nodes.isEmpty() && nodes.contains(node);
+  }
+
+  public EvaluationOrder withRowByRow(PhysicalPlan node) {
+    return new EvaluationOrder(Stream.concat(nodes.stream(), Stream.of(node)).toList());
   }
 
   /// For DDL that fills or rewrites a table: no function sees the new rows before the end.

@@ -233,7 +233,14 @@ final class SessionWiring {
     // Commands.
     var rows = new TextRows(writer);
     var copyRunner =
-        new CopyRunner(session, writer, status, transaction.characteristics(), schema, executor);
+        new CopyRunner(
+            session,
+            writer,
+            status,
+            transaction.characteristics(),
+            schema,
+            executor,
+            services.version());
     replicaWrites =
         new ReplicaWrites(
             session, services.catalog(), transaction, executor, lifecycle, copyRunner);

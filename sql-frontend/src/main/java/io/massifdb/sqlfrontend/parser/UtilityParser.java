@@ -120,10 +120,15 @@ final class UtilityParser {
     } else {
       oldCopyOptions(options);
     }
-    if (in.accept(WHERE)) {
-      throw in.unsupported("COPY ... WHERE", in.peek(0));
+    Statement.Expression where = query == null && in.accept(WHERE) ? copyCondition(from) : null;
+    return new Utility.Copy(table, columns, query, querySql, from, options, past, where);
+  }
+
+  private Statement.Expression copyCondition(boolean from) throws ParseException {
+    if (!from) {
+      throw in.invalid("WHERE clause not allowed with COPY TO", in.peek(0));
     }
-    return new Utility.Copy(table, columns, query, querySql, from, options, past);
+    return statements.expression("COPY FROM WHERE condition");
   }
 
   private String optionValue() {

@@ -197,6 +197,7 @@ public sealed interface Utility extends Statement {
   /// @param table null when a query is copied, whose text is `querySql`
   /// @param options lower-case names and values as written (`format`, `delimiter`, `null`,
   ///   `header`, `quote`, `escape`, `freeze`, `encoding`)
+  /// @param where chooses the rows that COPY FROM loads
   record Copy(
       @Nullable SqlIdentifier table,
       List<SqlIdentifier> columns,
@@ -204,7 +205,8 @@ public sealed interface Utility extends Statement {
       String querySql,
       boolean from,
       Map<String, String> options,
-      @Nullable AsOf asOf)
+      @Nullable AsOf asOf,
+      Statement.@Nullable Expression where)
       implements Utility {}
 
   /// CREATE TABLE AS with the query of a prepared statement, which only the session knows.

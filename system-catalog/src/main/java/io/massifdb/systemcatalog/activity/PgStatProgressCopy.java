@@ -17,7 +17,6 @@ public final class PgStatProgressCopy extends ProgressView<Progress.Copy> {
         .set("bytes_processed", copy.bytes())
         .set("tuples_processed", copy.tuples())
         .set("tuples_skipped", copy.skipped())
-        // Only a WHERE clause excludes rows, and COPY takes none.
-        .set("tuples_excluded", 0);
+        .set("tuples_excluded", copy.excluded());
   }
 }

@@ -11,7 +11,9 @@ public sealed interface Progress {
   ///
   /// @param from `COPY FROM`, not `COPY TO`
   /// @param skipped the rows that ON_ERROR has left out
-  record Copy(@Nullable Long tableId, boolean from, long bytes, long tuples, long skipped)
+  /// @param excluded the rows that WHERE has left out
+  record Copy(
+      @Nullable Long tableId, boolean from, long bytes, long tuples, long skipped, long excluded)
       implements Progress {}
 
   /// One row of `pg_stat_progress_create_index`.

@@ -16,7 +16,7 @@ public final class StatementProgress {
 
   /// @param tableId null for `COPY (query) TO`
   public void beginCopy(@Nullable Long tableId, boolean from) {
-    current.set(new Copy(tableId, from, 0, 0, 0));
+    current.set(new Copy(tableId, from, 0, 0, 0, 0));
   }
 
   public void beginIndexBuild(long tableId, long indexOid, IndexCommand command) {
@@ -38,7 +38,13 @@ public final class StatementProgress {
         switch (now) {
           case null -> null;
           case Copy it ->
-              new Copy(it.tableId(), it.from(), it.bytes(), it.tuples() + tuples, it.skipped());
+              new Copy(
+                  it.tableId(),
+                  it.from(),
+                  it.bytes(),
+                  it.tuples() + tuples,
+                  it.skipped(),
+                  it.excluded());
           case IndexBuild it ->
               new IndexBuild(
                   it.tableId(),
@@ -54,7 +60,13 @@ public final class StatementProgress {
   public void addBytes(long bytes) {
     current.updateAndGet(now ->
         now instanceof Copy it
-            ? new Copy(it.tableId(), it.from(), it.bytes() + bytes, it.tuples(), it.skipped())
+            ? new Copy(
+                it.tableId(),
+                it.from(),
+                it.bytes() + bytes,
+                it.tuples(),
+                it.skipped(),
+                it.excluded())
             : now);
   }
 
@@ -62,7 +74,17 @@ public final class StatementProgress {
   public void addSkipped() {
     current.updateAndGet(now ->
         now instanceof Copy it
-            ? new Copy(it.tableId(), it.from(), it.bytes(), it.tuples(), it.skipped() + 1)
+            ? new Copy(
+                it.tableId(), it.from(), it.bytes(), it.tuples(), it.skipped() + 1, it.excluded())
+            : now);
+  }
+
+  /// Counts a row that fails the WHERE of COPY FROM.
+  public void addExcluded() {
+    current.updateAndGet(now ->
+        now instanceof Copy it
+            ? new Copy(
+                it.tableId(), it.from(), it.bytes(), it.tuples(), it.skipped(), it.excluded() + 1)
             : now);
   }
 

@@ -33,6 +33,7 @@ public final class BackendCodec {
   private static final int COPY = 1;
   private static final int INDEX_BUILD = 2;
   private static final int COPY_WITH_SKIPPED = 3;
+  private static final int COPY_WITH_EXCLUDED = 4;
 
   private BackendCodec() {}
 
@@ -170,13 +171,20 @@ public final class BackendCodec {
     switch (progress) {
       case null -> out.writeByte(NO_PROGRESS);
       case Progress.Copy copy -> {
-        out.writeByte(copy.skipped() == 0 ? COPY : COPY_WITH_SKIPPED);
+        int kind =
+            copy.excluded() != 0
+                ? COPY_WITH_EXCLUDED
+                : copy.skipped() != 0 ? COPY_WITH_SKIPPED : COPY;
+        out.writeByte(kind);
         writeOptional(copy.tableId(), out);
         out.writeBoolean(copy.from());
         out.writeLong(copy.bytes());
         out.writeLong(copy.tuples());
-        if (copy.skipped() != 0) {
+        if (kind != COPY) {
           out.writeLong(copy.skipped());
+        }
+        if (kind == COPY_WITH_EXCLUDED) {
+          out.writeLong(copy.excluded());
         }
       }
       case Progress.IndexBuild build -> {
@@ -195,13 +203,14 @@ public final class BackendCodec {
     int kind = in.readByte();
     return switch (kind) {
       case NO_PROGRESS -> null;
-      case COPY, COPY_WITH_SKIPPED ->
+      case COPY, COPY_WITH_SKIPPED, COPY_WITH_EXCLUDED ->
           new Progress.Copy(
               readOptional(in),
               in.readBoolean(),
               in.readLong(),
               in.readLong(),
-              kind == COPY ? 0 : in.readLong());
+              kind == COPY ? 0 : in.readLong(),
+              kind == COPY_WITH_EXCLUDED ? in.readLong() : 0);
       case INDEX_BUILD ->
           new Progress.IndexBuild(
               in.readLong(),

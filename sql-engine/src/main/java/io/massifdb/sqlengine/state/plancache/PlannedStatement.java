@@ -71,6 +71,11 @@ public record PlannedStatement(
     return with(catalogVersion, order.withBatchedWrites(), locks);
   }
 
+  /// For a load whose rows pass a function that may look for the earlier ones.
+  public PlannedStatement withRowByRowWrites() {
+    return with(catalogVersion, order.withRowByRow(plan), locks);
+  }
+
   /// Plans with partitions share nothing between runs, since some of their nodes are created at run
   /// time.
   public PlanParts partsForRun() {

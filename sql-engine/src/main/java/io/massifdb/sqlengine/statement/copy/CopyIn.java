@@ -23,7 +23,11 @@ public final class CopyIn implements CopyReader.Sink, AutoCloseable {
 
   private final TableLoad load;
   private final List<String> columns;
+  private final @Nullable CopyFilter filter;
+
+  /// The types of the rows that are loaded. A filter adds the columns that the input leaves out.
   private final List<SqlType> types;
+
   private final ResultSink results;
   private final StatementProgress progress;
   private final CopyReader records;
@@ -46,13 +50,16 @@ public final class CopyIn implements CopyReader.Sink, AutoCloseable {
       CopyTarget target,
       CopyOptions options,
       @Nullable ColumnDefaults defaults,
+      @Nullable CopyFilter filter,
       EvaluationContext evaluation,
       ResultSink results,
       StatementProgress progress) {
     this.load = load;
     this.columns = target.columns();
-    this.types = target.types().stream().map(SqlType::withoutModifiers).toList();
-    this.keyLines = new KeyLines(load.table(), columns);
+    this.filter = filter;
+    CopyTarget loaded = filter == null ? target : CopyTarget.of(target.table(), filter.columns());
+    this.types = loaded.types().stream().map(SqlType::withoutModifiers).toList();
+    this.keyLines = new KeyLines(load.table(), loaded.columns());
     this.results = results;
     this.progress = progress;
     this.batch = Batch.vectors(types, 16);
@@ -114,9 +121,29 @@ public final class CopyIn implements CopyReader.Sink, AutoCloseable {
 
   @Override
   public void row(List<@Nullable Object> values, long line, @Nullable String text) {
+    Work.checkpoint();
+    if (filter == null) {
+      add(values, line, text);
+      return;
+    }
+    if (filter.seesEarlierRows()) {
+      flush();
+    }
+    List<@Nullable Object> completed =
+        filter.apply(
+            values,
+            (error, column) ->
+                records.locate(error, line, text, column == null ? -1 : columns.indexOf(column)));
+    if (completed == null) {
+      progress.addExcluded();
+    } else {
+      add(completed, line, text);
+    }
+  }
+
+  private void add(List<@Nullable Object> values, long line, @Nullable String text) {
     lines[batchRows] = line;
     texts[batchRows] = text;
-    Work.checkpoint();
     for (int i = 0; i < batch.length; i++) {
       batch[i].append(values.get(i));
     }

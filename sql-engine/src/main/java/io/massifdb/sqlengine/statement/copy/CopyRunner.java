@@ -3,25 +3,31 @@ package io.massifdb.sqlengine.statement.copy;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
+import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.ddl.Names;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.Effect;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.call.HistoryAccess;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.pgwire.ResultSink;
+import io.massifdb.planner.effects.PlanEffects;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.TableLoad;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
+import io.massifdb.sqlengine.state.plancache.RoutineEffects;
 import io.massifdb.sqlengine.transaction.BlockStatus;
 import io.massifdb.sqlengine.transaction.CatalogView;
 import io.massifdb.sqlengine.transaction.Characteristics;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlfrontend.tree.AsOf;
+import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Utility;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -46,6 +52,7 @@ public final class CopyRunner {
   private final Characteristics characteristics;
   private final CatalogView catalogView;
   private final PlanExecutor executor;
+  private final ClusterVersion version;
 
   public CopyRunner(
       SessionContext session,
@@ -53,7 +60,9 @@ public final class CopyRunner {
       BlockStatus status,
       Characteristics characteristics,
       CatalogView catalogView,
-      PlanExecutor executor) {
+      PlanExecutor executor,
+      ClusterVersion version) {
+    this.version = version;
     this.session = session;
     this.writer = writer;
     this.status = status;
@@ -82,10 +91,25 @@ public final class CopyRunner {
             table,
             columns(copy, table),
             options,
+            copy.where() == null ? null : condition(copy, table),
             (sql, types) -> authorized(executor.plans().of(sql, types), table),
             !ofPortal && !status.inBlock());
     writer.copyIn(started.width(), options.formatCode());
     return started;
+  }
+
+  private PlannedStatement condition(Utility.Copy copy, TableDescriptor table) {
+    version.require(FormatFeature.EXCLUDED_ROWS, "COPY ... WHERE");
+    List<@Nullable SqlType> types = parameterTypes(writable(table));
+    String key =
+        "COPY %s FROM STDIN WHERE %s"
+            .formatted(
+                Names.qualified(table, catalogView.catalog()),
+                Objects.requireNonNull(copy.where()).sql());
+    PlannedStatement plan =
+        executor.plans().ofTree(new ParsedStatement(copy, key, 0, types.size(), List.of()), types);
+    executor.requireRights(plan);
+    return plan;
   }
 
   private PlannedStatement authorized(PlannedStatement plan, TableDescriptor table) {
@@ -110,17 +134,29 @@ public final class CopyRunner {
       CopyOptions options,
       BiFunction<String, List<@Nullable SqlType>, PlannedStatement> planner,
       boolean commitsAtEnd) {
-    CopyTarget target =
-        new CopyTarget(
-            table.name(),
-            columns.stream().map(ColumnDescriptor::name).toList(),
-            columns.stream().map(ColumnDescriptor::type).toList());
+    return load(table, columns, options, null, planner, commitsAtEnd);
+  }
+
+  private CopyIn load(
+      TableDescriptor table,
+      List<ColumnDescriptor> columns,
+      CopyOptions options,
+      @Nullable PlannedStatement condition,
+      BiFunction<String, List<@Nullable SqlType>, PlannedStatement> planner,
+      boolean commitsAtEnd) {
+    CopyTarget target = CopyTarget.of(table.name(), columns);
     options.requireColumns(target.columns());
-    List<@Nullable SqlType> types =
-        new ArrayList<>(Each.map(target.types(), SqlType::withoutModifiers));
     PlannedStatement plan =
-        planner.apply(insert(table, columns, place -> "$" + (place + 1)), types);
+        planner.apply(insert(table, columns, CopyRunner::parameter), parameterTypes(columns));
     EvaluationContext evaluation = executor.evaluation(List.of());
+    CopyFilter filter = null;
+    if (condition != null) {
+      List<ColumnDescriptor> all = writable(table);
+      filter = new CopyFilter(all, plan, condition, readsTables(condition), evaluation);
+      // The further columns get only their defaults, which takes no privilege on them.
+      plan = executor.plans().of(insert(table, all, CopyRunner::parameter), parameterTypes(all));
+      plan = filter.seesEarlierRows() ? plan.withRowByRowWrites() : plan;
+    }
     ColumnDefaults defaults =
         options.defaultString() == null
             ? null
@@ -134,9 +170,28 @@ public final class CopyRunner {
         target,
         options,
         defaults,
+        filter,
         evaluation,
         writer,
         session.progress());
+  }
+
+  private boolean readsTables(PlannedStatement plan) {
+    RoutineEffects routines =
+        new RoutineEffects(catalogView.catalog(), session.databaseId(), session.searchPath().all());
+    return PlanEffects.strongest(plan.plan(), routines).isAtLeast(Effect.TABLES);
+  }
+
+  private static String parameter(int place) {
+    return "$" + (place + 1);
+  }
+
+  private static List<@Nullable SqlType> parameterTypes(List<ColumnDescriptor> columns) {
+    return new ArrayList<>(Each.map(columns, it -> it.type().withoutModifiers()));
+  }
+
+  private static List<ColumnDescriptor> writable(TableDescriptor table) {
+    return table.visibleColumns().stream().filter(column -> !column.isGenerated()).toList();
   }
 
   private String insert(
@@ -157,7 +212,7 @@ public final class CopyRunner {
 
   private static List<ColumnDescriptor> columns(Utility.Copy copy, TableDescriptor table) {
     if (copy.columns().isEmpty()) {
-      return table.visibleColumns().stream().filter(column -> !column.isGenerated()).toList();
+      return writable(table);
     }
     List<ColumnDescriptor> columns = new ArrayList<>();
     for (SqlIdentifier name : copy.columns()) {

@@ -1,6 +1,8 @@
 package io.massifdb.sqlengine.statement.copy;
 
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.expression.SqlException;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -8,6 +10,13 @@ import org.jspecify.annotations.Nullable;
 /// The table and columns that a COPY fills. Writes the CONTEXT of errors as PostgreSQL does.
 public record CopyTarget(String table, List<String> columns, List<SqlType> types) {
   private static final int SHOWN_CHARACTERS_MAX = 100;
+
+  static CopyTarget of(String table, List<ColumnDescriptor> columns) {
+    return new CopyTarget(
+        table,
+        Each.map(columns, ColumnDescriptor::name),
+        Each.map(columns, ColumnDescriptor::type));
+  }
 
   SqlException atLine(SqlException error, long line, @Nullable String text) {
     String place = "COPY " + table + ", line " + line + shown(text);

@@ -29,8 +29,9 @@ class BackendCodecTest {
             new SessionActivity(1, 5, "a", "", null, 0, 3, null, null, "idle", "", null),
             new SessionActivity(
                 2, 5, "b", "psql", "::1", 9, 3, 4L, 5L, "active", "SELECT 'é'", null),
-            working(new Progress.Copy(null, false, 10, 2, 0)),
-            working(new Progress.Copy(7L, true, 10, 2, 3)),
+            working(new Progress.Copy(null, false, 10, 2, 0, 0)),
+            working(new Progress.Copy(7L, true, 10, 2, 3, 0)),
+            working(new Progress.Copy(7L, true, 10, 2, 0, 4)),
             working(
                 new Progress.IndexBuild(
                     7L, 8, Progress.IndexCommand.REINDEX, Progress.IndexPhase.LOADING, 9L, 4)));

@@ -44,6 +44,9 @@ public final class StatementBinder implements Ctes.Steps {
     if (statement instanceof Utility.DeclareCursor cursor) {
       return new BoundStatement.Select(QueryBinder.ofCursor(cursor.query().node(), scope));
     }
+    if (statement instanceof Utility.Copy copy) {
+      return new BoundStatement.Select(CopyCondition.bind(copy, scope.child()));
+    }
     if (statement instanceof Statement.Change) {
       scope.binding().systemColumns().announce(Trees.parts(statement));
     }

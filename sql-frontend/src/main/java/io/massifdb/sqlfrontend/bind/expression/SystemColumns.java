@@ -17,6 +17,7 @@ import io.massifdb.expression.value.RowStamps;
 import io.massifdb.sqlfrontend.algebra.Operators;
 import io.massifdb.sqlfrontend.algebra.ResolvedOperator;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
+import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.bind.scope.Column;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.bind.scope.Namespace;
@@ -140,6 +141,12 @@ public final class SystemColumns {
     RangeEntry.Stored relation = requireNonNull(entry.relation());
     TableDescriptor table = relation.table();
     binding.resolutions().noteEntry(name, entry);
+    if (scope.clause() == Clause.COPY_WHERE) {
+      throw new SqlException(
+              SqlState.INVALID_COLUMN_REFERENCE,
+              "system columns are not supported in COPY FROM WHERE conditions")
+          .withDetail("Column \"" + word + "\" is a system column.");
+    }
     if (table != null) {
       // Privileges cannot be granted on a system column alone.
       relation.access().reads(table, 0);

@@ -16,6 +16,7 @@ public enum Clause {
   FROM("FROM clause of their own query level"),
   JOIN("JOIN conditions"),
   WHERE("WHERE"),
+  COPY_WHERE("COPY FROM WHERE conditions"),
   FILTER("FILTER"),
   LIMIT("LIMIT"),
   OFFSET("OFFSET"),
