@@ -30,6 +30,14 @@ final class WireClient implements AutoCloseable {
   private boolean syncs;
 
   WireClient(String host, int port, String user, String database) throws IOException {
+    this(
+        host,
+        port,
+        List.of("user", user, "database", database, "client_encoding", "UTF8", "TimeZone", "UTC"));
+  }
+
+  /// @param parameters the names and values of the start-up message, in turns
+  WireClient(String host, int port, List<String> parameters) throws IOException {
     this.socket = new Socket(host, port);
     socket.setTcpNoDelay(true);
     socket.setSoTimeout(READ_MILLIS_MAX);
@@ -38,8 +46,7 @@ final class WireClient implements AutoCloseable {
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     DataOutputStream startup = new DataOutputStream(body);
     startup.writeInt(3 << 16);
-    for (String word :
-        List.of("user", user, "database", database, "client_encoding", "UTF8", "TimeZone", "UTC")) {
+    for (String word : parameters) {
       startup.write(word.getBytes(UTF_8));
       startup.write(0);
     }
