@@ -1,6 +1,6 @@
 -- A database with one of each thing that blocks an import or deserves a warning.
-CREATE EXTENSION cube;
-CREATE TABLE boxes (id int PRIMARY KEY, extent cube);
+CREATE EXTENSION seg;
+CREATE TABLE boxes (id int PRIMARY KEY, extent seg);
 CREATE INDEX ON boxes USING gist (extent);
 CREATE TABLE parent (id int PRIMARY KEY);
 CREATE TABLE child (PRIMARY KEY (id)) INHERITS (parent);

@@ -3,6 +3,7 @@ package io.massifdb.systemcatalog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.vector.Vector;
@@ -141,8 +142,7 @@ class SystemTablesTest {
     Set<Object> oids = new LinkedHashSet<>();
     types.rows(CONTEXT).forEach(row -> oids.add(String.valueOf(row.getFirst())));
     for (TypeKind kind : TypeKind.values()) {
-      if (Set.of("citext", "hstore", "ltree", "lquery", "ltxtquery", "vector", "halfvec")
-          .contains(kind.catalogName())) {
+      if (Extension.of(kind) != null) {
         continue; // listed once their extension is created
       }
       if (kind.oid() != 0) {

@@ -10,6 +10,7 @@ import io.massifdb.catalog.descriptor.InstalledExtension;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SearchObject;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Extension;
@@ -44,6 +45,20 @@ public record CatalogExtensions(CatalogSnapshot catalog, long databaseId) {
     return Optional.ofNullable(extension)
         .map(it -> installations().find(it))
         .flatMap(it -> catalog.schema(it.schemaId()));
+  }
+
+  /// Finds one of the extension's [defined types][Extension#definedTypes].
+  public Optional<TypeDescriptor> definedType(Extension extension, String name) {
+    return home(extension)
+        .flatMap(it -> catalog.relation(databaseId, it.name(), name))
+        .filter(TypeDescriptor.class::isInstance)
+        .map(TypeDescriptor.class::cast);
+  }
+
+  public List<TypeDescriptor> definedTypes(Extension extension) {
+    return extension.definedTypes().stream()
+        .flatMap(it -> definedType(extension, it).stream())
+        .toList();
   }
 
   public String schemaName(long id) {

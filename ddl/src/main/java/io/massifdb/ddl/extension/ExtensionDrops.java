@@ -18,8 +18,10 @@ import io.massifdb.systemcatalog.dependency.DependencyGraph;
 import io.massifdb.systemcatalog.dependency.Referenced;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Drops extensions and text search objects. RESTRICT lists their dependents in an error, and
 /// CASCADE drops those too.
@@ -27,10 +29,30 @@ public final class ExtensionDrops {
   private ExtensionDrops() {}
 
   static SchemaChange without(Extension extension, boolean cascade, DdlContext given) {
-    DdlContext context =
-        withoutDependents(
-            it -> it.extension() == extension, "extension " + extension.sqlName(), cascade, given);
+    String name = "extension " + extension.sqlName();
+    DdlContext context = given;
+    for (InstalledExtension other : given.database().installations().extensions()) {
+      if (other.extension().required().contains(extension)) {
+        if (!cascade) {
+          throw Dependents.refusal(
+              name, List.of("extension " + other.extension().sqlName() + " depends on " + name));
+        }
+        context = context.with(without(other.extension(), true, context).catalog());
+      }
+    }
+    context = context.with(DefinedTypes.drop(extension, cascade, context));
+    context = withoutDependents(it -> it.extension() == extension, name, cascade, context);
     return Extensions.store(context.database().installations().without(extension), context);
+  }
+
+  /// Orders what one statement drops, so that an extension goes before one that it requires.
+  static <T> List<T> dependentsFirst(List<T> dropped, Function<T, @Nullable Extension> meaning) {
+    Predicate<T> requiresNone =
+        it -> {
+          Extension extension = meaning.apply(it);
+          return extension == null || extension.required().isEmpty();
+        };
+    return dropped.stream().sorted(Comparator.comparing(requiresNone::test)).toList();
   }
 
   static SchemaChange without(SearchObject object, boolean cascade, DdlContext given) {
@@ -131,7 +153,9 @@ public final class ExtensionDrops {
   public static CatalogSnapshot withoutExtensionsOf(
       long roleId, boolean cascade, DdlContext given) {
     DdlContext context = given;
-    for (InstalledExtension each : given.database().installations().extensions()) {
+    for (InstalledExtension each :
+        dependentsFirst(
+            given.database().installations().extensions(), InstalledExtension::extension)) {
       if (each.ownerId() == roleId) {
         context = context.with(without(each.extension(), cascade, context).catalog());
       }

@@ -23,7 +23,6 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.tree.ExtensionChange;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Implements CREATE, ALTER, DROP and COMMENT ON EXTENSION. All extensions are trusted in
@@ -89,7 +88,32 @@ public final class Extensions {
     InstalledExtension installed =
         new InstalledExtension(
             extension, schemaId(schema, extension, context), extension.comment(), context.userId());
-    return install(DefaultGrants.applied(installed, context), context);
+    SchemaChange change = withRequired(create, context);
+    change =
+        change.then(
+            install(DefaultGrants.applied(installed, context), context.with(change.catalog())));
+    return change.then(DefinedTypes.create(extension, context.with(change.catalog())));
+  }
+
+  private static SchemaChange withRequired(ExtensionChange.Create create, DdlContext context) {
+    SchemaChange change = SchemaChange.of(context.catalog());
+    for (Extension required : create.extension().required()) {
+      if (context.database().installations().find(required) != null) {
+        continue;
+      }
+      String name = "required extension \"" + required.sqlName() + "\"";
+      if (!create.cascade()) {
+        throw new SqlException(SqlState.UNDEFINED_OBJECT, name + " is not installed")
+            .withHint("Use CREATE EXTENSION ... CASCADE to install required extensions too.");
+      }
+      ExtensionChange.Create first =
+          new ExtensionChange.Create(required, false, create.schema(), null, true);
+      change =
+          change
+              .with(new SchemaChange.Notice("00000", "installing " + name))
+              .then(create(first, context.with(change.catalog())));
+    }
+    return change;
   }
 
   /// Lists an extension whose objects every database has. Releases that did not list it accepted
@@ -137,6 +161,11 @@ public final class Extensions {
 
   private static long schemaId(String name, Extension extension, DdlContext context) {
     if (name.equals(SystemSchemas.PG_CATALOG)) {
+      if (!extension.definedTypes().isEmpty()) {
+        throw new SqlException(
+            SqlState.FEATURE_NOT_SUPPORTED,
+            "extension \"" + extension.sqlName() + "\" in schema pg_catalog is not supported");
+      }
       return 0;
     }
     SchemaDescriptor schema = context.schemaNamed(name);
@@ -212,7 +241,9 @@ public final class Extensions {
     if (!mayCreate) {
       throw Rights.denied("schema", move.schema());
     }
-    return install(found.withSchema(schemaId(move.schema(), found.extension(), context)), context);
+    long schemaId = schemaId(move.schema(), found.extension(), context);
+    SchemaChange change = DefinedTypes.move(found.extension(), schemaId, context);
+    return change.then(install(found.withSchema(schemaId), context.with(change.catalog())));
   }
 
   /// An unchanged comment needs no privilege, because dumps repeat it and any role may restore
@@ -228,11 +259,13 @@ public final class Extensions {
 
   private static SchemaChange drop(ExtensionChange.Drop drop, DdlContext context) {
     SchemaChange change = SchemaChange.of(context.catalog());
-    for (String name : drop.names()) {
+    for (String name : ExtensionDrops.dependentsFirst(drop.names(), Extension::named)) {
       change = change.then(drop(name, drop, context.with(change.catalog())));
     }
     CompositeCascades.requireHarmless(change.catalog(), _ -> false, context);
-    return drop.cascade() ? Cascades.withNotice(change, Set.of(), context) : change;
+    return drop.cascade()
+        ? Cascades.withNotice(change, DefinedTypes.ids(context), context)
+        : change;
   }
 
   private static SchemaChange drop(String name, ExtensionChange.Drop drop, DdlContext context) {

@@ -7,6 +7,7 @@ import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.cascade.TypeDrops;
 import io.massifdb.ddl.collation.CollationRefresh;
+import io.massifdb.ddl.extension.DefinedTypes;
 import io.massifdb.ddl.type.CastDefinitions;
 import io.massifdb.ddl.type.CollationDefinitions;
 import io.massifdb.ddl.type.CompositeFields;
@@ -22,6 +23,12 @@ public final class TypeStatements {
   private TypeStatements() {}
 
   public static SchemaChange define(TypeChange change, DdlContext context) {
+    SchemaChange result = dispatch(change, context);
+    DefinedTypes.requireKept(result.catalog(), context);
+    return result;
+  }
+
+  private static SchemaChange dispatch(TypeChange change, DdlContext context) {
     return switch (change) {
       case TypeChange.CreateEnum create ->
           TypeDefinitions.createEnum(create, context.forCreating(create.name(), false));

@@ -83,8 +83,8 @@ abstract class ImportFromVersion {
     source.sql(
         "part",
         """
-        CREATE EXTENSION cube; GRANT EXECUTE ON FUNCTION cube_dim TO keeper;
-        CREATE SCHEMA "Not mine"; CREATE TABLE "Not mine".boxes (extent cube);
+        CREATE EXTENSION seg; GRANT EXECUTE ON FUNCTION seg_size TO keeper;
+        CREATE SCHEMA "Not mine"; CREATE TABLE "Not mine".boxes (extent seg);
         CREATE FUNCTION "Not mine".f() RETURNS text LANGUAGE sql AS 'SELECT pg_read_file(''x'')';
         SET ROLE keeper;
         CREATE TABLE "lög.*" (id serial, at int) PARTITION BY LIST (at);
@@ -98,7 +98,7 @@ abstract class ImportFromVersion {
     List<String> options =
         new ArrayList<>(
             List.of(
-                "--exclude-extension=cube",
+                "--exclude-extension=seg",
                 "--exclude-schema=\"Not mine\"",
                 "--exclude-table=\"lög.*\"",
                 "--exclude-table=public.CACHE"));

@@ -182,7 +182,7 @@ class ImportTest {
         .contains("view public.summary", "publication downstream", "subscription upstream")
         .contains("pg_read_server_files");
     assertThat(report[1])
-        .contains("extension \"cube\"", "CREATE RULE keep", "INHERITS", "FOREIGN TABLE public.far")
+        .contains("extension \"seg\"", "CREATE RULE keep", "INHERITS", "FOREIGN TABLE public.far")
         .contains("public.in_c()", "EVENT TRIGGER watch", "\"No Key\" has no replica identity")
         .contains("public.computed has a generated column", "ICU_LOCALE 'de', and the target")
         .contains("is not empty (public.mine)", "nothing was changed")

@@ -2,6 +2,8 @@ package io.massifdb.expression.call;
 
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.kvapi.FormatFeature;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -25,7 +27,12 @@ public enum Extension {
   UNACCENT("1.1", "text search dictionary that removes accents"),
   UUID_OSSP("1.1", "generate universally unique identifiers (UUIDs)"),
   BLOOM("1.0", "bloom access method - signature file based index"),
-  VECTOR("0.8.1", "vector data type and ivfflat and hnsw access methods");
+  VECTOR("0.8.1", "vector data type and ivfflat and hnsw access methods"),
+  CUBE("1.5", "data type for multidimensional cubes"),
+  EARTHDISTANCE("1.2", "calculate great-circle distances on the surface of the Earth"),
+  FUZZYSTRMATCH("1.2", "determine similarities and distance between strings"),
+  INTARRAY("1.5", "functions, operators, and index support for 1-D arrays of integers"),
+  TABLEFUNC("1.0", "functions that manipulate whole tables, including crosstab");
 
   /// Functions that need no CREATE EXTENSION, since format version 5 had them without.
   private static final Map<String, Extension> ALWAYS_KNOWN =
@@ -49,6 +56,29 @@ public enum Extension {
 
   public String comment() {
     return comment;
+  }
+
+  /// What a node needs to know the extension.
+  public FormatFeature feature() {
+    return switch (this) {
+      case CUBE, EARTHDISTANCE, FUZZYSTRMATCH, INTARRAY, TABLEFUNC -> FormatFeature.MORE_EXTENSIONS;
+      default -> FormatFeature.BASE;
+    };
+  }
+
+  /// The extensions that a database must have before this one.
+  public List<Extension> required() {
+    return this == EARTHDISTANCE ? List.of(CUBE) : List.of();
+  }
+
+  /// The names of its domains and composite types, which are ordinary types in its schema.
+  public List<String> definedTypes() {
+    return switch (this) {
+      case EARTHDISTANCE -> List.of("earth");
+      case TABLEFUNC ->
+          List.of("tablefunc_crosstab_2", "tablefunc_crosstab_3", "tablefunc_crosstab_4");
+      default -> List.of();
+    };
   }
 
   /// Whether the extension's objects are in `pg_catalog` of every database, created or not.
@@ -77,6 +107,8 @@ public enum Extension {
   public static @Nullable Extension of(TypeKind kind) {
     return switch (kind.catalogName()) {
       case "citext" -> CITEXT;
+      case "cube" -> CUBE;
+      case "query_int" -> INTARRAY;
       case "hstore" -> HSTORE;
       case "ltree", "lquery", "ltxtquery" -> LTREE;
       case "vector", "halfvec" -> VECTOR;

@@ -107,6 +107,9 @@ public final class FunctionRegistry {
       if (owner == Extension.VECTOR) {
         added();
       }
+      if (owner != null && owner.feature() != FormatFeature.BASE) {
+        since(FormatFeature.later(feature, owner.feature()));
+      }
       Function.Origin origin =
           owner == null ? Function.Origin.BUILT_IN : new Function.Origin.OfExtension(owner);
       return new Function(

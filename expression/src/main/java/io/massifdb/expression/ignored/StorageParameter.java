@@ -76,9 +76,10 @@ public record StorageParameter(
       n_distinct REAL -1 1e308 column
       n_distinct_inherited REAL -1 1e308 column
       n_distinct_per_range REAL -1 2147483647 _bloom_ops
+      numranges INTEGER 1 252 gist__int_ops
       pages_per_range INTEGER 1 131072 brin
       parallel_workers INTEGER 0 1024 heap
-      siglen INTEGER 1 2024 gist_trgm_ops gist_hstore_ops ltree_ops gist.tsvector_ops
+      siglen INTEGER 1 2024 gist_trgm_ops gist_hstore_ops ltree_ops gist.tsvector_ops gist__intbig_ops
       toast_tuple_target INTEGER 128 8160 heap
       user_catalog_table BOOLEAN 0 0 heap
       vacuum_cleanup_index_scale_factor REAL 0 1e10 btree

@@ -1,7 +1,9 @@
 package io.massifdb.expression.registry;
 
+import io.massifdb.expression.datatype.cube.CubeTerms;
 import io.massifdb.expression.datatype.geometry.ShapeTerms;
 import io.massifdb.expression.datatype.hstore.HstoreTerms;
+import io.massifdb.expression.datatype.intarray.IntArrayTerms;
 import io.massifdb.expression.datatype.ltree.LtreeTerms;
 import io.massifdb.expression.datatype.range.RangeTerms;
 import io.massifdb.expression.datatype.range.RangeType;
@@ -39,6 +41,8 @@ public final class OperatorClasses {
     classes.addAll(LtreeTerms.classes());
     classes.addAll(ScalarClasses.ofBloom());
     classes.addAll(VectorClasses.all());
+    classes.addAll(IntArrayTerms.classes());
+    classes.add(CubeTerms.operatorClass());
     return List.copyOf(classes);
   }
 

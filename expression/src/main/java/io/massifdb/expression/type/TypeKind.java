@@ -92,6 +92,8 @@ public enum TypeKind {
   LTXTQUERY(8016, 8017, "ltxtquery", 'U', -1, Datum.TEXT, BASE),
   VECTOR(8018, 8019, "vector", 'U', -1, Datum.BYTES, BASE),
   HALFVEC(8020, 8021, "halfvec", 'U', -1, Datum.BYTES, BASE),
+  CUBE(8022, 8023, "cube", 'U', -1, Datum.BYTES, FormatFeature.MORE_EXTENSIONS),
+  QUERY_INT(8024, 8025, "query_int", 'U', -1, Datum.BYTES, FormatFeature.MORE_EXTENSIONS),
   ARRAY(0, 0, "anyarray", 'A', -1, Datum.ARRAY),
   /// A user-defined enum, described by [SqlType#labels].
   ENUM(0, 0, "anyenum", 'E', 4, Datum.LONG),

@@ -44,12 +44,15 @@ final class ExtensionParser {
     in.accept("with");
     String schema = null;
     String version = null;
+    boolean cascade = false;
     while (true) {
       if (in.accept("schema")) {
         schema = StatementParser.requireNoConflict(schema, statements.word());
       } else if (in.accept("version")) {
         version = StatementParser.requireNoConflict(version, statements.optionValue());
-      } else if (!in.accept("cascade")) { // CASCADE has no effect: no extension requires another.
+      } else if (in.accept("cascade")) {
+        cascade = true;
+      } else {
         break;
       }
     }
@@ -65,7 +68,7 @@ final class ExtensionParser {
           .withPosition(in.position(at));
     }
     return new Ddl.DefineExtension(
-        new ExtensionChange.Create(extension, ifNotExists, schema, version));
+        new ExtensionChange.Create(extension, ifNotExists, schema, version, cascade));
   }
 
   Statement alter() throws ParseException {

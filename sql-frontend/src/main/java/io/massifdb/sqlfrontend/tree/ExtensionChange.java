@@ -24,7 +24,11 @@ public sealed interface ExtensionChange {
   }
 
   record Create(
-      Extension extension, boolean ifNotExists, @Nullable String schema, @Nullable String version)
+      Extension extension,
+      boolean ifNotExists,
+      @Nullable String schema,
+      @Nullable String version,
+      boolean cascade)
       implements ExtensionChange {}
 
   record Update(String name, @Nullable String version) implements ExtensionChange {}

@@ -40,7 +40,8 @@ public record OrderedClass(
           ofExtension(8494, "hash", "hash_hstore_ops", TypeKind.HSTORE, Extension.HSTORE),
           ofExtension(8495, BTREE, "ltree_ops", TypeKind.LTREE, Extension.LTREE),
           ofExtension(8496, BTREE, "vector_ops", TypeKind.VECTOR, Extension.VECTOR),
-          ofExtension(8497, BTREE, "halfvec_ops", TypeKind.HALFVEC, Extension.VECTOR));
+          ofExtension(8497, BTREE, "halfvec_ops", TypeKind.HALFVEC, Extension.VECTOR),
+          ofExtension(8498, BTREE, "cube_ops", TypeKind.CUBE, Extension.CUBE));
 
   private static final List<OrderedClass> ALL = list();
 

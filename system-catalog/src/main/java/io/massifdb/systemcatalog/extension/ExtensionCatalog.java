@@ -6,10 +6,12 @@ import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.DefinedDictionary;
 import io.massifdb.catalog.descriptor.InstalledExtension;
 import io.massifdb.catalog.descriptor.SearchObject;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.name.CatalogExtensions;
 import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.call.Function;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.search.Configurations;
 import io.massifdb.expression.inverted.OperatorClass;
 import io.massifdb.expression.registry.FunctionLibrary;
@@ -19,6 +21,7 @@ import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.type.TypeSpelling;
+import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.systemcatalog.builtin.AccessMethods;
 import io.massifdb.systemcatalog.builtin.FunctionCatalog;
 import io.massifdb.systemcatalog.builtin.OrderedClass;
@@ -254,6 +257,11 @@ public final class ExtensionCatalog {
           .set("trusted", true)
           .set("relocatable", extension != Extension.PLPGSQL)
           .set("schema", extension == Extension.PLPGSQL ? SystemSchemas.PG_CATALOG : null)
+          .set(
+              "requires",
+              extension.required().isEmpty()
+                  ? null
+                  : ArrayValue.of(SqlType.NAME, Each.map(extension.required(), Extension::sqlName)))
           .set("comment", extension.comment());
     }
   }
@@ -276,14 +284,26 @@ public final class ExtensionCatalog {
     }
     for (Member member : Member.ALL) {
       if (installed(member.owner()) != null) {
-        rows.add()
-            .set("classid", member.catalog())
-            .set("objid", member.object())
-            .set("refclassid", OID)
-            .set("refobjid", oid(member.owner()))
-            .set("deptype", "e");
+        addDependency(rows, member, "e");
       }
     }
+    for (Extension extension : created.keySet()) {
+      for (TypeDescriptor type : names(database).definedTypes(extension)) {
+        addDependency(rows, new Member(TYPES, type.id(), extension), "e");
+      }
+      for (Extension required : extension.required()) {
+        addDependency(rows, new Member(OID, oid(extension), required), "n");
+      }
+    }
+  }
+
+  private static void addDependency(RowSet rows, Member member, String kind) {
+    rows.add()
+        .set("classid", member.catalog())
+        .set("objid", member.object())
+        .set("refclassid", OID)
+        .set("refobjid", oid(member.owner()))
+        .set("deptype", kind);
   }
 
   /// A built-in object that belongs to an extension.

@@ -7,8 +7,10 @@ import io.massifdb.catalog.descriptor.InstalledExtension;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SearchObject;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.name.CatalogExtensions;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -46,6 +48,20 @@ final class RestoredInstallations {
       }
     }
     List<SearchObject> objects = Each.filter(installed.searchObjects(), isNeeded);
+    CatalogExtensions names = new CatalogExtensions(source, database.id());
+    for (InstalledExtension each : installed.extensions()) {
+      if (Each.any(
+          names.definedTypes(each.extension()),
+          type -> Each.any(relations, it -> it.id() == type.id()))) {
+        needed.add(new Referenced.OfExtension(each.extension()));
+      }
+    }
+    for (Referenced each : List.copyOf(needed)) {
+      Extension extension = each.extension();
+      if (extension != null) {
+        extension.required().forEach(it -> needed.add(new Referenced.OfExtension(it)));
+      }
+    }
     List<InstalledExtension> extensions =
         Each.filter(
             installed.extensions(),

@@ -67,7 +67,7 @@ public final class RandomFunctions {
   }
 
   /// Uses the Box-Muller transform.
-  private static double normal(EvaluationContext context) {
+  public static double normal(EvaluationContext context) {
     double radius = Math.sqrt(-2 * Math.log(1 - context.random()));
     return radius * Math.sin(2 * Math.PI * (1 - context.random()));
   }

@@ -16,6 +16,7 @@ import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.registry.ResolvedFunction;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.algebra.Operators;
 import io.massifdb.sqlfrontend.algebra.QuantifiedOperator;
 import io.massifdb.sqlfrontend.algebra.ResolvedOperator;
@@ -71,9 +72,11 @@ public final class Comparisons {
     List<RexNode> operands =
         new TidOperands(binding)
             .checked(symbol, new Coercion(binding).implicit(values, resolved.arguments()));
-    // Geometric `=` compares areas; Calcite would mistake it for equality of values.
+    // Geometric `=` compares areas; Calcite would mistake it for equality of values. It would also
+    // take the `+` of arrays for commutative.
     SqlOperator known =
         DataTypes.of(resolved.arguments().getFirst().kind()).isOrdered()
+                && Extension.of(resolved.function()) != Extension.INTARRAY
             ? Operators.binary(name)
             : null;
     Function function =
@@ -122,18 +125,25 @@ public final class Comparisons {
         : operand.type();
   }
 
-  /// Values of an extension's type bring their operators along; those of pg_trgm take plain text.
+  /// Values of an extension's type bring their operators along; others need the extension. Of the
+  /// older extensions, released versions ask that only for pg_trgm.
   private void requireInstalled(ResolvedFunction operator, List<SqlType> operands, int position) {
-    if (Extension.of(operator.function()) == Extension.PG_TRGM
+    Extension owner = Extension.of(operator.function());
+    if (owner != null
+        && (owner == Extension.PG_TRGM || owner.feature() != FormatFeature.BASE)
+        && Each.all(operands, it -> Extension.of(it) == null)
         && !new CatalogExtensions(binding.context().catalog(), binding.context().databaseId())
-            .provides(Extension.PG_TRGM, null)) {
+            .provides(owner, null)) {
       String name = operator.function().name();
       throw Errors.at(
           position,
           Each.all(operands, it -> it.kind() == TypeKind.UNKNOWN)
               ? new SqlException(
                   SqlState.AMBIGUOUS_FUNCTION,
-                  "operator is not unique: unknown " + name + " unknown")
+                  "operator is not unique: "
+                      + (operands.size() > 1 ? "unknown " : "")
+                      + name
+                      + " unknown")
               : FunctionLibrary.undefined(name, operands));
     }
   }
@@ -146,6 +156,7 @@ public final class Comparisons {
   RexNode prefix(String symbol, Value value, int position) {
     ResolvedFunction resolved = resolve(symbol, List.of(value.type()), position);
     note(value, resolved);
+    requireInstalled(resolved, List.of(value.type()), position);
     List<RexNode> operand = new Coercion(binding).implicit(List.of(value), resolved.arguments());
     return switch (symbol) {
       case "+" -> operand.getFirst();

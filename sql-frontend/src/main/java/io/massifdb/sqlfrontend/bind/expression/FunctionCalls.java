@@ -13,10 +13,12 @@ import io.massifdb.expression.call.Function;
 import io.massifdb.expression.call.VersionedFunctions;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.search.QueryingFunctions;
+import io.massifdb.expression.function.tablefunc.TableFunctions;
 import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.registry.ResolvedFunction;
 import io.massifdb.expression.tree.RoutineFunctions;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.algebra.ResolvedOperator;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Column;
@@ -134,7 +136,8 @@ final class FunctionCalls {
     binding.noteFunction(resolved.function());
     if (WRITING.contains(name)) {
       binding.noteWritingFunction();
-    } else if (QueryingFunctions.includes(resolved.function())) {
+    } else if (QueryingFunctions.includes(resolved.function())
+        || TableFunctions.runsQuery(resolved.function())) {
       binding.noteRoutine();
     }
     List<RexNode> operands = expressions.coercion().implicit(ordered, resolved.arguments());
@@ -143,13 +146,14 @@ final class FunctionCalls {
             order.letters(arguments),
             VersionedFunctions.at(
                 binding.context().catalog().postgresVersion(), resolved.function()));
+    ResolvedFunction typed =
+        new ResolvedFunction(
+            function,
+            resolved.arguments(),
+            ExtensionResults.of(call, resolved, expressions.scope()));
     return function.kind() == Function.Kind.SET_RETURNING
-        ? set(
-            new ResolvedFunction(function, resolved.arguments(), resolved.result()),
-            operands,
-            call.position())
-        : order.result(
-            binding.call(result(resolved), true, new ResolvedOperator(function), operands));
+        ? set(typed, operands, call.position())
+        : order.result(binding.call(result(typed), true, new ResolvedOperator(function), operands));
   }
 
   /// Whether the call has the name of a user's type, and means a cast that needs no function. A
@@ -197,8 +201,12 @@ final class FunctionCalls {
   }
 
   private boolean provides(Expr.Call call, Function function) {
+    return extensions().provides(function, schemaOf(call));
+  }
+
+  private static @Nullable String schemaOf(Expr.Call call) {
     List<String> parts = call.name();
-    return extensions().provides(function, parts.size() > 1 ? parts.get(parts.size() - 2) : null);
+    return parts.size() > 1 ? parts.get(parts.size() - 2) : null;
   }
 
   /// The library's functions are in the system's schemas, or in that of their extension.
@@ -224,7 +232,7 @@ final class FunctionCalls {
     }
     // The name of a type in place of a function's is a cast: date('2026-01-01').
     SqlType type = arguments.size() == 1 ? SqlType.fromName(name) : null;
-    if (type == null) {
+    if (type == null || isMissing(call, Extension.of(type))) {
       return null;
     }
     Value value = arguments.getFirst();
@@ -235,15 +243,28 @@ final class FunctionCalls {
     if (!Coercion.isCastable(value.type(), type)) {
       return null;
     }
+    if (type.feature() != FormatFeature.BASE && Extension.of(type) != null) {
+      // As a cast it is printed with the extension's schema.
+      return bindAs(call, new Expr.Cast(call.arguments().getFirst(), type, call.position()));
+    }
     binding.resolutions().noteConversion(value.isUnknown() ? value.source() : null, type);
     return expressions.coercion().explicit(value, type, call.position());
+  }
+
+  /// Released versions take the name of an older extension's type for a cast without the extension.
+  private boolean isMissing(Expr.Call call, @Nullable Extension owner) {
+    return owner != null
+        && owner.feature() != FormatFeature.BASE
+        && !extensions().provides(owner, schemaOf(call));
   }
 
   /// `hstore('')` is a literal of the type, though several functions of that name could take it.
   private boolean isLiteralOfType(Expr.Call call, Value argument) {
     return argument.isUnknown()
         && argument.source() instanceof Expr.Literal
-        && Each.any(candidates(call), it -> Extension.of(it) == Extension.HSTORE);
+        && Each.any(
+            candidates(call),
+            it -> Extension.of(it) == Extension.HSTORE || Extension.of(it) == Extension.CUBE);
   }
 
   static void requirePlain(Expr.Call call) {

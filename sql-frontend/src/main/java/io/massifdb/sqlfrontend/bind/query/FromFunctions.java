@@ -5,6 +5,7 @@ import io.massifdb.catalog.name.CatalogRoutines;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.function.tablefunc.TableFunctions;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -172,7 +173,7 @@ final class FromFunctions {
     alias
         .columns()
         .forEach(it -> fields.add(new RowType.Field(it, alias.types().get(fields.size()))));
-    if (isRoutine(call)) {
+    if (isRoutine(call) || TableFunctions.needsColumns(call.simpleName())) {
       binding.routines().noteDefinition(call, RowType.of(fields));
       return call;
     }
@@ -194,6 +195,7 @@ final class FromFunctions {
 
   private boolean takesDefinition(Expr.Call call) {
     return isRoutine(call)
+        || TableFunctions.needsColumns(call.simpleName())
         || populatesRecord(call)
         || (call.simpleName().contains("_to_record") && call.arguments().size() == 1);
   }

@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// A table of documents, names, key-value sets or paths is filled, indexed, changed and searched.
-/// All are made of a few words, so that conditions often hold.
+/// A table of documents, names, key-value sets, paths, integer lists or cubes is filled, indexed,
+/// changed and searched. All are made of a few words, so that conditions often hold.
 final class SearchForm {
   private final Choices choices;
 
@@ -33,7 +33,9 @@ final class SearchForm {
 
   List<Tree> statements() {
     String method = choices.any("gin", "gist");
-    Subject subject = choices.any(documents(), documents(), names(method), sets(), paths());
+    Subject subject =
+        choices.any(
+            documents(), documents(), names(method), sets(), paths(), lists(method), cubes());
     List<Tree> statements = new ArrayList<>();
     if (!subject.extension().isEmpty()) {
       statements.add(sql("CREATE EXTENSION IF NOT EXISTS " + subject.extension()));
@@ -51,7 +53,8 @@ final class SearchForm {
           sql(
               "CREATE INDEX ON searched USING %s (v %s)"
                   .formatted(
-                      subject.type().equals("ltree") ? "gist" : method, subject.indexClass())));
+                      List.of("ltree", "cube").contains(subject.type()) ? "gist" : method,
+                      subject.indexClass())));
     }
     statements.add(
         sql(
@@ -199,6 +202,63 @@ final class SearchForm {
         () ->
             choices.any(
                 "nlevel(v)", "lca(v, " + values.get() + ")", "index(v, " + values.get() + ")"));
+  }
+
+  private Subject lists(String method) {
+    Supplier<String> values = () -> "'{" + some(5, ",", this::digit) + "}'::int[]";
+    return new Subject(
+        "intarray",
+        "int[]",
+        method + "__int_ops",
+        values,
+        () ->
+            choices.any(
+                "v " + choices.any("@> ", "<@ ", "&& ", "= ") + values.get(),
+                "v @@ '" + formula(2) + "'"),
+        () ->
+            choices.any(
+                "v " + choices.any("+ ", "- ", "| ", "& ") + values.get(),
+                "v " + choices.any("+ ", "- ", "| ", "# ") + digit(),
+                "uniq(sort_desc(v))",
+                "subarray(v, %d, %d)".formatted(choices.below(7) - 3, choices.below(7) - 3),
+                "'" + formula(3) + "'::query_int::text"));
+  }
+
+  private String formula(int depth) {
+    return (choices.percent(20) ? "!" : "")
+        + (depth == 0 || choices.percent(25)
+            ? digit()
+            : choices
+                .any("(%s&%s)", "(%s|%s)", "%s&%s", "%s|%s")
+                .formatted(formula(depth - 1), formula(depth - 1)));
+  }
+
+  /// All have the same dimensions, since PostgreSQL's index and its operators disagree otherwise.
+  private Subject cubes() {
+    int dimensions = 1 + choices.below(4);
+    Supplier<String> corner =
+        () ->
+            Stream.generate(() -> choices.any("", "-") + (1 + choices.below(4)))
+                .limit(dimensions)
+                .collect(Collectors.joining(",", "(", ")"));
+    Supplier<String> values =
+        () -> "'" + corner.get() + choices.any("", "," + corner.get()) + "'::cube";
+    return new Subject(
+        "cube",
+        "cube",
+        "",
+        values,
+        () -> "v " + choices.any("@> ", "<@ ", "&& ", "&& ", "= ", "< ") + values.get(),
+        () ->
+            choices.any(
+                "v " + choices.any("<-> ", "<#> ", "<=> ") + values.get(),
+                choices.any("cube_union", "cube_inter") + "(v, " + values.get() + ")::text",
+                "cube_size(cube_enlarge(v, %d, %s))".formatted(choices.below(5) - 2, digit()),
+                "v ~> " + (1 + choices.below(8))));
+  }
+
+  private String digit() {
+    return Integer.toString(choices.below(6));
   }
 
   private String level() {

@@ -27,7 +27,9 @@ class LongFunctionsTest {
   @BeforeAll
   static void prepare() throws SQLException {
     try (Connection session = CLUSTER.connect(0)) {
-      for (String extension : List.of("citext", "hstore", "ltree", "pgcrypto")) {
+      for (String extension :
+          List.of(
+              "citext", "fuzzystrmatch", "hstore", "intarray", "ltree", "pgcrypto", "tablefunc")) {
         run(session, "CREATE EXTENSION " + extension);
       }
     }
@@ -48,6 +50,12 @@ class LongFunctionsTest {
         "position((repeat('0', 1000000) || '1')::varbit IN repeat('0', 2000000)::varbit)",
         "index((repeat('a.', 65000) || 'a')::ltree, (repeat('a.', 30000) || 'b')::ltree)",
         "repeat('a=>b,', 4000000)::hstore",
+        "(repeat('1|', 4000000) || '1')::query_int::text",
+        "daitch_mokotoff(repeat('a', 20000000))",
+        "sum(x) FROM normal_rand(2000000000, 0, 1) x",
+        "* FROM crosstab('SELECT 1, n, n FROM generate_series(1, 2000000000) n') t (a int, b int)",
+        "* FROM connectby('generate_series(1, 90000) n', 'n', 'n - 1', '0', 0) t (a int, b int, c"
+            + " int)",
         "to_tsvector('english', repeat('cats ', 3000000))",
         "gcd(trunc(3::numeric ^ 270000), trunc(7::numeric ^ 150000))"
       })
@@ -63,6 +71,7 @@ class LongFunctionsTest {
         "22003; repeat('9', 3000000)::jsonb",
         "22003; pg_size_bytes(repeat('9', 3000000))",
         "22007; repeat('9', 3000000)::interval",
+        "22023; levenshtein(repeat('a', 3000000), repeat('b', 3000000))",
         "54000; repeat('a.', 3000000)::ltree",
         "54000; repeat('a.', 3000000)::lquery",
         "54000; to_char(1, repeat('9', 3000000))",
