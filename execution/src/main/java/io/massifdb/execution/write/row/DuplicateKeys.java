@@ -75,7 +75,7 @@ public final class DuplicateKeys {
     List<String> names = new ArrayList<>();
     List<String> texts = new ArrayList<>();
     for (int i = 0; i < values.length; i++) {
-      names.add(table.columns().get(index.keyOrdinals().get(i)).name());
+      names.add(RowText.name(table.columns().get(index.keyOrdinals().get(i))));
       Object value = values[i];
       texts.add(
           value == null

@@ -4,6 +4,7 @@ import io.massifdb.catalog.layout.TableColumn;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.datatype.TextFormat;
+import io.massifdb.expression.text.Quoting;
 import java.util.List;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
@@ -20,9 +21,14 @@ public record RowText(TableLayout table, EvaluationContext evaluation) {
     for (int ordinal : ordinals) {
       TableColumn column = table.columns().get(ordinal);
       Object value = row[ordinal];
-      names.add(column.name());
+      names.add(name(column));
       values.add(value == null ? "null" : TextFormat.format(value, column.type(), evaluation));
     }
     return names + "=" + values;
+  }
+
+  /// A hidden column is named by the expression that it stands for, which is SQL already.
+  static String name(TableColumn column) {
+    return column.hidden() ? column.name() : Quoting.identifier(column.name());
   }
 }
