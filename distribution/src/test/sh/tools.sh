@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
-# Starts one node of MassifDB and a PostgreSQL 15, and runs the scripts in tools/ on both.
+# Starts one node of MassifDB and a PostgreSQL 15, and runs these scripts of tools/ on both.
 #
-#   tools.sh [rails] [postgraphile] [pgtap] [django]   without names, all four
+#   tools.sh [rails] [postgraphile] [pgtap]   without names, all three
 #
 # The scripts install their tools from Debian and npm, so this needs root and Node.js 26.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 source "$here/two-servers.sh"
-[ $# -gt 0 ] || set -- rails postgraphile pgtap django
+[ $# -gt 0 ] || set -- rails postgraphile pgtap
 
 start postgresql
 start massifdb

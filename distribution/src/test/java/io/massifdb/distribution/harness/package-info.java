@@ -5,6 +5,7 @@
 /// | processes | `Program`, `Client`, `Pgbench` |
 /// | nodes and their options | `Cluster`, `Node` |
 /// | where nodes listen | `Loopback`, or a `VirtualNetwork` whose links can fail |
+/// | HAProxy in front of them | `LoadBalancer` |
 /// | faults | `Fault`, `Faults`, `SmallDisk` |
 /// | work beside the faults | `Loads` |
 /// | results | `Report` |

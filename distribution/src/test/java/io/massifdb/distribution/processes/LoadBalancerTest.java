@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.massifdb.distribution.harness.Cluster;
+import io.massifdb.distribution.harness.LoadBalancer;
+import io.massifdb.distribution.harness.Ports;
 import io.massifdb.distribution.harness.Program;
 import io.massifdb.server.Main;
-import io.massifdb.server.embedded.FreePorts;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -56,9 +56,9 @@ class LoadBalancerTest {
     try (Cluster cluster = Cluster.secure(directory, certs, PASSWORD)) {
       nodes = cluster;
       nodes.found("--certs", certs.toString());
-      address = FreePorts.addresses(1).getFirst();
-      try (Program haproxy =
-          new Program(directory, Map.of(), List.of("haproxy", "-db", "-f", configuration()))) {
+      int port = Ports.reserve(1);
+      address = Cluster.HOST + ":" + port;
+      try (Program haproxy = LoadBalancer.start(nodes, port, certs.resolve("ca.crt"))) {
         nodes.await("haproxy listens", PATIENCE, () -> accepts(haproxy));
         run("CREATE TABLE t (id int PRIMARY KEY)");
         nodes.await("all nodes serve", PATIENCE, () -> serving().size() == 3);
@@ -140,23 +140,6 @@ class LoadBalancerTest {
     try (connection) {
       return connectTo(node);
     }
-  }
-
-  /// The file that users get, with this test's addresses. The test need not run as root.
-  private String configuration() throws IOException {
-    String text =
-        Files.readString(Path.of("../deploy/haproxy.cfg"))
-            .replaceAll("(?m)^ +(user|group) haproxy\n", "")
-            .replace("bind :7432", "bind " + address)
-            .replace("/etc/haproxy/massif-ca.crt", certs.resolve("ca.crt").toString());
-    for (int node : Cluster.FOUNDERS) {
-      text =
-          text.replace(
-              "db%d.example.com:7432".formatted(node),
-              "%s:%d port %d".formatted(Cluster.HOST, nodes.sqlPort(node), nodes.httpPort(node)));
-    }
-    assertThat(text).doesNotContain("example.com", ":7432\n");
-    return Files.writeString(directory.resolve("haproxy.cfg"), text).toString();
   }
 
   private boolean accepts(Program haproxy) throws IOException {
