@@ -17,7 +17,7 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/// This URL leaves the driver's replay off, so only `@Retryable` can repeat a transfer.
+/// The server repeats none of these failures, so only `@Retryable` can repeat a transfer.
 @SpringBootTest(properties = "spring.datasource.url=" + RetryTest.URL)
 class RetryTest {
   static final String URL = "jdbc:massif:embedded:mem:retry";

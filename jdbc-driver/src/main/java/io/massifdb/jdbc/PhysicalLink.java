@@ -586,6 +586,30 @@ final class PhysicalLink {
     }
   }
 
+  /// Makes a call that the server refuses if an earlier run of it may have had an effect.
+  <T> T guarded(Call<T> call) throws SQLException {
+    try {
+      return GuardedRepeat.run(physical.connection(), call::call);
+    } catch (SQLException e) {
+      if (!physical.isOpen()) {
+        dropPhysical();
+      }
+      throw e;
+    }
+  }
+
+  /// Rolls back a replay that has failed, so that half of it can never be committed.
+  ///
+  /// @param hasEnded whether the application has ended the transaction; if not, it must roll back
+  void abandonTransaction(boolean hasEnded) {
+    try {
+      rollback();
+    } catch (SQLException e) {
+      dropPhysical();
+    }
+    transactionLost = !hasEnded;
+  }
+
   void rollback() throws SQLException {
     requireOpen();
     if (transactionLost || !physical.isOpen()) {

@@ -5,25 +5,23 @@ import io.massifdb.jdbc.internal.session.StatementTraits;
 import io.massifdb.jdbc.internal.url.DriverOption;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
-/// The log of the open transaction, and its replay after a conflict.
+/// The log of the open transaction, and its replay in another session after its own was lost. The
+/// server repeats a transaction after a conflict, but cannot outlive its node.
 ///
 /// The application's decisions depend only on what it has seen. If the same statements show it the
-/// same again, it would have sent the same, and need not know of the conflict. Otherwise, and
-/// whenever something has happened that the log cannot repeat or compare, it gets the conflict and
-/// an aborted transaction, as without replay. Confined to the thread that uses the connection.
+/// same again, it would have sent the same, and need not know of the loss. Otherwise, and whenever
+/// something has happened that the log cannot repeat or compare, it gets the error and must roll
+/// back, as without replay. Confined to the thread that uses the connection.
 final class Replay {
   static final String TOO_LARGE = "it exceeds " + DriverOption.REPLAY_BYTES.key;
   static final String LARGE_OBJECT = "it used a large object";
-  private static final long PAUSE_MAX_MILLIS = 500;
 
   private final PhysicalLink link;
   private final SessionState state;
@@ -74,10 +72,9 @@ final class Replay {
       endTransaction();
     }
     if (state.autoCommit) {
-      // The server repeats a single statement by itself.
       setRefusal("it was begun in autocommit mode");
-    } else if (traits.mayCommit()) {
-      setRefusal("one of its statements may commit");
+    } else if (traits.mayCommit() || traits.rollsBack()) {
+      setRefusal("one of its statements may commit or roll back");
     } else if (execution.recipe.refusal() != null) {
       setRefusal(execution.recipe.refusal());
     }
@@ -86,7 +83,8 @@ final class Replay {
       T answer =
           guard(
               () -> link.run(traits, first),
-              () -> Objects.requireNonNull(repeat(execution)),
+              // Its first run may have had an effect of which no answer has told.
+              () -> link.guarded(() -> Objects.requireNonNull(repeat(execution))),
               false);
       if (refusal == null) {
         execution.answered(answer);
@@ -171,65 +169,72 @@ final class Replay {
   }
 
   private <T> T guard(Call<T> first, Call<T> again, boolean commits) throws SQLException {
-    Call<T> call = first;
-    while (true) {
-      try {
-        return call.call();
-      } catch (SQLException e) {
-        if (!SqlStates.meansConflict(e)) {
-          setRefusal("one of its statements failed");
-          throw e;
-        }
-        recover(e, commits);
-        call = again;
+    try {
+      return first.call();
+    } catch (SQLException e) {
+      if (!enabled || !isLoss(e)) {
+        setRefusal("one of its statements failed");
+        throw e;
       }
+      return recover(e, again, commits);
     }
   }
 
-  /// Replays the log, and returns once a new transaction has reached the point of the conflict.
-  private void recover(SQLException conflict, boolean commits) throws SQLException {
+  /// Whether the session has ended, and its transaction is known not to have committed.
+  private boolean isLoss(SQLException e) {
+    return SqlStates.meansConnectionLost(e) && !link.isAlive() && !link.isClosed();
+  }
+
+  /// Replays the log in a new session, and then makes the call that has met the loss.
+  private <T> T recover(SQLException loss, Call<T> again, boolean commits) throws SQLException {
     if (state.unwrapped) {
       setRefusal("the application has unwrapped PgJDBC's connection or one of its statements");
     }
-    boolean begun = false;
     if (link.hasLastingEffect()) {
-      setRefusal("it may have had an effect that a rollback does not undo");
+      setRefusal("it has taken locks, or may have had an effect that a rollback does not undo");
     }
-    while (refusal == null) {
-      if (attempts == attemptsMax) {
-        setRefusal("it was replayed " + attempts + " times already");
-        break;
-      }
-      begun = true;
+    boolean begun = refusal == null;
+    while (refusal == null && reconnects(loss)) {
+      boolean isEqual = false;
       try {
-        link.rollback();
-        pause(attempts++);
-        if (repeatAll()) {
-          return;
+        isEqual = repeatAll();
+        if (isEqual) {
+          return again.call();
         }
         setRefusal("what it had read has changed");
       } catch (SQLException e) {
-        if (SqlStates.meansConnectionLost(e)) {
-          setRefusal("its connection was lost");
-          e.addSuppressed(conflict);
-          throw e;
+        if (isEqual && commits && !isLoss(e)) {
+          throw e; // The outcome of this commit is the transaction's.
         }
-        if (!SqlStates.meansConflict(e)) {
+        if (!isLoss(e)) {
           setRefusal("a statement failed the second time: " + e.getMessage());
         }
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        setRefusal("the thread was interrupted");
       } catch (RuntimeException e) {
         setRefusal("the replay failed: " + e);
       }
     }
-    conflict.addSuppressed(
-        new SQLException("the transaction was not replayed: " + refusal, conflict.getSQLState()));
+    loss.addSuppressed(
+        new SQLException("the transaction was not replayed: " + refusal, loss.getSQLState()));
     if (begun) {
-      abandon(commits);
+      link.abandonTransaction(commits);
     }
-    throw conflict;
+    throw loss;
+  }
+
+  private boolean reconnects(SQLException loss) {
+    if (attempts++ == attemptsMax) {
+      setRefusal("it was replayed " + attemptsMax + " times already");
+      return false;
+    }
+    try {
+      link.rollback();
+      link.physical();
+      return true;
+    } catch (SQLException e) {
+      loss.addSuppressed(e);
+      setRefusal("no other session can take the place of its own");
+      return false;
+    }
   }
 
   private boolean repeatAll() throws SQLException {
@@ -245,32 +250,5 @@ final class Replay {
     return link.run(
             execution.traits, () -> Optional.<T>ofNullable(execution.repeat(link.physical())))
         .orElse(null);
-  }
-
-  /// Leaves the session as the conflict did, so that half a replay can never be committed.
-  private void abandon(boolean commits) throws SQLException {
-    link.rollback();
-    if (commits) {
-      return;
-    }
-    try {
-      link.run(
-          StatementTraits.OWN_READ,
-          () -> {
-            try (Statement failing = link.physical().createStatement()) {
-              return failing.execute("SELECT 1/0");
-            }
-          });
-    } catch (SQLException e) {
-      if (SqlStates.meansConnectionLost(e)) {
-        throw e;
-      }
-    }
-  }
-
-  /// Pauses for a random time, so that two conflicting transactions do not collide again.
-  private static void pause(int attempt) throws InterruptedException {
-    long longest = Math.min(PAUSE_MAX_MILLIS, 2L << Math.min(attempt, 16));
-    Thread.sleep(ThreadLocalRandom.current().nextLong(longest));
   }
 }

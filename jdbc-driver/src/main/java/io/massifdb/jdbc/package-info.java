@@ -7,7 +7,7 @@
 /// [io.massifdb.jdbc.TransactionRunner] runs a transaction again when the server asks for it.
 ///
 /// [io.massifdb.jdbc.internal.topology.Topology] holds what was discovered of a cluster and decides
-/// where connections go; [io.massifdb.jdbc.Replay] repeats a transaction that lost a conflict.
+/// where connections go; [io.massifdb.jdbc.Replay] repeats a transaction that lost its node.
 ///
 /// The `Forwarding...` classes hold the calls of java.sql that only hand on. The build generates
 /// them with `src/build/GenerateForwarders.java`, and their subclasses hold what is ours. The

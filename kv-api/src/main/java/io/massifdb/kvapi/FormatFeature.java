@@ -40,8 +40,8 @@ public enum FormatFeature {
   /// A refresh carries the filter of the scan that it validates.
   FILTERED_REFRESHES(16),
 
-  /// The statistics of statements and databases count the repeats of transactions.
-  REPEAT_COUNTS(16),
+  /// A transaction's token also names the commit of its repeat.
+  REPEATED_COMMITS(16),
 
   /// A table names the tables that it inherits from.
   TABLE_INHERITANCE(16),

@@ -9,8 +9,8 @@ public final class MessageLookahead {
   private final List<FrontendMessage> repeated;
   private final FrontendDecoder decoder;
 
-  /// @param repeated the rest of a round that is being replayed; it comes before the decoder's
-  ///   bytes
+  /// @param repeated the rest of a transaction that is being repeated; it comes before the
+  ///   decoder's bytes
   MessageLookahead(List<FrontendMessage> repeated, FrontendDecoder decoder) {
     this.repeated = repeated;
     this.decoder = decoder;

@@ -24,14 +24,20 @@ public final class MessageWriter implements ResultSink {
   private static final int FULL_BYTES = 64 << 10;
   private static final int HELD_NOTICE_BYTES_MAX = 16 << 20;
 
-  /// Replaces the type byte of a buffered notice that was already sent ahead of the other messages.
+  /// Replaces the type byte of a buffered message that the client already has: a notice that was
+  /// sent ahead of the other messages, or one that a repeated transaction has written again.
   private static final byte SENT_AHEAD = 0;
 
   private final Sink sink;
+  private final SentOutput sent = new SentOutput();
   private byte[] buffer = new byte[8192];
   private int size;
   private int messageStart;
   private long handedOver;
+
+  /// The lowest mark to which [#rewind] can return.
+  private long floor;
+
   private boolean held;
   private boolean retained;
 
@@ -74,12 +80,12 @@ public final class MessageWriter implements ResultSink {
 
   @Override
   public boolean canRewind(long mark) {
-    return mark >= handedOver;
+    return mark >= floor;
   }
 
   @Override
   public boolean rewind(long mark) {
-    if (mark < handedOver) {
+    if (mark < floor) {
       return false;
     }
     unfinished = false;
@@ -90,7 +96,7 @@ public final class MessageWriter implements ResultSink {
 
   @Override
   public void rewindResults(long mark) {
-    if (mark < handedOver) {
+    if (mark < floor) {
       return;
     }
     dropUnfinished();
@@ -131,19 +137,36 @@ public final class MessageWriter implements ResultSink {
 
   public void flush() {
     dropUnfinished();
-    if (size > 0) {
-      int length = hasSentAhead ? dropSentAhead() : size;
-      if (length > 0) {
-        sink.send(buffer, length);
-      }
-      handedOver += size;
-      size = 0;
-      firstNotice = -1;
-      hasSentAhead = false;
+    if (sent.isWithheld() && compare()) {
+      var _ = catchUp();
+    }
+    int length = hasSentAhead ? dropSentAhead() : size;
+    if (!sent.isWithheld()) {
+      send(buffer, length);
+    }
+    clear();
+  }
+
+  private void send(byte[] messages, int length) {
+    if (sent.hasStatuses()) {
+      byte[] statuses = sent.takeStatuses();
+      sink.send(statuses, statuses.length);
+    }
+    if (length > 0) {
+      sent.record(messages, length);
+      sink.send(messages, length);
     }
   }
 
-  /// Removes the notices that were sent ahead, and returns the number of bytes left.
+  private void clear() {
+    handedOver += size;
+    floor = handedOver;
+    size = 0;
+    firstNotice = -1;
+    hasSentAhead = false;
+  }
+
+  /// Removes the messages that the client already has, and returns the number of bytes left.
   private int dropSentAhead() {
     int kept = 0;
     for (int at = 0; at < size; ) {
@@ -158,7 +181,12 @@ public final class MessageWriter implements ResultSink {
   }
 
   private int lengthAt(int start) {
-    return 1 + ByteBuffer.wrap(buffer).getInt(start + 1);
+    return lengthAt(buffer, start);
+  }
+
+  /// Returns the length of the message that starts there, with its type byte.
+  static int lengthAt(byte[] messages, int start) {
+    return 1 + ByteBuffer.wrap(messages).getInt(start + 1);
   }
 
   @Override
@@ -169,6 +197,10 @@ public final class MessageWriter implements ResultSink {
   @Override
   public void sendNoticesAhead() {
     dropUnfinished();
+    var _ = compare();
+    if (sent.isWithheld()) {
+      return;
+    }
     ByteArrayOutputStream notices = new ByteArrayOutputStream();
     for (int at = firstNotice; at >= 0 && at < size; at += lengthAt(at)) {
       if (buffer[at] == 'N') {
@@ -178,9 +210,65 @@ public final class MessageWriter implements ResultSink {
       }
     }
     firstNotice = -1;
-    if (notices.size() > 0) {
-      sink.send(notices.toByteArray(), notices.size());
+    send(notices.toByteArray(), notices.size());
+  }
+
+  // ---- repeats of a transaction
+
+  @Override
+  public SentOutput sent() {
+    return sent;
+  }
+
+  /// Compares the buffer with what the client was sent, if a repeat has not caught up yet. Returns
+  /// whether that has passed over messages that the client lacks.
+  boolean compare() {
+    boolean hasNew = false;
+    dropUnfinished();
+    for (int at = 0; at < size && sent.isWithheld(); at += lengthAt(at)) {
+      byte type = buffer[at];
+      if (type == SENT_AHEAD) {
+        continue;
+      }
+      if (!sent.take(buffer, at, lengthAt(at))) {
+        hasNew = true;
+        continue;
+      }
+      buffer[at] = SENT_AHEAD;
+      hasSentAhead = true;
+      if (type != 'N' && type != 'S') {
+        floor = handedOver + at + lengthAt(at);
+      }
     }
+    return hasNew;
+  }
+
+  @Override
+  public boolean catchUp() {
+    if (sent.isWithheld()) {
+      var _ = compare();
+      sent.requireCaughtUp();
+    }
+    return !sent.isWithheld();
+  }
+
+  /// Takes the unsent messages out of the buffer, and returns them.
+  byte[] takeUnsent() {
+    dropUnfinished();
+    byte[] unsent = Arrays.copyOf(buffer, dropSentAhead());
+    clear();
+    for (int at = 0; at < unsent.length; at += lengthAt(unsent, at)) {
+      sent.keepIfStatus(unsent, at, lengthAt(unsent, at));
+    }
+    return unsent;
+  }
+
+  /// Drops the output of a repeat that has failed, and puts back the result of [#takeUnsent].
+  void abandonRepeat(byte[] unsent) {
+    var _ = takeUnsent();
+    sent.abandon();
+    bytes(unsent);
+    bytes(sent.takeStatuses());
   }
 
   // ---- login

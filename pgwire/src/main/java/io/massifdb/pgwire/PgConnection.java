@@ -6,6 +6,7 @@ import io.massifdb.pgwire.auth.Authentication;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,10 +20,14 @@ import org.slf4j.LoggerFactory;
 ///    \--TlsRequest: START_TLS, then STARTUP again;  Cancel: CLOSE
 /// ```
 ///
-/// Confined to one thread.
+/// After a conflict it serves the messages of the transaction again, and goes on if the client
+/// would have seen the same (R19). Confined to one thread.
 public final class PgConnection {
   private static final Logger LOG = LoggerFactory.getLogger(PgConnection.class);
   private static final String DEFAULT_NAME = "massif";
+
+  /// Classes of SQLSTATEs; see [#isReproducible].
+  private static final Set<String> MOMENTARY_ERRORS = Set.of("40", "53", "57", "58", "XX");
 
   private final ConnectionHost host;
   private final FrontendDecoder decoder;
@@ -30,7 +35,13 @@ public final class PgConnection {
   private State state = State.STARTUP;
   private Map<String, String> parameters = Map.of();
   private @Nullable PasswordExchange exchange;
-  private @Nullable Round round;
+  private final Transcript transcript = new Transcript();
+
+  /// The conflict for which the transaction is being repeated, until the repeat has caught up.
+  private @Nullable Conflict conflict;
+
+  /// True from the client's first message after ReadyForQuery until the next ReadyForQuery.
+  private boolean inRound;
 
   /// Whether an Execute began the running COPY FROM STDIN, so that Sync ends it.
   private boolean copyOfExecute;
@@ -44,6 +55,15 @@ public final class PgConnection {
 
   /// True from ReadyForQuery until the client's next message.
   private boolean resting;
+
+  /// What it takes to report a conflict to the client after all.
+  ///
+  /// @param step the state in which the connection served the message that met the conflict
+  /// @param unsent the replies before the error that had not been sent
+  /// @param following how many of the due messages came after that message
+  private record Conflict(Step step, byte[] unsent, int following) {}
+
+  private record Step(FrontendMessage message, boolean copyOfExecute, boolean settling) {}
 
   private enum State {
     STARTUP,
@@ -68,10 +88,12 @@ public final class PgConnection {
 
   /// Handles all complete messages that the decoder has. Blocks while statements run.
   public Next process() {
-    try (var _ = session == null ? null : session.serve(round != null)) {
+    try (var _ = session == null ? null : session.serve(inRound)) {
       while (true) {
         decoder.expect(writer.encoding());
-        FrontendMessage message = decoder.next();
+        FrontendMessage message = transcript.takeDue();
+        inRound |= message != null;
+        message = message == null ? decoder.next() : message;
         if (message == null && session != null && session.hasDeferredChecks()) {
           if (decoder.hasBytes()) {
             return Next.CONTINUE; // the rest of a message has yet to arrive
@@ -98,6 +120,9 @@ public final class PgConnection {
 
   /// Ends the connection with a message, for example at shutdown.
   public Next fatal(SqlException error) {
+    if (writer.sent().isWithheld()) {
+      writer.abandonRepeat(new byte[0]);
+    }
     if (session == null) {
       host.loginFailed(parameters, error);
     } else {
@@ -268,57 +293,135 @@ public final class PgConnection {
       }
       return Next.CLOSE;
     }
-    boolean simple =
-        message instanceof FrontendMessage.Query
-            || message instanceof FrontendMessage.FunctionCall
-            || (message instanceof FrontendMessage.Oversized big
-                && (big.type() == 'Q' || big.type() == 'F'))
-            || (message instanceof FrontendMessage.Malformed bad
-                && (bad.type() == 'Q' || bad.type() == 'F'));
     if (state == State.SKIPPING && !(message instanceof FrontendMessage.Sync)) {
+      followRepeat(open);
       return Next.CONTINUE;
     }
     try {
-      if (round == null) {
-        round = new Round(open, writer);
-      }
-      round.serve(message, (each, rest) -> serve(each, new MessageLookahead(rest, decoder), open));
+      keep(message, open);
+      serve(message, new MessageLookahead(transcript.due(), decoder), open);
     } catch (SqlException e) {
       if (open.mustEnd()) {
         return fatal(e);
       }
-      failed(e, simple, message, open);
+      repeatOrFail(e, message, open);
     } catch (StackOverflowError _) {
       failed(
           new SqlException(SqlState.STATEMENT_TOO_COMPLEX, "stack depth limit exceeded"),
-          simple,
           message,
           open);
     } catch (OutOfMemoryError e) {
       LOG.error("out of memory in a statement", e);
-      failed(new SqlException(SqlState.OUT_OF_MEMORY, "out of memory"), simple, message, open);
+      failed(new SqlException(SqlState.OUT_OF_MEMORY, "out of memory"), message, open);
     } catch (RuntimeException | AssertionError e) {
       LOG.error("statement failed", e);
-      failed(
-          new SqlException(SqlState.INTERNAL_ERROR, "internal error: " + e), simple, message, open);
+      failed(new SqlException(SqlState.INTERNAL_ERROR, "internal error: " + e), message, open);
     }
+    followRepeat(open);
     return Next.CONTINUE;
   }
 
-  private void failed(
-      SqlException error, boolean simple, FrontendMessage message, SessionPort open) {
-    host.statementFailed(error);
+  private void keep(FrontendMessage message, SessionPort open) {
+    if (!inRound) {
+      inRound = true;
+      if (open.beginRound()) {
+        transcript.clear(open);
+        writer.sent().begin();
+      }
+    }
+    if (writer.sent().isComplete() && !transcript.keep(message, open)) {
+      writer.sent().stop();
+    }
+  }
+
+  private void repeatOrFail(SqlException error, FrontendMessage message, SessionPort open) {
+    var _ = writer.compare();
+    Conflict earlier = writer.sent().isWithheld() ? conflict : null;
+    if (writer.sent().isComplete() && open.mayRepeat(error)) {
+      SessionPort.Repeat repeat = open.beginRepeat();
+      byte[] unsent = writer.takeUnsent();
+      conflict =
+          earlier != null
+              ? earlier
+              : new Conflict(
+                  new Step(message, copyOfExecute, settling), unsent, transcript.due().size());
+      writer.sent().beginComparing(repeat);
+      transcript.rewind();
+      state = State.READY;
+      copyOfExecute = false;
+      settling = false;
+    } else if (earlier != null && error.state().equals(SqlState.QUERY_CANCELED)) {
+      abandonRepeat(earlier, error, open);
+    } else {
+      failed(error, message, open);
+    }
+  }
+
+  /// Notices that a repeat has caught up or has failed, and frees a transcript that is of no use.
+  private void followRepeat(SessionPort open) {
+    Conflict met = conflict;
+    if (met != null) {
+      var _ = writer.compare();
+      boolean isAtConflict = transcript.due().size() <= met.following();
+      if (writer.sent().hasDiverged() || (isAtConflict && !writer.catchUp())) {
+        abandonRepeat(met, null, open);
+      } else if (!writer.sent().isWithheld()) {
+        conflict = null;
+      }
+    }
+    if (!writer.sent().isComplete()) {
+      transcript.clear(open);
+    }
+  }
+
+  /// Goes on as if the transaction had never been repeated.
+  private void abandonRepeat(Conflict met, @Nullable SqlException stopped, SessionPort open) {
+    conflict = null;
+    SqlException error = open.abandonRepeat(stopped);
+    writer.abandonRepeat(met.unsent());
+    transcript.skipTo(met.following());
+    inRound = true;
+    resting = false;
+    copyOfExecute = met.step().copyOfExecute();
+    settling = met.step().settling();
+    failed(error, met.step().message(), open);
+  }
+
+  private void failed(SqlException error, FrontendMessage message, SessionPort open) {
+    if (!writer.sent().isWithheld()) {
+      host.statementFailed(error);
+    }
+    if (!isReproducible(error)) {
+      writer.sent().stop();
+    }
     open.failed();
     writer.error("ERROR", error);
     boolean copyOfQuery = isCopyEnd(message) && !copyOfExecute;
     copyOfExecute = false;
     boolean ofEarlier = settling;
     settling = false;
-    if (message instanceof FrontendMessage.Sync || ((simple || copyOfQuery) && !ofEarlier)) {
+    if (message instanceof FrontendMessage.Sync
+        || ((isSimple(message) || copyOfQuery) && !ofEarlier)) {
       ready(open);
     } else {
       state = State.SKIPPING;
     }
+  }
+
+  /// Whether a repeat can be expected to meet the error again. Conflicts, timeouts, cancellations
+  /// and a lack of resources depend on the moment, and without them a statement might run for ever.
+  private static boolean isReproducible(SqlException error) {
+    return !MOMENTARY_ERRORS.contains(error.state().code().substring(0, 2))
+        && !error.state().equals(SqlState.LOCK_NOT_AVAILABLE);
+  }
+
+  private static boolean isSimple(FrontendMessage message) {
+    return message instanceof FrontendMessage.Query
+        || message instanceof FrontendMessage.FunctionCall
+        || (message instanceof FrontendMessage.Oversized big
+            && (big.type() == 'Q' || big.type() == 'F'))
+        || (message instanceof FrontendMessage.Malformed bad
+            && (bad.type() == 'Q' || bad.type() == 'F'));
   }
 
   private static boolean isCopyEnd(FrontendMessage message) {
@@ -336,9 +439,11 @@ public final class PgConnection {
   }
 
   private void ready(SessionPort open) {
-    round = null;
+    inRound = false;
     state = State.READY;
-    if (open.transactionStatus() == 'I') {
+    // A repeat that is idle here has failed, and its output will be dropped.
+    if (open.transactionStatus() == 'I' && writer.catchUp()) {
+      writer.sent().stop();
       open.deliverNotifications();
     }
     host.beforeReady(writer);

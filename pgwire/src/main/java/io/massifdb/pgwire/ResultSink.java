@@ -90,6 +90,13 @@ public interface ResultSink {
   /// Like [#rewind], but keeps notices.
   void rewindResults(long mark);
 
+  /// Returns the record of what the client was sent in its open transaction.
+  SentOutput sent();
+
+  /// Returns false if the transaction is being repeated, and has not written again all that its
+  /// client has seen. That repeat has then failed. Call it before any effect that lasts.
+  boolean catchUp();
+
   /// Suspends automatic flushing, however large the buffer grows.
   void hold();
 

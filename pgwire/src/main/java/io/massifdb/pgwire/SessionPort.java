@@ -5,6 +5,7 @@ import io.massifdb.expression.ignored.IgnoredNotice;
 import io.massifdb.kvapi.admission.Work;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// The session that the protocol drives; the server implements it. The session writes results,
@@ -65,15 +66,30 @@ public interface SessionPort extends AutoCloseable {
   /// Ends the implicit transaction, if one is open.
   void sync();
 
-  /// Called before the first message after ReadyForQuery is served.
-  void beginRound();
+  /// Called before the first new message after ReadyForQuery is served. Returns whether a repeat
+  /// must start at that message, because it begins a transaction.
+  boolean beginRound();
 
-  /// Whether the error just thrown is a conflict, and all that was done since [#beginRound] can be
-  /// undone.
-  boolean mayRepeatRound();
+  /// Returns whether the node has room for a transcript of this size, in place of the last one.
+  boolean mayKeep(long bytes);
 
-  /// Returns to the state of [#beginRound], after a pause.
-  void undoRound();
+  /// Whether the error just thrown is a conflict that a repeat of the transaction may overcome.
+  boolean mayRepeat(SqlException error);
+
+  /// Returns to the state in which the transaction began.
+  Repeat beginRepeat();
+
+  /// The terms on which a repeat has caught up with what the client has seen.
+  ///
+  /// @param noticesMayDiffer the client has had no result of the statements that raised them
+  /// @param confirmation asked once all results were equal; false fails the repeat
+  record Repeat(boolean noticesMayDiffer, BooleanSupplier confirmation) {}
+
+  /// Undoes a repeat whose results differ. [#failed] follows, as after the conflict itself.
+  ///
+  /// @param stopped the cancellation or timeout that has ended the repeat, if one has
+  /// @return the error for the client
+  SqlException abandonRepeat(@Nullable SqlException stopped);
 
   /// Writes notifications that have come; called while the client waits between statements.
   void deliverNotifications();

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /// One attempt of a transaction at its gateway. Calls block, and all but [#cancel] are confined to
 /// the session's thread. `docs/internals/transactions.md` describes the protocol and its rules R1
-/// to R13.
+/// to R19.
 ///
 /// Every method may throw a [TransactionException]. After that only [#rollback] is useful, except
 /// after [StatementRetryException], [LockNotAvailableException], [ProgramFailedException] and a
@@ -97,7 +97,21 @@ public interface Transaction {
   void statementEnded();
 
   /// Undoes the statement's writes and takes a fresh snapshot, after a [StatementRetryException].
+  /// At SERIALIZABLE it throws if what earlier statements have read does not hold there.
   void restartStatement();
+
+  /// Forgets all reads and writes and takes a fresh snapshot, but keeps the id and the row locks,
+  /// so that the caller can run all statements again (R19). Returns false, and changes nothing, if
+  /// the transaction has ended or has flushed, or runs at READ COMMITTED.
+  boolean restart();
+
+  /// Locks rows before the first statement, which then reads above their last writers.
+  ///
+  /// @param speculatively whether to take locks that writers pass after a short wait
+  void lockFirst(List<Key> keys, boolean speculatively);
+
+  /// Whether a query has locked rows, also if the transaction has ended since.
+  boolean hasExplicitLocks();
 
   /// Runs a statement whose caller can handle [StatementRetryException] while `possible` is true.
   /// Reads that have an alternative throw it only then.

@@ -31,9 +31,7 @@ public final class Metrics implements Clock.Observer {
       counted("massif_sql_statements_total", "Statements by kind of outcome", "outcome");
   private final Counter errors =
       counted(
-          "massif_sql_errors_total",
-          "Errors of statements, with the conflicts after which the session ran a batch again",
-          "sqlstate");
+          "massif_sql_errors_total", "Errors that clients got for their statements", "sqlstate");
   private final Counter transactions =
       counted(
           "massif_transactions_total",
@@ -42,7 +40,11 @@ public final class Metrics implements Clock.Observer {
   private final Counter retries =
       counted(
           "massif_transaction_restarts_total",
-          "Transactions that the session ran again before the client had seen anything");
+          "Repeats of transactions that the server began after a conflict");
+  private final Counter failedRetries =
+      counted(
+          "massif_transaction_failed_restarts_total",
+          "Repeats whose results differed from what the client had seen, or that were cancelled");
   private final Counter deadlocks =
       counted(
           "massif_transaction_deadlocks_total",
@@ -143,6 +145,10 @@ public final class Metrics implements Clock.Observer {
 
   public void restart() {
     retries.inc();
+  }
+
+  public void failedRestart() {
+    failedRetries.inc();
   }
 
   public void planCacheLookup(boolean hit) {

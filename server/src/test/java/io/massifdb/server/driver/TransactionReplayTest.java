@@ -6,7 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.massifdb.server.Relay;
+import io.massifdb.server.TestNodes;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -15,12 +20,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.sql.Statement;
-import java.util.Collections;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -28,18 +28,22 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.PGConnection;
 
-/// A rival commits between the statements of a transaction, which then gets 40001.
+/// The session of a transaction breaks, and a rival commits before it is replayed.
 @Tag("slow")
 class TransactionReplayTest {
-  private static final String URL = "jdbc:massif:embedded:mem:replay?options=-c%20lock_timeout=5s";
+  private static TestNodes nodes;
+  private static Relay host;
   private static Connection rival;
   private Connection c;
 
   @BeforeAll
-  static void start() throws SQLException {
-    rival = DriverManager.getConnection(URL);
+  static void start(@TempDir Path directory) throws Exception {
+    nodes = new TestNodes(directory, 1).behindRelays().found();
+    host = nodes.relayTo(1);
+    rival = DriverManager.getConnection(nodes.pinned(1));
     run(rival, "CREATE TABLE t (k int PRIMARY KEY, v int)");
     run(rival, "CREATE TABLE log (id serial PRIMARY KEY, data bytea, tags text[])");
   }
@@ -56,19 +60,35 @@ class TransactionReplayTest {
   }
 
   @AfterAll
-  static void stop() throws SQLException {
+  static void stop() throws Exception {
     rival.close();
+    nodes.close();
+  }
+
+  private static String url() {
+    return "jdbc:massif://" + host.address() + "/massif?massif.discover=false";
+  }
+
+  /// Ends every session without a word, as the death of its node would.
+  private static void breakSessions() {
+    try {
+      host.leadTo(nodes.sql(1));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static Connection connect(String properties) throws SQLException {
-    Connection connection = DriverManager.getConnection(URL + "&massif.replay=true" + properties);
+    Connection connection = DriverManager.getConnection(url() + "&massif.replay=true" + properties);
     connection.setAutoCommit(false);
     return connection;
   }
 
-  /// The transaction reads row 5, the rival changes it, and the transaction goes on to write it.
+  /// The transaction reads row 5 and loses its session. The rival changes that row, and the
+  /// transaction goes on to write it.
   private static void meetRival(Connection connection) throws SQLException {
     assertThat(ask(connection, "SELECT v >= 0 FROM t WHERE k = 5")).isEqualTo("t");
+    breakSessions();
     run(rival, "UPDATE t SET v = v + 10 WHERE k = 5");
     run(connection, "UPDATE t SET v = v + 1 WHERE k = 5");
   }
@@ -79,10 +99,9 @@ class TransactionReplayTest {
 
   private static void refused(ThrowingCallable call, String reason) {
     SQLException e = catchThrowableOfType(SQLException.class, call);
-    assertThat((Throwable) e).as("a conflict").isNotNull();
-    assertThat(e.getSQLState()).isEqualTo("40001");
-    assertThat(e.getSuppressed()).hasSize(1);
-    assertThat(e.getSuppressed()[0]).hasMessageContaining(reason);
+    assertThat((Throwable) e).as("a loss").isNotNull();
+    assertThat(e.getSQLState()).isEqualTo("08006");
+    assertThat(e.getSuppressed()).anySatisfy(it -> assertThat(it).hasMessageContaining(reason));
   }
 
   private void refusedAtRival(String reason) throws SQLException {
@@ -92,9 +111,9 @@ class TransactionReplayTest {
 
   @Test
   void itIsOffUnlessAskedFor() throws SQLException {
-    try (Connection plain = DriverManager.getConnection(URL)) {
+    try (Connection plain = DriverManager.getConnection(url())) {
       plain.setAutoCommit(false);
-      assertThatThrownBy(() -> meetRival(plain)).hasFieldOrPropertyWithValue("SQLState", "40001");
+      assertThatThrownBy(() -> meetRival(plain)).hasFieldOrPropertyWithValue("SQLState", "08006");
     }
     assertThatThrownBy(() -> connect("&autosave=always")).hasMessageContaining("autosave");
   }
@@ -110,24 +129,45 @@ class TransactionReplayTest {
   }
 
   @Test
-  void aConflictAtCommitIsReplayedOrPassedOn() throws SQLException {
-    skew("SELECT v >= 0 FROM t WHERE k = 2");
+  void aCommitThatDidNotArriveIsReplayedOrPassedOn() throws SQLException {
+    changeWhatWasRead("SELECT v >= 0 FROM t WHERE k = 2");
     c.commit();
     assertThat(values()).isEqualTo("1 10 0 0 0");
-    skew("SELECT v FROM t WHERE k = 2");
+    changeWhatWasRead("SELECT v FROM t WHERE k = 2");
     refused(c::commit, "what it had read has changed");
     c.commit(); // Nothing of the replay is left to commit.
     assertThat(values()).isEqualTo("1 20 0 0 0");
   }
 
-  /// Each reads what the other writes.
-  private void skew(String read) throws SQLException {
+  private void changeWhatWasRead(String read) throws SQLException {
     ask(c, read);
-    rival.setAutoCommit(false);
-    ask(rival, "SELECT v FROM t WHERE k = 1");
-    run(rival, "UPDATE t SET v = v + 10 WHERE k = 2");
-    rival.setAutoCommit(true);
     run(c, "UPDATE t SET v = v + 1 WHERE k = 1");
+    breakSessions();
+    run(rival, "UPDATE t SET v = v + 10 WHERE k = 2");
+  }
+
+  @Test
+  void aCommitWhoseAnswerWasLostIsNotReplayed() throws SQLException {
+    run(c, "UPDATE t SET v = v + 1 WHERE k = 1");
+    host.loseAnswerTo("COMMIT");
+    c.commit();
+    assertThat(values()).isEqualTo("1 0 0 0 0");
+  }
+
+  @Test
+  void aStatementWhoseFirstRunMayHaveLastedIsNotSentAgain() throws SQLException {
+    ask(c, "SELECT 1");
+    host.loseAnswerTo("setval");
+    refused(() -> ask(c, "SELECT setval('log_id_seq', 1000)"), "may have had an effect");
+  }
+
+  @Test
+  void aConflictIsLeftToTheServer() throws SQLException {
+    ask(c, "SELECT v FROM t WHERE k = 5");
+    run(rival, "UPDATE t SET v = 1 WHERE k = 5");
+    assertThatThrownBy(() -> run(c, "UPDATE t SET v = 2 WHERE k = 5"))
+        .hasFieldOrPropertyWithValue("SQLState", "40001")
+        .hasNoSuppressedExceptions();
   }
 
   @Test
@@ -135,7 +175,7 @@ class TransactionReplayTest {
     run(c, "UPDATE t SET v = 1 WHERE k = 1");
     ask(c, "SELECT v FROM t WHERE k = 5");
     refused(() -> meetRival(c), "what it had read has changed");
-    assertThatThrownBy(() -> run(c, "SELECT 1")).hasFieldOrPropertyWithValue("SQLState", "25P02");
+    assertThatThrownBy(() -> run(c, "SELECT 1")).hasFieldOrPropertyWithValue("SQLState", "08006");
     c.rollback();
     assertThat(values()).isEqualTo("0 0 0 0 10");
   }
@@ -216,6 +256,7 @@ class TransactionReplayTest {
       run(c, "DELETE FROM log");
       c.rollback(before);
       ask(c, "SELECT v >= 0 FROM t WHERE k = 5");
+      breakSessions();
       run(rival, "UPDATE t SET v = 10 WHERE k = 5");
       last.addBatch("UPDATE t SET v = v + 1 WHERE k = 4");
       last.addBatch("UPDATE t SET v = v + 1 WHERE k = 5");
@@ -266,11 +307,14 @@ class TransactionReplayTest {
     refusedAtRival("statements failed");
     run(c, "UPDATE t SET v = v + 1 WHERE k = 1; COMMIT; BEGIN");
     refusedAtRival("may commit");
-    run(c, "DO $$ BEGIN PERFORM pg_advisory_lock(1); END $$");
+    run(c, "DO $$ BEGIN PERFORM pg_advisory_lock(1), pg_advisory_unlock(1); END $$");
     refusedAtRival("a rollback does not undo");
+
+    run(c, "SELECT FROM t WHERE k = 3 FOR UPDATE");
+    refusedAtRival("has taken locks");
     meetRival(c);
     c.commit();
-    assertThat(values()).isEqualTo("1 0 0 0 71");
+    assertThat(values()).isEqualTo("1 0 0 0 81");
   }
 
   @Test
@@ -281,34 +325,25 @@ class TransactionReplayTest {
   }
 
   @Test
-  void noUpdateIsLostOrDoubledUnderContention() throws Exception {
-    AtomicInteger committed = new AtomicInteger();
-    Callable<Void> client =
-        () -> {
-          try (Connection own = connect("")) {
-            for (int i = 0; i < 25; i++) {
-              try {
-                // Even rounds read the value and cannot be replayed once it has changed.
-                String read = ask(own, "SELECT v FROM t WHERE k = " + (i % 2 == 0 ? 1 : 5));
-                run(own, "UPDATE t SET v = v + 1 WHERE k = 2");
-                run(own, "UPDATE t SET v = " + (i % 2 == 0 ? read : "v") + " + 1 WHERE k = 1");
-                own.commit();
-                committed.incrementAndGet();
-              } catch (SQLException e) {
-                assertThat(e.getSQLState()).isEqualTo("40001");
-                own.rollback();
-              }
-            }
-          }
-          return null;
-        };
-    try (ExecutorService threads = Executors.newCachedThreadPool()) {
-      for (Future<Void> done : threads.invokeAll(Collections.nCopies(4, client))) {
-        done.get();
+  void noUpdateIsLostOrDoubledWhereverTheSessionBreaks() throws SQLException {
+    List<String> statements =
+        List.of(
+            "SELECT v FROM t WHERE k = 5",
+            "UPDATE t SET v = v + 1 WHERE k = 2",
+            "UPDATE t SET v = v + 1 WHERE k = 1");
+    for (int before = 0; before <= statements.size(); before++) {
+      for (int i = 0; i < statements.size(); i++) {
+        if (i == before) {
+          breakSessions();
+        }
+        run(c, statements.get(i));
       }
+      if (before == statements.size()) {
+        breakSessions();
+      }
+      c.commit();
     }
-    assertThat(committed).hasPositiveValue();
-    assertThat(values()).isEqualTo(committed + " " + committed + " 0 0 0");
+    assertThat(values()).isEqualTo("4 4 0 0 0");
   }
 
   @Test
@@ -320,7 +355,7 @@ class TransactionReplayTest {
       small.rollback();
       assertThat(ask(impatient, "SELECT v >= 0 FROM t WHERE k = 4")).isEqualTo("t");
       meetRival(impatient);
-      run(rival, "UPDATE t SET v = 1 WHERE k = 4");
+      breakSessions();
       refused(() -> run(impatient, "UPDATE t SET v = 2 WHERE k = 4"), "replayed 1 times");
     }
   }

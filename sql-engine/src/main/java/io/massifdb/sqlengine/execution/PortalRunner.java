@@ -94,6 +94,9 @@ public final class PortalRunner {
       status.readOnlyHint();
       // It cannot conflict and be retried, so its rows can be sent before it ends.
       results.release();
+      if (!results.sent().isWithheld()) {
+        results.sent().stop();
+      }
     }
     if (describeRows && plan.givesRows()) {
       results.rowDescription(plan.columns());
@@ -107,15 +110,12 @@ public final class PortalRunner {
     boolean more = fetchWithRetries(portal, plan, evaluation, encoder, maxRows);
     ResultCursor ended = portal.cursor();
     if (more) {
-      status.markSeenByClient();
+
       results.portalSuspended();
     } else {
       String tag = ended == null ? "SELECT 0" : ended.commandTag();
       portal.finish();
       results.commandComplete(tag);
-    }
-    if (status.inBlock()) {
-      status.markSeenByClient();
     }
   }
 
@@ -130,9 +130,11 @@ public final class PortalRunner {
     PointWrite write = plan.pointWrite();
     if (write == null
         || maxRows != 0
+        || results.sent().isWithheld()
         || portal.cursor() != null
         || !attempts.isAlone()
-        || !schema.isUntouched()) {
+        || !schema.isUntouched()
+        || kv.inheritsLocks()) {
       return false;
     }
     PointWrite.Bound bound = write.bind(evaluation);

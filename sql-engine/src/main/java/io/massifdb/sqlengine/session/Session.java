@@ -12,7 +12,7 @@ import io.massifdb.pgwire.StreamingClient;
 import io.massifdb.pgwire.auth.Authentication;
 import io.massifdb.sqlengine.execution.portal.Portals;
 import io.massifdb.sqlengine.execution.retry.Attempts;
-import io.massifdb.sqlengine.execution.retry.RetryUndo;
+import io.massifdb.sqlengine.execution.retry.TransactionRepeats;
 import io.massifdb.sqlengine.session.protocol.CopySubprotocol;
 import io.massifdb.sqlengine.session.protocol.ExtendedQueries;
 import io.massifdb.sqlengine.session.protocol.SimpleQueries;
@@ -62,7 +62,8 @@ public final class Session implements SessionPort {
   private final ShownActivity activity;
   private final Interruption interruption;
   private final Portals portals;
-  private final RetryUndo round;
+  private final TransactionRepeats kept;
+  private final SessionRepeats repeats;
   private final SessionAdmission admission;
   private final Attempts attempts;
   private final Timeouts timeouts;
@@ -101,7 +102,7 @@ public final class Session implements SessionPort {
     this.interruption = context.interruption();
     SessionWiring parts = new SessionWiring(services, writer, processId, opening);
     this.portals = parts.portals;
-    this.round = parts.round;
+    this.kept = parts.repeats;
     this.admission = parts.admission;
     this.attempts = parts.attempts;
     this.timeouts = parts.timeouts;
@@ -115,6 +116,9 @@ public final class Session implements SessionPort {
     this.lifecycle = parts.lifecycle;
     this.replicaWrites = parts.replicaWrites;
     this.expiredRows = parts::expiredRows;
+    this.repeats =
+        new SessionRepeats(
+            transaction, kept, attempts, lifecycle, extended, copy, resources, interruption);
     context.usage().opened();
   }
 
@@ -316,7 +320,7 @@ public final class Session implements SessionPort {
     activity.becomeIdle(transaction.status().protocolStatus());
   }
 
-  // ---- rounds
+  // ---- rounds and repeats
 
   @Override
   public Work.Scope serve(boolean inRound) {
@@ -329,31 +333,29 @@ public final class Session implements SessionPort {
   }
 
   @Override
-  public void beginRound() {
+  public boolean beginRound() {
     admission.beginRound();
-    var _ = attempts.takeConflict();
-    transaction.anchors().roundBegins();
-    round.begin(transaction.status().isIdle());
+    return repeats.beginRound();
   }
 
   @Override
-  public boolean mayRepeatRound() {
-    return attempts.takeConflict() && round.isPossible();
+  public boolean mayKeep(long bytes) {
+    return kept.mayKeep(bytes);
   }
 
   @Override
-  public void undoRound() {
-    context.usage().roundIsRepeated();
-    transaction.anchors().roundRepeats();
-    extended.undoRound();
-    portals.closeUnheld();
-    transaction.rollback();
-    interruption.begin("ROLLBACK");
-    try {
-      attempts.pause(round.undo());
-    } finally {
-      interruption.end();
-    }
+  public boolean mayRepeat(SqlException error) {
+    return attempts.isUndecided(error);
+  }
+
+  @Override
+  public Repeat beginRepeat() {
+    return repeats.begin();
+  }
+
+  @Override
+  public SqlException abandonRepeat(@Nullable SqlException stopped) {
+    return repeats.abandon(stopped);
   }
 
   // ---- copy
@@ -402,6 +404,8 @@ public final class Session implements SessionPort {
   public void close() {
     context.usage().closed();
     interruption.close();
+    var _ = kept.mayKeep(0);
+    portals.onUseOfHeld(() -> {});
     copy.closeCopy();
     portals.closeAll();
     transaction.rollback();

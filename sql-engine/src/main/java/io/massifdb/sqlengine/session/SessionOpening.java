@@ -93,6 +93,7 @@ final class SessionOpening {
             services.transactions(),
             services.catalog(),
             settings,
+            writer,
             new ShownTransaction(
                 services.backends().contention().recent(), processId, login, activity));
     SessionUser user =

@@ -1,6 +1,8 @@
 package io.massifdb.sqlengine.session;
 
 import io.massifdb.catalog.routine.RoutineBody;
+import io.massifdb.execution.memory.SessionMemory;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.execution.DeferredChecks;
 import io.massifdb.sqlengine.execution.PlanExecutor;
@@ -16,8 +18,8 @@ import io.massifdb.sqlengine.execution.plan.Speculations;
 import io.massifdb.sqlengine.execution.portal.Portals;
 import io.massifdb.sqlengine.execution.portal.TextRows;
 import io.massifdb.sqlengine.execution.retry.Attempts;
-import io.massifdb.sqlengine.execution.retry.RetryUndo;
 import io.massifdb.sqlengine.execution.retry.StatementRetries;
+import io.massifdb.sqlengine.execution.retry.TransactionRepeats;
 import io.massifdb.sqlengine.session.dispatch.CommandRunner;
 import io.massifdb.sqlengine.session.dispatch.DiscardCommand;
 import io.massifdb.sqlengine.session.dispatch.ExplainCommand;
@@ -31,6 +33,7 @@ import io.massifdb.sqlengine.session.resources.CarriedSettings;
 import io.massifdb.sqlengine.session.resources.SessionResources;
 import io.massifdb.sqlengine.session.resources.StateReports;
 import io.massifdb.sqlengine.session.services.SqlServices;
+import io.massifdb.sqlengine.state.StatementErrors;
 import io.massifdb.sqlengine.state.activity.ShownActivity;
 import io.massifdb.sqlengine.state.authorization.ErrorDetails;
 import io.massifdb.sqlengine.state.settings.Interruption;
@@ -69,6 +72,7 @@ import io.massifdb.sqlengine.statement.prepared.StatementPreparer;
 import io.massifdb.sqlengine.statement.subscription.ReplicaWrites;
 import io.massifdb.sqlengine.statement.ttl.ExpiredRows;
 import io.massifdb.sqlengine.transaction.BlockStatus;
+import io.massifdb.sqlengine.transaction.DrawnValues;
 import io.massifdb.sqlengine.transaction.KvTransaction;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.TransactionLocks;
@@ -80,7 +84,7 @@ import java.util.Map;
 /// Builds and connects the components of a session. Those that [Session] calls are fields.
 final class SessionWiring {
   final Portals portals = new Portals();
-  final RetryUndo round;
+  final TransactionRepeats repeats;
   final SessionAdmission admission;
   final Attempts attempts;
   final Timeouts timeouts;
@@ -118,7 +122,14 @@ final class SessionWiring {
     Map<String, PreparedStatement> statements = new LinkedHashMap<>();
 
     // The statement lifecycle.
-    round = new RetryUndo(statements);
+    repeats =
+        new TransactionRepeats(
+            writer,
+            transaction,
+            portals,
+            statements,
+            new SessionMemory(services.memory(), () -> Long.MAX_VALUE),
+            () -> services.version().isActive(FormatFeature.REPEATED_COMMITS));
     admission =
         new SessionAdmission(services.admission(), interruption, transaction.shown().waits());
     attempts =
@@ -133,14 +144,16 @@ final class SessionWiring {
             portals,
             interruption,
             this::commitImplicit,
-            error -> ErrorDetails.visible(error, session.user()::rights),
-            round,
+            error ->
+                StatementErrors.naming(
+                    this::databaseName, ErrorDetails.visible(error, session.user()::rights)),
+            repeats,
             session.user());
     timeouts = new Timeouts(settings);
     settings.showCluster(services.settings());
     resources =
         new SessionResources(
-            session, services, writer, transaction, processId, round, statements, portals);
+            session, services, writer, transaction, processId, statements, portals);
     lifecycle = lifecycle(processId, opening.activity());
 
     // Queries and DML.
@@ -211,7 +224,6 @@ final class SessionWiring {
             services.catalog(),
             services.backends(),
             transaction,
-            round,
             admission::commitBegins,
             cursors,
             temporary,
@@ -275,8 +287,7 @@ final class SessionWiring {
                 writer,
                 transaction,
                 deferred,
-                portals,
-                round),
+                portals),
             new SettingCommands(
                 rows,
                 status,
@@ -335,7 +346,7 @@ final class SessionWiring {
             executor,
             attempts,
             new NestedCommands(
-                commands, transaction, commit, cursors, portals, round, writer, session.user()));
+                commands, transaction, commit, cursors, portals, writer, session.user()));
     var routineCursors =
         new RoutineCursors(
             kv,
@@ -382,7 +393,7 @@ final class SessionWiring {
             executor,
             lifecycle,
             copy,
-            round,
+            repeats,
             statements,
             portals,
             resources.state());
@@ -400,6 +411,7 @@ final class SessionWiring {
                 status,
                 transaction.shown(),
                 resources.statistics(),
+                attempts::isUndecided,
                 processId),
             writer,
             services.clock());
@@ -416,7 +428,7 @@ final class SessionWiring {
             activity,
             timeouts,
             resources.tokens(),
-            round,
+            repeats,
             watch);
 
     locks
@@ -439,7 +451,7 @@ final class SessionWiring {
         services.transactions(),
         services.history(),
         services.planner(),
-        services.rowIds(),
+        () -> transaction.drawn().draw(DrawnValues.Kind.ROW_ID, services.rowIds()::next),
         services.memory(),
         services.flows(),
         transaction,
@@ -464,7 +476,8 @@ final class SessionWiring {
             kv,
             schema,
             locks),
-        new StatementRetries(kv, transaction.nesting(), transaction.deferred(), attempts));
+        new StatementRetries(
+            kv, transaction.nesting(), transaction.deferred(), transaction.drawn(), attempts));
   }
 
   private DdlRunner ddlRunner(DdlContexts contexts) {
@@ -525,6 +538,15 @@ final class SessionWiring {
         status,
         contexts,
         ddl);
+  }
+
+  private String databaseName() {
+    return services
+        .catalog()
+        .latest()
+        .database(session.databaseId())
+        .map(it -> it.name())
+        .orElse("name");
   }
 
   /// Only the session of a TTL's job needs this.

@@ -7,6 +7,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.codec.SqlFailures;
+import io.massifdb.expression.text.Quoting;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.txnlayer.CommitAmbiguousException;
 import io.massifdb.txnlayer.ConditionFailedException;
@@ -24,17 +25,27 @@ import io.massifdb.txnlayer.TransactionException;
 import io.massifdb.txnlayer.TransactionRetryException;
 import io.massifdb.txnlayer.TransactionUnavailableException;
 import io.massifdb.txnlayer.WriteBufferFullException;
+import java.util.function.Supplier;
 
 /// Translates transaction failures into SQL errors.
 public final class StatementErrors {
-  private static final String CONFLICT_HINT =
-      "The transaction might succeed if retried. For applications that expect READ COMMITTED, use"
-          + " --default-isolation read-committed with init or demo, defaultIsolation in an embedded"
-          + " URL, or "
-          + DefaultIsolation.statement("read committed")
-          + ".";
+  private static final String CONFLICT_HINT = conflictHint("name");
 
   private StatementErrors() {}
+
+  private static String conflictHint(String database) {
+    return "The transaction might succeed if retried. If the application cannot retry, run: ALTER"
+        + " DATABASE "
+        + database
+        + " SET default_transaction_isolation = 'read committed'";
+  }
+
+  /// Puts the session's database into the hint of a conflict.
+  public static SqlException naming(Supplier<String> database, SqlException error) {
+    return CONFLICT_HINT.equals(error.hint())
+        ? error.withHint(conflictHint(Quoting.identifier(database.get())))
+        : error;
+  }
 
   /// Whether running the transaction again with a new begin timestamp may help.
   public static boolean isRetryable(Throwable failure) {

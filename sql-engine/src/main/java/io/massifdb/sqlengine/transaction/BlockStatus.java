@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Whether a session has a transaction, of which kind, and what its client knows of it.
+/// Whether a session has a transaction, and of which kind.
 ///
 /// - IDLE becomes IMPLICIT with a statement, and IDLE again at Sync or at the end of the query
 ///   text.
@@ -19,7 +19,7 @@ public final class BlockStatus {
   private final List<Consumer<Boolean>> endListeners = new ArrayList<>();
   private State state = State.IDLE;
   private long beganMicros;
-  private boolean seenByClient;
+
   private boolean changesDefinitions;
 
   private enum State {
@@ -129,16 +129,6 @@ public final class BlockStatus {
     state = State.BLOCK;
   }
 
-  /// Notes that results may have reached the client, so that the transaction cannot be retried
-  /// silently.
-  public void markSeenByClient() {
-    seenByClient = true;
-  }
-
-  boolean isSeenByClient() {
-    return seenByClient;
-  }
-
   /// Adds a listener that is told, at the end of each transaction, whether it committed.
   public void onEnd(Consumer<Boolean> listener) {
     endListeners.add(listener);
@@ -161,7 +151,7 @@ public final class BlockStatus {
   }
 
   void forgetAttempt() {
-    seenByClient = false;
+
     changesDefinitions = false;
   }
 

@@ -4,7 +4,6 @@ import io.massifdb.expression.value.RowStamps;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.admission.StopSignal;
 import io.massifdb.kvapi.admission.Work;
-import io.massifdb.kvapi.seam.RandomSource;
 import io.massifdb.sqlengine.state.settings.SessionSettings;
 import io.massifdb.sqlfrontend.tree.AsOf;
 import io.massifdb.txnlayer.ExportedSnapshot;
@@ -14,13 +13,15 @@ import io.massifdb.txnlayer.TransactionToken;
 import io.massifdb.txnlayer.TransactionWatcher;
 import java.time.Duration;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The KV transaction beneath a session's transaction, and the time at which it reads. It begins
 /// with the first statement that needs it. Confined to the session's thread, except [#cancel].
 public final class KvTransaction {
-  private final Supplier<Transaction> beginInPresent;
+  private final Function<@Nullable Transaction, Transaction> beginInPresent;
   private final TransactionWatcher watcher;
   private final SessionSettings settings;
   private final Nesting nesting;
@@ -38,6 +39,7 @@ public final class KvTransaction {
   /// The transaction for which [#waitInAuxiliary] is running, if it is.
   private volatile @Nullable Transaction auxiliary;
 
+  private final CarriedAttempt carried = new CarriedAttempt();
   private boolean exported;
   private boolean idShown;
   private long xmin = RowStamps.NONE;
@@ -46,8 +48,9 @@ public final class KvTransaction {
   /// @param clause null for an imported snapshot
   private record Past(Supplier<Transaction> begin, @Nullable AsOf clause) {}
 
+  /// @param beginInPresent gets the attempt to go on with, or null if a new one must begin
   KvTransaction(
-      Supplier<Transaction> beginInPresent,
+      Function<@Nullable Transaction, Transaction> beginInPresent,
       TransactionWatcher watcher,
       SessionSettings settings,
       Nesting nesting) {
@@ -61,11 +64,12 @@ public final class KvTransaction {
   public Transaction open() {
     Transaction open = current();
     if (open == null) {
-      open = (past == null ? beginInPresent : past.begin()).get();
+      open = past == null ? beginInPresent.apply(carried.takeRestarted()) : past.begin().get();
       open.watch(watcher);
       own = open;
       if (past == null) {
         applyLockTimeout();
+        carried.lockLostRows(open);
       }
     }
     return open;
@@ -101,7 +105,11 @@ public final class KvTransaction {
     }
     // allocates the id, which a transaction of blind writes lacks before its commit
     var _ = open().id();
-    return open().token().map(TransactionToken::encode).orElse("");
+    return open().token().map(carried::show).map(TransactionToken::encode).orElse("");
+  }
+
+  public boolean hasShownToken() {
+    return carried.hasShownToken();
   }
 
   /// The id as `txid_current()` gives it.
@@ -112,9 +120,9 @@ public final class KvTransaction {
 
   /// Returns the stamp of the rows that one more statement writes. Its `xmin` is random because a
   /// transaction that only inserts has no id before its commit.
-  public long nextRowStamp(RandomSource random) {
+  public long nextRowStamp(LongSupplier random) {
     if (xmin == RowStamps.NONE) {
-      xmin = RowStamps.from(random.nextLong());
+      xmin = RowStamps.from(random.getAsLong());
     }
     return RowStamps.of(xmin, writingStatements++);
   }
@@ -284,6 +292,34 @@ public final class KvTransaction {
 
   void rollback() {
     ifBegun(Transaction::rollback);
+  }
+
+  // ---- repeats
+
+  CarriedAttempt carried() {
+    return carried;
+  }
+
+  /// Takes the attempt aside with its row locks, for the next one to go on with. Returns false if
+  /// it has ended, or cannot forget what it has done.
+  boolean restart() {
+    Transaction open = own;
+    if (open == null || past != null || exported || !open.restart()) {
+      return false;
+    }
+    carried.keepRestarted(open);
+    own = null;
+    return true;
+  }
+
+  /// Whether the next attempt begins with row locks.
+  public boolean inheritsLocks() {
+    return carried.hasLocks();
+  }
+
+  boolean hasExplicitLocks() {
+    Transaction open = own;
+    return open != null && open.hasExplicitLocks();
   }
 
   /// The next attempt begins anew, in the past if this one did.

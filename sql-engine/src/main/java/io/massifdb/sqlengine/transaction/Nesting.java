@@ -7,12 +7,16 @@ import org.jspecify.annotations.Nullable;
 /// prevent a retry.
 public final class Nesting {
   private final Repetition repetition = new Repetition();
+  private final Runnable preventRepeat;
   private boolean nested;
   private long outerStatementMicros;
   private long nestedEffects;
   private long lastingEffects;
 
-  Nesting() {}
+  /// @param preventRepeat rules out a repeat of the transaction
+  Nesting(Runnable preventRepeat) {
+    this.preventRepeat = preventRepeat;
+  }
 
   public void setNested(boolean inRoutine) {
     nested = inRoutine;
@@ -53,9 +57,15 @@ public final class Nesting {
     return nestedEffects;
   }
 
-  /// Notes an effect that nothing undoes, such as a commit, so that the statement is not retried.
-  /// Throws if a driver is repeating the statement already.
+  /// Notes an effect that nothing undoes, such as a commit, so that neither the statement nor its
+  /// transaction runs again. Throws if one of them is running again already.
   public void neverRepeat() {
+    noteLasting();
+    preventRepeat.run();
+  }
+
+  /// Like [#neverRepeat], for an effect that the transaction's repeat skips ([DrawnValues#once]).
+  public void noteLasting() {
     repetition.refuse();
     nestedEffects++;
     lastingEffects++;

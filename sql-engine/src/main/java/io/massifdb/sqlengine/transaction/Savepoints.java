@@ -6,6 +6,7 @@ import io.massifdb.expression.collect.Each;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// The savepoints of a session's transaction. Each holds a [Mark] of every part of the transaction,
 /// so that a rollback can return all of them to that point.
@@ -16,6 +17,7 @@ public final class Savepoints {
   private final BlockStatus status;
   private final List<Supplier<Mark>> parts;
   private final List<NamedSavepoint> savepoints = new ArrayList<>();
+  private @Nullable SqlException loss;
 
   /// How far one part of the transaction had come. Only that part knows what this means.
   interface Mark {
@@ -51,7 +53,6 @@ public final class Savepoints {
     marks.add(undo::run);
     parts.forEach(part -> marks.add(part.get()));
     savepoints.add(new NamedSavepoint(name, marks));
-    status.markSeenByClient();
   }
 
   public void release(String name) {
@@ -77,11 +78,14 @@ public final class Savepoints {
         return i;
       }
     }
+    if (loss != null) {
+      throw loss;
+    }
     throw new SqlException(
         SqlState.INVALID_SAVEPOINT_SPECIFICATION, "savepoint \"" + name + "\" does not exist");
   }
 
-  /// Creates a savepoint that the client does not know of, so it prevents no retry.
+  /// Creates a savepoint that the client does not know of.
   public void beginSubtransaction() {
     savepoints.add(new NamedSavepoint(SUBTRANSACTION, Each.map(parts, Supplier::get)));
   }
@@ -101,7 +105,13 @@ public final class Savepoints {
     savepoints.getLast().marks().forEach(Mark::unlock);
   }
 
+  /// Answers each use of a savepoint with the error that has taken them all.
+  void lose(SqlException error) {
+    loss = error;
+  }
+
   void forgetAttempt() {
+    loss = null;
     savepoints.clear();
   }
 }

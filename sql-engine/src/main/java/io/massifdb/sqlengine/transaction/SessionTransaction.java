@@ -9,15 +9,20 @@ import io.massifdb.execution.access.RowMoves;
 import io.massifdb.execution.reference.KeyEvents;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.admission.StopSignal;
 import io.massifdb.kvapi.admission.Work;
+import io.massifdb.pgwire.ResultSink;
+import io.massifdb.sqlengine.state.RepeatedCommits;
 import io.massifdb.sqlengine.state.activity.ShownTransaction;
 import io.massifdb.sqlengine.state.audit.SessionAudit;
 import io.massifdb.sqlengine.state.notification.NotificationRequests;
 import io.massifdb.sqlengine.state.settings.SessionSettings;
 import io.massifdb.sqlfrontend.tree.AsOf;
+import io.massifdb.sqlfrontend.tree.Utility.TransactionModes;
 import io.massifdb.txnlayer.CommitAmbiguousException;
+import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionToken;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
@@ -27,9 +32,9 @@ import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// A session's transaction as SQL sees it. This class has no state of its own. It builds the parts
-/// that own the state, and takes the steps that concern all of them: commit, rollback, restart and
-/// failure. A class that takes no such step should be given only the parts that it uses.
+/// A session's transaction as SQL sees it. This class builds the parts that own the state, and
+/// takes the steps that concern all of them: commit, rollback, undo and failure. A class that takes
+/// no such step should be given only the parts that it uses.
 ///
 /// Confined to the session's thread.
 public final class SessionTransaction {
@@ -38,7 +43,8 @@ public final class SessionTransaction {
   private final ShownTransaction shown;
   private final SessionAudit audit = new SessionAudit();
   private final StatementAnchors anchors = new StatementAnchors();
-  private final Nesting nesting = new Nesting();
+  private final DrawnValues drawn;
+  private final Nesting nesting;
   private final DeferredWork deferred;
   private final KvTransaction kv;
   private final Characteristics characteristics;
@@ -47,6 +53,7 @@ public final class SessionTransaction {
   private final TransactionLocks locks;
   private final SessionCopyLocks copyLocks;
   private final Savepoints savepoints;
+  private boolean hadExplicitRowLocks;
 
   /// The DDL of a committed transaction; null and an empty list if it had none.
   public record Committed(@Nullable CatalogCommit ddl, List<SchemaWork> work) {}
@@ -56,7 +63,10 @@ public final class SessionTransaction {
       TransactionCoordinator coordinator,
       CatalogStore store,
       SessionSettings settings,
+      ResultSink results,
       ShownTransaction shown) {
+    drawn = new DrawnValues(results);
+    nesting = new Nesting(drawn::preventRepeat);
     this.coordinator = coordinator;
     this.settings = settings;
     this.shown = shown;
@@ -85,11 +95,16 @@ public final class SessionTransaction {
                 characteristics::mark));
   }
 
-  private Transaction beginInPresent() {
+  private Transaction beginInPresent(@Nullable Transaction restarted) {
     CatalogLease held = schema.heldLease();
-    Transaction begun =
-        coordinator.begin(
-            characteristics.isolation(), characteristics.isReadOnly() && !schema.isChanged());
+    IsolationLevel level = characteristics.isolation();
+    boolean readOnly = characteristics.isReadOnly() && !schema.isChanged();
+    Transaction begun = restarted;
+    if (begun != null && (begun.isolation() != level || begun.isReadOnly() != readOnly)) {
+      begun.rollback();
+      begun = null;
+    }
+    begun = begun == null ? coordinator.begin(level, readOnly) : begun;
     begun.limitTo(() -> locks.limit(held));
     if (status.isExplicit()) {
       begun.beginPatiently();
@@ -141,6 +156,10 @@ public final class SessionTransaction {
     return nesting;
   }
 
+  public DrawnValues drawn() {
+    return drawn;
+  }
+
   public StatementAnchors anchors() {
     return anchors;
   }
@@ -151,6 +170,11 @@ public final class SessionTransaction {
 
   public ShownTransaction shown() {
     return shown;
+  }
+
+  /// Returns `now()`, which a repeat keeps; see [BlockStatus#beganMicros].
+  public long beganMicros(long statementMicros) {
+    return status.beganMicros(drawn.first(DrawnValues.Kind.TRANSACTION_TIME, statementMicros));
   }
 
   // ---- steps of all parts
@@ -178,19 +202,20 @@ public final class SessionTransaction {
     kv.readPast(begin, null);
     characteristics.makeReadOnly();
     kv.open();
-    status.markSeenByClient(); // a silent retry might no longer find the exporter
   }
 
   /// Commits, and leaves the status idle even on failure. Returns the DDL work that remains.
   public Committed commit() {
     try {
-      locks.beforeCommit();
+      beforeEnd();
       if (schema.isChanged()) {
         schema.beforeCommit();
         copyLocks.beforeDdlCommit();
       }
       Committed committed = new Committed(schema.write(), schema.work());
       kv.commit();
+      drawn.preventRepeat();
+      dropCarried();
       if (committed.ddl() != null) {
         locks.retain(); // until the change is published
       }
@@ -204,9 +229,18 @@ public final class SessionTransaction {
       throw e;
     } finally {
       if (!status.isIdle()) {
-        rollback();
+        endAttempt();
       }
     }
+  }
+
+  private void beforeEnd() {
+    drawn.requireCaughtUp();
+    TransactionToken first = kv.carried().replacedToken(kv.hasBegun() ? kv.open() : null);
+    if (first != null) {
+      new RepeatedCommits(coordinator).standFor(first, kv.open());
+    }
+    locks.beforeCommit();
   }
 
   /// Prepares, and leaves the status idle even on failure. For the session's own state that counts
@@ -217,7 +251,7 @@ public final class SessionTransaction {
     LockOwner owner = locks.owner();
     try {
       Transaction open = kv.open();
-      locks.beforeCommit();
+      beforeEnd();
       try (var _ = Work.stoppedOnlyBy(StopSignal.NEVER)) {
         open.prepare(token -> {
           KeyValue listed = listing.apply(token, owner.toPrepare());
@@ -226,6 +260,8 @@ public final class SessionTransaction {
         });
         owner.leaveToPrepared();
         audit.commitIsAmbiguous();
+        drawn.preventRepeat();
+        dropCarried();
         end(true);
       }
     } catch (CommitAmbiguousException e) {
@@ -234,32 +270,75 @@ public final class SessionTransaction {
       throw e;
     } finally {
       if (!status.isIdle()) {
-        rollback();
+        endAttempt();
       }
     }
   }
 
   public void rollback() {
+    dropCarried();
     kv.rollback();
     end(false);
   }
 
-  public boolean canRestart() {
-    return !status.isSeenByClient() && !kv.isExported() && !schema.isChanged();
+  /// Rolls back after a failed commit. A block keeps its advisory locks and strong table locks for
+  /// a repeat, until [#undo] or [#fail] decides.
+  public void endAttempt() {
+    hadExplicitRowLocks = kv.hasExplicitLocks();
+    if (status.isExplicit() && locks.owner().hasQueuedLocks()) {
+      locks.carry();
+    }
+    kv.rollback();
+    end(false);
   }
 
-  /// Discards the attempt and returns to before the first statement: the same block, with a new
-  /// begin timestamp.
-  public void restart() {
+  /// Whether the client has asked for locks in the attempt that has just failed. It may rely on
+  /// them for more than the rows that the commit validates.
+  public boolean hasExplicitLocks() {
+    return locks.owner().hasQueuedLocks()
+        || (status.isIdle() ? hadExplicitRowLocks : kv.hasExplicitLocks());
+  }
+
+  /// Ends the attempt so that the transaction can run again (R19). Returns whether the next attempt
+  /// keeps the row locks.
+  ///
+  /// @param keepsLocks whether the failure has left the locks in place, and others can wait for
+  ///   them
+  /// @param isSeen whether the client has had results, and so relies on its locks and its token
+  /// @param lost the row whose change was the conflict, if it is known
+  public boolean undo(boolean keepsLocks, boolean isSeen, @Nullable Key lost) {
+    boolean failedAtCommit = status.isIdle();
+    boolean restarted = keepsLocks && kv.restart();
+    if (restarted || (keepsLocks && isSeen && locks.owner().hasQueuedLocks())) {
+      locks.carry();
+    } else {
+      locks.stopCarrying();
+    }
+    if (!isSeen) {
+      kv.carried().forgetToken();
+    }
+    kv.carried().repeats(keepsLocks && failedAtCommit ? lost : null);
     kv.rollback();
-    audit.transactionEnded(false);
-    forgetAttempt();
+    end(false);
+    return restarted;
+  }
+
+  /// Opens a block in place of one whose repeat has failed, for [#fail] to mark as failed.
+  public void reopenLost(SqlException error) {
+    status.beginBlock(TransactionModes.NONE);
+    savepoints.lose(error);
+  }
+
+  private void dropCarried() {
+    locks.stopCarrying();
+    kv.carried().clear();
   }
 
   /// Ends an internal implicit transaction that only read the catalog. No listener learns of it.
   public void endLookup() {
     status.end();
-    rollback();
+    kv.rollback();
+    end(false);
   }
 
   /// Like [#endLookup], but a statement that waited for its locks while being prepared keeps them
@@ -272,9 +351,17 @@ public final class SessionTransaction {
   public void fail() {
     if (status.isImplicit()) {
       rollback();
-    } else if (!status.failBlock()) {
+    } else if (status.isIdle()) {
+      dropCarried();
       locks.releaseUnused();
-    } else if (savepoints.isEmpty()) {
+    } else if (status.failBlock()) {
+      releaseAfterFailure();
+    }
+  }
+
+  private void releaseAfterFailure() {
+    if (savepoints.isEmpty()) {
+      dropCarried();
       kv.rollback();
       locks.releaseAll();
     } else {

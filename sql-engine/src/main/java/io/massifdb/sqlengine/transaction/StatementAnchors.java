@@ -5,22 +5,22 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /// The present from which a statement counts a table's `AS OF SYSTEM TIME '-5m'`. All its clauses,
-/// plans and attempts use the same one, also when its whole round runs again. Confined to the
+/// plans and attempts use the same one, also when its transaction is repeated. Confined to the
 /// session's thread.
 public final class StatementAnchors {
-  /// In the order in which the statements of this round have asked.
-  private final List<Long> ofRound = new ArrayList<>();
+  /// In the order in which the statements of this transaction have asked.
+  private final List<Long> ofTransaction = new ArrayList<>();
 
   private int place;
   private boolean used;
 
   /// @param now reads the oracle's present, in milliseconds
   public long millis(LongSupplier now) {
-    if (place == ofRound.size()) {
-      ofRound.add(now.getAsLong());
+    if (place == ofTransaction.size()) {
+      ofTransaction.add(now.getAsLong());
     }
     used = true;
-    return ofRound.get(place);
+    return ofTransaction.get(place);
   }
 
   public void statementEnded() {
@@ -30,12 +30,12 @@ public final class StatementAnchors {
     }
   }
 
-  public void roundBegins() {
-    ofRound.clear();
-    roundRepeats();
+  public void transactionBegins() {
+    ofTransaction.clear();
+    transactionRepeats();
   }
 
-  public void roundRepeats() {
+  public void transactionRepeats() {
     place = 0;
     used = false;
   }

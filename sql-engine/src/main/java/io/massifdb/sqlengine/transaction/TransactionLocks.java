@@ -27,6 +27,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// Takes the locks of a session's statements, and makes sure that each statement runs under a
 /// catalog that fits what it has locked. Confined to the session's thread.
@@ -42,6 +43,12 @@ public final class TransactionLocks {
 
   /// The number of locks that currently outlive their transaction.
   private int retained;
+
+  /// The number of locks that pass to the transaction's next attempt, if the present one fails.
+  private int carried;
+
+  /// The lease under which the first of the carried locks were taken, and with which they are lost.
+  private @Nullable CatalogLease carriedUnder;
 
   TransactionLocks(
       CatalogStore store,
@@ -84,7 +91,7 @@ public final class TransactionLocks {
       return false;
     }
     shown.uses(locks);
-    status.markSeenByClient(); // a silent retry would continue without the locks
+
     return true;
   }
 
@@ -320,10 +327,16 @@ public final class TransactionLocks {
     if (schema.hasLease() && !kv.readsPast()) {
       store.requireNotEvicted(schema.heldLease());
     }
+    if (carriedUnder != null) {
+      store.requireNotEvicted(carriedUnder);
+      store.requireUsable(carriedUnder);
+    }
   }
 
   Timestamp limit(CatalogLease lease) {
-    return Timestamp.min(lease.expiry(), owner.limit());
+    Timestamp own = Timestamp.min(lease.expiry(), owner.limit());
+    CatalogLease earlier = carriedUnder;
+    return earlier == null ? own : Timestamp.min(own, earlier.expiry());
   }
 
   void beforeCommit() {
@@ -366,6 +379,19 @@ public final class TransactionLocks {
     }
   }
 
+  /// Keeps the locks when the attempt ends, until [#stopCarrying].
+  void carry() {
+    carried = owner.mark();
+    if (carried > 0 && carriedUnder == null) {
+      carriedUnder = schema.heldLease();
+    }
+  }
+
+  void stopCarrying() {
+    carried = 0;
+    carriedUnder = null;
+  }
+
   /// Releases the locks of a statement that the client prepared but did not run.
   public void releaseUnused() {
     if (status.isIdle()) {
@@ -389,7 +415,7 @@ public final class TransactionLocks {
   }
 
   private void releaseTo(int mark) {
-    owner.releaseTo(Math.max(mark, retained));
+    owner.releaseTo(Math.max(mark, Math.max(retained, carried)));
   }
 
   void releaseAll() {

@@ -2,9 +2,9 @@ package io.massifdb.sqlengine.transaction;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.sqlengine.state.RepeatedCommits;
 import io.massifdb.sqlengine.state.settings.SessionSettings;
 import io.massifdb.sqlengine.state.settings.SettingDefinition;
-import io.massifdb.txnlayer.TransactionOutcome;
 import io.massifdb.txnlayer.TransactionToken;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 
@@ -61,10 +61,6 @@ public final class TransactionTokens {
       throw new SqlException(
           SqlState.INVALID_PARAMETER_VALUE, "invalid transaction token: \"" + text + "\"");
     }
-    return switch (coordinator.outcome(token)) {
-      case TransactionOutcome.Committed _ -> "committed";
-      case TransactionOutcome.Aborted _ -> "aborted";
-      case TransactionOutcome.Unknown _ -> "unknown";
-    };
+    return new RepeatedCommits(coordinator).status(token);
   }
 }

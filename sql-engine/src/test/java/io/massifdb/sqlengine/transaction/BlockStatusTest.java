@@ -82,13 +82,12 @@ class BlockStatusTest {
   }
 
   @Test
-  void aRestartKeepsTheBlockAndItsTimeWhileTheEndForgetsBoth() {
+  void onlyTheEndForgetsTheBlockAndItsTime() {
     status.beginBlock(TransactionModes.NONE);
     assertThat(status.beganMicros(10)).isEqualTo(10);
-    status.markSeenByClient();
 
     status.forgetAttempt();
-    assertThat(status.isSeenByClient()).isFalse();
+
     assertThat(status.inBlock()).isTrue();
     assertThat(status.beganMicros(20)).isEqualTo(10);
 

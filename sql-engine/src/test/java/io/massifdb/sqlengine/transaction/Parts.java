@@ -12,9 +12,9 @@ import java.util.List;
 final class Parts {
   final List<String> calls = new ArrayList<>();
   final SessionSettings settings = new SessionSettings();
-  final Nesting nesting = new Nesting();
+  final Nesting nesting = new Nesting(() -> {});
   final KvTransaction kv =
-      new KvTransaction(() -> begin("present"), TransactionWatcher.NOBODY, settings, nesting);
+      new KvTransaction(_ -> begin("present"), TransactionWatcher.NOBODY, settings, nesting);
   final Characteristics characteristics = new Characteristics(kv, settings);
   final BlockStatus status = new BlockStatus(characteristics, nesting);
 

@@ -114,17 +114,14 @@ class SavepointsTest {
   }
 
   @Test
-  void subtransactionsNestAndUnlikeSavepointsPreventNoRetry() {
+  void subtransactionsNest() {
     savepoints.beginSubtransaction();
     savepoints.beginSubtransaction();
     savepoints.endSubtransaction(false);
     savepoints.endSubtransaction(true);
 
     assertThat(events).containsExactly("roll back 2", "release 2", "release 1");
-    assertThat(parts.status.isSeenByClient()).isFalse();
-
-    savepoints.create("a");
-    assertThat(parts.status.isSeenByClient()).isTrue();
+    assertThat(savepoints.isEmpty()).isTrue();
   }
 
   @Test

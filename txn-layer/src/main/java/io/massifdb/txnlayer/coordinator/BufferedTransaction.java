@@ -240,6 +240,7 @@ final class BufferedTransaction implements Transaction {
     context.failIfCancelled();
     writes.failIfDoomed();
     statements.begin(writes.position(), hasWrites());
+    reads.statementBegins();
     if (!ahead.statementBegins()) {
       timestamps.endSnapshot();
     }
@@ -248,11 +249,13 @@ final class BufferedTransaction implements Transaction {
   @Override
   public void restartStatement() {
     truncate(statements.view().position());
-    if (context.isolation != IsolationLevel.READ_COMMITTED) {
+    if (context.isolation != IsolationLevel.READ_COMMITTED && statements.isFirst()) {
       // The client has seen nothing of this first statement, so it may take a new snapshot.
-      reads.forgetAll();
+      forgetReads();
+    } else if (context.isolation == IsolationLevel.SERIALIZABLE) {
+      reads.forgetOfStatement();
       known.forgetRecorded();
-      timestamps.discardSnapshot();
+      mover.moveBetweenStatements();
     }
     reads.forgetGuardsSince(statements.firstStep());
     boolean explicit = statements.view().locksExplicitly();
@@ -260,6 +263,45 @@ final class BufferedTransaction implements Transaction {
     if (explicit) {
       statements.lockExplicitly();
     }
+  }
+
+  private void forgetReads() {
+    reads.forgetAll();
+    known.forgetRecorded();
+    timestamps.discardSnapshot();
+  }
+
+  @Override
+  public boolean restart() {
+    if (ended
+        || writes.hasFlushed()
+        || timestamps.isExported()
+        || statements.areAnySuspended()
+        || context.isolation == IsolationLevel.READ_COMMITTED) {
+      return false;
+    }
+    truncate(0);
+    statements.forgetAll();
+    forgetReads();
+    hasSetSavepoint = false;
+    return true;
+  }
+
+  @Override
+  public void lockFirst(List<Key> keys, boolean speculatively) {
+    for (Key key : keys) {
+      if (speculatively) {
+        speculative.hold(key);
+      } else {
+        var _ = points.getNewest(key, LockStrength.NO_KEY_EXCLUSIVE);
+      }
+    }
+    timestamps.discardSnapshot();
+  }
+
+  @Override
+  public boolean hasExplicitLocks() {
+    return locks.areAnyExplicit();
   }
 
   @Override

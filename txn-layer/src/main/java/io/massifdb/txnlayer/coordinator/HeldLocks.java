@@ -58,6 +58,7 @@ final class HeldLocks implements WriteThrough.Locks {
   private final UnlistedLocks unlisted = new UnlistedLocks();
 
   private int grantsSinceSurplus;
+  private boolean areAnyExplicit;
 
   /// From this step on, the lists are incomplete.
   private volatile long fullSince = Long.MAX_VALUE;
@@ -120,6 +121,11 @@ final class HeldLocks implements WriteThrough.Locks {
     return spans.all();
   }
 
+  /// See [io.massifdb.txnlayer.Transaction#hasExplicitLocks].
+  boolean areAnyExplicit() {
+    return areAnyExplicit;
+  }
+
   boolean cover(KeySpan span) {
     return spans.cover(span);
   }
@@ -173,6 +179,7 @@ final class HeldLocks implements WriteThrough.Locks {
   void granted(Key key, LockStrength strength) {
     long step = steps.next();
     boolean forWrite = strength.isExclusive() && !statements.view().locksExplicitly();
+    areAnyExplicit |= statements.view().locksExplicitly() || strength == LockStrength.SHARED;
     boolean first = false;
     boolean listed = lists(key, step) || listsBeyondLimit(key, strength);
     Grant weaker = listed ? granted.get(key) : null;

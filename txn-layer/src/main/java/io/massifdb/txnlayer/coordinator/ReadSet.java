@@ -35,6 +35,14 @@ final class ReadSet {
   private final Timestamps timestamps;
   private final WriteSet writes;
   private final ReadSpans spans;
+
+  /// The spans of the running statement, which join [#spans] when the next one begins.
+  private final ReadSpans ofStatement;
+
+  /// How many filtered and partial reads there were when the running statement began.
+  private int earlierFiltered;
+
+  private int earlierPartial;
   private final Guards guards;
   private final RepeatableChecks checks;
   private final FilteredReads filtered;
@@ -68,6 +76,7 @@ final class ReadSet {
     this.writes = writes;
     int spansMax = context.gateway.limits().readSpansMax();
     this.spans = new ReadSpans(spansMax);
+    this.ofStatement = new ReadSpans(spansMax);
     this.filtered = new FilteredReads(spansMax);
     this.guards = new Guards(context.isolation, steps, writes, spans);
     this.checks = new RepeatableChecks(context.isolation, timestamps, steps, spansMax);
@@ -103,10 +112,25 @@ final class ReadSet {
         && isOfTable(span.start())) {
       guards.add(span, timestamps.read());
     } else if (guard || validatesPlainReads) {
-      spans.add(span, timestamps.read());
+      addSpan(span, timestamps.read());
     } else {
       checks.noteRead(span);
     }
+  }
+
+  private void addSpan(KeySpan span, Timestamp validAt) {
+    if (!spans.cover(span, validAt)) {
+      ofStatement.add(span, validAt);
+    }
+  }
+
+  void statementBegins() {
+    if (!ofStatement.isEmpty()) {
+      ofStatement.all().forEach(read -> spans.add(read.span(), read.validAt()));
+      ofStatement.clear();
+    }
+    earlierFiltered = filtered.size();
+    earlierPartial = partialReads.all().size();
   }
 
   /// Like [#noteRead], for a scan that took from the span only what the filter selects.
@@ -204,6 +228,7 @@ final class ReadSet {
   /// is always safe to ignore the filters.
   List<ReadSpan> validatedSpans() {
     List<ReadSpan> all = spans.all();
+    all.addAll(ofStatement.all());
     guards.addTo(all);
     filtered.addTo(all);
     return all;
@@ -235,7 +260,7 @@ final class ReadSet {
   boolean fitsInSpans(int spansMax) {
     return parents.isEmpty()
         && partialReads.all().isEmpty()
-        && spans.size() + filtered.size() <= spansMax;
+        && spans.size() + ofStatement.size() + filtered.size() <= spansMax;
   }
 
   /// Whether some span has a filter.
@@ -250,6 +275,7 @@ final class ReadSet {
 
   void allValidAt(Timestamp at) {
     spans.allValidAt(at);
+    ofStatement.allValidAt(at);
     guards.allValidAt(at);
     filtered.allValidAt(at);
     partialReads.allValidAt(at);
@@ -266,16 +292,30 @@ final class ReadSet {
       guards.forgetSince(since);
       filtered.forgetSince(since);
       checks.forgetSince(undone);
-      Map<Long, Key> later = parentsByStep.tailMap(since, false);
-      later.values().forEach(parents::remove);
-      later.values().forEach(violations::remove);
-      later.clear();
+      forgetParentsSince(since);
     }
+  }
+
+  private void forgetParentsSince(long step) {
+    Map<Long, Key> later = parentsByStep.tailMap(step, false);
+    later.values().forEach(parents::remove);
+    later.values().forEach(violations::remove);
+    later.clear();
+  }
+
+  /// Forgets the reads of the running statement, which was undone before the client saw them. Those
+  /// that were merged with earlier reads stay.
+  void forgetOfStatement() {
+    ofStatement.clear();
+    filtered.keepFirst(earlierFiltered);
+    partialReads.keepFirst(earlierPartial);
+    forgetParentsSince(statements.firstStep());
   }
 
   /// Drops the reads within the span that were valid at `since` or later.
   void forget(KeySpan span, Timestamp since) {
     spans.forget(span, since);
+    ofStatement.forget(span, since);
     guards.forget(span, since);
     filtered.forget(span, since);
     partialReads.forget(span, since);
@@ -286,6 +326,7 @@ final class ReadSet {
   void forgetAll() {
     statements.forgetReads();
     spans.clear();
+    ofStatement.clear();
     filtered.clear();
     partialReads.clear();
     parents.clear();

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// transaction keeps the lock, validates its earlier reads at a fresh timestamp, and continues
 /// there. Otherwise every waiter on a hot row would restart and queue again.
 final class SnapshotMover {
+  private static final String CONFLICT = "could not serialize access due to concurrent update";
   private static final int BROUGHT_MAX = 64;
 
   /// How many earlier read spans a locking read may carry for the range to validate.
@@ -97,6 +98,15 @@ final class SnapshotMover {
         }
       }
     }
+  }
+
+  /// Like [#move()] at SERIALIZABLE, after the running statement's reads were forgotten.
+  void moveBetweenStatements() {
+    Timestamp fresh = timestamps.allocate();
+    if (timestamps.isExported() || !refresher.refresh(fresh, context.cancellation)) {
+      throw new TransactionRetryException(CONFLICT, Origin.CHANGE);
+    }
+    moveValidated(fresh);
   }
 
   /// Returns the header for a locking read of the key. If the key's range can validate all earlier
@@ -202,12 +212,17 @@ final class SnapshotMover {
     timestamps.moveTo(fresh);
   }
 
-  /// A first statement is retried while it keeps its lock. A new transaction would have to queue
-  /// again, perhaps for ever.
+  /// A statement is retried while it keeps its lock. A new transaction would have to queue again,
+  /// perhaps for ever. After earlier statements that can help only if the change may have been in
+  /// this one's reads.
   TransactionException conflict() {
-    String message = "could not serialize access due to concurrent update";
-    return statements.isFirst() || context.isolation == IsolationLevel.READ_COMMITTED
-        ? new StatementRetryException(message)
-        : new TransactionRetryException(message, Origin.CHANGE);
+    return statements.isFirst()
+            || context.isolation == IsolationLevel.READ_COMMITTED
+            || (context.isolation == IsolationLevel.SERIALIZABLE
+                && statements.runningHasRead()
+                && !timestamps.isExported()
+                && statements.mayRestartAlone())
+        ? new StatementRetryException(CONFLICT)
+        : new TransactionRetryException(CONFLICT, Origin.CHANGE);
   }
 }

@@ -29,6 +29,7 @@ final class SpeculativeLocks {
 
   private static final int READS_MAX = 64;
   private static final int MOVES_MAX = 8;
+  private static final Duration HOLD_WAIT = Duration.ofSeconds(1);
 
   /// The short wait of a read that locks against key order. It may be in a cycle over several
   /// ranges, which no single range can detect.
@@ -119,6 +120,21 @@ final class SpeculativeLocks {
       read.passGate(view);
     }
     return read;
+  }
+
+  /// Locks a row for a transaction whose earlier attempt has failed over it. A refusal does not
+  /// matter, since the row's read is validated.
+  void hold(Key key) {
+    Request get = new Request.Get(key, LockStrength.SPECULATIVE, WaitPolicy.WAIT);
+    if (held.add(get.span())) {
+      context.watcher().speculates(get.span());
+    }
+    var _ =
+        context
+            .gateway
+            .sender()
+            .sendAcross(writes.header(), List.of(get), HOLD_WAIT, context.cancellation);
+    context.failIfCancelled();
   }
 
   /// Updates the profiles, and releases the speculative locks that the transaction's real locks do

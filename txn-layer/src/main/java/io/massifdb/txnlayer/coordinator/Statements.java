@@ -30,6 +30,9 @@ final class Statements {
   private boolean runningHasRead;
   private boolean anyHasRead;
 
+  /// How many statements that no other encloses have begun within [#restartable].
+  private int begunInRestartable;
+
   Statements(Steps steps) {
     this.steps = steps;
   }
@@ -42,6 +45,20 @@ final class Statements {
     firstStep = steps.markUndoPoint();
     isFirst = !anyHasRead && !hasWrites;
     runningHasRead = false;
+    begunInRestartable += pins.isEmpty() ? 1 : 0;
+  }
+
+  /// Whether the caller can run the running statement again, and all reads and writes since it
+  /// began are its own.
+  boolean mayRestartAlone() {
+    return begunInRestartable == 1 && pins.isEmpty() && view.mayRestart().getAsBoolean();
+  }
+
+  /// Returns to the state before the first statement.
+  void forgetAll() {
+    marks.clear();
+    anyHasRead = false;
+    begin(0, false);
   }
 
   ReadView view() {
@@ -70,6 +87,7 @@ final class Statements {
   <T extends @Nullable Object> T restartable(BooleanSupplier possible, Supplier<T> statement) {
     BooleanSupplier before = view.mayRestart();
     view = view.restartableWhile(possible);
+    begunInRestartable = pins.isEmpty() ? 0 : begunInRestartable;
     try {
       return statement.get();
     } finally {

@@ -79,6 +79,13 @@ public final class FilteredReads {
     bytes = entries.stream().mapToLong(Entry::bytes).sum();
   }
 
+  /// Drops all but the oldest reads.
+  public void keepFirst(int count) {
+    while (entries.size() > count) {
+      bytes -= entries.removeLast().bytes();
+    }
+  }
+
   public void clear() {
     entries.clear();
     bytes = 0;

@@ -49,6 +49,13 @@ public final class PartialReads {
     reads.removeIf(read -> span.contains(read.key()) && !read.validAt().isBefore(since));
   }
 
+  /// Drops all but the oldest reads.
+  public void keepFirst(int count) {
+    while (reads.size() > count) {
+      bytes -= reads.removeLast().seen().length;
+    }
+  }
+
   public void clear() {
     reads.clear();
     bytes = 0;

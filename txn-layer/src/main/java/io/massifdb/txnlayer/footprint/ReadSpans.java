@@ -101,6 +101,14 @@ public final class ReadSpans {
     return mismatch < 0 ? end.length : mismatch;
   }
 
+  /// Whether adding the span with that timestamp would change nothing.
+  public boolean cover(KeySpan span, Timestamp validAt) {
+    Map.Entry<Key, ReadSpan> before = byStart.floorEntry(span.start());
+    return before != null
+        && before.getValue().span().contains(span)
+        && !before.getValue().validAt().isAfter(validAt);
+  }
+
   boolean cover(Key key) {
     Map.Entry<Key, ReadSpan> before = byStart.floorEntry(key);
     return before != null && before.getValue().span().contains(key);

@@ -24,7 +24,8 @@ public enum DriverOption {
   REPLAY(
       "massif.replay",
       "false",
-      "Run a transaction again after 40001 or 40P01, and go on if it reads the same as before"),
+      "Run a transaction again at another node when its own is lost, and go on if it reads the"
+          + " same"),
   REPLAY_ATTEMPTS("massif.replayAttempts", "10", "How often one transaction is replayed at most"),
   REPLAY_BYTES(
       "massif.replayBytes",

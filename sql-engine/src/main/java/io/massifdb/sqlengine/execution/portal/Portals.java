@@ -3,6 +3,7 @@ package io.massifdb.sqlengine.execution.portal;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.CursorPositions;
+import io.massifdb.expression.collect.Each;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// A session's portals, including cursors, by name. They close with their transaction, except
@@ -17,12 +19,49 @@ import org.jspecify.annotations.Nullable;
 public final class Portals implements CursorPositions {
   private final Map<String, Portal> open = new LinkedHashMap<>();
 
+  /// The held cursors that existed at [#mark].
+  private Set<Portal> older = Set.of();
+
+  private Runnable useOfHeld = () -> {};
+
+  /// The action runs before a cursor of an earlier transaction is read or closed, which no rollback
+  /// undoes.
+  public void onUseOfHeld(Runnable action) {
+    useOfHeld = action;
+  }
+
+  /// Notes which cursors belong to earlier transactions.
+  public void mark() {
+    older =
+        open.isEmpty()
+            ? Set.of()
+            : Set.copyOf(Each.filter(open.values(), portal -> portal.heldColumns() != null));
+  }
+
+  /// Closes all but the cursors of [#mark].
+  public void closeSinceMark() {
+    closeIf(portal -> !older.contains(portal));
+  }
+
+  public boolean hasOnlyHeldOrUnnamed() {
+    return Each.all(
+        open.entrySet(), it -> it.getKey().isEmpty() || it.getValue().heldColumns() != null);
+  }
+
   public Map<String, Portal> all() {
     return Collections.unmodifiableMap(open);
   }
 
   public @Nullable Portal find(String name) {
-    return open.get(name);
+    Portal portal = open.get(name);
+    noteUse(portal);
+    return portal;
+  }
+
+  private void noteUse(@Nullable Portal portal) {
+    if (portal != null && !older.isEmpty() && older.contains(portal)) {
+      useOfHeld.run();
+    }
   }
 
   @Override
@@ -56,6 +95,7 @@ public final class Portals implements CursorPositions {
   }
 
   public void close(String name) {
+    noteUse(open.get(name));
     Portal portal = open.remove(name);
     if (portal != null) {
       portal.close();
@@ -64,9 +104,13 @@ public final class Portals implements CursorPositions {
 
   /// Closes all portals but held cursors, at the end of a transaction.
   public void closeUnheld() {
+    closeIf(portal -> portal.heldColumns() == null);
+  }
+
+  private void closeIf(Predicate<Portal> ends) {
     for (Iterator<Portal> all = open.values().iterator(); all.hasNext(); ) {
       Portal portal = all.next();
-      if (portal.heldColumns() == null) {
+      if (ends.test(portal)) {
         all.remove();
         portal.close();
       }
@@ -99,6 +143,7 @@ public final class Portals implements CursorPositions {
   }
 
   public void closeAll() {
+    open.values().forEach(this::noteUse);
     open.values().forEach(Portal::close);
     open.clear();
   }

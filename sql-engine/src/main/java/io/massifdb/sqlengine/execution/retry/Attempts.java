@@ -12,6 +12,7 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.RandomSource;
 import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.pgwire.ResultSink;
+import io.massifdb.pgwire.SentOutput;
 import io.massifdb.sqlengine.execution.portal.Portals;
 import io.massifdb.sqlengine.state.StatementErrors;
 import io.massifdb.sqlengine.state.monitor.ClusterBackends;
@@ -19,23 +20,16 @@ import io.massifdb.sqlengine.state.monitor.SessionContention;
 import io.massifdb.sqlengine.state.settings.Interruption;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.user.SessionUser;
-import io.massifdb.txnlayer.DeadlockException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
-/// Runs a statement, and retries it for as long as the client cannot notice. If none of a
-/// transaction's results have reached the client, a conflict is handled here: the buffered messages
-/// are discarded, the transaction restarts and the statement runs again. That covers every
-/// statement outside a block (its output is held until the commit) and the first statement of a
-/// block.
+/// Runs a statement, and decides what becomes of a conflict. A statement that is its whole
+/// transaction holds its output until the commit, and so can simply run again. For any other, the
+/// conflict goes up to the connection, which repeats the transaction (R19).
 public final class Attempts {
-  static final int ATTEMPTS_MAX = 100;
-
-  /// A retry keeps the session's advisory locks. A deadlock that runs through one of them therefore
-  /// comes back each time, and only the client can end it.
-  private static final int ATTEMPTS_UNDER_SESSION_LOCKS_MAX = 3;
-
   private final CatalogStore catalog;
   private final Metrics metrics;
   private final Clock clock;
@@ -48,7 +42,7 @@ public final class Attempts {
   private final UnaryOperator<SqlException> visible;
   private Consumer<RuntimeException> retries = _ -> {};
   private final SessionContention contention;
-  private final RetryUndo round;
+  private final TransactionRepeats repeats;
   private final SessionUser user;
 
   /// The role of the current attempt, saved because a failed commit undoes SET LOCAL ROLE before
@@ -56,10 +50,9 @@ public final class Attempts {
   private String role = "";
 
   private boolean alone;
-  private boolean conflict;
 
-  /// How often the running statement has been retried by itself, without the rest of its round.
-  private int repeats;
+  /// The last failure, if the connection may repeat the transaction for it.
+  private @Nullable Conflict undecided;
 
   /// @param commit commits the implicit transaction
   /// @param visible removes from an error what the user may not read
@@ -75,7 +68,7 @@ public final class Attempts {
       Interruption interruption,
       Runnable commit,
       UnaryOperator<SqlException> visible,
-      RetryUndo round,
+      TransactionRepeats repeats,
       SessionUser user) {
     this.catalog = catalog;
     this.metrics = metrics;
@@ -87,7 +80,7 @@ public final class Attempts {
     this.interruption = interruption;
     this.commit = commit;
     this.visible = visible;
-    this.round = round;
+    this.repeats = repeats;
     this.user = user;
     this.contention =
         new SessionContention(
@@ -111,7 +104,7 @@ public final class Attempts {
   /// knowledge.
   public void retried(RuntimeException conflict) {
     retries.accept(conflict);
-    contention.retried(conflict);
+    contention.retried(contention.incident(conflict));
   }
 
   /// Whether the running statement is the whole of its transaction.
@@ -131,26 +124,23 @@ public final class Attempts {
   }
 
   private void repeat(boolean single, Body body) {
-    for (int attempt = 1; ; attempt++) {
-      boolean inBlock = transaction.status().inBlock();
-      boolean first = inBlock && transaction.canRestart();
-      boolean mayRepeat = (single && !inBlock) || first;
-      repeats = attempt - 1;
-      if (tryOnce(attempt > 1, single, mayRepeat, body)) {
-        return;
-      }
-      pause(attempt);
+    repeats.forgetRepeatsIfUnrecorded();
+    for (boolean again = false; !tryOnce(again, single, body); again = true) {
+      interruption.check();
     }
   }
 
   /// Returns false if the attempt met a conflict, was undone and must be retried.
-  private boolean tryOnce(boolean again, boolean single, boolean mayRepeat, Body body) {
+  private boolean tryOnce(boolean again, boolean single, Body body) {
     long mark = results.mark();
+    long sends = results.sent().sends();
     long lasting = transaction.nesting().lastingEffects();
     role = user.current();
-    boolean implicit = !transaction.status().inBlock();
-    alone = single && implicit;
-    if (mayRepeat) {
+    boolean inBlock = transaction.status().inBlock();
+    alone = single && !inBlock;
+    Runnable redraw = alone ? transaction.drawn().restorer() : () -> {};
+    // While its rows are held back, the first statement of a block can take a new snapshot too.
+    if (alone || (inBlock && transaction.schema().isUntouched())) {
       results.hold();
     }
     try {
@@ -160,13 +150,18 @@ public final class Attempts {
       }
       return true;
     } catch (RuntimeException e) {
-      if (mayRepeat
+      if (alone
           && lasting == transaction.nesting().lastingEffects()
-          && deservesRetry(e)
+          && repeats.deserveAnother(e)
           && interruption.reason() == null
+          && !hasSentNotices(sends)
           && results.rewind(mark)) {
-        retried(e);
-        undo(implicit);
+        retries.accept(e);
+        Conflict conflict = new Conflict(e, sql(e), contention.incident(e), role);
+        overcame(conflict);
+        portals.rewind();
+        redraw.run();
+        undo(conflict);
         return false;
       }
       if (alone) {
@@ -179,20 +174,10 @@ public final class Attempts {
     }
   }
 
-  private boolean deservesRetry(RuntimeException failure) {
-    if (failure instanceof DeadlockException && transaction.locks().owner().hasSessionLocks()) {
-      return repeats + round.undone() + 1 < ATTEMPTS_UNDER_SESSION_LOCKS_MAX;
-    }
-    return StatementErrors.isRetryable(failure) && repeats + 1 < ATTEMPTS_MAX;
-  }
-
-  private void undo(boolean implicit) {
-    portals.rewind();
-    if (implicit) {
-      transaction.rollback();
-    } else {
-      transaction.restart();
-    }
+  /// Only the connection's repeat knows which notices the client must not get for a second time.
+  private boolean hasSentNotices(long sendsBefore) {
+    SentOutput sent = results.sent();
+    return sent.isWithheld() || (sent.isComplete() && sent.sends() != sendsBefore);
   }
 
   /// Commits the implicit transaction, and translates an error for the client.
@@ -207,36 +192,79 @@ public final class Attempts {
 
   /// Returns the error for the client.
   public RuntimeException translated(RuntimeException failure) {
+    undecided = null;
     SqlException reason = interruption.reason();
-    conflict = reason == null && deservesRetry(failure);
     if (reason != null) {
       return reason;
     }
-    SqlException error =
-        visible.apply(StatementErrors.sql(failure, catalog.latest(), EvaluationContext.NONE));
-    if (conflict && round.isPossible()) {
-      contention.retried(failure);
-      return error;
+    Conflict conflict = new Conflict(failure, sql(failure), contention.incident(failure), role);
+    if (repeats.areAllowedAfter(failure)) {
+      undecided = conflict;
+      return conflict.error();
     }
     if (StatementErrors.isRetryable(failure)) {
       transaction.releaseRows(); // before asking other nodes for the conflicting statement
     }
-    return contention.failed(failure, error, this::rights);
+    return described(conflict);
   }
 
-  private Rights rights() {
-    return Rights.of(catalog.latest(), role, user.isTrusted(role));
+  /// Like [#translated], for a failure while no statement runs.
+  public RuntimeException translatedBetweenStatements(RuntimeException failure) {
+    role = user.current();
+    return translated(failure);
   }
 
-  /// Returns whether the last error was a conflict that a retry may overcome, and clears that flag.
-  public boolean takeConflict() {
-    boolean met = conflict;
-    conflict = false;
-    return met;
+  private SqlException sql(RuntimeException failure) {
+    return visible.apply(StatementErrors.sql(failure, catalog.latest(), EvaluationContext.NONE));
   }
 
-  public void pause(int attempt) {
+  private SqlException described(Conflict conflict) {
+    String name = conflict.role();
+    return contention.failed(
+        conflict.failure(),
+        conflict.incident(),
+        conflict.error(),
+        () -> Rights.of(catalog.latest(), name, user.isTrusted(name)));
+  }
+
+  // ---- repeats
+
+  /// Whether the error is a conflict for which the connection may repeat the transaction.
+  @SuppressWarnings("ReferenceEquality") // another error may have taken its place on the way
+  public boolean isUndecided(@Nullable Throwable error) {
+    return undecided != null && undecided.error() == error;
+  }
+
+  /// Returns the conflict of [#isUndecided].
+  public Conflict takeConflict() {
+    Conflict taken = Objects.requireNonNull(undecided);
+    undecided = null;
+    return taken;
+  }
+
+  /// Ends the attempt that has met the conflict, and waits until the next one should begin.
+  public void undo(Conflict conflict) {
     metrics.restart();
+    if (!repeats.undoAttempt(conflict.failure(), conflict.row())) {
+      pause(repeats.repeats());
+    }
+  }
+
+  /// Records a conflict of which the client does not hear.
+  public void overcame(Conflict conflict) {
+    contention.retried(conflict.incident());
+  }
+
+  /// Records that the repeat after a conflict has failed, and returns the error for the client.
+  ///
+  /// @param stopped the cancellation or timeout that has ended the repeat, if one has
+  public SqlException lost(Conflict conflict, @Nullable SqlException stopped) {
+    metrics.failedRestart();
+    SqlException error = described(conflict);
+    return stopped == null ? error : stopped;
+  }
+
+  private void pause(int attempt) {
     Backoff jittered =
         new Backoff(
             "transaction",
@@ -248,6 +276,5 @@ public final class Attempts {
       throw new SqlException(
           SqlState.ADMIN_SHUTDOWN, "terminating connection due to administrator command");
     }
-    interruption.check();
   }
 }

@@ -3,6 +3,7 @@ package io.massifdb.sqlengine.execution.retry;
 import io.massifdb.execution.ResultCursor;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.sqlengine.transaction.DeferredWork;
+import io.massifdb.sqlengine.transaction.DrawnValues;
 import io.massifdb.sqlengine.transaction.KvTransaction;
 import io.massifdb.sqlengine.transaction.Nesting;
 import io.massifdb.txnlayer.IsolationLevel;
@@ -14,9 +15,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Retries a statement on a new snapshot while keeping its locks. This happens for the first
-/// statement of a transaction, and at READ COMMITTED if it is not known what became of a row. The
-/// foreign key actions and AFTER triggers that follow are separate statements and must run outside
-/// the retry.
+/// statement of a transaction, at SERIALIZABLE for any other if the earlier reads still hold, and
+/// at READ COMMITTED if it is not known what became of a row. The foreign key actions and AFTER
+/// triggers that follow are separate statements and must run outside the retry.
 public final class StatementRetries {
   /// After this many retries the whole transaction restarts. READ COMMITTED cannot restart and
   /// needs no limit, since each try holds more of its locks.
@@ -25,10 +26,16 @@ public final class StatementRetries {
   private final KvTransaction kv;
   private final Nesting nesting;
   private final DeferredWork deferredWork;
+  private final DrawnValues drawn;
   private final Attempts attempts;
 
   public StatementRetries(
-      KvTransaction kv, Nesting nesting, DeferredWork deferredWork, Attempts attempts) {
+      KvTransaction kv,
+      Nesting nesting,
+      DeferredWork deferredWork,
+      DrawnValues drawn,
+      Attempts attempts) {
+    this.drawn = drawn;
     this.kv = kv;
     this.nesting = nesting;
     this.deferredWork = deferredWork;
@@ -40,6 +47,7 @@ public final class StatementRetries {
       Supplier<T> statement, BooleanSupplier canUndo, Runnable undo) {
     long effects = nesting.nestedEffects();
     Runnable restore = deferredWork.restorer();
+    Runnable redraw = drawn.restorer();
     Transaction open = kv.open();
     for (int retries = 0; ; retries++) {
       boolean allowed = retries < RETRIES_MAX || open.isolation() == IsolationLevel.READ_COMMITTED;
@@ -51,10 +59,11 @@ public final class StatementRetries {
         if (!possible.getAsBoolean()) {
           throw e;
         }
-        attempts.retried(e);
         undo.run();
         open.restartStatement();
+        attempts.retried(e);
         restore.run();
+        redraw.run();
       }
     }
   }

@@ -7,7 +7,6 @@ import io.massifdb.sqlengine.execution.OwnerWork;
 import io.massifdb.sqlengine.execution.nested.NestedStatements;
 import io.massifdb.sqlengine.execution.portal.Arguments;
 import io.massifdb.sqlengine.execution.portal.Portals;
-import io.massifdb.sqlengine.execution.retry.RetryUndo;
 import io.massifdb.sqlengine.statement.commit.SessionCommit;
 import io.massifdb.sqlengine.statement.cursor.CursorCommands;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
@@ -24,7 +23,6 @@ public record NestedCommands(
     SessionCommit sessionCommit,
     CursorCommands cursors,
     Portals portals,
-    RetryUndo round,
     ResultSink results,
     SessionUser user)
     implements NestedStatements.Commands {
@@ -54,7 +52,7 @@ public record NestedCommands(
       throw OwnerWork.refused(lasting);
     }
     if (statement instanceof Utility.Prepare || statement instanceof Utility.Deallocate) {
-      round.preventRetry();
+
       transaction.nesting().neverRepeat(); // a rollback would not undo it
     }
     commands.run(parsed, arguments, true);

@@ -83,9 +83,6 @@ public final class CopySubprotocol {
     });
     lifecycle.end(null);
     endCopy();
-    if (status.inBlock()) {
-      status.markSeenByClient();
-    }
   }
 
   public void copyFail(String message) {

@@ -12,7 +12,7 @@ import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.plan.PreparedStatement;
 import io.massifdb.sqlengine.execution.portal.Portal;
 import io.massifdb.sqlengine.execution.portal.Portals;
-import io.massifdb.sqlengine.execution.retry.RetryUndo;
+import io.massifdb.sqlengine.execution.retry.TransactionRepeats;
 import io.massifdb.sqlengine.session.dispatch.StatementRunner;
 import io.massifdb.sqlengine.session.resources.SessionState;
 import io.massifdb.sqlengine.statement.lifecycle.StatementLifecycle;
@@ -38,7 +38,7 @@ public final class ExtendedQueries {
   private final PlanExecutor executor;
   private final StatementLifecycle lifecycle;
   private final CopySubprotocol copy;
-  private final RetryUndo round;
+  private final TransactionRepeats repeats;
   private final Map<String, PreparedStatement> statements;
   private final Portals portals;
   private final SessionState state;
@@ -59,7 +59,7 @@ public final class ExtendedQueries {
       PlanExecutor executor,
       StatementLifecycle lifecycle,
       CopySubprotocol copy,
-      RetryUndo round,
+      TransactionRepeats repeats,
       Map<String, PreparedStatement> statements,
       Portals portals,
       SessionState state) {
@@ -72,7 +72,7 @@ public final class ExtendedQueries {
     this.executor = executor;
     this.lifecycle = lifecycle;
     this.copy = copy;
-    this.round = round;
+    this.repeats = repeats;
     this.statements = statements;
     this.portals = portals;
     this.state = state;
@@ -101,7 +101,7 @@ public final class ExtendedQueries {
           SqlState.DUPLICATE_PREPARED_STATEMENT,
           "prepared statement \"" + message.name() + "\" already exists");
     }
-    round.aboutToReplace(message.name());
+    repeats.aboutToReplace(message.name());
     lifecycle.textArrives(message.sql());
     statements.put(
         message.name(),
@@ -202,9 +202,7 @@ public final class ExtendedQueries {
     if (!pipelined || !(parsed.statement() instanceof Statement.Insert) || inserts.isFull()) {
       inserts.settle();
     }
-    if (portal.heldColumns() != null) {
-      round.preventRetry();
-    }
+
     boolean alone =
         upcoming.isSyncNext()
             && maxRows == 0
@@ -269,12 +267,6 @@ public final class ExtendedQueries {
     lookAhead.end();
   }
 
-  /// Resets the pipeline after the round's replies were discarded.
-  public void undoRound() {
-    inserts.forget();
-    lookAhead.end();
-  }
-
   /// As in PostgreSQL, DML without RETURNING runs to completion whatever the row limit is. PgJDBC
   /// sends a limit of one with every executeUpdate.
   private static boolean givesRows(Statement statement) {
@@ -282,7 +274,7 @@ public final class ExtendedQueries {
   }
 
   public void closeStatement(String name) {
-    round.aboutToReplace(name);
+    repeats.aboutToReplace(name);
     statements.remove(name);
   }
 }

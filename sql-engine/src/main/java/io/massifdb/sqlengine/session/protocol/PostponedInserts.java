@@ -128,9 +128,6 @@ final class PostponedInserts {
       compute(portal, plan, place, runs == null ? new InsertRuns(executor, plan) : runs);
     }
     portal.finish();
-    if (transaction.status().inBlock()) {
-      transaction.status().markSeenByClient();
-    }
   }
 
   private void repeat(Portal portal, Place place) {
@@ -364,8 +361,7 @@ final class PostponedInserts {
     forget();
   }
 
-  /// Forgets all statements without touching the writer's replies.
-  void forget() {
+  private void forget() {
     inserts.forEach(insert -> insert.references().close());
     inserts.clear();
     hasFailed = false;

@@ -64,6 +64,7 @@ public final class SimpleQueries {
     Fingerprint shape =
         sql.length() < LONG_TEXT_CHARS ? shape(sql) : lifecycle.stoppable(sql, () -> shape(sql));
     if (shape != null) {
+      lifecycle.admitShape();
       portals.close("");
       lifecycle.attempt(
           sql,
@@ -149,9 +150,6 @@ public final class SimpleQueries {
                           .encode(
                               TextFormat.format(
                                   value, function.result(), executor.evaluation(List.of()))));
-          if (status.inBlock()) {
-            status.markSeenByClient();
-          }
         });
   }
 }

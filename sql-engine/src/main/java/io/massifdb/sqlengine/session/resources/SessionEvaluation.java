@@ -24,6 +24,7 @@ import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.RandomSource;
 import io.massifdb.sqlengine.state.settings.SettingDefinition;
+import io.massifdb.sqlengine.transaction.DrawnValues.Kind;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.TransactionTokens;
 import io.massifdb.sqlengine.transaction.context.SearchPath;
@@ -49,10 +50,13 @@ public final class SessionEvaluation implements EvaluationContext {
   private final List<@Nullable Object> parameters;
   private final long madeMicros;
   private final long statementMicros;
+  private final long statement;
   private @Nullable CatalogFunctionImplementations catalogFunctions;
   private String zoneName = "";
   private @Nullable Zone zone;
   private long rowStamp = RowStamps.NONE;
+
+  private record StatementTime(long statement) {}
 
   public SessionEvaluation(
       SessionContext session,
@@ -71,6 +75,7 @@ public final class SessionEvaluation implements EvaluationContext {
     this.parameters = parameters;
     this.madeMicros = clock.wallMillis() * 1000;
     this.statementMicros = transaction.nesting().statementMicros(madeMicros);
+    this.statement = transaction.drawn().statement();
   }
 
   @Override
@@ -148,17 +153,17 @@ public final class SessionEvaluation implements EvaluationContext {
 
   @Override
   public long transactionMicros() {
-    return transaction.status().beganMicros(madeMicros);
+    return transaction.beganMicros(madeMicros);
   }
 
   @Override
   public long statementMicros() {
-    return statementMicros;
+    return transaction.drawn().first(new StatementTime(statement), statementMicros);
   }
 
   @Override
   public long clockMicros() {
-    return clock.wallMillis() * 1000;
+    return transaction.drawn().draw(Kind.CLOCK, () -> clock.wallMillis() * 1000);
   }
 
   @Override
@@ -216,7 +221,9 @@ public final class SessionEvaluation implements EvaluationContext {
 
   @Override
   public long ascendingNanos(long stepNanos) {
-    return resources.ascendingClock().next(stepNanos);
+    return transaction
+        .drawn()
+        .draw(Kind.ASCENDING_CLOCK, () -> resources.ascendingClock().next(stepNanos));
   }
 
   @Override
@@ -226,7 +233,7 @@ public final class SessionEvaluation implements EvaluationContext {
 
   @Override
   public long randomLong() {
-    return random.nextLong();
+    return transaction.drawn().draw(Kind.RANDOM, random::nextLong);
   }
 
   @Override

@@ -4,17 +4,20 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.value.NumberText;
 import io.massifdb.kvapi.seam.RandomSource;
+import io.massifdb.sqlengine.transaction.DrawnValues;
 
 /// `random()` of a session: the node's randomness until `setseed`, from then on the numbers that
 /// PostgreSQL 15 gives (xoroshiro128** of Blackman and Vigna, seeded by SplitMix64).
 final class SessionRandom {
   private static final long GOLDEN = 0x9E3779B97F4A7C15L;
   private final RandomSource unseeded;
+  private final DrawnValues drawn;
   private boolean seeded;
   private long first;
   private long second;
 
-  SessionRandom(RandomSource unseeded) {
+  SessionRandom(RandomSource unseeded, DrawnValues drawn) {
+    this.drawn = drawn;
     this.unseeded = unseeded;
   }
 
@@ -26,9 +29,12 @@ final class SessionRandom {
           "setseed parameter " + NumberText.formatDouble(seed) + " is out of allowed range [-1,1]");
     }
     long bits = (long) ((0x1.0p52 - 1) * seed) + GOLDEN;
-    first = mixed(bits);
-    second = mixed(bits + GOLDEN);
-    seeded = true;
+    // A repeat gets the numbers that were drawn, so the generator must stay behind them.
+    if (!drawn.isSeenStatement()) {
+      first = mixed(bits);
+      second = mixed(bits + GOLDEN);
+      seeded = true;
+    }
   }
 
   boolean isSeeded() {
@@ -41,7 +47,7 @@ final class SessionRandom {
   }
 
   long nextLong() {
-    return seeded ? step() : unseeded.nextLong();
+    return drawn.draw(DrawnValues.Kind.SEEDED_RANDOM, () -> seeded ? step() : unseeded.nextLong());
   }
 
   private long step() {

@@ -14,7 +14,6 @@ import io.massifdb.sqlengine.execution.SessionView;
 import io.massifdb.sqlengine.execution.nested.NestedStatements;
 import io.massifdb.sqlengine.execution.plan.PreparedStatement;
 import io.massifdb.sqlengine.execution.portal.Portals;
-import io.massifdb.sqlengine.execution.retry.RetryUndo;
 import io.massifdb.sqlengine.execution.routine.SessionRoutines;
 import io.massifdb.sqlengine.session.services.ChangeStreams;
 import io.massifdb.sqlengine.session.services.SqlServices;
@@ -23,6 +22,7 @@ import io.massifdb.sqlengine.state.settings.SessionSettings;
 import io.massifdb.sqlengine.statement.lifecycle.SessionStatistics;
 import io.massifdb.sqlengine.statement.plpgsql.PlPgSql;
 import io.massifdb.sqlengine.statement.subscription.SubscriptionStatements;
+import io.massifdb.sqlengine.transaction.DrawnValues;
 import io.massifdb.sqlengine.transaction.SessionLocks;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.SnapshotSharing;
@@ -47,7 +47,7 @@ public final class SessionResources implements SessionView {
   private final MessageWriter writer;
   private final SessionTransaction transaction;
   private final int processId;
-  private final RetryUndo round;
+
   private final Portals portals;
   private final SessionSequences sequences;
   private final SessionLocks locks;
@@ -74,7 +74,6 @@ public final class SessionResources implements SessionView {
       MessageWriter writer,
       SessionTransaction transaction,
       int processId,
-      RetryUndo round,
       Map<String, PreparedStatement> statements,
       Portals portals) {
     this.session = session;
@@ -82,7 +81,7 @@ public final class SessionResources implements SessionView {
     this.writer = writer;
     this.transaction = transaction;
     this.processId = processId;
-    this.round = round;
+
     this.portals = portals;
     SessionSettings settings = session.settings();
     SessionUser user = session.user();
@@ -91,7 +90,7 @@ public final class SessionResources implements SessionView {
         new CatalogExtensions(transaction.schema().catalog(), databaseId)
             .defaultConfiguration(name, session.searchPath().all()));
     this.routines = new SessionRoutines(session, transaction.schema());
-    this.random = new SessionRandom(services.random());
+    this.random = new SessionRandom(services.random(), transaction.drawn());
     this.ascendingClock = new AscendingClock(services.clock());
     this.tokens =
         new TransactionTokens(
@@ -105,7 +104,8 @@ public final class SessionResources implements SessionView {
                 transaction.kv().readsPast() || settings.get("transaction_read_only").equals("on"),
             user::rights,
             session.searchPath()::temporarySchema,
-            this::neverRepeat);
+            transaction.nesting(),
+            transaction.drawn());
     this.snapshots =
         new SnapshotSharing(databaseId, services.catalog(), services.transactions(), transaction);
     this.locks =
@@ -113,6 +113,7 @@ public final class SessionResources implements SessionView {
             transaction.locks().owner(),
             transaction.schema(),
             transaction.nesting(),
+            transaction.drawn(),
             transaction.shown(),
             databaseId,
             writer);
@@ -126,7 +127,8 @@ public final class SessionResources implements SessionView {
             services.history());
     SessionMonitor monitor = new SessionMonitor(services.backends(), services.prepared(), writer);
     transaction.shown().activity().afterEachStatement(monitor::statementEnded);
-    this.signals = new SessionSignals(user, services.backends(), writer, monitor);
+    this.signals =
+        new SessionSignals(user, services.backends(), writer, monitor, transaction.drawn());
     this.notifications =
         new SessionNotifications(
             services.transactions(),
@@ -147,7 +149,7 @@ public final class SessionResources implements SessionView {
                 transaction.audit(),
                 snapshots,
                 processId,
-                this::neverRepeat);
+                transaction.nesting()::neverRepeat);
     this.subscriptions =
         services
             .subscriptions()
@@ -158,7 +160,7 @@ public final class SessionResources implements SessionView {
                 transaction.characteristics(),
                 transaction.kv(),
                 transaction.schema(),
-                this::neverRepeat);
+                transaction.nesting()::neverRepeat);
     this.statistics =
         new SessionStatistics(
             services.jobs(),
@@ -256,16 +258,6 @@ public final class SessionResources implements SessionView {
     return replication;
   }
 
-  /// Notes an effect that no rollback undoes, so that the server retries neither the statement nor
-  /// its round.
-  private void neverRepeat() {
-    round.preventRetry();
-    transaction.nesting().neverRepeat();
-    if (!transaction.status().isIdle()) {
-      transaction.status().markSeenByClient();
-    }
-  }
-
   public SnapshotSharing snapshots() {
     return snapshots;
   }
@@ -286,15 +278,17 @@ public final class SessionResources implements SessionView {
     return state;
   }
 
-  /// A rollback does not release advisory locks, so using them prevents a retry of the round.
   public SessionLocks advisoryLocks() {
-    round.preventRetry();
     return locks;
   }
 
   /// Returns the stamp of the rows that a statement writes. Each call counts as a statement.
   long nextRowStamp() {
-    long stamp = transaction.kv().nextRowStamp(services.random());
+    long stamp =
+        transaction
+            .kv()
+            .nextRowStamp(() ->
+                transaction.drawn().draw(DrawnValues.Kind.ROW_STAMP, services.random()::nextLong));
     return services.version().isActive(FormatFeature.STATEMENT_STAMPS)
         ? stamp
         : RowStamps.xmin(stamp);
@@ -341,7 +335,7 @@ public final class SessionResources implements SessionView {
 
   /// Releases advisory locks and temporary slots and stops listening, at the session's end.
   public void close() {
-    locks.unlockAll();
+    locks.close();
     transaction.locks().owner().close();
     notifications.unlistenAll();
     replication.close();

@@ -7,11 +7,13 @@ import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.state.authorization.Authorizer;
 import io.massifdb.sqlengine.state.monitor.ClusterBackends;
 import io.massifdb.sqlengine.state.monitor.SessionMonitor;
+import io.massifdb.sqlengine.transaction.DrawnValues;
 import io.massifdb.sqlengine.transaction.user.SessionUser;
 import io.massifdb.systemcatalog.state.SystemState.SessionActivity;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /// Implements `pg_cancel_backend` and `pg_terminate_backend`. A user may signal sessions on any
 /// node that belong to that user or to a role that the user is a member of. Only a superuser may
@@ -21,9 +23,17 @@ public final class SessionSignals implements Backends {
   private final ClusterBackends backends;
   private final ResultSink results;
   private final SessionMonitor monitor;
+  private final DrawnValues drawn;
+
+  private record Signal(int processId, boolean terminates) {}
 
   public SessionSignals(
-      SessionUser user, ClusterBackends backends, ResultSink results, SessionMonitor monitor) {
+      SessionUser user,
+      ClusterBackends backends,
+      ResultSink results,
+      SessionMonitor monitor,
+      DrawnValues drawn) {
+    this.drawn = drawn;
     this.user = user;
     this.backends = backends;
     this.results = results;
@@ -37,7 +47,14 @@ public final class SessionSignals implements Backends {
 
   @Override
   public boolean cancel(int processId) {
-    return mayReach(processId, /* terminate= */ false) && backends.cancel(processId);
+    return once(
+        new Signal(processId, false),
+        () -> mayReach(processId, /* terminate= */ false) && backends.cancel(processId));
+  }
+
+  /// A repeat of the transaction must not hit what the other session has gone on to do.
+  private boolean once(Signal signal, BooleanSupplier send) {
+    return drawn.once(signal, () -> send.getAsBoolean() ? 1 : 0) == 1;
   }
 
   @Override
@@ -46,6 +63,10 @@ public final class SessionSignals implements Backends {
       throw new SqlException(
           SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "\"timeout\" must not be negative");
     }
+    return once(new Signal(processId, true), () -> terminateNow(processId, waitMillis));
+  }
+
+  private boolean terminateNow(int processId, long waitMillis) {
     if (!mayReach(processId, /* terminate= */ true)) {
       return false;
     }

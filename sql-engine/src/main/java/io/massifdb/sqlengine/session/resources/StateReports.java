@@ -75,7 +75,9 @@ public final class StateReports {
     sequences.tell(resources.sequences().hasValues());
     boolean inBlock = transaction.status().inBlock();
     long lasting = transaction.nesting().lastingEffects();
-    effects.tell(lasting != effectsBeforeTransaction);
+    // A replay in another session would hide that the transaction was without its locks.
+    effects.tell(
+        lasting != effectsBeforeTransaction || (inBlock && transaction.hasExplicitLocks()));
     if (!inBlock) {
       effectsBeforeTransaction = lasting;
     }

@@ -35,6 +35,10 @@ public record Incident(
     }
   }
 
+  public Incident asRetried() {
+    return new Incident(atMillis, kind, true, waitNanos, key, objectId, party, hint, other);
+  }
+
   public Incident as(Kind another) {
     return new Incident(atMillis, another, retried, waitNanos, key, objectId, party, hint, other);
   }

@@ -111,10 +111,9 @@ public final class SessionContention {
   }
 
   /// Logs a failure that the server retries without telling the client.
-  public void retried(RuntimeException failure) {
-    Incident incident = incident(failure, true);
+  public void retried(@Nullable Incident incident) {
     if (incident != null) {
-      log.add(incident);
+      log.add(incident.asRetried());
     }
   }
 
@@ -122,8 +121,10 @@ public final class SessionContention {
   ///
   /// @param error the error without the cause
   public SqlException failed(
-      RuntimeException failure, SqlException error, Supplier<Rights> rights) {
-    Incident incident = incident(failure, false);
+      RuntimeException failure,
+      @Nullable Incident incident,
+      SqlException error,
+      Supplier<Rights> rights) {
     if (incident == null) {
       return error;
     }
@@ -140,8 +141,8 @@ public final class SessionContention {
     return ConflictDetail.addTo(error, known, changed, rights.get());
   }
 
-  /// Returns null if the failure is not a conflict.
-  private @Nullable Incident incident(RuntimeException failure, boolean retried) {
+  /// Describes the failure that has just happened; null if it is not a conflict.
+  public @Nullable Incident incident(RuntimeException failure) {
     EndedWait ended = lastTableWait;
     if (ended != null
         && failure instanceof SqlException error
@@ -155,7 +156,7 @@ public final class SessionContention {
     }
     if (failure instanceof StaleCatalogException stale) {
       long id = stale.objectId();
-      return ofDdl(retried, id, id == 0 ? List.of() : List.of(id));
+      return ofDdl(id, id == 0 ? List.of() : List.of(id));
     }
     if (!(failure instanceof TransactionException answer)) {
       return null;
@@ -165,13 +166,12 @@ public final class SessionContention {
     logWaits(met, answer.origin() == TransactionException.Origin.LOCK ? refused : null);
     Incident.Kind conflict = Incident.Kind.SERIALIZATION_FAILURE;
     return switch (answer.origin()) {
-      case CHANGE -> ofRow(conflict, retried, met == null ? null : met.changed());
+      case CHANGE -> ofRow(conflict, met == null ? null : met.changed());
       case LOCK ->
           ofRow(
               answer instanceof DeadlockException
                   ? Incident.Kind.DEADLOCK
                   : Incident.Kind.LOCK_NOT_AVAILABLE,
-              retried,
               refused);
       case LEASE -> {
         Contention longest = met == null ? null : met.longest();
@@ -179,10 +179,10 @@ public final class SessionContention {
         yield answer instanceof TransactionAbortedException
                 && longest != null
                 && longest.nanos() >= OUTLIVING_NANOS
-            ? ofRow(conflict, retried, longest.lasting(0))
-            : ofDdl(retried, 0, shown.tablesUsed());
+            ? ofRow(conflict, longest.lasting(0))
+            : ofDdl(0, shown.tablesUsed());
       }
-      case OTHER -> StatementErrors.isRetryable(answer) ? ofRow(conflict, retried, null) : null;
+      case OTHER -> StatementErrors.isRetryable(answer) ? ofRow(conflict, null) : null;
     };
   }
 
@@ -192,25 +192,25 @@ public final class SessionContention {
     }
     for (Contention wait : met.waits()) {
       if (wait.nanos() >= LOGGED_NANOS && (except == null || !wait.key().equals(except.key()))) {
-        log.add(ofRow(Incident.Kind.LOCK_WAIT, false, wait));
+        log.add(ofRow(Incident.Kind.LOCK_WAIT, wait));
       }
     }
   }
 
-  private Incident ofRow(Incident.Kind kind, boolean retried, @Nullable Contention cause) {
+  private Incident ofRow(Incident.Kind kind, @Nullable Contention cause) {
     long now = clock.wallMillis();
     if (cause == null || cause.key().equals(Key.MIN)) {
-      return new Incident(now, kind, retried, 0, null, 0, shown.party(), null, null);
+      return new Incident(now, kind, false, 0, null, 0, shown.party(), null, null);
     }
     Key key = cause.key();
     long table = new LockTarget.OnRow(key).tableId();
     Party party = shown.lastUserOf(table);
     if (key.length() > KEY_BYTES_MAX) {
-      return new Incident(now, kind, retried, cause.nanos(), null, table, party, null, null);
+      return new Incident(now, kind, false, cause.nanos(), null, table, party, null, null);
     }
     TransactionId other = cause.other();
     BlockerHint hint = other == null ? null : new BlockerHint.Row(other, key, act(cause));
-    return new Incident(now, kind, retried, cause.nanos(), key, 0, party, hint, null);
+    return new Incident(now, kind, false, cause.nanos(), key, 0, party, hint, null);
   }
 
   private static BlockerHint.Act act(Contention cause) {
@@ -220,7 +220,7 @@ public final class SessionContention {
     return cause.speculative() ? BlockerHint.Act.SPECULATES : BlockerHint.Act.LOCKS;
   }
 
-  private Incident ofDdl(boolean retried, long objectId, List<Long> suspects) {
+  private Incident ofDdl(long objectId, List<Long> suspects) {
     BlockerHint hint =
         suspects.isEmpty()
             ? null
@@ -228,7 +228,7 @@ public final class SessionContention {
     return new Incident(
         clock.wallMillis(),
         Incident.Kind.SERIALIZATION_FAILURE,
-        retried,
+        false,
         0,
         null,
         objectId,

@@ -22,6 +22,10 @@ public final class Interruption {
   private volatile boolean mustEnd;
   private volatile boolean terminated;
   private long statements;
+  private boolean isRepeating;
+
+  /// Why the next statement must stop. To its client, a repeat is part of one running statement.
+  private @Nullable SqlException pending;
 
   /// @param endWaiting aborts the running statement's wait; callable from any thread
   public Interruption(Clock clock, Runnable endWaiting) {
@@ -36,6 +40,11 @@ public final class Interruption {
       if (terminated) {
         throw shutdown();
       }
+      SqlException stopped = pending;
+      pending = null;
+      if (stopped != null) {
+        throw stopped;
+      }
       statements++;
       mustEnd = false;
       activity = sql;
@@ -48,7 +57,28 @@ public final class Interruption {
     lock.lock();
     try {
       activity = "";
+      pending = isRepeating && reason != null ? reason : pending;
       reason = null;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// While a transaction is repeated, a cancellation between two statements stops the next.
+  public void setRepeating(boolean on) {
+    lock.lock();
+    try {
+      isRepeating = on;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// Drops a cancellation that no statement has taken, because its client has been answered.
+  public void forgetPending() {
+    lock.lock();
+    try {
+      pending = null;
     } finally {
       lock.unlock();
     }
@@ -79,8 +109,12 @@ public final class Interruption {
   public void cancel() {
     lock.lock();
     try {
+      SqlException why =
+          new SqlException(SqlState.QUERY_CANCELED, "canceling statement due to user request");
       if (!activity.isEmpty()) {
-        stop(new SqlException(SqlState.QUERY_CANCELED, "canceling statement due to user request"));
+        stop(why);
+      } else if (isRepeating) {
+        pending = why;
       }
     } finally {
       lock.unlock();

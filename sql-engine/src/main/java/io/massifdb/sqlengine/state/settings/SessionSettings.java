@@ -46,6 +46,10 @@ public final class SessionSettings {
   private final Map<String, @Nullable String> onRollback = new LinkedHashMap<>();
 
   private final Map<String, @Nullable String> onCommit = new LinkedHashMap<>();
+
+  /// The client's own names that were unknown at [#mark].
+  private final List<String> namesSinceMark = new ArrayList<>();
+
   private BiConsumer<String, String> report = (_, _) -> {};
 
   /// `listener` gets name and value of each reported setting that changes.
@@ -213,6 +217,9 @@ public final class SessionSettings {
               ? PlPgSqlSettings.normalise(name, value)
               : definition.normalise(value, get(name));
     }
+    if (before == null && definition == null) {
+      namesSinceMark.add(key);
+    }
     if (!onRollback.containsKey(key)) {
       onRollback.put(key, before);
     }
@@ -306,6 +313,18 @@ public final class SessionSettings {
     restore.forEach(this::restore);
   }
 
+  /// Notes that a transaction begins which may be repeated.
+  public void mark() {
+    namesSinceMark.clear();
+  }
+
+  /// After a rollback, makes the names that are new since [#mark] unknown again, as a repeat of the
+  /// transaction must find them.
+  public void undoToMark() {
+    namesSinceMark.forEach(key -> change(key, null));
+    namesSinceMark.clear();
+  }
+
   /// Whether a commit would leave other values than a rollback.
   public boolean changeAtCommit() {
     if (onRollback.isEmpty()) {
@@ -389,6 +408,7 @@ public final class SessionSettings {
   private void restore(String key, @Nullable String value) {
     boolean staysEmpty = value == null && definition(key) == null;
     committedVersion += staysEmpty ? 1 : 0;
+
     change(key, staysEmpty ? "" : value);
   }
 

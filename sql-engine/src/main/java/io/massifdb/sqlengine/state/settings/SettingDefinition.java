@@ -362,6 +362,14 @@ public record SettingDefinition(
         false,
         null,
         "Plain reads in a transaction lock rows that are likely to be changed next");
+    define(
+        "repeat_transactions",
+        Kind.BOOLEAN,
+        "on",
+        false,
+        null,
+        "After a conflict, a transaction runs again and goes on if its results so far are the"
+            + " same");
     for (PostgresSetting setting : PostgresSetting.all()) {
       String description =
           setting.supported() == null ? "No effect" : "Other behaviour is not supported";

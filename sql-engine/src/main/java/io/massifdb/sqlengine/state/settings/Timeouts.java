@@ -7,9 +7,24 @@ import org.jspecify.annotations.Nullable;
 
 /// Which of a session's timeouts ends first, and with what error. Confined to its thread.
 public final class Timeouts {
+  /// The other party of a deadlock may keep the locks for as long as its client likes. The victim
+  /// waits for it no longer than PostgreSQL takes to notice a deadlock.
+  private static final Duration AFTER_DEADLOCK = Duration.ofSeconds(1);
+
   private final SessionSettings settings;
   private long transactionNanos;
   private boolean inTransaction;
+
+  /// When the client's last statement began, and its `statement_timeout`. A repeat keeps both.
+  private long statementNanos;
+
+  private long statementMillis;
+  private boolean isRepeating;
+
+  /// The error of a deadlock whose victim is being repeated, and when the deadlock was found.
+  private @Nullable SqlException deadlock;
+
+  private long deadlockNanos;
 
   /// A timeout. If `ends` is true it ends the session, and otherwise only the statement.
   public record Limit(Duration after, SqlException error, boolean ends) {}
@@ -20,7 +35,7 @@ public final class Timeouts {
 
   /// Called when a statement begins outside any transaction.
   public void transactionBegins(long nowNanos) {
-    transactionNanos = nowNanos;
+    transactionNanos = isRepeating ? transactionNanos : nowNanos;
     inTransaction = true;
   }
 
@@ -28,17 +43,48 @@ public final class Timeouts {
     inTransaction = false;
   }
 
+  public void statementBegins(long nowNanos) {
+    statementNanos = isRepeating ? statementNanos : nowNanos;
+  }
+
+  /// From now on all statements count as part of the last one, which has met a conflict.
+  public void repeatBegins() {
+    isRepeating = true;
+  }
+
+  /// Ends a repeat with the error unless it is [#caughtUp] soon.
+  public void limitCatchingUp(SqlException error, long nowNanos) {
+    if (deadlock == null) {
+      deadlock = error;
+      deadlockNanos = nowNanos;
+    }
+  }
+
+  public void caughtUp() {
+    deadlock = null;
+  }
+
+  public void repeatEnds() {
+    isRepeating = false;
+  }
+
   /// Returns the limit for a statement that starts now, or null.
   public @Nullable Limit statement(long nowNanos) {
-    long statement = millis("statement_timeout");
+    statementMillis = isRepeating ? statementMillis : millis("statement_timeout");
+    long statement = statementMillis;
+    long used = isRepeating ? (nowNanos - statementNanos) / 1_000_000 : 0;
     Limit limit =
         statement == 0
             ? null
             : limit(
-                statement,
+                Math.max(0, statement - used),
                 SqlState.QUERY_CANCELED,
                 "canceling statement due to statement timeout",
                 false);
+    if (deadlock != null) {
+      long left = AFTER_DEADLOCK.toNanos() - (nowNanos - deadlockNanos);
+      limit = earlier(limit, new Limit(Duration.ofNanos(Math.max(0, left)), deadlock, false));
+    }
     return earlier(limit, transaction(nowNanos));
   }
 

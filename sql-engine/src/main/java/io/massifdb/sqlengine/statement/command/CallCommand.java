@@ -93,9 +93,6 @@ public final class CallCommand {
       }
       write(columns, (RecordValue) result.orElse(null), arguments.formats(), evaluation);
     }
-    if (!status.isNested() && status.inBlock()) {
-      status.markSeenByClient();
-    }
   }
 
   private @Nullable Object[] row(PlannedStatement query, EvaluationContext evaluation) {

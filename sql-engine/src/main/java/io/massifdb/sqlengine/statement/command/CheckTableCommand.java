@@ -177,9 +177,6 @@ public final class CheckTableCommand {
               RunAs.ownerOf(table, transactionSchema.catalog()),
               _ -> kv.open().withoutCopies(() -> check(table, report)));
     }
-    if (status.inBlock()) {
-      status.markSeenByClient();
-    }
   }
 
   private void check(TableDescriptor table, Consumer<Problem> report) {

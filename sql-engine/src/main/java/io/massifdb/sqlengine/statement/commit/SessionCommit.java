@@ -7,7 +7,6 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.sqlengine.execution.DeferredChecks;
-import io.massifdb.sqlengine.execution.retry.RetryUndo;
 import io.massifdb.sqlengine.state.StatementErrors;
 import io.massifdb.sqlengine.state.authorization.ErrorDetails;
 import io.massifdb.sqlengine.state.monitor.ClusterBackends;
@@ -28,7 +27,7 @@ public final class SessionCommit {
   private final CatalogStore catalogStore;
   private final ClusterBackends backends;
   private final SessionTransaction transaction;
-  private final RetryUndo round;
+
   private final Runnable commitBegins;
   private final CursorCommands cursors;
   private final TemporaryTables temporary;
@@ -41,7 +40,6 @@ public final class SessionCommit {
       CatalogStore catalogStore,
       ClusterBackends backends,
       SessionTransaction transaction,
-      RetryUndo round,
       Runnable commitBegins,
       CursorCommands cursors,
       TemporaryTables temporary,
@@ -52,7 +50,7 @@ public final class SessionCommit {
     this.catalogStore = catalogStore;
     this.backends = backends;
     this.transaction = transaction;
-    this.round = round;
+
     this.commitBegins = commitBegins;
     this.cursors = cursors;
     this.temporary = temporary;
@@ -108,11 +106,11 @@ public final class SessionCommit {
       requests = transaction.deferred().notifications().all();
       notifications.beforeCommit(requests);
     } catch (RuntimeException e) {
-      transaction.rollback();
+      transaction.endAttempt();
       throw e;
     }
     SessionTransaction.Committed committed = transaction.commit();
-    round.preventRetry(); // a retry of the round would do the committed work again
+
     if (committed.ddl() != null) {
       ddl.afterCommit(committed);
     }

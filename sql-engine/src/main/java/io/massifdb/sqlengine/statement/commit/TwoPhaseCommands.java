@@ -19,7 +19,6 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.execution.DeferredChecks;
 import io.massifdb.sqlengine.execution.portal.Portals;
-import io.massifdb.sqlengine.execution.retry.RetryUndo;
 import io.massifdb.sqlengine.state.StatementErrors;
 import io.massifdb.sqlengine.state.authorization.Authorizer;
 import io.massifdb.sqlengine.state.authorization.ErrorDetails;
@@ -48,7 +47,6 @@ public final class TwoPhaseCommands {
   private final SessionTransaction transaction;
   private final DeferredChecks deferred;
   private final Portals portals;
-  private final RetryUndo round;
 
   public TwoPhaseCommands(
       SessionContext session,
@@ -58,8 +56,7 @@ public final class TwoPhaseCommands {
       ResultSink results,
       SessionTransaction transaction,
       DeferredChecks deferred,
-      Portals portals,
-      RetryUndo round) {
+      Portals portals) {
     this.session = session;
     this.prepared = prepared;
     this.catalogStore = catalogStore;
@@ -69,7 +66,6 @@ public final class TwoPhaseCommands {
     this.transaction = transaction;
     this.deferred = deferred;
     this.portals = portals;
-    this.round = round;
   }
 
   /// Ends the session's transaction in any case. Outside a block it applies to the earlier
@@ -100,10 +96,10 @@ public final class TwoPhaseCommands {
     } finally {
       portals.closeUnheld();
       if (!status.isIdle()) {
-        transaction.rollback();
+        transaction.endAttempt();
       }
     }
-    round.preventRetry(); // a retry of the round would prepare the work again
+
     results.commandComplete(statement.tag());
   }
 

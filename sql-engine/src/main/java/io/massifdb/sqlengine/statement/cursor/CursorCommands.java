@@ -110,7 +110,6 @@ public final class CursorCommands {
     CursorRows rows = rows(portal);
     if (fetch.move()) {
       long moved = rows.fetch(fetch.direction(), fetch.count(), null);
-      status.markSeenByClient();
       results.commandComplete(fetch.tag() + " " + moved);
       return;
     }
@@ -135,7 +134,6 @@ public final class CursorCommands {
               }
             });
     send(pending, encoder);
-    status.markSeenByClient();
     results.commandComplete(fetch.tag() + " " + fetched);
   }
 
@@ -219,7 +217,6 @@ public final class CursorCommands {
             .forCursor(parsed.forCursor(), portal.statement().given(), portal.parameters());
     executor.requireRights(plan);
     ResultCursor source = executor.open(plan, executor.evaluation(portal.parameters()));
-    status.markSeenByClient(); // a restart of the transaction would lose the cursor
     return new CursorRows(source, kv, catalogView, deferredWork, plan, keeps, memory, spill())
         .counted(portal.parameters());
   }

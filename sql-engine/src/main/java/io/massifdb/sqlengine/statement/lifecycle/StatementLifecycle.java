@@ -8,7 +8,7 @@ import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.execution.retry.Attempts;
-import io.massifdb.sqlengine.execution.retry.RetryUndo;
+import io.massifdb.sqlengine.execution.retry.TransactionRepeats;
 import io.massifdb.sqlengine.state.StatementErrors;
 import io.massifdb.sqlengine.state.activity.ShownActivity;
 import io.massifdb.sqlengine.state.settings.Interruption;
@@ -36,7 +36,10 @@ public final class StatementLifecycle {
   private final ShownActivity activity;
   private final Timeouts timeouts;
   private final TransactionTokens tokens;
-  private final RetryUndo round;
+  private final TransactionRepeats repeats;
+
+  /// The number of the statement whose conflict is being repeated, or -1.
+  private long repeatsUntil = -1;
 
   /// The text that is being planned ahead of its run.
   private @Nullable String preparing;
@@ -52,7 +55,7 @@ public final class StatementLifecycle {
       ShownActivity activity,
       Timeouts timeouts,
       TransactionTokens tokens,
-      RetryUndo round,
+      TransactionRepeats repeats,
       StatementWatch watch) {
     this.watch = watch;
     this.sequences = sequences;
@@ -65,12 +68,12 @@ public final class StatementLifecycle {
     this.activity = activity;
     this.timeouts = timeouts;
     this.tokens = tokens;
-    this.round = round;
+    this.repeats = repeats;
   }
 
   /// Refuses a statement that a failed transaction does not allow.
   public void admit(Statement statement) {
-    round.aboutToRun(statement);
+    repeats.aboutToRun(statement);
     if (!transaction.status().isFailed()) {
       return;
     }
@@ -86,6 +89,11 @@ public final class StatementLifecycle {
     }
   }
 
+  /// Like [#admit], for a query or DML statement that is known by its shape.
+  public void admitShape() {
+    repeats.aboutToRunPlan();
+  }
+
   public void textArrives(String text) {
     watch.textArrives(text);
   }
@@ -99,7 +107,40 @@ public final class StatementLifecycle {
     sequences.statementRepeats(count);
   }
 
-  /// Runs a statement, retrying it for as long as the client cannot notice.
+  // ---- repeats of the transaction
+
+  public void roundBegins() {
+    repeatsUntil = -1;
+    timeouts.repeatEnds();
+    interruption.forgetPending();
+  }
+
+  /// The statements up to the last one, which has met a conflict, run again under its timeout.
+  ///
+  /// @param deadlock the error, if the client has seen locks that a deadlock has now taken away
+  public void repeatBegins(@Nullable SqlException deadlock) {
+    if (deadlock != null) {
+      timeouts.limitCatchingUp(deadlock, clock.monotonicNanos());
+    }
+    repeatsUntil = Math.max(repeatsUntil, transaction.drawn().statement());
+    timeouts.repeatBegins();
+    interruption.setRepeating(true);
+    watch.repeatBegins();
+  }
+
+  /// @param error what the client gets; null if the repeat has caught up
+  public void repeatEnds(@Nullable SqlException error) {
+    interruption.setRepeating(false);
+    timeouts.caughtUp();
+    watch.repeatEnds(error);
+    if (error != null) {
+      roundBegins();
+    }
+  }
+
+  // ---- statements
+
+  /// Runs a statement. One that is its whole transaction runs again after a conflict.
   ///
   /// @param alone whether the statement is the whole implicit transaction, which is then committed
   ///   here
@@ -118,7 +159,7 @@ public final class StatementLifecycle {
       transaction.audit().statementSucceeded();
       tokens.report();
       if (transaction.status().inBlock()) {
-        var _ = transaction.status().beganMicros(clock.wallMillis() * 1000);
+        var _ = transaction.beganMicros(clock.wallMillis() * 1000);
       }
     } catch (RuntimeException | Error e) {
       watch.end(e);
@@ -158,6 +199,7 @@ public final class StatementLifecycle {
 
   /// Runs a command that has no timeout and is never run again, such as a change stream.
   public void runUntimed(String text, Runnable command) {
+    transaction.drawn().preventRepeat();
     begin(text, false);
     try {
       command.run();
@@ -206,11 +248,15 @@ public final class StatementLifecycle {
       return step.get();
     } catch (RuntimeException e) {
       SqlException reason = interruption.reason();
-      SqlException error =
+      RuntimeException error =
           reason == null
               ? StatementErrors.sql(e, catalog.latest(), EvaluationContext.NONE)
               : reason;
       if (!watch.isRunning()) {
+        if (StatementErrors.isRetryable(e)) {
+          timeouts.statementBegins(started);
+          error = attempts.translatedBetweenStatements(e);
+        }
         watch.begin(sql, false, started);
         watch.end(error);
       }
@@ -234,6 +280,13 @@ public final class StatementLifecycle {
     interruption.begin(sql);
     activity.begins(sql);
     long now = clock.monotonicNanos();
+    if (!remainder) {
+      repeats.statementBegins();
+      if (transaction.drawn().statement() > repeatsUntil) {
+        timeouts.repeatEnds();
+      }
+    }
+    timeouts.statementBegins(now);
     if (transaction.status().isIdle()) {
       timeouts.transactionBegins(now);
       transaction.settings().followPostgresVersion();

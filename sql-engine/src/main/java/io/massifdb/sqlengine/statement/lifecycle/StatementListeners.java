@@ -2,6 +2,7 @@ package io.massifdb.sqlengine.statement.lifecycle;
 
 import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.ddl.store.CatalogStore;
+import io.massifdb.expression.SqlException;
 import io.massifdb.sqlengine.state.activity.RunningStatement;
 import io.massifdb.sqlengine.state.activity.ShownTransaction;
 import io.massifdb.sqlengine.statement.telemetry.SlowStatements;
@@ -10,6 +11,7 @@ import io.massifdb.sqlengine.statement.telemetry.Telemetry;
 import io.massifdb.sqlengine.transaction.BlockStatus;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlengine.transaction.usage.SessionUsage;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The listeners that are notified of a session's statements, on its thread. None of them may
@@ -30,13 +32,14 @@ public final class StatementListeners {
       BlockStatus status,
       ShownTransaction shown,
       SessionStatistics statistics,
+      Predicate<@Nullable Throwable> isUndecided,
       int processId) {
     trace =
         telemetry.tracer().isOn()
             ? new StatementTrace(catalog, telemetry, session, status, processId)
             : null;
     slow = new SlowStatements(catalog, session, processId);
-    metrics = new StatementMetrics(nodeMetrics, status, shown);
+    metrics = new StatementMetrics(nodeMetrics, status, shown, isUndecided);
     usage = session.usage();
     this.statistics = statistics;
   }
@@ -63,6 +66,19 @@ public final class StatementListeners {
     slow.ends(statement);
     if (trace != null) {
       trace.ends(statement);
+    }
+  }
+
+  /// The last statement has ended with a conflict, for which its transaction is repeated.
+  void repeatBegins() {
+    usage.repeatBegins();
+  }
+
+  /// @param error what the client gets; null if the repeat has caught up
+  void repeatEnds(@Nullable SqlException error) {
+    usage.repeatEnds(error == null);
+    if (error != null) {
+      metrics.repeatFailed(error);
     }
   }
 }

@@ -7,6 +7,8 @@ import io.massifdb.kvapi.admission.WaitAccount;
 import io.massifdb.sqlengine.state.activity.RunningStatement;
 import io.massifdb.sqlengine.state.activity.ShownTransaction;
 import io.massifdb.sqlengine.transaction.BlockStatus;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// Counts the statements and transactions of a session in the node's metrics.
 final class StatementMetrics {
@@ -15,6 +17,7 @@ final class StatementMetrics {
   private final Metrics metrics;
   private final BlockStatus status;
   private final ShownTransaction shown;
+  private final Predicate<@Nullable Throwable> isUndecided;
 
   /// The duration of the last statement, which is not counted yet because its implicit transaction
   /// is open.
@@ -25,7 +28,16 @@ final class StatementMetrics {
   private long consensusNanos;
   private long oracleNanos;
 
-  StatementMetrics(Metrics metrics, BlockStatus status, ShownTransaction shown) {
+  /// The duration of the statement whose conflict is being repeated.
+  private long undecidedNanos;
+
+  /// @param isUndecided whether an error may stay unknown to the client, because a repeat follows
+  StatementMetrics(
+      Metrics metrics,
+      BlockStatus status,
+      ShownTransaction shown,
+      Predicate<@Nullable Throwable> isUndecided) {
+    this.isUndecided = isUndecided;
     this.metrics = metrics;
     this.status = status;
     this.shown = shown;
@@ -34,13 +46,22 @@ final class StatementMetrics {
 
   void ends(RunningStatement statement) {
     Throwable failure = statement.failure();
-    count(statement, failure != null);
-    if (failure != null) {
-      metrics.error(stateOf(failure).code());
+    if (failure != null && isUndecided.test(failure)) {
+      undecidedNanos = statement.nanos();
+    } else {
+      count(statement, failure != null);
+      if (failure != null) {
+        metrics.error(stateOf(failure).code());
+      }
     }
     metrics.planned(statement.planningNanos());
     metrics.deadlocks(statement.deadlocks());
     countWaits();
+  }
+
+  void repeatFailed(SqlException error) {
+    metrics.statement(true, undecidedNanos);
+    metrics.error(error.state().code());
   }
 
   /// A statement that the client's Sync commits lasts until then, and fails if the commit does.

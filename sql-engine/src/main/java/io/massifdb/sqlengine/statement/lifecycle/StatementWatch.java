@@ -1,5 +1,6 @@
 package io.massifdb.sqlengine.statement.lifecycle;
 
+import io.massifdb.expression.SqlException;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.state.activity.RunningStatement;
@@ -47,6 +48,14 @@ public final class StatementWatch {
     statement.retried(conflict);
     rowsBefore = results.rows();
     var _ = results.takeTag();
+  }
+
+  void repeatBegins() {
+    listeners.repeatBegins();
+  }
+
+  void repeatEnds(@Nullable SqlException error) {
+    listeners.repeatEnds(error);
   }
 
   /// Does nothing when no statement runs.

@@ -75,9 +75,6 @@ public final class PlPgSql implements Language {
     Supplier<@Nullable Datum> call =
         () -> runtime.nested().<@Nullable Datum>nonAtomic(() -> run(body));
     var _ = status.isNested() ? call.get() : runtime.notices().<@Nullable Datum>atOnceDuring(call);
-    if (!status.isNested() && status.inBlock()) {
-      status.markSeenByClient();
-    }
   }
 
   @Nullable Datum run(Body block) {

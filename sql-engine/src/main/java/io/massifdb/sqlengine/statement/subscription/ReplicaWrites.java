@@ -86,7 +86,6 @@ public final class ReplicaWrites {
   ///
   /// @param shown the text for `pg_stat_activity`
   public void statement(String shown, Runnable work) {
-    transaction.status().markSeenByClient(); // the work consumes its input, so it cannot run again
     lifecycle.attempt(shown, false, _ -> work.run());
   }
 

@@ -9,6 +9,8 @@ import io.massifdb.expression.call.SequenceAccess;
 import io.massifdb.sqlengine.state.authorization.AccessCheck;
 import io.massifdb.sqlengine.state.sequence.SequenceReservations;
 import io.massifdb.sqlengine.state.sequence.SequenceStore;
+import io.massifdb.sqlengine.transaction.DrawnValues;
+import io.massifdb.sqlengine.transaction.Nesting;
 import io.massifdb.sqlengine.transaction.SchemaWork;
 import io.massifdb.sqlengine.transaction.TransactionLocks;
 import io.massifdb.sqlengine.transaction.TransactionSchema;
@@ -28,11 +30,22 @@ public final class SessionSequences implements SequenceAccess {
   private final BooleanSupplier readOnly;
   private final Supplier<Rights> rights;
   private final Supplier<String> temporarySchema;
-  private final Runnable neverRepeat;
+  private final Nesting nesting;
+  private final DrawnValues drawn;
   private final Map<Long, Long> obtained = new TreeMap<>();
 
   /// The sequence of the latest nextval; 0 before the first.
   private long lastSequence;
+
+  /// What [#undoToMark] returns to; null while nothing has changed since [#mark].
+  private @Nullable Obtained marked;
+
+  private record Obtained(Map<Long, Long> values, long lastSequence) {}
+
+  /// A repeat must not reuse the values of a sequence that was altered or restarted meanwhile.
+  private record Version(long sequenceId, long version) {}
+
+  private record Setval(Version sequence, SequencePosition position) {}
 
   public SessionSequences(
       SequenceStore store,
@@ -41,8 +54,10 @@ public final class SessionSequences implements SequenceAccess {
       BooleanSupplier readOnly,
       Supplier<Rights> rights,
       Supplier<String> temporarySchema,
-      Runnable neverRepeat) {
-    this.neverRepeat = neverRepeat;
+      Nesting nesting,
+      DrawnValues drawn) {
+    this.nesting = nesting;
+    this.drawn = drawn;
     this.temporarySchema = temporarySchema;
     this.rights = rights;
     this.store = store;
@@ -73,10 +88,38 @@ public final class SessionSequences implements SequenceAccess {
     if (restart != null && !restart.hasPosition()) {
       restart.moveTo(store.position(sequence));
     }
-    long value = restart == null ? reservations.next(sequence, expected) : restart.next(sequence);
-    obtained.put(sequenceOid, value);
+    long value =
+        restart == null
+            ? drawn.draw(versionOf(sequence), () -> reservations.next(sequence, expected))
+            : restart.next(sequence);
+    obtain(sequenceOid, value);
     lastSequence = sequenceOid;
     return value;
+  }
+
+  private static Version versionOf(SequenceDescriptor sequence) {
+    return new Version(sequence.id(), sequence.version());
+  }
+
+  private void obtain(long sequenceOid, long value) {
+    if (marked == null) {
+      marked = new Obtained(Map.copyOf(obtained), lastSequence);
+    }
+    obtained.put(sequenceOid, value);
+  }
+
+  /// Notes the answers of `currval` and `lastval` at the start of a transaction.
+  public void mark() {
+    marked = null;
+  }
+
+  /// Returns to those answers, so that a repeat of the transaction gets the same.
+  public void undoToMark() {
+    if (marked != null) {
+      obtained.clear();
+      obtained.putAll(marked.values());
+      lastSequence = marked.lastSequence();
+    }
   }
 
   public SequencePosition position(SequenceDescriptor sequence) {
@@ -185,19 +228,25 @@ public final class SessionSequences implements SequenceAccess {
     requireWritable("setval");
     SequenceDescriptor sequence = find(sequenceOid);
     require(sequence, "update", "update");
-    sequence = locks.lockSequence(sequence);
-    SequencePosition position = SequencePosition.checked(sequence, value, called);
+    SequenceDescriptor locked = locks.lockSequence(sequence);
+    SequencePosition position = SequencePosition.checked(locked, value, called);
     reservations.discard(sequenceOid);
     SchemaWork.Restart restart = schema.restartOf(sequenceOid);
     if (restart == null) {
       // A retry would move the sequence back over the values that others have taken since.
-      neverRepeat.run();
-      store.set(sequence, position);
+      nesting.noteLasting();
+      var _ =
+          drawn.once(
+              new Setval(versionOf(locked), position),
+              () -> {
+                store.set(locked, position);
+                return 0;
+              });
     } else {
       restart.moveTo(position);
     }
     if (called) {
-      obtained.put(sequenceOid, value);
+      obtain(sequenceOid, value);
     }
     return value;
   }

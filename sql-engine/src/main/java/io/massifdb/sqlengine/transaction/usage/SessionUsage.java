@@ -57,6 +57,9 @@ public final class SessionUsage {
   private long lastExecutionNanos;
   private boolean lastFailed;
 
+  /// The statement whose conflict is being repeated.
+  private @Nullable StatementEntry undecided;
+
   public SessionUsage(
       CatalogStore catalog,
       StatisticsStore statistics,
@@ -206,12 +209,22 @@ public final class SessionUsage {
     lastFailed = error != null;
   }
 
-  /// Counts the last error as a retry, because the round is run again and the client never sees it.
-  public void roundIsRepeated() {
-    if (last != null && lastFailed) {
-      last.repeated();
-      lastFailed = false;
+  /// Notes that the last error is a conflict for which the transaction is repeated.
+  public void repeatBegins() {
+    if (last != null && lastFailed && undecided != null) {
+      last.repeated(); // the client can only get the first conflict
+    } else if (lastFailed) {
+      undecided = last;
     }
+    lastFailed = false;
+  }
+
+  /// If the repeat has caught up, the client never sees the error, which then counts as a retry.
+  public void repeatEnds(boolean caughtUp) {
+    if (undecided != null && caughtUp) {
+      undecided.repeated();
+    }
+    undecided = null;
   }
 
   @SuppressWarnings("ReferenceEquality") // a prepared statement passes the same object each time

@@ -34,6 +34,7 @@ public final class Actor {
   private @Nullable Connection connection;
   private boolean inTransaction;
   private Set<String> tolerated = Set.of();
+  private boolean expectsNoConflicts;
   private @Nullable TwoPhaseCommits manager;
   private int connections;
   private int committed;
@@ -116,6 +117,12 @@ public final class Actor {
   Actor tolerating(String... codes) {
     tolerated = Set.of(codes);
     return this;
+  }
+
+  /// Whether the next transactions show their client nothing that others change, so that a healthy
+  /// cluster must not fail them with 40001.
+  void expectNoConflicts(boolean on) {
+    expectsNoConflicts = on;
   }
 
   /// From now on the manager may commit the transactions of [#transact] in two phases.
@@ -379,10 +386,11 @@ public final class Actor {
   /// PostgreSQL has one such error at READ COMMITTED, for a row that has left its partition.
   private void expectNoConflict(String begin, SqlException e) {
     if (world.isHealthy()
-        && begin.startsWith(Isolation.READ_COMMITTED.begin())
+        && (expectsNoConflicts || begin.startsWith(Isolation.READ_COMMITTED.begin()))
         && e.state().code().equals("40001")
         && !e.message().contains("moved to another partition")) {
-      throw new InvariantViolation("40001 at READ COMMITTED on a healthy cluster: " + e.message());
+      throw new InvariantViolation(
+          "40001 after " + begin + " on a healthy cluster: " + e.message());
     }
   }
 }
