@@ -32,7 +32,6 @@ SELECT oid, rolname FROM pg_roles WHERE rolname IN ('pg_maintain', 'pg_create_su
 GRANT pg_use_reserved_connections, pg_signal_autovacuum_worker TO ma_other;
 -- differs: only a superuser can create a subscription
 GRANT pg_create_subscription TO ma_other;
--- differs: large objects have no privileges
 ALTER DEFAULT PRIVILEGES FOR ROLE ma_owner GRANT SELECT ON LARGE OBJECTS TO ma_other;
 DROP OWNED BY ma_owner;
 DROP OWNED BY ma_other;

@@ -33,5 +33,5 @@ REINDEX DATABASE;
 -- section: what stays out
 -- differs: MassifDB has no XML functions
 SELECT xmlserialize(DOCUMENT '<a><b/></a>' AS text INDENT);
--- differs: MassifDB has no event triggers
+-- differs: MassifDB has no event triggers on login
 CREATE EVENT TRIGGER greet ON login EXECUTE FUNCTION missing();

@@ -52,9 +52,9 @@ class BankTest {
   @Test
   void theRollbackDoesNotHideAnUnsupportedFeature(
       @Autowired TransactionTemplate transaction, @Autowired JdbcTemplate jdbc) {
-    String sql = "CREATE EVENT TRIGGER e ON ddl_command_end EXECUTE FUNCTION f()";
+    String sql = "CREATE RULE r AS ON DELETE TO t DO NOTHING";
     assertThatThrownBy(() -> transaction.executeWithoutResult(status -> jdbc.execute(sql)))
-        .hasMessageContaining("CREATE EVENT TRIGGER is not supported");
+        .hasMessageContaining("CREATE RULE is not supported");
   }
 
   @Test

@@ -71,6 +71,7 @@ import io.massifdb.systemcatalog.pgcatalog.PgDefaultAcl;
 import io.massifdb.systemcatalog.pgcatalog.PgDepend;
 import io.massifdb.systemcatalog.pgcatalog.PgDescription;
 import io.massifdb.systemcatalog.pgcatalog.PgEnum;
+import io.massifdb.systemcatalog.pgcatalog.PgEventTrigger;
 import io.massifdb.systemcatalog.pgcatalog.PgGroup;
 import io.massifdb.systemcatalog.pgcatalog.PgIndex;
 import io.massifdb.systemcatalog.pgcatalog.PgIndexes;
@@ -119,7 +120,6 @@ public final class SystemTables implements SystemRelations {
           "pg_aios",
           "pg_amproc",
           "pg_conversion",
-          "pg_event_trigger",
           "pg_foreign_data_wrapper",
           "pg_foreign_server",
           "pg_foreign_table",
@@ -229,6 +229,7 @@ public final class SystemTables implements SystemRelations {
         new PgNamespace(),
         new PgType(),
         new PgEnum(),
+        new PgEventTrigger(),
         new PgShdescription(),
         new PgStatisticExt(),
         new PgIndex(),

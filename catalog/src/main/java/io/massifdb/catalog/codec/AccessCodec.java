@@ -58,6 +58,7 @@ final class AccessCodec {
         .setLocale(database.locale().name())
         .setIcuLocale(database.locale().icu())
         .addAllPublications(map(database.publications(), ReplicationCodec::encode))
+        .addAllEventTriggers(map(database.eventTriggers(), EventTriggerCodec::encode))
         .build();
   }
 
@@ -85,7 +86,8 @@ final class AccessCodec {
         ZoneCodec.decode(database.getZone()),
         languages,
         DeclarationCodec.comments(stored.getCommentsList()),
-        new DatabaseLocale(database.getIcuLocale(), database.getLocale()));
+        new DatabaseLocale(database.getIcuLocale(), database.getLocale()),
+        map(database.getEventTriggersList(), EventTriggerCodec::decode));
   }
 
   private static Database.Defaults encodeDefaults(DefaultPrivileges defaults) {
@@ -113,6 +115,7 @@ final class AccessCodec {
         .setSource(cast.source())
         .setTarget(cast.target())
         .setContext(Database.Cast.Context.valueOf(cast.context().name()))
+        .setFunctionId(cast.functionId())
         .build();
   }
 
@@ -121,7 +124,8 @@ final class AccessCodec {
         cast.getId(),
         cast.getSource(),
         cast.getTarget(),
-        Casts.Context.valueOf(cast.getContext().name()));
+        Casts.Context.valueOf(cast.getContext().name()),
+        cast.getFunctionId());
   }
 
   static Schema encode(SchemaDescriptor schema) {

@@ -118,7 +118,8 @@ final class LegacyDescriptors {
         ZoneConfiguration.INHERITED,
         LanguagePrivileges.INITIAL,
         ObjectComments.NONE,
-        DatabaseLocale.CODE_POINTS);
+        DatabaseLocale.CODE_POINTS,
+        List.of());
   }
 
   private static TableProperties readProperties(DataInputStream in) throws IOException {
@@ -165,7 +166,7 @@ final class LegacyDescriptors {
 
   private static UserCast readCast(DataInputStream in) throws IOException {
     return new UserCast(
-        in.readLong(), in.readLong(), in.readLong(), Casts.Context.valueOf(requiredText(in)));
+        in.readLong(), in.readLong(), in.readLong(), Casts.Context.valueOf(requiredText(in)), 0);
   }
 
   private static Privilege readPrivilege(DataInputStream in) throws IOException {

@@ -6,6 +6,7 @@ import io.massifdb.catalog.grant.DefaultPrivileges;
 import io.massifdb.catalog.grant.Privilege;
 import io.massifdb.expression.collation.DatabaseLocale;
 import io.massifdb.expression.datatype.UserCasts;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -15,7 +16,8 @@ import java.util.function.Consumer;
 /// @param casts user-defined casts
 /// @param publications sorted by id
 /// @param zone the placement of its tables
-/// @param comments on it, and on its casts, collations and publications
+/// @param comments on it, and on its casts, collations, publications and event triggers
+/// @param eventTriggers sorted by name, which is the order in which they fire
 public record DatabaseDescriptor(
     long id,
     String name,
@@ -31,7 +33,8 @@ public record DatabaseDescriptor(
     ZoneConfiguration zone,
     LanguagePrivileges languages,
     ObjectComments comments,
-    DatabaseLocale locale)
+    DatabaseLocale locale,
+    List<EventTrigger> eventTriggers)
     implements Descriptor, Commented {
   private static final UserCasts NO_CASTS = new UserCasts(List.of());
 
@@ -42,6 +45,8 @@ public record DatabaseDescriptor(
     settings = List.copyOf(settings);
     defaultPrivileges = List.copyOf(defaultPrivileges);
     publications = List.copyOf(publications);
+    eventTriggers =
+        eventTriggers.stream().sorted(Comparator.comparing(EventTrigger::name)).toList();
   }
 
   /// A database on which nothing was granted: everybody may connect and make temporary tables.
@@ -61,7 +66,8 @@ public record DatabaseDescriptor(
         ZoneConfiguration.INHERITED,
         LanguagePrivileges.INITIAL,
         ObjectComments.NONE,
-        DatabaseLocale.CODE_POINTS);
+        DatabaseLocale.CODE_POINTS,
+        List.of());
   }
 
   /// Only for a database that has no objects yet.
@@ -113,6 +119,10 @@ public record DatabaseDescriptor(
     return next(copy -> copy.publications = newPublications);
   }
 
+  public DatabaseDescriptor withEventTriggers(List<EventTrigger> newTriggers) {
+    return next(copy -> copy.eventTriggers = newTriggers);
+  }
+
   @Override
   public DatabaseDescriptor withVersion(long newVersion) {
     return edit(copy -> copy.version = newVersion);
@@ -149,6 +159,7 @@ public record DatabaseDescriptor(
     LanguagePrivileges languages = languages();
     ObjectComments comments = comments();
     DatabaseLocale locale = locale();
+    List<EventTrigger> eventTriggers = eventTriggers();
 
     DatabaseDescriptor build() {
       return new DatabaseDescriptor(
@@ -166,7 +177,8 @@ public record DatabaseDescriptor(
           zone,
           languages,
           comments,
-          locale);
+          locale,
+          eventTriggers);
     }
   }
 }

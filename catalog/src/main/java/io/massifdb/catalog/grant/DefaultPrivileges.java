@@ -30,7 +30,8 @@ public record DefaultPrivileges(
     SEQUENCE("S", List.of("select", "update", "usage"), List.of()),
     FUNCTION("f", List.of("execute"), List.of("execute")),
     TYPE("T", List.of("usage"), List.of("usage")),
-    SCHEMA("n", List.of("usage", "create"), List.of());
+    SCHEMA("n", List.of("usage", "create"), List.of()),
+    LARGE_OBJECT("L", List.of("select", "update"), List.of());
 
     private final String letter;
 

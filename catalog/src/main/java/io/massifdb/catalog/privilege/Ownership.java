@@ -5,6 +5,7 @@ import io.massifdb.catalog.DescriptorChange;
 import io.massifdb.catalog.descriptor.ClusterDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
+import io.massifdb.catalog.descriptor.EventTrigger;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Publication;
 import io.massifdb.catalog.descriptor.Relation;
@@ -19,7 +20,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// Finds and replaces the [Owner]s in descriptors. A database's descriptor also holds the owners of
-/// its publications and text search objects.
+/// its publications, event triggers and text search objects.
 public final class Ownership {
   private Ownership() {}
 
@@ -60,6 +61,9 @@ public final class Ownership {
           case DatabaseDescriptor it ->
               it.withOwner(change.apply(it.owner()))
                   .withInstallations(it.installations().withOwners(change))
+                  .withEventTriggers(
+                      Each.map(
+                          it.eventTriggers(), each -> each.withOwner(change.apply(each.owner()))))
                   .withPublications(
                       Each.map(
                           it.publications(), each -> each.withOwner(change.apply(each.owner()))));
@@ -78,11 +82,12 @@ public final class Ownership {
       case Relation it -> Stream.of(it.owner());
       case SchemaDescriptor it -> Stream.of(it.owner());
       case DatabaseDescriptor it ->
-          Stream.concat(
-              Stream.of(it.owner()),
-              Stream.concat(
-                  it.publications().stream().map(Publication::owner),
-                  it.installations().searchObjects().stream().map(SearchObject::owner)));
+          Stream.of(
+                  List.of(it.owner()),
+                  Each.map(it.publications(), Publication::owner),
+                  Each.map(it.eventTriggers(), EventTrigger::owner),
+                  Each.map(it.installations().searchObjects(), SearchObject::owner))
+              .flatMap(List::stream);
       case RoleDescriptor _, ClusterDescriptor _ -> Stream.empty();
     };
   }

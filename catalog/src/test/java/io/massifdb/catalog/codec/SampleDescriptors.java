@@ -95,7 +95,7 @@ final class SampleDescriptors {
                 List.of(new DefaultPrivileges(8, 10, 2200, DefaultPrivileges.Kind.TYPE, GRANTS)))
             .withCasts(
                 new UserCasts(
-                    List.of(new UserCasts.UserCast(40, 30, 25, Casts.Context.ASSIGNMENT))))
+                    List.of(new UserCasts.UserCast(40, 30, 25, Casts.Context.ASSIGNMENT, 0))))
             .withLimits(new DatabaseLimits(false, 3)),
         new SchemaDescriptor(2200, 5, "public", Owner.named("root"), GRANTS, 4),
         RoleDescriptor.superuser(10, "root"),

@@ -1,6 +1,7 @@
 package io.massifdb.ddl.cascade;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.DescriptorChange;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
@@ -47,6 +48,11 @@ public final class Cascades {
         .sorted(Comparator.comparingLong(Relation::id))
         .forEach(relation -> cascades.compare(relation, change.catalog()));
     List<String> gone = cascades.gone;
+    for (DescriptorChange each : change.catalog().changesSince(context.catalog())) {
+      if (each.after() == null && each.before() instanceof Relation dropped) {
+        gone.addAll(FunctionUsers.of(dropped, context.catalog()));
+      }
+    }
     return switch (gone.size()) {
       case 0 -> change;
       case 1 ->

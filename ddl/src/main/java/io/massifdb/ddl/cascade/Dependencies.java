@@ -67,7 +67,7 @@ public final class Dependencies {
     }
     // The relations are removed first, so that the search ends even if views read each other.
     for (Relation each : gone) {
-      catalog = catalog.withoutRelation(each.id());
+      catalog = FunctionUsers.without(each, catalog).withoutRelation(each.id());
     }
     for (Relation each : gone) {
       catalog = without(each.id(), 0, context.with(catalog));
@@ -118,6 +118,8 @@ public final class Dependencies {
               .filter(it -> !goesAlong(it, each))
               .toList();
       lines.addAll(Dependents.lines(dependents, Dependents.describe(each)));
+      FunctionUsers.of(each, catalog)
+          .forEach(it -> lines.add(it + " depends on " + Dependents.describe(each)));
       if (each instanceof TableDescriptor table) {
         lines.addAll(TableRowTypes.dependents(table, all, catalog));
       }

@@ -6,6 +6,7 @@ import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Commented;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
+import io.massifdb.catalog.descriptor.EventTrigger;
 import io.massifdb.catalog.descriptor.NotNullNames;
 import io.massifdb.catalog.descriptor.ObjectComments;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
@@ -98,6 +99,8 @@ public final class DeclarationUpkeep {
           switch (part.kind()) {
             case "cast" -> Each.any(database.casts().casts(), it -> it.id() == part.id());
             case "publication" -> Each.any(database.publications(), it -> it.id() == part.id());
+            case EventTrigger.KIND ->
+                Each.any(database.eventTriggers(), it -> it.id() == part.id());
             case "collation" ->
                 Each.any(
                     catalog.schemas(database.id()),

@@ -37,11 +37,12 @@ public final class DefaultGrants {
   private DefaultGrants() {}
 
   public static SchemaChange alter(Ddl.GrantByDefault statement, DdlContext context) {
-    Kind kind = Kind.valueOf(statement.grant().objectKind().toUpperCase(Locale.ROOT));
-    if (kind == Kind.SCHEMA && !statement.schemas().isEmpty()) {
+    String objects = statement.grant().objectKind().toUpperCase(Locale.ROOT);
+    Kind kind = Kind.valueOf(objects.replace(' ', '_'));
+    if ((kind == Kind.SCHEMA || kind == Kind.LARGE_OBJECT) && !statement.schemas().isEmpty()) {
       throw new SqlException(
           SqlState.INVALID_GRANT_OPERATION,
-          "cannot use IN SCHEMA clause when using GRANT/REVOKE ON SCHEMAS");
+          "cannot use IN SCHEMA clause when using GRANT/REVOKE ON " + objects + "S");
     }
     if (statement.grant().privileges().stream().anyMatch(it -> !it.columns().isEmpty())) {
       throw new SqlException(
@@ -157,6 +158,16 @@ public final class DefaultGrants {
       }
     }
     return result;
+  }
+
+  /// The privileges with which a role's new large objects begin.
+  public static List<Privilege> ofLargeObjects(
+      String owner, long databaseId, CatalogSnapshot catalog) {
+    return catalog
+        .role(owner)
+        .flatMap(
+            role -> catalog.database(databaseId).map(it -> granted(it, role, 0, Kind.LARGE_OBJECT)))
+        .orElse(List.of());
   }
 
   /// Combines the database-wide defaults with those of the schema. The owner needs no grant.

@@ -111,6 +111,24 @@ public final class Grants {
     return recognizing(statement, context, authority).routine(routine, context.catalog());
   }
 
+  /// The privileges of a large object after a statement, and the statement's warnings.
+  public record OfLargeObject(List<Privilege> privileges, List<SchemaChange.Notice> notices) {}
+
+  public static OfLargeObject onLargeObject(
+      Ddl.Grant statement,
+      long oid,
+      Owner owner,
+      List<Privilege> present,
+      DdlContext context,
+      GrantAuthority authority) {
+    Grants grants = recognizing(statement, context, authority);
+    Held held =
+        grants.held(
+            new Held("large object", Long.toString(oid), owner, present),
+            grants.wanted(DefaultPrivileges.Kind.LARGE_OBJECT.names()));
+    return new OfLargeObject(held.privileges(), held.notices());
+  }
+
   /// Applies the statement to functions of the library.
   public static SchemaChange onFunctions(
       Ddl.Grant statement, List<Function> functions, DdlContext context, GrantAuthority authority) {
@@ -197,6 +215,8 @@ public final class Grants {
       case "all tables", "all sequences" -> everything(name, catalog);
       case "type", "domain" -> type(name, context.with(catalog));
       case "language" -> language(name, context.with(catalog));
+      // Large objects lie outside the catalog, so the session applies onLargeObject to each.
+      case "large object" -> SchemaChange.of(catalog);
       case "tablespace" -> {
         if (!List.of("pg_default", "pg_global").contains(last(name))) {
           throw missing("tablespace", name);

@@ -14,6 +14,7 @@ import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.grant.Privilege;
+import io.massifdb.ddl.store.LargeObjectEntry;
 import io.massifdb.expression.collect.Each;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -49,6 +50,20 @@ public final class OwnerGrants {
       }
     }
     return result;
+  }
+
+  /// Gives a large object to another owner.
+  public static LargeObjectEntry handedOver(
+      LargeObjectEntry entry, String owner, CatalogSnapshot catalog) {
+    if (entry.owner(catalog).equals(owner)) {
+      return entry;
+    }
+    Set<Long> owners = new HashSet<>();
+    catalog.role(entry.owner(catalog)).ifPresent(it -> owners.add(it.id()));
+    catalog.role(owner).ifPresent(it -> owners.add(it.id()));
+    return entry
+        .withOwner(owner, catalog)
+        .withPrivileges(moved(entry.privileges(), owners, catalog.role(owner).orElse(null)));
   }
 
   /// @param owners the ids of the former and the new owner

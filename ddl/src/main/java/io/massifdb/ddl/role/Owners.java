@@ -20,6 +20,7 @@ import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.grant.DefaultGrants;
 import io.massifdb.ddl.grant.GrantChains;
+import io.massifdb.ddl.trigger.EventTriggers;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -42,6 +43,7 @@ public final class Owners {
     CatalogSnapshot catalog =
         reassigned(role, Owner.named(newOwner), context.databaseId(), context.catalog());
     catalog = withInstallations(context.databaseId(), it -> it.withOwnerIds(owner), catalog);
+    catalog = EventTriggers.reassigned(role, newOwner, context.with(catalog));
     for (SchemaDescriptor schema : catalog.schemas(context.databaseId())) {
       if (hasCollationOf(role, schema)) {
         catalog =
@@ -156,12 +158,14 @@ public final class Owners {
     return result;
   }
 
-  private static boolean mentions(List<Privilege> privileges, RoleDescriptor role) {
+  /// Whether the role has or has granted any of the privileges.
+  public static boolean mentions(List<Privilege> privileges, RoleDescriptor role) {
     return privileges.stream()
         .anyMatch(it -> it.roleId() == role.id() || it.grantorId() == role.id());
   }
 
-  private static List<Privilege> without(
+  /// Removes the grants to and by the role, and those that rested on them.
+  public static List<Privilege> without(
       List<Privilege> privileges, RoleDescriptor role, GrantChains chains) {
     return chains.withoutAbandoned(
         privileges,

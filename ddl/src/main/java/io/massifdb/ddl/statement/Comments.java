@@ -4,6 +4,7 @@ import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.descriptor.Commented;
 import io.massifdb.catalog.descriptor.Descriptor;
+import io.massifdb.catalog.descriptor.EventTrigger;
 import io.massifdb.catalog.descriptor.NotNullNames;
 import io.massifdb.catalog.descriptor.ObjectComments;
 import io.massifdb.catalog.descriptor.ObjectComments.Target;
@@ -22,6 +23,7 @@ import io.massifdb.ddl.declaration.StatisticsDeclarations;
 import io.massifdb.ddl.extension.Extensions;
 import io.massifdb.ddl.extension.SearchObjects;
 import io.massifdb.ddl.policy.Policies;
+import io.massifdb.ddl.trigger.EventTriggers;
 import io.massifdb.ddl.trigger.Triggers;
 import io.massifdb.ddl.type.CastDefinitions;
 import io.massifdb.ddl.type.CollationDefinitions;
@@ -111,6 +113,12 @@ public final class Comments {
               .map(it -> ofDatabase(it.id()))
               .orElseGet(this::missing);
       case "cast" -> cast();
+      case EventTrigger.KIND -> {
+        if (!name.isSimple()) {
+          throw new SqlException(SqlState.SYNTAX_ERROR, "event trigger name cannot be qualified");
+        }
+        yield ofDatabase(EventTriggers.owned(last(name), context).id());
+      }
       case StatisticsObject.COMMENT_KIND -> statistics();
       case "access method",
           "language",

@@ -27,6 +27,7 @@ import io.massifdb.ddl.publication.Publications;
 import io.massifdb.ddl.role.Owners;
 import io.massifdb.ddl.role.Roles;
 import io.massifdb.ddl.table.ConstraintChanges;
+import io.massifdb.ddl.trigger.EventTriggers;
 import io.massifdb.ddl.type.CollationDefinitions;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -281,6 +282,7 @@ public final class Drops {
   private static CatalogSnapshot dropped(RoleDescriptor role, boolean cascade, DdlContext context) {
     CatalogSnapshot catalog =
         Publications.withoutOwned(role, context.databaseId(), context.catalog());
+    catalog = EventTriggers.without(it -> it.owner().is(role), context.with(catalog));
     // Types go last, when the tables and routines that use them are gone.
     List<Relation> own =
         context.catalog().relations().stream()

@@ -140,7 +140,11 @@ public final class ColumnTypeChange {
       return context.store(
           byName(table, column, context).withColumn(column.id(), it -> it.withType(set.type())));
     }
-    if (using == null && !Casts.isAssignable(column.type(), set.type())) {
+    if (using == null
+        && !context
+            .database()
+            .casts()
+            .during(() -> Casts.isAssignable(column.type(), set.type()))) {
       throw new SqlException(
           SqlState.DATATYPE_MISMATCH,
           "column \"%s\" cannot be cast automatically to type %s"

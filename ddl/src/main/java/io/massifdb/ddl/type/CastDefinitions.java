@@ -10,36 +10,65 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.datatype.Casts;
 import io.massifdb.expression.datatype.UserCasts;
 import io.massifdb.expression.datatype.UserCasts.UserCast;
+import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.tree.TypeChange;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 
-/// CREATE CAST and DROP CAST of conversions between a type and a string.
+/// Implements CREATE CAST and DROP CAST.
 public final class CastDefinitions {
   private CastDefinitions() {}
 
   public static SchemaChange create(TypeChange.CreateCast create, DdlContext context) {
+    if (create.function() != null) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "CREATE CAST WITH FUNCTION is not supported");
+    }
+    return create(create, () -> 0, context);
+  }
+
+  /// @param functionId finds and checks the function; 0 for WITH INOUT
+  public static SchemaChange create(
+      TypeChange.CreateCast create, LongSupplier functionId, DdlContext context) {
     SqlType source = context.resolve(create.source());
     SqlType target = context.resolve(create.target());
+    requireConcrete("source", source);
+    requireConcrete("target", target);
+    long function = functionId.getAsLong();
     if (source.oid() == target.oid()) {
       throw new SqlException(
           SqlState.INVALID_OBJECT_DEFINITION, "source data type and target data type are the same");
     }
     UserCasts casts = context.database().casts();
-    if (Casts.listed(source, target) != null || casts.find(source, target) != null) {
+    if (Casts.listed(source, target) != null
+        || FunctionLibrary.cast(source, target) != null
+        || casts.find(source, target) != null) {
       throw new SqlException(SqlState.DUPLICATE_OBJECT, named(source, target) + " already exists");
     }
-    if (!isString(source) && !isString(target)) {
+    if (function == 0 && !isString(source) && !isString(target)) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED,
           "CREATE CAST WITH INOUT is supported from and to string types only");
     }
     List<UserCast> all = new ArrayList<>(casts.casts());
-    all.add(
-        new UserCast(
-            TypeDefinitions.newOid(context), source.oid(), target.oid(), create.context()));
-    return with(all, context);
+    long id = TypeDefinitions.newOid(context);
+    all.add(new UserCast(id, source.oid(), target.oid(), create.context(), function));
+    SchemaChange change = with(all, context);
+    if (function != 0) {
+      CastUses.requireNoEffect(id, change.catalog(), context);
+    }
+    return change;
+  }
+
+  private static void requireConcrete(String end, SqlType type) {
+    if (type.kind() == TypeKind.UNKNOWN || (type.kind().category() == 'P' && type.user() == null)) {
+      throw new SqlException(
+          SqlState.WRONG_OBJECT_TYPE,
+          end + " data type " + type.displayName() + " is a pseudo-type");
+    }
   }
 
   public static SchemaChange drop(TypeChange.DropCast drop, DdlContext context) {
@@ -53,6 +82,9 @@ public final class CastDefinitions {
         return SchemaChange.nothing(context.catalog(), "00000", text + ", skipping");
       }
       throw new SqlException(SqlState.UNDEFINED_OBJECT, text);
+    }
+    if (found.functionId() != 0) {
+      CastUses.requireUnused(found.id(), named(source, target), context);
     }
     return with(casts.casts().stream().filter(cast -> !cast.equals(found)).toList(), context);
   }

@@ -46,6 +46,10 @@ public final class Casts {
         || (from.kind() == to.kind() && (isString(to) || to.kind() == TypeKind.JSONB))) {
       return Context.IMPLICIT;
     }
+    UserCasts.UserCast call = UserCasts.byFunction(from, to);
+    if (call != null) {
+      return call.context();
+    }
     SqlType fromElement = from.element();
     SqlType toElement = to.element();
     if (fromElement != null && toElement != null) {

@@ -332,13 +332,13 @@ class FailoverTest {
   /// HikariCP closes the connection after 0A000, so the runner's rollback fails.
   @Test
   void theRunnerReportsAnUnsupportedFeatureThroughAPool() {
-    String sql = "create event trigger e on ddl_command_end execute function f()";
+    String sql = "CREATE RULE r AS ON DELETE TO t DO NOTHING";
     try (HikariDataSource pool = new HikariDataSource()) {
       pool.setJdbcUrl(nodes.pinned(2));
       pool.setMaximumPoolSize(1);
       assertThatThrownBy(() -> TransactionRunner.execute(pool, c -> ask(c, sql)))
           .hasFieldOrPropertyWithValue("SQLState", "0A000")
-          .hasMessageContaining("CREATE EVENT TRIGGER is not supported");
+          .hasMessageContaining("CREATE RULE is not supported");
     }
   }
 

@@ -1,14 +1,17 @@
 package io.massifdb.sqlfrontend.deparse;
 
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.sqlfrontend.bind.scope.Resolutions;
 import io.massifdb.sqlfrontend.deparse.Printed.Shape;
 import io.massifdb.sqlfrontend.tree.Expr;
 import java.util.EnumSet;
 import java.util.Set;
 
 /// Prints casts, and the implicit conversions that PostgreSQL shows. The stored style has only
-/// those of constants: the others are found again from the types.
+/// those of constants, and those that call a user's function: the others are found again from the
+/// types.
 final class Conversions {
   private static final Set<TypeKind> INTEGERS =
       EnumSet.of(TypeKind.INT2, TypeKind.INT4, TypeKind.INT8);
@@ -99,10 +102,40 @@ final class Conversions {
     return family.contains(first.kind()) && family.contains(second.kind());
   }
 
+  /// Stores a conversion by a user's function as `function(value)::type`. As in PostgreSQL, the
+  /// definition then depends on the function, and outlasts the cast.
+  Printed withCastCall(Expr expression, Printed own) {
+    Resolutions.CastCall call = printer.stores() ? printer.resolutions.castCall(expression) : null;
+    if (call == null) {
+      return own;
+    }
+    StringBuilder text = new StringBuilder(printer.objects.ofRoutine(call.function()));
+    text.append('(').append(own.text());
+    call.constants().forEach(it -> text.append(", ").append(it));
+    return new Printed(text + ")::" + printer.objects.of(call.target()), Shape.CLOSED);
+  }
+
+  /// The value that [#withCastCall] has wrapped, as long as its cast exists; else the operand.
+  private Expr withoutCastCall(Expr.Cast cast) {
+    if (!printer.stores()
+        && cast.operand() instanceof Expr.Call call
+        && call.arguments().size() == 1) {
+      RoutineDescriptor function = printer.resolutions.routine(call);
+      Expr value = call.arguments().getFirst();
+      SqlType from = printer.resolutions.type(value);
+      if (function != null
+          && from != null
+          && printer.objects.castsBy(function, from, printer.type(cast))) {
+        return value;
+      }
+    }
+    return cast.operand();
+  }
+
   Printed explicit(Expr.Cast cast) {
     SqlType type = printer.type(cast);
     String name = printer.objects.of(cast.type());
-    Expr operand = cast.operand();
+    Expr operand = withoutCastCall(cast);
     if (Literals.isUntyped(operand)) {
       return constant((Expr.Literal) operand, type, name);
     }

@@ -13,6 +13,7 @@ import io.massifdb.catalog.name.CatalogRoutines;
 import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.catalog.routine.RoutineParameter;
 import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.codec.UserValues;
 import io.massifdb.expression.collect.Each;
@@ -35,6 +36,7 @@ import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -62,11 +64,33 @@ public final class Deparser {
   ///
   /// @throws SqlException if the definition does not bind by PostgreSQL's rules
   public String stored(Definition definition) {
-    return new Deparser(context, session, Resolutions::ofNew)
-        .store(
-            definition,
-            (text, type) -> CanonicalText.of(text, type, session),
-            UnaryOperator.identity());
+    String text =
+        new Deparser(context, session, Resolutions::ofNew)
+            .store(
+                definition,
+                (constant, type) -> CanonicalText.of(constant, type, session),
+                UnaryOperator.identity());
+    if (!functionCasts(definition.withText(text)).isEmpty()) {
+      throw unwrittenCast();
+    }
+    return text;
+  }
+
+  /// The ids of the casts with a function to which the definition leaves a conversion. A stored
+  /// text should leave none, since it would change its meaning with the cast.
+  public Set<Long> functionCasts(Definition definition) {
+    Resolutions resolutions = new Resolutions();
+    if (Each.any(casts().casts(), it -> it.functionId() != 0)) {
+      DefinitionTree.of(definition).forEach(it -> bind(definition, it, resolutions));
+    }
+    return resolutions.functionCasts();
+  }
+
+  private static SqlException unwrittenCast() {
+    return new SqlException(
+            SqlState.FEATURE_NOT_SUPPORTED,
+            "this implicit use of a cast's function is not supported in a stored definition")
+        .withHint("Write the cast explicitly.");
   }
 
   /// The stored form after a type has changed: with the new names of its labels and fields.
@@ -201,6 +225,9 @@ public final class Deparser {
       BiFunction<Printer, Expr, Printed> root) {
     Resolutions resolutions = newResolutions.get();
     bind(definition, tree, resolutions);
+    if (style == Style.STORED && resolutions.hasRivalCasts()) {
+      throw unwrittenCast();
+    }
     ObjectTexts objects = new ObjectTexts(context, style);
     Layout layout =
         new Layout(

@@ -38,6 +38,10 @@ final class ExpressionPrinter {
 
   /// Prints the expression without its implicit conversion.
   Printed print(Expr expression) {
+    return conversions.withCastCall(expression, own(expression));
+  }
+
+  private Printed own(Expr expression) {
     Work.checkpoint();
     return switch (expression) {
       case Expr.Literal it ->

@@ -161,6 +161,16 @@ final class ObjectTexts {
         : CatalogRoutines.calledName(routine, context.catalog(), context.searchPath());
   }
 
+  /// Whether the cast between the types calls the function.
+  boolean castsBy(RoutineDescriptor function, SqlType from, SqlType to) {
+    return context
+        .catalog()
+        .database(context.databaseId())
+        .map(it -> it.casts().find(from, to))
+        .filter(it -> it.functionId() == function.id())
+        .isPresent();
+  }
+
   String ofSystemTable(String schema, String name) {
     boolean visible =
         !stores

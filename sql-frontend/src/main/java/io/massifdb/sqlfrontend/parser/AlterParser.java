@@ -60,6 +60,7 @@ final class AlterParser {
       case "publication" -> new PublicationParser(statements).alter();
       case "role", "user", "group" -> new RoleParser(statements).alter();
       case "trigger" -> new TriggerParser(statements).alter();
+      case "event" -> new EventTriggerParser(statements).alter();
       case "type" -> new TypeParser(statements).alterType();
       case "domain" -> new TypeParser(statements).alterDomain();
       case "collation" -> new CollationParser(statements).alter();

@@ -98,7 +98,11 @@ final class DdlParser {
       case "function", "procedure", "aggregate" -> new RoutineParser(statements).create(orReplace);
       case "publication" -> new PublicationParser(statements).create();
       case "operator" -> new OperatorParser(statements).create();
-      case "rule", "language", "server", "foreign", "event", "statistics", "tablespace" ->
+      case "event" -> {
+        in.next();
+        yield new EventTriggerParser(statements).create();
+      }
+      case "rule", "language", "server", "foreign", "statistics", "tablespace" ->
           throw in.unsupported("CREATE " + kind.value.toUpperCase(java.util.Locale.ROOT), kind);
       default -> throw in.syntaxError(kind);
     };
@@ -332,6 +336,9 @@ final class DdlParser {
     }
     if (word.is("trigger")) {
       return new TriggerParser(statements).drop();
+    }
+    if (word.is("event")) {
+      return new EventTriggerParser(statements).drop();
     }
     if (word.is("collation")) {
       return new CollationParser(statements).drop();

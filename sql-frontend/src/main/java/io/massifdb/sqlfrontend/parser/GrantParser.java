@@ -85,6 +85,8 @@ final class GrantParser {
       }
       if (word != null && kind.equals("function")) {
         routines = new SignatureParser(statements).names(word);
+      } else if (kind.equals("large object")) {
+        objects = oids();
       } else {
         objects = statements.names();
       }
@@ -172,9 +174,18 @@ final class GrantParser {
     return new Ddl.Owned(roles, newOwner, statements.cascade());
   }
 
+  /// The number of a large object stands for its name.
+  private List<SqlIdentifier> oids() throws ParseException {
+    List<SqlIdentifier> oids = new ArrayList<>();
+    do {
+      oids.add(new SqlIdentifier(Long.toString(statements.integer()), SqlParserPos.ZERO));
+    } while (in.accept(COMMA));
+    return oids;
+  }
+
   private String futureKind() {
-    if (in.word(1, "large") && in.word(2, "objects")) {
-      throw in.unsupported("ALTER DEFAULT PRIVILEGES ON LARGE OBJECTS", in.peek(1));
+    if (in.accept("large", "objects")) {
+      return "large object";
     }
     SqlToken word = in.next();
     return switch (word.value) {
@@ -186,8 +197,8 @@ final class GrantParser {
   }
 
   private String objectKind() {
-    if (in.word(1, "large") && in.word(2, "object")) {
-      throw in.unsupported("a privilege on a large object", in.peek(1));
+    if (in.accept("large", "object")) {
+      return "large object";
     }
     if (in.word(1, "foreign")) {
       throw in.unsupported("a privilege on a foreign data wrapper or server", in.peek(1));

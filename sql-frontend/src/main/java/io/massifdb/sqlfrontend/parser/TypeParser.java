@@ -10,6 +10,7 @@ import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Ddl.TableConstraint;
 import io.massifdb.sqlfrontend.tree.FieldChange;
+import io.massifdb.sqlfrontend.tree.RoutineChange;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.TypeChange;
 import java.util.ArrayList;
@@ -275,11 +276,15 @@ final class TypeParser {
   Statement createCast() throws ParseException {
     SqlToken kind = in.next();
     SqlType[] types = castTypes();
-    if (in.accept("without") || !in.at(WITH) || !in.word(2, "inout")) {
-      throw in.unsupported("CREATE CAST other than WITH INOUT", kind);
+    if (in.accept("without", "function")) {
+      throw in.unsupported("CREATE CAST WITHOUT FUNCTION", kind);
     }
-    in.next();
-    in.next();
+    in.expect(WITH);
+    RoutineChange.Name function = null;
+    if (!in.accept("inout")) {
+      in.expect("function");
+      function = new SignatureParser(statements).name(RoutineChange.Word.FUNCTION);
+    }
     Casts.Context context = Casts.Context.EXPLICIT;
     if (in.accept(AS)) {
       context = in.accept("implicit") ? Casts.Context.IMPLICIT : Casts.Context.ASSIGNMENT;
@@ -287,7 +292,7 @@ final class TypeParser {
         in.expect("assignment");
       }
     }
-    return new Ddl.DefineType(new TypeChange.CreateCast(types[0], types[1], context));
+    return new Ddl.DefineType(new TypeChange.CreateCast(types[0], types[1], context, function));
   }
 
   Statement dropCast() throws ParseException {

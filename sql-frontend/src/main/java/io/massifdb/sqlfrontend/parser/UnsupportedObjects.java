@@ -28,7 +28,6 @@ final class UnsupportedObjects {
           new Kind("server", NO_WRAPPERS),
           new Kind("language", "Routines are written in SQL or PL/pgSQL."),
           new Kind("tablespace", "Place data with CONFIGURE ZONE."),
-          new Kind("event trigger", null),
           new Kind("assertion", "Use a constraint trigger."),
           new Kind("access method", null),
           new Kind("operator class", null),

@@ -33,6 +33,7 @@ public sealed interface Ddl extends Statement {
       case DefineExtension define -> define.change().tag();
       case DefinePublication define -> define.change().tag();
       case DefineTrigger define -> define.change().tag();
+      case DefineEventTrigger define -> define.change().tag();
       case CreateSchema _ -> "CREATE SCHEMA";
       case CreateDatabase _ -> "CREATE DATABASE";
       case CreateSequence _ -> "CREATE SEQUENCE";
@@ -260,6 +261,8 @@ public sealed interface Ddl extends Statement {
   record DefineType(TypeChange change) implements Ddl {}
 
   record DefineTrigger(TriggerChange change) implements Ddl {}
+
+  record DefineEventTrigger(EventTriggerChange change) implements Ddl {}
 
   record DefinePolicy(PolicyStatement change) implements Ddl {}
 

@@ -97,8 +97,10 @@ public sealed interface TypeChange {
   record DropDomainCheck(SqlIdentifier name, String constraint, boolean ifExists)
       implements TypeChange {}
 
-  /// CREATE CAST ... WITH INOUT: a conversion by the text of the value.
-  record CreateCast(SqlType source, SqlType target, Casts.Context context) implements TypeChange {}
+  /// @param function null for WITH INOUT, which converts by the text of the value
+  record CreateCast(
+      SqlType source, SqlType target, Casts.Context context, RoutineChange.@Nullable Name function)
+      implements TypeChange {}
 
   record DropCast(SqlType source, SqlType target, boolean ifExists) implements TypeChange {}
 

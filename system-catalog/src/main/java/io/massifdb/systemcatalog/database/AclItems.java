@@ -30,7 +30,7 @@ public final class AclItems {
 
   /// An owner's privileges, by kind of object other than tables.
   private static final Map<String, String> OF_OWNERS =
-      Map.of("s", "rwU", "n", "UC", "d", "CTc", "f", "X", "T", "U", "l", "U");
+      Map.of("s", "rwU", "n", "UC", "d", "CTc", "f", "X", "T", "U", "l", "U", "L", "rw");
 
   private AclItems() {}
 

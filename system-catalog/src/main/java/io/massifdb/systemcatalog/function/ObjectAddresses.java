@@ -59,6 +59,7 @@ final class ObjectAddresses {
       policy,pg_policy,pol
       schema,pg_namespace,nsp
       extension,pg_extension,ext
+      event trigger,pg_event_trigger,evt
       language,pg_language,lan
       access method,pg_am,am
       role,pg_authid,rol

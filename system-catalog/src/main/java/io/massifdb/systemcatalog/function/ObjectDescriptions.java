@@ -59,6 +59,7 @@ final class ObjectDescriptions {
       case "pg_policy" -> "policy " + part(row, "polname", "polrelid");
       case "pg_namespace" -> "schema " + row.text("nspname");
       case "pg_extension" -> "extension " + row.text("extname");
+      case "pg_event_trigger" -> "event trigger " + row.text("evtname");
       case "pg_language" -> "language " + row.text("lanname");
       case "pg_am" -> "access method " + row.text("amname");
       case "pg_authid" -> "role " + row.text("rolname");
@@ -121,6 +122,7 @@ final class ObjectDescriptions {
           case "S" -> "sequences";
           case "f" -> "functions";
           case "T" -> "types";
+          case "L" -> "large objects";
           default -> "schemas";
         };
     long schema = row.number("defaclnamespace");

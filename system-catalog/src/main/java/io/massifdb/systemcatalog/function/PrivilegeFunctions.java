@@ -3,6 +3,7 @@ package io.massifdb.systemcatalog.function;
 import static io.massifdb.systemcatalog.function.CatalogFunctionImplementations.oid;
 import static io.massifdb.systemcatalog.function.CatalogFunctionImplementations.text;
 
+import com.google.common.collect.Maps;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.BuiltInGrants;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
@@ -19,6 +20,7 @@ import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Function;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -26,6 +28,7 @@ import io.massifdb.systemcatalog.builtin.FunctionCatalog;
 import io.massifdb.systemcatalog.builtin.TypeCatalog;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.database.SystemRelationViews;
+import io.massifdb.systemcatalog.state.SystemState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -85,6 +88,9 @@ final class PrivilegeFunctions {
   private final RegisteredNames names;
   private final CatalogRows rows;
 
+  /// By oid; null until the statement asks about one.
+  private @Nullable Map<Long, SystemState.LargeObject> largeObjects;
+
   PrivilegeFunctions(DatabaseView database, RegisteredNames names, CatalogRows rows) {
     this.rows = rows;
     this.database = database;
@@ -134,12 +140,24 @@ final class PrivilegeFunctions {
     }
   }
 
-  /// Only its owner may use a large object.
   private @Nullable Boolean mayOnLargeObject(
       Rights rights, long oid, List<RequestedPrivilege> asked) {
     requireAmong(Set.of("select", "update"), asked);
-    CatalogRows.Row object = rows.row("pg_largeobject", oid);
-    return object == null ? null : (Boolean) rights.has(object.number("lomowner"));
+    if (largeObjects == null) {
+      largeObjects =
+          Maps.uniqueIndex(database.state().largeObjects(), SystemState.LargeObject::oid);
+    }
+    SystemState.LargeObject object = largeObjects.get(oid);
+    if (object == null) {
+      return null;
+    }
+    Owner owner = Owner.named(object.owner());
+    return Each.any(
+        asked,
+        it ->
+            it.option()
+                ? rights.mayGrant(it.name(), 0, owner, object.privileges())
+                : rights.may(it.name(), owner, object.privileges()));
   }
 
   private @Nullable Boolean mayOnFixed(

@@ -70,9 +70,9 @@ public final class PgCast extends CatalogTable {
           .set("oid", cast.id())
           .set("castsource", cast.source())
           .set("casttarget", cast.target())
-          .set("castfunc", 0)
+          .set("castfunc", cast.functionId())
           .set("castcontext", letter(cast.context()))
-          .set("castmethod", "i");
+          .set("castmethod", cast.functionId() == 0 ? "i" : "f");
     }
   }
 

@@ -4,6 +4,7 @@ import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Commented;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
+import io.massifdb.catalog.descriptor.EventTrigger;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Installations;
 import io.massifdb.catalog.descriptor.InstalledExtension;
@@ -50,7 +51,15 @@ public final class PgDescription extends CatalogTable {
   private static final long SUBSCRIPTIONS = 6100;
   private static final long FIRST_USER_OID = 16_384;
   private static final Map<String, Long> CATALOGS =
-      Map.of("cast", 2605L, "collation", 3456L, "publication", 6104L);
+      Map.of(
+          "cast",
+          2605L,
+          "collation",
+          3456L,
+          "publication",
+          6104L,
+          EventTrigger.KIND,
+          PgEventTrigger.OID);
 
   /// The one instance, since the cache of rows is by instance.
   public static final PgDescription TABLE = new PgDescription();
@@ -226,7 +235,7 @@ public final class PgDescription extends CatalogTable {
     return found;
   }
 
-  /// The comments on casts, collations and publications.
+  /// The comments on casts, collations, publications and event triggers.
   private static List<Description> ofDatabase(DatabaseDescriptor database) {
     List<Description> found = new ArrayList<>();
     for (ObjectComments.Comment comment : database.comments().list()) {

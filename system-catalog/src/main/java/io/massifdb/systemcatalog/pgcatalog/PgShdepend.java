@@ -46,7 +46,7 @@ public final class PgShdepend extends ListedTable {
     }
     Dependents here = new Dependents(rows, current, current.id());
     for (SystemState.LargeObject object : current.state().largeObjects()) {
-      here.add("pg_largeobject", object.oid(), Owner.named(object.owner()), List.of());
+      here.add("pg_largeobject", object.oid(), Owner.named(object.owner()), object.privileges());
     }
   }
 
@@ -67,6 +67,9 @@ public final class PgShdepend extends ListedTable {
     database
         .publications()
         .forEach(it -> found.add("pg_publication", it.id(), it.owner(), List.of()));
+    database
+        .eventTriggers()
+        .forEach(it -> found.add("pg_event_trigger", it.id(), it.owner(), List.of()));
     for (DefaultPrivileges it : database.defaultPrivileges()) {
       found.add("pg_default_acl", it.id(), Owner.ofRole(it.roleId()), it.privileges());
     }

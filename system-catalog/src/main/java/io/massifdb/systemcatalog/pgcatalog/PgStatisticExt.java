@@ -28,7 +28,7 @@ public final class PgStatisticExt extends CatalogTable {
     super("pg_statistic_ext", 0, SystemKey.oid("oid"), SystemKey.parent("stxrelid"));
   }
 
-  static long oid(TableDescriptor table, StatisticsObject object) {
+  public static long oid(TableDescriptor table, StatisticsObject object) {
     return SyntheticOids.of(table.id(), object.number());
   }
 

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.EventTrigger;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.HashSharding;
 import io.massifdb.catalog.descriptor.IndexColumn;
@@ -102,6 +103,12 @@ record StructuralDependencies(RowSet rows, DatabaseView database) {
       LongStream.of(cast.source(), cast.target())
           .filter(oid -> database.type(oid).isPresent())
           .forEach(oid -> add(new Address(CASTS, cast.id()), typeOf(oid), "n"));
+      if (cast.functionId() != 0) {
+        add(new Address(CASTS, cast.id()), new Address(PgProc.OID, cast.functionId()), "n");
+      }
+    }
+    for (EventTrigger it : owner.eventTriggers()) {
+      add(new Address(PgEventTrigger.OID, it.id()), new Address(PgProc.OID, it.functionId()), "n");
     }
     for (DefaultPrivileges it : owner.defaultPrivileges()) {
       if (it.schemaId() != 0) {

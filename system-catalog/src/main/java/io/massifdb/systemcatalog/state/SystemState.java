@@ -4,6 +4,7 @@ import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.SequencePosition;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.grant.Privilege;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.ignored.IgnoredNotice;
 import io.massifdb.expression.type.SqlType;
@@ -135,7 +136,7 @@ public interface SystemState {
   }
 
   /// One row of `pg_largeobject_metadata`.
-  record LargeObject(long oid, String owner) {}
+  record LargeObject(long oid, String owner, List<Privilege> privileges) {}
 
   /// One row of `pg_prepared_statements`. The time is microseconds since 2000-01-01 UTC.
   ///

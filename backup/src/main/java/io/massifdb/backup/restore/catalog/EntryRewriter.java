@@ -29,6 +29,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.function.LongPredicate;
+import java.util.function.LongUnaryOperator;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -100,17 +102,20 @@ public final class EntryRewriter {
         KeyCodec.tablePrefix(ids.storageId(databaseId)),
         false,
         null,
-        (key, value) -> entries.contains(key) ? withNewOwner(value, ids) : value);
+        (key, value) -> entries.contains(key) ? withNewRoles(value, ids) : value);
   }
 
-  private static byte[] withNewOwner(byte[] stored, IdMap ids) {
-    LargeObjectEntry entry = LargeObjectEntry.decode(stored);
-    long old = entry.ownerId();
-    if (old < SystemSchemas.FIRST_USER_OID && !ids.exists(old)) {
-      return stored;
-    }
+  private static byte[] withNewRoles(byte[] stored, IdMap ids) {
+    LongPredicate isMapped = id -> ids.exists(id) || ids.isRenumbered(id);
     // The id of a missing role may belong to another role in this cluster.
-    return entry.withOwner(ids.exists(old) || ids.isRenumbered(old) ? ids.id(old) : 0).encode();
+    LongPredicate isKnown = isMapped.or(id -> id < SystemSchemas.FIRST_USER_OID);
+    LongUnaryOperator newId = id -> isMapped.test(id) ? ids.id(id) : id;
+    LargeObjectEntry entry = LargeObjectEntry.decode(stored).keepingRoles(isKnown);
+    long owner = entry.ownerId();
+    if (owner != 0) {
+      entry = entry.withOwner(isKnown.test(owner) ? newId.applyAsLong(owner) : 0);
+    }
+    return entry.withPrivileges(Each.map(entry.privileges(), it -> it.renumbered(newId))).encode();
   }
 
   private static List<EntryRewriter> ofTable(

@@ -111,6 +111,8 @@ final class KnownRoles {
               .withPrivileges(grants(it.privileges()))
               .withPublications(
                   Each.map(it.publications(), each -> each.withOwner(owner(each.owner()))))
+              .withEventTriggers(
+                  Each.map(it.eventTriggers(), each -> each.withOwner(owner(each.owner()))))
               .withLanguages(it.languages().map(this::grants))
               .withDefaultPrivileges(
                   it.defaultPrivileges().stream()

@@ -17,6 +17,7 @@ import io.massifdb.catalog.name.CatalogRoutines;
 import io.massifdb.ddl.definition.EarlierBehaviour;
 import io.massifdb.ddl.definition.StoredResults;
 import io.massifdb.ddl.definition.VersionMisfits;
+import io.massifdb.ddl.type.CastUses;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -51,6 +52,9 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
             .toList();
     String hint = "Restore into a cluster whose sql.postgresql_version is that of the backup.";
     CatalogSnapshot settled = VersionMisfits.settled(added, restoration.catalog(), hint);
+    if (selection.request().isOfTables()) {
+      CastUses.requireNoEffectOn(added, settled);
+    }
     List<String> remarks = new ArrayList<>(restoration.remarks());
     if (selection.source().postgresVersion() != settled.postgresVersion()) {
       remarks.addAll(StoredResults.check(added, settled, hint));

@@ -86,7 +86,7 @@ final class LocalRows {
       ColumnDescriptor column = by.get(i);
       String own = reference(column);
       if (values.get(i) == null) {
-        query.conditions.add(own + "::text IS NULL"); // a composite of NULLs is not NULL as a text
+        query.conditions.add(text(own) + " = '()'"); // IS NULL also holds for a composite of NULLs
         continue;
       }
       String parameter = query.parameter(column, values.get(i));
@@ -96,10 +96,15 @@ final class LocalRows {
         query.conditions.add(own + KeyComparison.EQUALS + parameter);
       }
       if (!suffices) {
-        query.conditions.add(own + "::text COLLATE \"C\" = " + parameter + "::text");
+        query.conditions.add(text(own) + " = " + text(parameter));
       }
     }
     return query.first(Each.map(wanted, LocalRows::reference));
+  }
+
+  /// A user's cast can replace the conversion of a value to text, but not that of a record.
+  private static String text(String value) {
+    return "ROW(" + value + ")::text COLLATE \"C\"";
   }
 
   private boolean isIndexed(ColumnDescriptor column) {

@@ -11,6 +11,7 @@ import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.RecordValue;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// How a row of the last statement of an SQL function becomes its result.
@@ -93,7 +94,12 @@ record ResultShape(List<SqlType> columns, SqlType result, boolean whole, DomainC
 
   @Nullable Object value(@Nullable Object[] values, EvaluationContext context) {
     if (result.kind() != TypeKind.RECORD) {
-      return Casts.cast(values[0], columns.getFirst(), result, false, context);
+      SqlType from = columns.getFirst();
+      Supplier<@Nullable Object> builtIn =
+          () -> Casts.cast(values[0], from, result, false, context);
+      return from.sameKind(result)
+          ? builtIn.get()
+          : context.routines().assigned(values[0], from, result, context, builtIn);
     }
     RecordValue record =
         whole ? (RecordValue) values[0] : new RecordValue(columns, Arrays.asList(values));

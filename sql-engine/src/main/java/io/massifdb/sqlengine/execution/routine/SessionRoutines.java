@@ -14,9 +14,12 @@ import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.expression.Limits;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.call.Function.CallSite;
 import io.massifdb.expression.call.RoutinePort;
 import io.massifdb.expression.collation.Collation;
+import io.massifdb.expression.datatype.Casts;
+import io.massifdb.expression.datatype.UserCasts;
 import io.massifdb.expression.registry.Polymorphism;
 import io.massifdb.expression.type.CollationDerivation;
 import io.massifdb.expression.type.SqlType;
@@ -125,6 +128,32 @@ public final class SessionRoutines implements RoutinePort {
   @Override
   public Accumulator accumulator(long id, CallSite site) {
     return new UserAccumulator(routine(id), site, this);
+  }
+
+  @Override
+  public @Nullable Object assigned(
+      @Nullable Object value,
+      SqlType from,
+      SqlType to,
+      EvaluationContext context,
+      Supplier<@Nullable Object> otherwise) {
+    UserCasts.UserCast cast =
+        catalogView
+            .catalog()
+            .database(session.databaseId())
+            .map(it -> it.casts().find(from, to))
+            .orElse(null);
+    if (cast == null || cast.functionId() == 0 || cast.context() == Casts.Context.EXPLICIT) {
+      return otherwise.get();
+    }
+    RoutineDescriptor function = routine(cast.functionId());
+    @Nullable Object[] arguments = {value, (long) to.typmod(), false};
+    Object result =
+        call(
+            function.id(),
+            Arrays.copyOf(arguments, function.inputs().size()),
+            new CallSite(context, function.inputTypes(), function.result()));
+    return Casts.cast(result, function.result(), to, false, context);
   }
 
   /// Runs a trigger's function. EXECUTE was checked when the trigger was made.

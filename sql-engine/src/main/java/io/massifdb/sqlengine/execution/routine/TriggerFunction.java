@@ -8,4 +8,9 @@ import org.jspecify.annotations.Nullable;
 public interface TriggerFunction {
   /// Returns the row that the function returned, or null.
   @Nullable RecordValue fire(TriggerCall call);
+
+  /// Runs the function of an event trigger, with the values of TG_EVENT and TG_TAG.
+  default void fireForEvent(String event, String tag) {
+    throw new AssertionError("no function returns event_trigger");
+  }
 }

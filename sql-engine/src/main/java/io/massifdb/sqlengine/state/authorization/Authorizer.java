@@ -120,7 +120,7 @@ public final class Authorizer {
     }
   }
 
-  /// Only its owner may read, write, remove or give away a large object.
+  /// Only its owner may read the past of a large object.
   public static void checkLargeObject(Rights user, long oid, String owner) {
     if (!user.owns(Owner.named(owner))) {
       throw refusal("permission denied for large object " + oid);

@@ -425,7 +425,10 @@ public final class Requirements {
       // Dumps comment on the extensions that they create, and restores run as any role.
       case "extension" -> {}
       // Ownership of these is checked by the code that looks them up.
-      case "text search configuration", "text search dictionary", "statistics" -> {}
+      case "text search configuration",
+          "text search dictionary",
+          "statistics",
+          "event trigger" -> {}
       default -> superuser("comment on " + comment.objectKind() + " " + last(name));
     }
   }

@@ -35,6 +35,7 @@ import io.massifdb.ddl.statement.TypeStatements;
 import io.massifdb.ddl.table.ConstraintInvalidation;
 import io.massifdb.ddl.table.TableDefinition;
 import io.massifdb.ddl.table.Truncation;
+import io.massifdb.ddl.trigger.EventTriggers;
 import io.massifdb.ddl.trigger.Triggers;
 import io.massifdb.ddl.view.Views;
 import io.massifdb.ddl.zone.ZoneChanges;
@@ -140,6 +141,9 @@ public final class DdlDispatcher {
           new DdlHandler(role -> role.defineTrigger(it), context -> Triggers.define(it, context))
               .locking(it instanceof TriggerChange.Create ? SHARE_ROW_EXCLUSIVE : ACCESS_EXCLUSIVE)
               .waitingFor(it instanceof TriggerChange.Drop ? List.of() : List.of(it.table()));
+      // EventTriggers checks the superuser and the owner of each trigger.
+      case Ddl.DefineEventTrigger(var it) ->
+          new DdlHandler(ITEM_BY_ITEM, context -> EventTriggers.define(it, context));
       case Ddl.DefinePolicy(var it) ->
           new DdlHandler(
               role -> role.ownRelation(it.table()), context -> Policies.define(it, context));

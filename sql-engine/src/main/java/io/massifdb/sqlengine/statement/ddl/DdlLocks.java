@@ -241,12 +241,13 @@ final class DdlLocks {
     };
   }
 
-  /// Whether casts, publications or extensions changed. They have no locks of their own, since the
-  /// database's descriptor holds them.
+  /// Whether casts, publications, event triggers or extensions changed. They have no locks of their
+  /// own, since the database's descriptor holds them.
   private boolean concernsOtherDdl(DatabaseDescriptor old, DatabaseDescriptor now) {
     return !(statement instanceof Ddl.DefineExtension(ExtensionChange.Create _))
         && !(old.casts().equals(now.casts())
             && old.publications().equals(now.publications())
+            && old.eventTriggers().equals(now.eventTriggers())
             && old.installations().equals(now.installations()));
   }
 

@@ -92,6 +92,9 @@ public final class DdlRunner {
   /// ran.
   private long rowsWritten;
 
+  /// The events of the innermost statement that runs; null between statements.
+  private @Nullable StatementEvents running;
+
   public DdlRunner(
       SessionContext session,
       BackupStatements backups,
@@ -133,12 +136,34 @@ public final class DdlRunner {
   public void run(Ddl statement, ParsedStatement parsed, Arguments arguments) {
     arguments.requireFor(parsed);
     transaction.status().ensure();
-    rowsWritten = -1;
     if (transaction.characteristics().isReadOnly()) {
       throw new SqlException(
           SqlState.READ_ONLY_SQL_TRANSACTION,
           "cannot execute " + statement.tag() + " in a read-only transaction");
     }
+    StatementEvents outer = running;
+    StatementEvents events =
+        new StatementEvents(
+            StatementEvents.tagOf(statement, parsed.sql()),
+            StatementEvents.concernsDatabase(statement),
+            session,
+            transaction.schema(),
+            executor.routines());
+    running = events;
+    try {
+      events.start();
+      String completion = execute(statement, parsed, arguments, events);
+      events.end();
+      results.commandComplete(completion);
+    } finally {
+      running = outer;
+    }
+  }
+
+  /// Returns the command tag for the client.
+  private String execute(
+      Ddl statement, ParsedStatement parsed, Arguments arguments, StatementEvents events) {
+    rowsWritten = -1;
     switch (statement) {
       case Ddl.SetPostgresVersion _ when transaction.status().inBlock() ->
           throw new SqlException(
@@ -149,18 +174,23 @@ public final class DdlRunner {
           transaction.schema().runDdl(() -> invalidate(update, parsed.sql(), arguments));
       case Ddl.Alter alter when alter.splits() -> split(alter);
       case Ddl.CreateSchema create when !create.elements().isEmpty() ->
-          createSchema(create, parsed.sql());
-      default ->
-          transaction
-              .schema()
-              .runDdl(() -> changeCatalog(statement, isAlone(statement), parsed.sql(), arguments));
+          createSchema(create, parsed.sql(), events);
+      default -> {
+        // What a trigger writes would outlast the failure of a job that runs after the commit.
+        boolean alone =
+            isAlone(statement) && (handler(statement).concurrently || !events.areWatched());
+        step(statement, events, () -> changeCatalog(statement, alone, parsed.sql(), arguments));
+      }
     }
-    results.commandComplete(
-        switch (statement) {
-          case Ddl.CreateTableAs _ when rowsWritten >= 0 -> "SELECT " + rowsWritten;
-          case Ddl.InvalidateConstraints _ -> "UPDATE " + rowsWritten;
-          default -> statement.tag();
-        });
+    return switch (statement) {
+      case Ddl.CreateTableAs _ when rowsWritten >= 0 -> "SELECT " + rowsWritten;
+      case Ddl.InvalidateConstraints _ -> "UPDATE " + rowsWritten;
+      default -> statement.tag();
+    };
+  }
+
+  private void step(Ddl statement, StatementEvents events, Runnable change) {
+    transaction.schema().runDdl(() -> events.watch(statement, change));
   }
 
   /// Each attempt selects the rows again, because other DDL can change the oid of a check.
@@ -236,7 +266,14 @@ public final class DdlRunner {
     Authorizer.check(handler.rule, () -> context);
     boolean concurrently = onlyStatement && handler.concurrently;
     Runnable lockNamed = () -> locks(statement, concurrently, context).named().take();
-    SchemaChange change = orAfterWaiting(() -> compute(handler, arguments, context), lockNamed);
+    SchemaChange computed = orAfterWaiting(() -> compute(handler, arguments, context), lockNamed);
+    if (running != null
+        && running.announceRewrites(
+            () -> PartitionUpkeep.propagate(computed, statement, context), lockNamed)) {
+      changeCatalog(statement, false, sql, arguments);
+      return;
+    }
+    SchemaChange change = computed;
     // A refresh either rewrites a table or rebuilds its indexes, never both.
     if (!CollationRefresh.isRefresh(statement) && RowRewrite.hasOtherRowChanges(change, before)) {
       lockNamed.run();
@@ -343,7 +380,7 @@ public final class DdlRunner {
     VirtualColumnRules.check(before, change.catalog());
     ReplicationDdl.check(before, change.catalog(), planner);
     change = TtlDdl.checked(change, before, planner);
-    largeObjects.follow(statement, context, change.catalog());
+    change = largeObjects.follow(statement, context, change);
     change = backups.followRoles(statement, context, change, transaction.kv());
     subscriptions.follow(statement, context, change.catalog());
     if (statement instanceof Ddl.Drop drop && drop.kind() == Ddl.ObjectKind.DATABASE) {
@@ -459,16 +496,16 @@ public final class DdlRunner {
                 || alter.actions().getFirst() instanceof Ddl.AlterAction.AddColumn));
   }
 
-  private void createSchema(Ddl.CreateSchema create, String sql) {
-    transaction.schema().runDdl(() -> changeCatalog(create, false, sql, Arguments.NONE));
+  private void createSchema(Ddl.CreateSchema create, String sql, StatementEvents events) {
+    step(create, events, () -> changeCatalog(create, false, sql, Arguments.NONE));
     DdlContext context = contexts.current();
     new SchemaElements(
             session, transaction.schema(), context.schemaNamed(Schemas.name(create, context)))
-        .run(create.elements(), this::runElement);
+        .run(create.elements(), element -> runElement(element, events));
   }
 
   /// An element is audited like the same statement by itself, so that it cannot hide a GRANT.
-  private void runElement(Ddl.SchemaElement element) {
+  private void runElement(Ddl.SchemaElement element, StatementEvents events) {
     Ddl statement = element.statement();
     Runnable change = () -> changeCatalog(statement, false, element.sql(), Arguments.NONE);
     transaction
@@ -476,7 +513,7 @@ public final class DdlRunner {
         .run(
             new ParsedStatement(statement, element.sql(), 0, 0, List.of()),
             handler(statement).audit(),
-            () -> transaction.schema().runDdl(change));
+            () -> step(statement, events, change));
   }
 
   private void truncateWithTriggers(Ddl.Truncate statement) {

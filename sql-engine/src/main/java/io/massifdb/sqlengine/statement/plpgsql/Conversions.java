@@ -26,7 +26,15 @@ final class Conversions {
     if (datum.type().equals(to)) {
       return value;
     }
-    Object converted = value == null ? null : plain(value, datum, to.base(), evaluation);
+    Object converted =
+        evaluation
+            .routines()
+            .assigned(
+                value,
+                datum.type(),
+                to.base(),
+                evaluation,
+                () -> value == null ? null : plain(value, datum, to.base(), evaluation));
     if (to.domain() != null || to.hasDomainParts()) {
       if (checks.size() == CHECKS_MAX) {
         checks.clear();

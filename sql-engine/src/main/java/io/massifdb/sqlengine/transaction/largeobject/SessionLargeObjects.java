@@ -1,6 +1,10 @@
 package io.massifdb.sqlengine.transaction.largeobject;
 
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.ddl.grant.DefaultGrants;
+import io.massifdb.ddl.grant.OwnerGrants;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.ddl.store.LargeObjectEntry;
 import io.massifdb.ddl.store.LargeObjectKeys;
@@ -8,8 +12,6 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.LargeObjects;
 import io.massifdb.kvapi.Key;
-import io.massifdb.kvapi.LockStrength;
-import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.sqlengine.state.authorization.Authorizer;
 import io.massifdb.sqlengine.state.history.History;
 import io.massifdb.sqlengine.transaction.CatalogView;
@@ -45,9 +47,11 @@ public final class SessionLargeObjects implements LargeObjects {
   private static final class Descriptor {
     final long oid;
     final boolean writable;
+    final long ownerId;
     long position;
 
-    Descriptor(long oid, boolean writable) {
+    Descriptor(long oid, boolean writable, long ownerId) {
+      this.ownerId = ownerId;
       this.oid = oid;
       this.writable = writable;
     }
@@ -84,13 +88,17 @@ public final class SessionLargeObjects implements LargeObjects {
           "Key (oid)=(" + chosen + ") already exists.",
           null);
     }
-    setLength(chosen, 0);
+    CatalogSnapshot present = catalogView.catalog();
+    put(
+        chosen,
+        LargeObjectEntry.of(user.current(), present)
+            .withPrivileges(DefaultGrants.ofLargeObjects(user.current(), databaseId, present)));
     return chosen;
   }
 
   @Override
   public void remove(long oid) {
-    new StoredLargeObjects(kv.open(), databaseId).remove(oid, existing(oid));
+    objects().remove(oid, owned(oid).length());
     descriptors.values().removeIf(descriptor -> descriptor.oid == oid);
   }
 
@@ -101,7 +109,8 @@ public final class SessionLargeObjects implements LargeObjects {
       throw new SqlException(
           SqlState.INVALID_PARAMETER_VALUE, "invalid flags for opening a large object: " + flags);
     }
-    var _ = existing(oid);
+    LargeObjectEntry entry = objects().existing(oid);
+    requirePrivileges(oid, entry, (flags & WRITE) != 0);
     Transaction open = kv.open();
     if (openedBy != open) {
       openedBy = open;
@@ -111,7 +120,7 @@ public final class SessionLargeObjects implements LargeObjects {
     while (descriptors.containsKey(number)) {
       number++;
     }
-    descriptors.put(number, new Descriptor(oid, (flags & WRITE) != 0));
+    descriptors.put(number, new Descriptor(oid, (flags & WRITE) != 0, entry.ownerId()));
     return number;
   }
 
@@ -144,7 +153,7 @@ public final class SessionLargeObjects implements LargeObjects {
   @Override
   public byte[] read(long descriptor, long length) {
     Descriptor from = find(descriptor);
-    long rest = Math.max(existing(from.oid) - from.position, 0);
+    long rest = Math.max(length(from) - from.position, 0);
     byte[] content = new byte[(int) Math.min(Math.min(length, rest), Integer.MAX_VALUE - 16)];
     List<Long> pages = pages(from.position, content.length);
     List<byte @Nullable []> stored = stored(from.oid, pages);
@@ -167,7 +176,7 @@ public final class SessionLargeObjects implements LargeObjects {
   @Override
   public void write(long descriptor, byte[] content) {
     Descriptor to = findWritable(descriptor);
-    long length = existing(to.oid);
+    long length = length(to);
     long end = to.position + content.length;
     requireLength(end);
     List<Long> pages = pages(to.position, content.length);
@@ -198,7 +207,7 @@ public final class SessionLargeObjects implements LargeObjects {
         switch ((int) whence) {
           case FROM_START -> 0;
           case FROM_POSITION -> moved.position;
-          case FROM_END -> existing(moved.oid);
+          case FROM_END -> length(moved);
           default ->
               throw new SqlException(
                   SqlState.INVALID_PARAMETER_VALUE, "invalid whence setting: " + whence);
@@ -215,7 +224,7 @@ public final class SessionLargeObjects implements LargeObjects {
   @Override
   public void truncate(long descriptor, long length) {
     Descriptor cut = findWritable(descriptor);
-    long present = existing(cut.oid);
+    long present = length(cut);
     requireLength(length);
     Transaction open = kv.open();
     long last = length / PAGE_BYTES;
@@ -244,20 +253,21 @@ public final class SessionLargeObjects implements LargeObjects {
     if (present == null || !present.owner(user.rights().catalog()).equals(owner)) {
       Authorizer.checkNewOwner(user.rights(), owner);
     }
-    long length = existing(oid);
-    put(LargeObjectKeys.entry(databaseId, oid), owned(length, owner).encode());
-  }
-
-  private LargeObjectEntry owned(long length, String owner) {
-    return LargeObjectEntry.of(length, owner, catalogView.catalog());
+    put(oid, OwnerGrants.handedOver(owned(oid), owner, catalogView.catalog()));
   }
 
   /// Returns all large objects of the database in oid order.
   public List<SystemState.LargeObject> all() {
     List<SystemState.LargeObject> found = new ArrayList<>();
-    new StoredLargeObjects(kv.open(), databaseId)
+    CatalogSnapshot roles = catalogView.catalog();
+    // DROP ROLE does not wait for a grant that commits beside it.
+    objects()
         .forEach((oid, entry) ->
-            found.add(new SystemState.LargeObject(oid, entry.owner(catalogView.catalog()))));
+            found.add(
+                new SystemState.LargeObject(
+                    oid,
+                    entry.owner(roles),
+                    entry.keepingRoles(id -> roles.role(id).isPresent()).privileges())));
     return found;
   }
 
@@ -275,35 +285,54 @@ public final class SessionLargeObjects implements LargeObjects {
   private List<byte @Nullable []> stored(long oid, List<Long> pages) {
     return pages.isEmpty()
         ? List.of()
-        : values(pages.stream().map(page -> LargeObjectKeys.page(databaseId, oid, page)).toList());
+        : objects()
+            .values(
+                pages.stream().map(page -> LargeObjectKeys.page(databaseId, oid, page)).toList());
   }
 
-  private List<byte @Nullable []> values(List<Key> keys) {
-    Transaction open = kv.open();
-    return open.isReadOnly()
-        ? open.get(keys)
-        : open.check(keys, LockStrength.NONE, WaitPolicy.WAIT);
+  private StoredLargeObjects objects() {
+    return new StoredLargeObjects(kv.open(), databaseId);
   }
 
-  private long existing(long oid) {
-    LargeObjectEntry entry = entry(oid);
-    if (entry == null) {
-      throw new SqlException(SqlState.UNDEFINED_OBJECT, "large object " + oid + " does not exist");
+  /// Privileges are checked when an object is opened, and again only if the oid has passed to
+  /// another owner since.
+  private long length(Descriptor open) {
+    LargeObjectEntry entry = objects().existing(open.oid);
+    if (entry.ownerId() != open.ownerId) {
+      requirePrivileges(open.oid, entry, open.writable);
     }
+    return entry.length();
+  }
+
+  private LargeObjectEntry owned(long oid) {
+    LargeObjectEntry entry = objects().existing(oid);
+    Rights rights = user.rights();
+    if (!rights.owns(Owner.named(entry.owner(rights.catalog())))) {
+      throw Authorizer.refusal("must be owner of large object " + oid);
+    }
+    return entry;
+  }
+
+  /// Whoever may write through a descriptor may also read through it, and so needs SELECT too. A
+  /// grant does not open the past, which may hold what the owner erased before it.
+  private void requirePrivileges(long oid, LargeObjectEntry entry, boolean writes) {
     Rights rights = user.rights();
     if (!kv.readsPast()) {
-      Authorizer.checkLargeObject(rights, oid, entry.owner(rights.catalog()));
+      Owner owner = Owner.named(entry.owner(rights.catalog()));
+      if (!rights.may("select", owner, entry.privileges())
+          || (writes && !rights.may("update", owner, entry.privileges()))) {
+        throw Rights.denied("large object", Long.toString(oid));
+      }
     } else if (!rights.isUnrestricted()) {
       requireOwnerThenAndNow(oid, entry, rights);
     }
-    return entry.length();
   }
 
   /// Checking only the current owner is not enough, because any role can reuse the oid of a removed
   /// object.
   private void requireOwnerThenAndNow(long oid, LargeObjectEntry then, Rights rights) {
     LargeObjectEntry byId =
-        LargeObjectEntry.of(0, then.owner(catalogView.catalog()), catalogView.catalog());
+        LargeObjectEntry.of(then.owner(catalogView.catalog()), catalogView.catalog());
     Authorizer.checkLargeObject(rights, oid, byId.owner(rights.catalog()));
     history
         .lastWrite(LargeObjectKeys.entry(databaseId, oid), kv.open().readTimestamp())
@@ -312,14 +341,14 @@ public final class SessionLargeObjects implements LargeObjects {
   }
 
   private @Nullable LargeObjectEntry entry(long oid) {
-    byte[] value = values(List.of(LargeObjectKeys.entry(databaseId, oid))).getFirst();
-    return value == null ? null : LargeObjectEntry.decode(value);
+    return objects().entry(oid);
   }
 
   private void setLength(long oid, long length) {
-    LargeObjectEntry present = entry(oid);
-    LargeObjectEntry entry =
-        present == null ? owned(length, user.current()) : present.withLength(length);
+    put(oid, objects().existing(oid).withLength(length));
+  }
+
+  private void put(long oid, LargeObjectEntry entry) {
     put(LargeObjectKeys.entry(databaseId, oid), entry.encode());
   }
 

@@ -2,7 +2,12 @@ package io.massifdb.sqlengine.transaction.largeobject;
 
 import io.massifdb.ddl.store.LargeObjectEntry;
 import io.massifdb.ddl.store.LargeObjectKeys;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.txnlayer.ScanChunk;
 import io.massifdb.txnlayer.ScanCursor;
 import io.massifdb.txnlayer.ScanSpec;
@@ -10,6 +15,7 @@ import io.massifdb.txnlayer.Transaction;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /// The large objects of one database as a transaction sees them, without checks of rights.
 public record StoredLargeObjects(Transaction transaction, long databaseId) {
@@ -26,6 +32,26 @@ public record StoredLargeObjects(Transaction transaction, long databaseId) {
         }
       }
     }
+  }
+
+  /// Reads the current values, including what the running statement wrote.
+  List<byte @Nullable []> values(List<Key> keys) {
+    return transaction.isReadOnly()
+        ? transaction.get(keys)
+        : transaction.check(keys, LockStrength.NONE, WaitPolicy.WAIT);
+  }
+
+  public @Nullable LargeObjectEntry entry(long oid) {
+    byte[] value = values(List.of(LargeObjectKeys.entry(databaseId, oid))).getFirst();
+    return value == null ? null : LargeObjectEntry.decode(value);
+  }
+
+  public LargeObjectEntry existing(long oid) {
+    LargeObjectEntry entry = entry(oid);
+    if (entry == null) {
+      throw new SqlException(SqlState.UNDEFINED_OBJECT, "large object " + oid + " does not exist");
+    }
+    return entry;
   }
 
   public void put(long oid, LargeObjectEntry entry) {

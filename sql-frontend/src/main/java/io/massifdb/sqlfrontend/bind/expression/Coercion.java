@@ -43,7 +43,7 @@ public final class Coercion {
         binding.resolutions().noteConversion(value.collatedConstant(), to);
       }
     }
-    RexNode operand = typed(value, to, 0);
+    RexNode operand = typed(new CastCalls(binding).applied(value, to, false), to, 0);
     return TypeFactory.sqlType(operand.getType()).sameKind(to) ? operand : cast(operand, to);
   }
 
@@ -75,7 +75,8 @@ public final class Coercion {
         : common(construct, values);
   }
 
-  public RexNode explicit(Value value, SqlType to, int position) {
+  public RexNode explicit(Value given, SqlType to, int position) {
+    Value value = new CastCalls(binding).applied(given, to, true);
     SqlType from = value.type();
     if (!value.isUnknown() && !from.sameKind(to) && Casts.context(from, to) == null) {
       return byFunction(value, to, position);
@@ -135,7 +136,10 @@ public final class Coercion {
 
   /// Requires [#isAssignable] to hold.
   public RexNode assign(Value value, SqlType to) {
-    RexNode operand = value.isUnknown() ? implicit(value, to.asRead()) : typed(value, to, 0);
+    RexNode operand =
+        value.isUnknown()
+            ? implicit(value, to.asRead())
+            : typed(new CastCalls(binding).applied(value, to, false), to, 0);
     if (!value.type().sameKind(to)) {
       binding.resolutions().noteConversion(value.source(), to);
     }

@@ -42,7 +42,7 @@ public final class OperatorCalls {
     Expr.Call call =
         new Expr.Call(
             operator.name(), List.of(), Set.of(), List.of(), null, null, operator.position());
-    return new RoutineCalls(expressions, call).bindOperator(operator, defined, operands);
+    return new RoutineCalls(expressions, call).bindAmong(operator, defined, operands);
   }
 
   /// Refuses a construct that would compare by the built-in operator although a user's operator

@@ -108,12 +108,13 @@ final class RoutineCalls {
     return chosen(call, match, arguments);
   }
 
-  /// Null if none of the operators fits, or a built-in one fits better.
-  @Nullable RexNode bindOperator(
-      Expr.Operator written, List<RoutineDescriptor> operators, List<Value> operands) {
+  /// Binds what is not written as a call: an operator or a cast. Null if none of the routines fits,
+  /// or a built-in one fits better.
+  @Nullable RexNode bindAmong(
+      Expr written, List<RoutineDescriptor> routines, List<Value> operands) {
     Overloads.Match match =
         new Overloads(call, Each.map(operands, _ -> ""), Value.types(operands))
-            .choose(operators, new FunctionCalls(expressions).candidates(call), context.order());
+            .choose(routines, new FunctionCalls(expressions).candidates(call), context.order());
     return match == null ? null : chosen(written, match, operands);
   }
 

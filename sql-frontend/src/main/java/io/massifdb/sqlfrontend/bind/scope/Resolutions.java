@@ -39,6 +39,12 @@ public final class Resolutions {
   /// without one.
   public record ReturnedRows(@Nullable FromItem oldRow, @Nullable FromItem newRow) {}
 
+  /// The call by which a cast converts an expression.
+  ///
+  /// @param constants the arguments that follow the value
+  public record CastCall(
+      long castId, RoutineDescriptor function, List<String> constants, SqlType target) {}
+
   private final boolean keeps;
   private final boolean ofStored;
   private final Set<Function> calls = new LinkedHashSet<>();
@@ -65,6 +71,9 @@ public final class Resolutions {
   private final IdentityHashMap<Expr, Expr> meanings = new IdentityHashMap<>();
   private final IdentityHashMap<Expr, Boolean> constructors = new IdentityHashMap<>();
   private final IdentityHashMap<Expr, Set<Function>> extensionFunctions = new IdentityHashMap<>();
+  private final IdentityHashMap<Expr, CastCall> castCalls = new IdentityHashMap<>();
+  private final Set<Long> functionCasts = new LinkedHashSet<>();
+  private boolean hasRivalCasts;
   private final Set<Long> requiredKeys = new LinkedHashSet<>();
   private FormatFeature feature = FormatFeature.BASE;
 
@@ -121,6 +130,29 @@ public final class Resolutions {
   public void forgetConversions() {
     if (keeps) {
       conversions.clear();
+      castCalls.clear();
+    }
+  }
+
+  public @Nullable CastCall castCall(Expr expression) {
+    return castCalls.get(expression);
+  }
+
+  /// The ids of the casts whose functions are called, also for values that stand in no text.
+  public Set<Long> functionCasts() {
+    return functionCasts;
+  }
+
+  /// Whether one expression is converted by two functions, as the left side of BETWEEN can be.
+  public boolean hasRivalCasts() {
+    return hasRivalCasts;
+  }
+
+  public void noteCastCall(@Nullable Expr expression, CastCall call) {
+    if (keeps) {
+      functionCasts.add(call.castId());
+      CastCall earlier = expression == null ? null : castCalls.put(expression, call);
+      hasRivalCasts |= earlier != null && earlier.castId() != call.castId();
     }
   }
 
