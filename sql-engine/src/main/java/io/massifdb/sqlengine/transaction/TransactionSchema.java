@@ -14,6 +14,7 @@ import io.massifdb.sqlengine.state.activity.ShownTransaction;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Savepoint;
 import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.TransactionRetryException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -186,15 +187,67 @@ public final class TransactionSchema implements CatalogView {
   /// Moves on to the newest catalog. False if there is no newer one, or the isolation level or the
   /// transaction's own DDL forbids it.
   boolean tryToMove() {
-    CatalogLease held = heldLease();
-    CatalogSnapshot before = held.snapshot();
+    CatalogSnapshot before = committed();
     CatalogSnapshot newest = catalogStore.latest();
     if (newest.version() == before.version()
         || (draft != null && draft.conflictWith(newest).isPresent())
         || !(canMoveWithoutRefresh() || tryToMoveSnapshot())) {
       return false;
     }
-    held.advance(newest);
+    moveTo(newest);
+    return true;
+  }
+
+  /// Like [#tryToMove], for a statement that cannot run under the present catalog. If the snapshot
+  /// of the rows cannot advance, it stays where [CatalogAdditions] allows that. A new table is then
+  /// empty, as in PostgreSQL.
+  private boolean tryToMoveForStatement() {
+    try {
+      return tryToMove() || tryToMoveKeepingSnapshot();
+    } catch (TransactionRetryException readsHaveChanged) {
+      // The transaction can still commit if it writes nothing.
+      if (tryToMoveKeepingSnapshot()) {
+        return true;
+      }
+      throw readsHaveChanged;
+    }
+  }
+
+  @Override
+  public boolean moveToFind(Predicate<CatalogSnapshot> failsAlike) {
+    CatalogSnapshot newest = newer();
+    if (newest == null || failsAlike.test(newest)) {
+      return false;
+    }
+    if (!tryToMoveForStatement()) {
+      throw new StaleCatalogException("the catalog was changed by another transaction");
+    }
+    return true;
+  }
+
+  private boolean tryToMoveKeepingSnapshot() {
+    CatalogSnapshot newest = newer();
+    if (newest == null
+        || (draft != null && draft.conflictWith(newest).isPresent())
+        || !new CatalogAdditions(committed(), newest, client.databaseId())
+            .fitSnapshotOf(kv.open())) {
+      return false;
+    }
+    moveTo(newest);
+    return true;
+  }
+
+  /// Returns the node's catalog if it is newer than the transaction's, and null if it is not or if
+  /// the transaction's view is frozen.
+  private @Nullable CatalogSnapshot newer() {
+    CatalogSnapshot newest = catalogStore.latest();
+    boolean isFrozen = inDdl || kv.readsPast() || kv.aside() != null || kv.isExported();
+    return isFrozen || newest.version() == committed().version() ? null : newest;
+  }
+
+  private void moveTo(CatalogSnapshot newest) {
+    CatalogSnapshot before = committed();
+    heldLease().advance(newest);
     if (draft != null) {
       draft.rebase(newest);
     }
@@ -203,7 +256,6 @@ public final class TransactionSchema implements CatalogView {
     }
     kv.endReadAhead();
     pinIfRepeatable();
-    return true;
   }
 
   void movedInStatement(CatalogSnapshot from) {
@@ -246,7 +298,7 @@ public final class TransactionSchema implements CatalogView {
       if (draft == null) {
         catalogStore.catchUp(kv.open());
       }
-      var _ = tryToMove();
+      var _ = tryToMove() || tryToMoveKeepingSnapshot();
       while (!tryDdl(statement)) {
         client.checkCancelled();
       }

@@ -10,6 +10,7 @@ import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockName;
+import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.execution.context.PartitionAccess;
 import io.massifdb.execution.flow.Flows;
 import io.massifdb.execution.operator.KnownValues;
@@ -46,7 +47,9 @@ import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -77,8 +80,23 @@ public final class SessionPlans {
   private boolean takesLocks = true;
   private PastMoments past = PastMoments.NONE;
 
-  /// The catalog objects that the planner has looked up. Set while it runs, and kept if it fails.
-  private @Nullable CatalogDependencies unfinished;
+  /// Set while the planner runs, and kept if it fails.
+  private @Nullable Planning unfinished;
+
+  /// @param lookups the catalog objects that the planner has looked up
+  /// @param planner plans the statement under a catalog, and records its lookups
+  private record Planning(
+      CatalogDependencies lookups,
+      BiFunction<CatalogSnapshot, CatalogDependencies, PlannedStatement> planner) {
+    boolean failsAlike(CatalogSnapshot other, SqlException error) {
+      try {
+        var _ = planner.apply(other, new CatalogDependencies());
+        return false;
+      } catch (SqlException e) {
+        return Objects.equals(e.getMessage(), error.getMessage());
+      }
+    }
+  }
 
   public SessionPlans(
       SessionContext session,
@@ -111,7 +129,7 @@ public final class SessionPlans {
   /// Runs the work of a read of the past, which may interrupt the planning of another statement and
   /// does not see its variables.
   public <T extends @Nullable Object> T aside(Supplier<T> work) {
-    CatalogDependencies interrupted = unfinished;
+    Planning interrupted = unfinished;
     try {
       return withVariables(Variables.NONE, work);
     } finally {
@@ -280,17 +298,17 @@ public final class SessionPlans {
   }
 
   /// Locks the tables that a failed planning looked up, and returns whether to plan again. A
-  /// running migration may be adding the missing column.
+  /// running migration may be adding the missing column, and a newer catalog may have the missing
+  /// table.
   private boolean isOutdated(SqlException error) {
-    CatalogDependencies lookedUp = unfinished;
-    return takesLocks
-        && lookedUp != null
-        && error.state().code().matches("(42|22)...")
-        && !locks.admit(
-            lookedUp.tables().stream()
-                .map(id -> LockName.object(id).in(LockMode.ACCESS_SHARE))
-                .toList(),
-            true);
+    Planning failed = unfinished;
+    if (!takesLocks || failed == null || !error.state().code().matches("(42|22|3F)...")) {
+      return false;
+    }
+    List<LockRequest> tables =
+        Each.map(failed.lookups.tables(), id -> LockName.object(id).in(LockMode.ACCESS_SHARE));
+    return catalogView.moveToFind(newer -> failed.failsAlike(newer, error))
+        || !locks.admit(tables, true);
   }
 
   /// Runs work without taking locks, for plans that are only inspected or that run later.
@@ -609,29 +627,32 @@ public final class SessionPlans {
       @Nullable StoredRows given,
       RunValues values) {
     CatalogDependencies dependencies = new CatalogDependencies();
-    unfinished = dependencies;
     Variables names =
         variables.equals(Variables.NONE) ? variables : new RecordedVariables(variables);
     long started = clock.monotonicNanos();
-    ScopedValue.CallableOp<PlannedStatement, RuntimeException> planning =
-        () ->
+    BiFunction<CatalogSnapshot, CatalogDependencies, PlannedStatement> planner =
+        (under, lookups) ->
             statementPlanner.plan(
                 parsed,
-                catalog,
+                under,
                 key.databaseId(),
-                key.searchPath(),
+                under.version() > catalog.version()
+                    ? session.searchPath().in(under)
+                    : key.searchPath(),
                 key.parameterTypes(),
                 key.settings(),
                 rightsOf(key.viewer()),
                 given,
                 names,
-                dependencies,
+                lookups,
                 values,
                 past);
+    unfinished = new Planning(dependencies, planner);
     PlannedStatement plan =
         clusterSettings.isActive(FormatFeature.newest())
-            ? planning.call()
-            : OlderNodes.during(clusterSettings::isActive, planning);
+            ? planner.apply(catalog, dependencies)
+            : OlderNodes.during(
+                clusterSettings::isActive, () -> planner.apply(catalog, dependencies));
     unfinished = null;
     if (names instanceof RecordedVariables recorded) {
       recorded.endRecording();

@@ -16,6 +16,7 @@ import io.massifdb.sqlengine.transaction.sequence.SessionSequences;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.List;
+import org.apache.calcite.sql.SqlIdentifier;
 
 /// Creates the [DdlContext] of DDL and commands: the user, and the catalog in which names resolve.
 public final class DdlContexts {
@@ -77,8 +78,19 @@ public final class DdlContexts {
     return of(catalogView.catalog());
   }
 
+  /// The rights must be checked in the catalog in which the statement will find its tables.
+  private void moveToFind(List<SqlIdentifier> tables) {
+    status.ensure();
+    tables.forEach(session.searchPath()::moveToFind);
+  }
+
   /// Throws 42501 unless the user may run the statement. The planner does not see such statements.
   public void authorize(Statement statement, AccessRule rule) {
+    if (statement instanceof Utility.LockTable lock) {
+      moveToFind(lock.tables());
+    } else if (statement instanceof Utility.CheckTable check) {
+      moveToFind(check.tables());
+    }
     Authorizer.check(
         rule,
         () -> {

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
@@ -139,10 +140,20 @@ public final class SearchPath {
     return temporarySchema;
   }
 
+  /// Moves the transaction to the newest catalog if only that has a relation of this name.
+  public void moveToFind(SqlIdentifier name) {
+    Predicate<CatalogSnapshot> lacksIt =
+        catalog -> CatalogNames.relation(name.names, catalog, databaseId, in(catalog)).isEmpty();
+    if (lacksIt.test(catalogView.catalog())) {
+      var _ = catalogView.moveToFind(lacksIt);
+    }
+  }
+
   /// The table or view that a name means.
   ///
   /// @throws SqlException 42P01 when there is none, 42809 when it is something else
   public TableDescriptor table(SqlIdentifier name) {
+    moveToFind(name);
     order().requireUsage(name.names, user.rights());
     Relation relation =
         order()

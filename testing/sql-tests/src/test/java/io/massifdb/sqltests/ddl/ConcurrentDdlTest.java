@@ -351,12 +351,12 @@ class ConcurrentDdlTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"REPEATABLE READ", "SERIALIZABLE"})
-  void aSnapshotDoesNotSeeATableWithoutItsRows(String level) throws SQLException {
+  @CsvSource({"REPEATABLE READ, 0", "SERIALIZABLE, 1"})
+  void aNewTableHasItsRowsOnlyIfTheSnapshotAdvances(String level, String rows) throws SQLException {
     sql(one, "CREATE TABLE used#(i int); BEGIN ISOLATION LEVEL " + level + "; TABLE used#");
     try {
       sql(two, "CREATE TABLE made# AS SELECT 1 AS a");
-      assertFails(() -> sql(one, "TABLE made#"), "42P01");
+      assertThat(ask(one, "SELECT count(*) FROM made#")).containsExactly(rows);
     } finally {
       sql(one, "ROLLBACK");
     }

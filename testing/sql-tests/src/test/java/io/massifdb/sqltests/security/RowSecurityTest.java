@@ -83,12 +83,10 @@ class RowSecurityTest {
   void theKeyOfAConflictIsHidden() throws SQLException {
     try (Connection owner = CLUSTER.connect(0);
         Connection ann = CLUSTER.connect(0, "ann", "massif")) {
+      // A row that stays hidden is no conflict, so this one becomes hidden after the read.
+      run(owner, "UPDATE doc SET who = 'ann' WHERE k = 'secret'");
       run(ann, "SET speculative_locks = off", "BEGIN", "SELECT * FROM doc");
-      run(
-          owner,
-          "UPDATE doc SET n = n - 1 WHERE k = 'secret'",
-          "SELECT * FROM doc",
-          "UPDATE doc SET n = n + 1 WHERE k = 'secret'");
+      run(owner, "UPDATE doc SET who = 'bob' WHERE k = 'secret'", "SELECT * FROM doc");
       run(ann, "INSERT INTO doc VALUES ('new', 'ann')");
       assertThatThrownBy(() -> run(ann, "COMMIT"))
           .hasFieldOrPropertyWithValue("SQLState", "40001")
