@@ -1,17 +1,20 @@
 package io.massifdb.planner.access;
 
 import io.massifdb.catalog.layout.IndexLayout;
+import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.index.TableRead;
 import io.massifdb.planner.plan.ColumnSpan;
 import io.massifdb.planner.plan.SpanTemplate;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 
 /// The first key columns of an index for which a read has values. It ranks the indexes of a table
 /// without statistics.
@@ -23,16 +26,16 @@ import java.util.function.IntPredicate;
 ///
 /// @param columns the ordinals of the columns that have values
 /// @param selective those of them that may have many different values
-/// @param open whether the index has further columns, which the read does not narrow
+/// @param prefix whether they only begin a wider key, whose next column the read does not narrow
 public record FixedKey(
-    IndexLayout index, Set<Integer> columns, Set<Integer> selective, boolean open) {
+    IndexLayout index, Set<Integer> columns, Set<Integer> selective, boolean prefix) {
 
   /// For a lookup that has a value for each of the first `keys` columns.
   public static FixedKey of(TableRead read, IndexLayout index, int keys) {
     return of(read, index, keys, _ -> true, /* bounded= */ false);
   }
 
-  static FixedKey of(TableRead read, IndexLayout index, SpanTemplate spans) {
+  public static FixedKey of(TableRead read, IndexLayout index, SpanTemplate spans) {
     int keys = 0;
     while (hasValues(spans, keys)) {
       keys++;
@@ -74,7 +77,18 @@ public record FixedKey(
     List<Integer> rest = ordinals.subList(keys, ordinals.size());
     boolean whole =
         index.unique() ? rest.isEmpty() : read.table().primary().keyOrdinals().containsAll(rest);
-    return new FixedKey(index, columns, selective, !whole && !bounded);
+    boolean prefix = !whole || (!index.unique() && beginUniqueKey(read.table(), columns));
+    return new FixedKey(index, columns, selective, prefix && !bounded);
+  }
+
+  /// An index on the tenant alone finds the same rows as the prefix of `UNIQUE (tenant, login)`.
+  private static boolean beginUniqueKey(TableLayout table, Set<Integer> columns) {
+    Predicate<IndexLayout> isBegun =
+        it ->
+            it.unique()
+                && it.keyOrdinals().size() > columns.size()
+                && columns.containsAll(it.keyOrdinals().subList(0, columns.size()));
+    return isBegun.test(table.primary()) || Each.any(table.secondaries(), isBegun);
   }
 
   /// Returns the paths without those that give way to another, in their order. At least one stays.
@@ -83,35 +97,24 @@ public record FixedKey(
     if (paths.size() < 2) {
       return paths;
     }
-    List<FixedKey> guessed =
-        paths.stream()
-            .map(keyOf)
-            .filter(it -> !it.columns.isEmpty() && !it.isAnalyzed(estimator))
-            .toList();
-    if (guessed.size() < 2) {
-      return paths;
+    List<FixedKey> keys = Each.map(paths, keyOf);
+    List<T> kept = new ArrayList<>(paths.size());
+    for (int i = 0; i < paths.size(); i++) {
+      FixedKey key = keys.get(i);
+      if (!Each.any(keys, other -> key.givesWayTo(other, estimator))) {
+        kept.add(paths.get(i));
+      }
     }
-    List<FixedKey> beaten =
-        Each.filter(guessed, key -> Each.any(guessed, other -> key.givesWayTo(other, guessed)));
-    return Each.filter(paths, path -> !beaten.contains(keyOf.apply(path)));
+    return kept;
   }
 
-  private boolean isAnalyzed(CardinalityEstimator estimator) {
-    return estimator.keyColumn(index, 0) != null;
-  }
-
-  private boolean givesWayTo(FixedKey other, List<FixedKey> all) {
-    return isPrefix(all)
+  public boolean givesWayTo(FixedKey other, CardinalityEstimator estimator) {
+    return prefix
+        && !columns.isEmpty()
         && index.condition() < 0
         && !columns.containsAll(other.selective)
-        && (!other.isPrefix(all) || other.columns.containsAll(columns));
-  }
-
-  /// An index on the tenant alone finds the same rows as the prefix of `UNIQUE (tenant, login)`.
-  private boolean isPrefix(List<FixedKey> all) {
-    return open
-        || (!index.unique()
-            && Each.any(
-                all, it -> it.open && it.index.unique() && it.columns.containsAll(columns)));
+        && (!other.prefix || other.columns.containsAll(columns))
+        && estimator.keyColumn(index, 0) == null
+        && estimator.keyColumn(other.index, 0) == null;
   }
 }

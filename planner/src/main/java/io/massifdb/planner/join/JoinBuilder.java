@@ -493,6 +493,6 @@ public final class JoinBuilder {
   private boolean isWorthwhile(Piece left, Piece right, double rows, LookupPaths.Path path) {
     double lookups = JoinCosts.REQUEST + left.rows() * path.cost();
     return !settings.allows(Technique.HASH_JOIN)
-        || lookups < right.scanCost() + JoinCosts.hash(left.rows(), right.rows(), rows);
+        || lookups < paths.wholeCost(right, path) + JoinCosts.hash(left.rows(), right.rows(), rows);
   }
 }

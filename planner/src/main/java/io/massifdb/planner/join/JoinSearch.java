@@ -2,6 +2,7 @@ package io.massifdb.planner.join;
 
 import io.massifdb.planner.cost.JoinCosts;
 import io.massifdb.planner.piece.LookupTarget;
+import io.massifdb.planner.piece.Piece;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -51,7 +52,7 @@ final class JoinSearch {
     for (int set = 1; set < costs.length; set++) {
       rows[set] = graph.rows(set);
       if (Integer.bitCount(set) == 1) {
-        costs[set] = graph.piece(Integer.numberOfTrailingZeros(set)).scanCost();
+        costs[set] = wholeCost(Integer.numberOfTrailingZeros(set), (costs.length - 1) ^ set);
         continue;
       }
       costs[set] = Double.POSITIVE_INFINITY;
@@ -64,6 +65,14 @@ final class JoinSearch {
         }
       }
     }
+  }
+
+  private double wholeCost(int relation, int others) {
+    Piece piece = graph.piece(relation);
+    LookupTarget target = piece.lookup();
+    return paths == null || target == null
+        ? piece.scanCost()
+        : paths.wholeCost(piece, paths.cheapest(target, graph.given(relation, others)::contains));
   }
 
   private void consider(int set, int left, int right) {

@@ -16,6 +16,8 @@ import io.massifdb.planner.cost.JoinCosts;
 import io.massifdb.planner.index.IndexExpressions;
 import io.massifdb.planner.index.TableRead;
 import io.massifdb.planner.piece.LookupTarget;
+import io.massifdb.planner.piece.Piece;
+import io.massifdb.planner.plan.PhysicalPlan;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -68,6 +70,26 @@ public final class LookupPaths {
         : Collections.min(
             FixedKey.preferred(paths, it -> FixedKey.of(read, it.index(), it.keys()), estimator),
             Comparator.comparingDouble(Path::cost));
+  }
+
+  /// Returns the cost of reading a piece whole instead of looking its rows up. If it is read by a
+  /// prefix that gives way to the lookups' key ([FixedKey]), that counts like a scan of the table.
+  ///
+  /// @param lookups null if there is no way to look its rows up
+  double wholeCost(Piece piece, @Nullable Path lookups) {
+    LookupTarget target = piece.lookup();
+    PhysicalPlan first = piece.plan();
+    while (!first.children().isEmpty()) {
+      first = first.children().getFirst();
+    }
+    boolean givesWay =
+        target != null
+            && lookups != null
+            && first instanceof PhysicalPlan.IndexScan scan
+            && scan.index().tableId() == lookups.index().tableId()
+            && FixedKey.of(target.read(), scan.index(), scan.spans())
+                .givesWayTo(FixedKey.of(target.read(), lookups.index(), lookups.keys()), estimator);
+    return piece.scanCost() + (givesWay ? JoinCosts.CONFLICT_COST : 0);
   }
 
   /// Whether `side` is this column of the table, and a value of type `value` has the column's key
