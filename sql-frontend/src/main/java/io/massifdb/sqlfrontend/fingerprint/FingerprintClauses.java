@@ -312,7 +312,7 @@ final class FingerprintClauses {
         Literal number = number(i);
         yield number == null ? null : new Taken(i, i, number);
       }
-      case PLAIN_STRING -> string(i);
+      case PLAIN_STRING, SPECIAL_STRING -> string(i);
       default -> null;
     };
   }
@@ -371,7 +371,7 @@ final class FingerprintClauses {
     if (typed != null) {
       typedEnd = typed.end();
     }
-    String text = sql.substring(tokens.starts[i] + 1, tokens.ends[i] - 1).replace("''", "'");
+    String text = tokens.contents(i);
     return new Taken(
         typed != null && typed.prefixed() ? typed.first() : i, i, new Literal(Kind.STRING, text));
   }

@@ -1,9 +1,13 @@
 package io.massifdb.sqlfrontend.fingerprint;
 
+import io.massifdb.expression.SqlException;
 import io.massifdb.sqlfrontend.lexer.Lexer;
 import io.massifdb.sqlfrontend.lexer.SqlScanner;
 import io.massifdb.sqlfrontend.lexer.SqlScanner.Kind;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// the tokens, one over the tokens decides, clause by clause, which literals may become parameters.
 ///
 /// It understands only what it must, and gives up (null) whenever it is not sure: several
-/// statements, parameters of the client, dollar quotes, escape strings, anything that {@link Lexer}
+/// statements, parameters of the client, dollar quotes, Unicode strings, anything that {@link Lexer}
 /// would refuse. Then the statement takes the ordinary way, which is always right.
 ///
 /// ```
@@ -68,11 +72,12 @@ public final class FingerprintLexer {
             case QUOTED_NAME ->
                 sql.charAt(start) == '"' && end > start + 2 && !mayBeCut(sql, start + 1, end - 1);
             case PLAIN_STRING -> ++literals <= LITERALS_MAX && !tokens.endsInWordAt(start);
+            case SPECIAL_STRING -> ++literals <= LITERALS_MAX && tokens.unescape(start, end);
             case INTEGER, DECIMAL ->
                 ++literals <= LITERALS_MAX && !tokens.endsInWordAt(start) && !hasJunk(sql, scanner);
             case OPERATOR -> true;
             case PUNCTUATION -> sql.charAt(start) != ':' || sql.startsWith("::", start);
-            case SPECIAL_STRING, DOLLAR_STRING, PARAMETER, COMMENT, OTHER, END -> false;
+            case DOLLAR_STRING, PARAMETER, COMMENT, OTHER, END -> false;
           };
       if (!understood || !scanner.isClosed()) {
         return null;
@@ -101,6 +106,10 @@ public final class FingerprintLexer {
   /// The tokens of a statement as parallel arrays: no object for each.
   static final class TokenList {
     private final String sql;
+
+    /// The contents of the escape strings, by token.
+    private final Map<Integer, String> unescaped = new HashMap<>();
+
     int count;
     Kind[] kinds = new Kind[48];
     int[] starts = new int[48];
@@ -113,6 +122,27 @@ public final class FingerprintLexer {
 
     String text(int token) {
       return sql.substring(starts[token], ends[token]);
+    }
+
+    /// Notes the contents of the next token, if it is a valid `E'…'`. psycopg2 sends every text with
+    /// a backslash so.
+    boolean unescape(int start, int end) {
+      if (!sql.regionMatches(true, start, "e'", 0, 2) || endsInWordAt(start)) {
+        return false;
+      }
+      try {
+        unescaped.put(count, Lexer.tokens(sql.substring(start, end)).tokens().getFirst().value);
+        return true;
+      } catch (SqlException _) {
+        return false;
+      }
+    }
+
+    /// The contents of a string.
+    String contents(int token) {
+      return kinds[token] == Kind.SPECIAL_STRING
+          ? Objects.requireNonNull(unescaped.get(token))
+          : sql.substring(starts[token] + 1, ends[token] - 1).replace("''", "'");
     }
 
     /// Whether there is such a token, and it is this operator or punctuation.

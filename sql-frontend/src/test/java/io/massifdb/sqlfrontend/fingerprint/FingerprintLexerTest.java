@@ -25,6 +25,7 @@ class FingerprintLexerTest {
         "select a from t where x = 1.50|select a from t where x = $1|NUMERIC 1.50",
         "select a from t where x = .5e3|select a from t where x = $1|NUMERIC .5e3",
         "select a from t where n = 'it''s'|select a from t where n = $1|STRING it's",
+        "select a from t where n = E'a\\\\b\\''|select a from t where n = $1|STRING a\\b'",
         "select a from t where id in (1, 2)|select a from t where id in ($1, $2)|INT4 1, INT4 2",
         "select a from t where n between 'a' and 'b'|select a from t where n between $1 and"
             + " $2|STRING a, STRING b",
@@ -124,7 +125,8 @@ class FingerprintLexerTest {
         "set x = 5",
         "select a from t",
         "with x as (select 1) select * from x where a = 1",
-        "select E'a' from t where id = 1",
+        "select E'\\xff' from t where id = 1",
+        "select B'1' from t where id = 1",
         "select U&'a' from t where id = 1",
         "select $$a$$ from t where id = 1",
         "select a from t where n = 'x'\n'y'",

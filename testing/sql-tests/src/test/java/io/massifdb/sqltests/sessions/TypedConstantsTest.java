@@ -29,6 +29,8 @@ class TypedConstantsTest {
       UPDATE visit SET tag = 'a0eebc999c0b4ef8bb6d6bb9bd380a1#'::uuid WHERE id = # RETURNING tag
       UPDATE visit SET doc = doc || '{"k#": "it''s"}'::jsonb WHERE id = 1 RETURNING doc
       UPDATE visit SET raw = '\\x0#ff'::bytea, list = '{#,2}'::int[] WHERE id = # RETURNING *
+      UPDATE visit SET doc = E'{"k": "a\\\\n\\x6#"}'::jsonb WHERE id = 2 RETURNING doc
+      UPDATE visit SET code = E'\\x#f' WHERE id = 2 RETURNING code
       UPDATE visit SET mood = 'm#'::mood WHERE id = # RETURNING mood
       UPDATE visit SET n = '#'::small WHERE id = 1 RETURNING n
       UPDATE visit SET n = CASE WHEN id < 0 THEN '#'::small ELSE 0 END WHERE id = 1 RETURNING n
@@ -64,6 +66,7 @@ class TypedConstantsTest {
       SELECT '10:0#'::timetz, TIME '10:0#', TIMESTAMP WITH TIME ZONE '2020-01-0# 10:00'
       SELECT '{"a":  #}'::json, '$.a[#]'::jsonpath, 'a:# b'::tsvector, '<a#/>'::xml
       SELECT '#'::nothing, #
+      SELECT '{#}'::anyarray, #
       """
           .lines()
           .toList();
@@ -155,6 +158,7 @@ class TypedConstantsTest {
               "day = CAST('2020-01-0#' AS date)",
               "tag = 'a0eebc999c0b4ef8bb6d6bb9bd380a1#'::uuid",
               "doc = '{\"a\": #}'::jsonb",
+              "code = E'a\\\\#'",
               "raw = '\\x0#'::bytea",
               "list = '{#}'::int[]",
               "list = ARRAY[#, 1]",
