@@ -76,7 +76,7 @@ public final class CatalogTypes {
     }
     CatalogExtensions extensions = new CatalogExtensions(catalog, databaseId);
     SqlType added = builtIn(name.parts(), extensions);
-    if (added != null) {
+    if (added != null && !added.kind().isPolymorphic()) {
       extensions.home(Extension.of(added)).ifPresent(usage);
       return added.withPrecision(type.precision());
     }
