@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 /// the tokens, one over the tokens decides, clause by clause, which literals may become parameters.
 ///
 /// It understands only what it must, and gives up (null) whenever it is not sure: several
-/// statements, parameters of the client, dollar quotes, Unicode strings, anything that {@link Lexer}
-/// would refuse. Then the statement takes the ordinary way, which is always right.
+/// statements, parameters of the client, dollar quotes, Unicode strings, anything that {@link
+/// Lexer} would refuse. Then the statement takes the ordinary way, which is always right.
 ///
 /// ```
 /// clause                          numbers   strings in quotes
@@ -124,8 +124,8 @@ public final class FingerprintLexer {
       return sql.substring(starts[token], ends[token]);
     }
 
-    /// Notes the contents of the next token, if it is a valid `E'…'`. psycopg2 sends every text with
-    /// a backslash so.
+    /// Notes the contents of the next token, if it is a valid `E'…'`. psycopg2 sends every text
+    /// with a backslash so.
     boolean unescape(int start, int end) {
       if (!sql.regionMatches(true, start, "e'", 0, 2) || endsInWordAt(start)) {
         return false;

@@ -29,7 +29,9 @@ class AutomaticAnalysisTest {
     s.play(() -> {
       for (String table : List.of("by_one", "by_all")) {
         s.a.run(
-            "CREATE TABLE " + table + " (realm int, id int, mail text, PRIMARY KEY (realm, id))",
+            "CREATE TABLE "
+                + table
+                + " (realm int, id int, mail text, note text, PRIMARY KEY (realm, id))",
             "CREATE INDEX " + table + "_mail ON " + table + " (mail)");
       }
       s.b.run("PREPARE find AS SELECT * FROM by_one WHERE realm = $1 AND mail = $2");

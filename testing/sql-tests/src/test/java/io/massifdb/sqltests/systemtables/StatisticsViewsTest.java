@@ -454,12 +454,13 @@ class StatisticsViewsTest {
 
   @Test
   void anAnalysisIsSeenOnAllNodesAtOnce() throws SQLException {
-    run(
-        two,
-        "CREATE TABLE a (id int PRIMARY KEY, kind text, long text)",
+    String insert =
         "INSERT INTO a SELECT g, CASE WHEN g <= 100 THEN 'x' WHEN g <= 150 THEN 'y' END,"
-            + " repeat('z', 99) FROM generate_series(1, 200) g");
-    assertThat(table("a", "n_mod_since_analyze, last_analyze")).isEqualTo("200|null");
+            + " repeat('z', 99) FROM generate_series(%d, %d) g";
+    run(two, "CREATE TABLE a (id int PRIMARY KEY, kind text, long text)", insert.formatted(1, 50));
+    // With more rows, an analysis in the background could reset the count.
+    assertThat(table("a", "n_mod_since_analyze, last_analyze")).isEqualTo("50|null");
+    run(two, insert.formatted(51, 200));
     run(one, "ANALYZE a");
     assertThat(
             table(
