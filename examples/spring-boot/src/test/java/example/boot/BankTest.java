@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -42,9 +43,13 @@ class BankTest {
   }
 
   @Test
-  void theDriverReplaysATransferAfterAConflict() {
-    db.failNextCommits(2);
-    bank.transfer(ann, bob, 10);
+  void theDriverReplaysATransferThatLosesItsNode(
+      @Autowired TransactionTemplate transaction, @Autowired JdbcTemplate jdbc) {
+    transaction.executeWithoutResult(status -> {
+      jdbc.update("UPDATE account SET balance = balance - 10 WHERE id = ?", ann);
+      db.kill(jdbc.execute((ConnectionCallback<Integer>) db::nodeOf));
+      jdbc.update("UPDATE account SET balance = balance + 10 WHERE id = ?", bob);
+    });
     assertThat(bank.balance(ann)).isEqualTo(90);
     assertThat(bank.balance(bob)).isEqualTo(110);
   }

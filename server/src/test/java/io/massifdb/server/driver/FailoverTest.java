@@ -202,10 +202,12 @@ class FailoverTest {
         Connection rival = DriverManager.getConnection(nodes.pinned(1))) {
       c.setAutoCommit(false);
       Sql.run(c, "update t set b = 'lost' where a = 1");
+      Sql.run(c, "select from t where a = 1 for update"); // rules out the replay of this one
       terminate();
       assertThatThrownBy(c::commit).isInstanceOf(SQLException.class);
       ask(c, "select b is null from t where a = 2");
       Sql.run(rival, "update t set b = b || '*' where a = 2");
+      terminate();
       Sql.run(c, "update t set b = b || '+' where a = 2");
       c.commit();
       assertThat(ask(c, "select string_agg(b, ',' order by a) from t where a <= 2"))

@@ -85,7 +85,12 @@ class RowSecurityTest {
         Connection ann = CLUSTER.connect(0, "ann", "massif")) {
       // A row that stays hidden is no conflict, so this one becomes hidden after the read.
       run(owner, "UPDATE doc SET who = 'ann' WHERE k = 'secret'");
-      run(ann, "SET speculative_locks = off", "BEGIN", "SELECT * FROM doc");
+      run(
+          ann,
+          "SET speculative_locks = off",
+          "SET repeat_transactions = off",
+          "BEGIN",
+          "SELECT * FROM doc");
       run(owner, "UPDATE doc SET who = 'bob' WHERE k = 'secret'", "SELECT * FROM doc");
       run(ann, "INSERT INTO doc VALUES ('new', 'ann')");
       assertThatThrownBy(() -> run(ann, "COMMIT"))

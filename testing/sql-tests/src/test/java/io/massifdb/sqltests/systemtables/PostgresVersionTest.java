@@ -121,7 +121,11 @@ class PostgresVersionTest {
       assertFails(admin, MOVE_UP, "55000", "quote_ident", "table public.names");
       run(admin, "DROP TABLE names");
 
-      run(late, "BEGIN", "CREATE VIEW writer AS SELECT * FROM pg_stat_bgwriter");
+      run(
+          late,
+          "SET repeat_transactions = off",
+          "BEGIN",
+          "CREATE VIEW writer AS SELECT * FROM pg_stat_bgwriter");
       run(admin, MOVE_UP);
       assertFails(late, "COMMIT", "40001", "version of PostgreSQL");
       assertThat(

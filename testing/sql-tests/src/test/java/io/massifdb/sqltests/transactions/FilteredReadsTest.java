@@ -67,8 +67,8 @@ class FilteredReadsTest {
   }
 
   /// Returns [#COMMITS] or the SQLSTATE. The reader's row of `witness` is read after the change, so
-  /// its write goes above the change. No repeat of the transaction may hide the conflict, which the
-  /// session's lock rules out.
+  /// its write goes above the change. No repeat of the transaction may hide the conflict, so
+  /// repeats are off.
   private String outcomeAfter(String... changes) throws SQLException {
     run(writer, changes);
     var _ = rows(writer, "SELECT n FROM witness WHERE id = 1");
@@ -81,7 +81,7 @@ class FilteredReadsTest {
   }
 
   private void begin(String level) throws SQLException {
-    run(reader, "BEGIN ISOLATION LEVEL " + level, "SELECT pg_advisory_lock_shared(1)");
+    run(reader, "BEGIN ISOLATION LEVEL " + level, "SET LOCAL repeat_transactions = off");
   }
 
   @ParameterizedTest

@@ -102,7 +102,7 @@ class SharedSnapshotTest {
 
   @Test
   void aCatalogOlderThanTheSnapshotIsNotExported() throws SQLException {
-    run(exporter, BEGIN, "SELECT 1");
+    run(exporter, BEGIN, "SELECT count(*) FROM pg_namespace");
     run(other, "CREATE SCHEMA meanwhile");
     assertRefused(exporter, "SELECT pg_export_snapshot()", "40001");
     // SET ROLE leases the catalog too, but leaves the next query free to be run again.
