@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Loads applications into MassifDB and into PostgreSQL 15, restores MassifDB's dump into PostgreSQL, and
 # compares PostgreSQL's dumps of the original and of that copy. It fails if MassifDB gives an error
-# that PostgreSQL does not, other than for rules and inheritance, or if the dump does not restore.
+# that PostgreSQL does not, other than for rules, or if the dump does not restore.
 #
 #   applications.sh FOLDER [NAME...]
 #
@@ -37,13 +37,11 @@ for name; do
   [ ! -f "$name.data" ] || files+=("$name.data")
   load postgresql "$name" "${files[@]}" >"$work/$name.expected"
   load massifdb "$name" "${files[@]}" | { grep -vxFf "$work/$name.expected" || true; } >"$work/$name.errors"
-  # What names a table that inherits fails with it.
-  heirs=$(grep -zoP '(?<=CREATE TABLE )\S+(?=[^;]*\bINHERITS\b)' "$name.sql" | tr '\0' '|' || true)
-  unexpected=$(grep -cvE "${heirs}CREATE RULE|INHERITS" "$work/$name.errors" || true)
+  unexpected=$(grep -cv "CREATE RULE" "$work/$name.errors" || true)
   pg_dump -p "${ports[massifdb]}" "$name" >"$work/$name.dump" || unexpected=$((unexpected + 1))
   load postgresql "${name}_copy" "$work/$name.dump" >"$work/$name.restore"
   diff <(dump "$name") <(dump "${name}_copy") >"$work/$name.diff" || true
-  printf '%-20s errors: %d (and %d of rules and inheritance), errors of the restore: %d, lines that differ: %d\n' \
+  printf '%-20s errors: %d (and %d of rules), errors of the restore: %d, lines that differ: %d\n' \
     "$name" "$unexpected" $(($(wc -l <"$work/$name.errors") - unexpected)) "$(wc -l <"$work/$name.restore")" \
     "$(grep -c '^[<>]' "$work/$name.diff" || true)"
   [ "$unexpected" = 0 ] && [ ! -s "$work/$name.restore" ] || status=1

@@ -11,6 +11,12 @@ public final class Names {
     return "\"" + identifier.replace("\"", "\"\"") + "\"";
   }
 
+  /// Names the rows that belong to the table, which are those of its partitions but not of its
+  /// heirs.
+  public static String ownRows(TableDescriptor table, CatalogSnapshot catalog) {
+    return table.only() + qualified(table, catalog);
+  }
+
   public static String qualified(TableDescriptor table, CatalogSnapshot catalog) {
     String schema = catalog.schema(table.schemaId()).orElseThrow().name();
     return quoted(schema) + "." + quoted(table.name());

@@ -149,6 +149,7 @@ public final class Backups {
     BackupScope scope = spec.scope();
     if (scope.kind() != BackupScope.Kind.TABLES
         || (!scope.hasPartitionedTable(now)
+            && !scope.hasParentTable(now)
             && Each.all(scope.ids(), id -> find(now, id) != null))) {
       return spec;
     }

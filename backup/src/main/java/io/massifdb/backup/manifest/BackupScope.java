@@ -48,19 +48,16 @@ public record BackupScope(Kind kind, List<Long> ids) {
     };
   }
 
-  /// Adds all tables that are partitions of the scope's tables, at any depth, in any of the
-  /// descriptor versions.
+  /// Adds all tables that are partitions or heirs of the scope's tables, at any depth, in any of
+  /// the descriptor versions.
   public BackupScope withPartitions(Collection<? extends Descriptor> versions) {
     if (kind != Kind.TABLES) {
       return this;
     }
     Map<Long, List<Long>> children = new HashMap<>();
     for (Descriptor version : versions) {
-      if (version instanceof TableDescriptor table && table.isPartition()) {
-        children
-            .computeIfAbsent(table.partitioning().parentId(), _ -> new ArrayList<>())
-            .add(table.id());
-      }
+      parentIds(version)
+          .forEach(id -> children.computeIfAbsent(id, _ -> new ArrayList<>()).add(version.id()));
     }
     List<Long> all = new ArrayList<>(ids);
     for (int i = 0; i < all.size(); i++) {
@@ -69,15 +66,30 @@ public record BackupScope(Kind kind, List<Long> ids) {
     return new BackupScope(kind, all);
   }
 
+  /// Whether the scope lists a table that has children.
+  public boolean hasParentTable(CatalogSnapshot catalog) {
+    return Each.any(
+        ids, id -> catalog.table(id).filter(it -> it.inheritance().hasChildren()).isPresent());
+  }
+
   /// Whether the scope lists a partitioned table, to which any other table may be attached later.
   public boolean hasPartitionedTable(CatalogSnapshot catalog) {
     return Each.any(
         ids, id -> catalog.table(id).filter(TableDescriptor::isPartitioned).isPresent());
   }
 
-  /// Whether the object is a partition of a table in the scope.
+  /// Whether the object is a partition or a child of a table in the scope.
   public boolean holdsParentOf(Descriptor descriptor) {
-    return descriptor instanceof TableDescriptor table && has(table.partitioning().parentId());
+    return Each.any(parentIds(descriptor), this::has);
+  }
+
+  private static List<Long> parentIds(Descriptor descriptor) {
+    if (!(descriptor instanceof TableDescriptor table)) {
+      return List.of();
+    }
+    return table.isPartition()
+        ? List.of(table.partitioning().parentId())
+        : table.inheritance().parentIds();
   }
 
   private boolean has(long id) {

@@ -15,6 +15,7 @@ import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.InheritanceTree;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.cluster.job.JobKind;
 import io.massifdb.cluster.job.JobProgress;
@@ -50,6 +51,8 @@ final class TableRestore {
 
   /// Dropped partitions whose parents still exist.
   private final List<Orphan> orphans = new ArrayList<>();
+
+  private final List<FormerChild> formerChildren = new ArrayList<>();
 
   TableRestore(
       AttendedJob job, JobStatement.Restore statement, HistorySource source, PastCatalog past) {
@@ -137,6 +140,7 @@ final class TableRestore {
       SessionPublishing session, Selection selection, IdMap ids, Runnable cancelled) {
     JobTransaction transaction = job.transaction();
     orphans.forEach(it -> it.attach(transaction, statement, ids));
+    formerChildren.forEach(it -> it.attach(transaction, statement, ids));
     ReturningKeys keys = new ReturningKeys(transaction, statement, selection, ids, source.then());
     if (selection.request().isInPlace()) {
       keys.run();
@@ -217,6 +221,26 @@ final class TableRestore {
                   .isPresent())
           .ifPresent(it -> orphans.add(new Orphan(it, catalog)));
     }
+    for (long id : inPlace ? copied : Set.<Long>of()) {
+      catalog.table(id).ifPresent(this::addFormerChildren);
+    }
+  }
+
+  /// Notes the table and those of its heirs that had a parent which still exists.
+  private void addFormerChildren(TableDescriptor table) {
+    List<TableDescriptor> tree = InheritanceTree.subtree(past.catalog(), table);
+    for (TableDescriptor each : tree) {
+      List<TableDescriptor> parents =
+          Each.filter(
+              InheritanceTree.parents(past.catalog(), each),
+              it ->
+                  !tree.contains(it)
+                      && it.databaseId() == job.session().databaseId()
+                      && source.today().table(it.id()).isPresent());
+      if (!parents.isEmpty() && !Each.any(formerChildren, it -> it.old().id() == each.id())) {
+        formerChildren.add(new FormerChild(each, parents));
+      }
+    }
   }
 
   private static SqlException intact(String message) {
@@ -228,7 +252,8 @@ final class TableRestore {
     copied.add(relation.id());
   }
 
-  /// Notes what was dropped or truncated of a relation and its partitions. False if nothing was.
+  /// Notes what was dropped or truncated of a relation and its partitions or heirs. False if
+  /// nothing was.
   private boolean addLosses(Relation relation) {
     if (source.today().relation(relation.id()).isEmpty() && !isRetiredSequence(relation)) {
       copy(relation);
@@ -252,6 +277,9 @@ final class TableRestore {
     for (TableDescriptor partition : PartitionTree.children(past.catalog(), table)) {
       any |= addLosses(partition);
     }
+    for (TableDescriptor child : InheritanceTree.children(past.catalog(), table)) {
+      any |= addLosses(child);
+    }
     return any;
   }
 
@@ -272,6 +300,9 @@ final class TableRestore {
     CatalogSnapshot catalog = past.catalog();
     for (Orphan orphan : orphans) {
       catalog = orphan.detachedIn(catalog, source.today());
+    }
+    for (FormerChild child : formerChildren) {
+      catalog = child.detachedIn(catalog);
     }
     for (DatabaseDescriptor database : past.catalog().databases()) {
       catalog =

@@ -23,6 +23,7 @@ public final class DescriptorIdCodec {
               id oid database_id schema_id object_id role_id grantor_id owner_id owner_table_id
               function_id owned_sequence_id referenced_table_id table_id parent_id leaves_id
               parent_oid publication_id base_domain_id source target later_key_ids
+              parent_ids child_ids
               """));
 
   private DescriptorIdCodec() {}

@@ -515,6 +515,12 @@ public record TableDescriptor(
     return inheritance().hasChildren() && column(Partitioning.TABLE_OID).isPresent();
   }
 
+  /// What must precede the table's name in SQL that is not meant for its heirs. It is said even
+  /// while there are none, because the text may outlive this descriptor.
+  public String only() {
+    return kind == Kind.TABLE && !isPartitioned() ? "ONLY " : "";
+  }
+
   /// Whether a statement finds the rows in several tables, which are called its leaves.
   public boolean hasLeaves() {
     return isPartitioned() || spansHeirs();

@@ -110,6 +110,10 @@ public record Trigger(
   /// @param referencedTableId the table of the FROM clause; 0 for none
   public record Constraint(ForeignKey.Timing timing, long referencedTableId) {}
 
+  public boolean hasTransitionTables() {
+    return !oldTable.isEmpty() || !newTable.isEmpty();
+  }
+
   public Trigger {
     events = Collections.unmodifiableSet(EnumSet.copyOf(events));
     columnIds = List.copyOf(columnIds);

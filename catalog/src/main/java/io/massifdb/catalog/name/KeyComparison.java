@@ -96,7 +96,7 @@ public record KeyComparison(SqlType child, SqlType parent) {
         key,
         child,
         row,
-        Quoting.identifier(schema) + "." + Quoting.identifier(parent.name()),
+        parent.only() + Quoting.identifier(schema) + "." + Quoting.identifier(parent.name()),
         catalog);
   }
 

@@ -69,9 +69,19 @@ public final class PartitionTree {
     return found;
   }
 
-  /// The tables that store its rows: itself, unless it is partitioned.
+  /// The table, then its partitions or its heirs: all that its name can stand for in a statement.
+  public static List<TableDescriptor> withDescendants(
+      CatalogSnapshot catalog, TableDescriptor table) {
+    return table.isPartitioned()
+        ? subtree(catalog, table)
+        : InheritanceTree.subtree(catalog, table);
+  }
+
+  /// The tables that store its rows: itself, unless it is partitioned or a [SpanningTable].
   public static List<TableDescriptor> leaves(CatalogSnapshot catalog, TableDescriptor table) {
-    return Each.filter(subtree(catalog, table), it -> !it.isPartitioned());
+    return table.spansHeirs()
+        ? InheritanceTree.subtree(catalog, catalog.table(table.id()).orElseThrow())
+        : Each.filter(subtree(catalog, table), it -> !it.isPartitioned());
   }
 
   /// Whether `tableoid` tells the leaf of each row. A column of that name hides it.
@@ -84,7 +94,7 @@ public final class PartitionTree {
   public static List<Integer> identity(TableDescriptor table, List<TableDescriptor> leaves) {
     Set<String> names = new TreeSet<>(Set.of(Partitioning.TABLE_OID, Partitioning.ROW_ID));
     for (TableDescriptor leaf : leaves) {
-      names.addAll(keyNames(leaf));
+      names.addAll(keyNames(table, leaf));
     }
     List<ColumnDescriptor> columns = table.publicColumns();
     return IntStream.range(0, columns.size())
@@ -94,16 +104,16 @@ public final class PartitionTree {
   }
 
   /// The columns of a partitioned table that show the storage key of one of its leaves.
-  public static List<String> keyNames(TableDescriptor leaf) {
-    return leaf.hasImplicitKey()
-        ? List.of(Partitioning.ROW_ID)
-        : Each.map(leaf.primary().columnIds(), id -> leaf.column(id).name());
+  public static List<String> keyNames(TableDescriptor table, TableDescriptor leaf) {
+    return Each.map(
+        Each.map(leaf.primary().columnIds(), leaf::column),
+        it -> it.hidden() ? Partitioning.ROW_ID : SpanningTable.nameAbove(table, it));
   }
 
   /// The ids of the columns that tell the rows of a table apart. A partitioned table without a
   /// primary key takes the keys of its leaves.
   public static List<Integer> rowKey(CatalogSnapshot catalog, TableDescriptor table) {
-    if (!table.isPartitioned() || !table.hasImplicitKey()) {
+    if (!table.hasLeaves() || !table.hasImplicitKey()) {
       return table.primary().columnIds();
     }
     List<ColumnDescriptor> columns = table.publicColumns();
@@ -162,12 +172,13 @@ public final class PartitionTree {
                 && Each.any(foreignKeys(catalog, parent), it -> it.name().equals(constraint))));
   }
 
-  /// Whether the column of a partition has its NOT NULL constraint from the parent.
+  /// Whether the column has its NOT NULL constraint from a parent.
   public static boolean inheritsNotNull(
       CatalogSnapshot catalog, TableDescriptor table, ColumnDescriptor column) {
     TableDescriptor parent = parent(catalog, table);
-    return parent != null
-        && parent.column(column.name()).filter(ColumnDescriptor::rejectsNull).isPresent();
+    return parent == null
+        ? !InheritanceTree.notNullSources(catalog, table, column.name()).isEmpty()
+        : parent.column(column.name()).filter(ColumnDescriptor::rejectsNull).isPresent();
   }
 
   /// The trigger of a partition's parent that one of the partition is a clone of.

@@ -13,9 +13,11 @@ import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
-import io.massifdb.expression.collect.Each;
+import io.massifdb.catalog.partition.SpanningTable;
+import java.util.HashSet;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 
 /// Applies current privileges to the objects that a historical read sees.
@@ -122,19 +124,29 @@ public record PastRead(Rights reader, Source source) {
         .mayOnColumn("select", source.then().table(table.id()).orElse(table), columnId);
   }
 
-  /// A privilege on a table does not extend to a partition that has left it. A dropped partition
-  /// counts as deleted rows for a role that could read them then.
+  /// A privilege on a table does not extend to a partition or an heir that has left it. A dropped
+  /// one counts as deleted rows for a role that could read them then.
   private boolean arePartitionsOpen(Relation relation) {
-    if (!(relation instanceof TableDescriptor table) || !table.isPartitioned()) {
+    if (!(relation instanceof TableDescriptor table) || table.isView()) {
+      return true;
+    }
+    TableDescriptor then = source.then().table(table.id()).orElse(table);
+    if (!table.isPartitioned() && !then.inheritance().hasChildren()) {
       return true;
     }
     CatalogSnapshot today = reader.catalog();
-    for (TableDescriptor leaf : PartitionTree.leaves(source.then(), table)) {
+    Set<Long> stillBelow = new HashSet<>();
+    today
+        .table(table.id())
+        .ifPresent(it ->
+            PartitionTree.withDescendants(today, it).forEach(below -> stillBelow.add(below.id())));
+    for (TableDescriptor leaf :
+        PartitionTree.leaves(source.then(), SpanningTable.of(source.then(), then))) {
       TableDescriptor now = today.table(leaf.id()).orElse(null);
       boolean open =
           now == null
               ? readerThen().may("select", table) || reader.owns(newest(leaf).owner())
-              : Each.any(PartitionTree.ancestors(today, now), it -> it.id() == table.id())
+              : stillBelow.contains(now.id())
                   || (reader.may("select", now) && !reader.isSubjectToPolicies(now));
       if (!open) {
         return false;

@@ -10,6 +10,7 @@ import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.partition.InheritanceTree;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.column.ExpressionColumns;
@@ -54,6 +55,9 @@ public final class Dependencies {
     if (!cascade) {
       requireNoDependents(gone, leaving, catalog);
     }
+    if (relation instanceof TableDescriptor table) {
+      catalog = withoutHeirs(table.id(), leaving, context);
+    }
     for (TableDescriptor table : tables) {
       catalog = TypeDrops.withoutColumnsOf(table, leaving, context.with(catalog));
     }
@@ -71,6 +75,25 @@ public final class Dependencies {
     }
     for (Relation each : gone) {
       catalog = without(each.id(), 0, context.with(catalog));
+    }
+    return catalog;
+  }
+
+  /// Drops the table's children, and removes it from the lists of its parents.
+  private static CatalogSnapshot withoutHeirs(long tableId, Set<Long> leaving, DdlContext context) {
+    CatalogSnapshot catalog = context.catalog();
+    for (long id :
+        catalog.table(tableId).map(it -> it.inheritance().childIds()).orElse(List.of())) {
+      TableDescriptor child = catalog.table(id).orElse(null);
+      if (child != null) {
+        catalog = withoutRelation(child, true, leaving, context.with(catalog));
+      }
+    }
+    TableDescriptor table = catalog.table(tableId).orElse(null);
+    if (table != null) {
+      for (TableDescriptor parent : InheritanceTree.parents(catalog, table)) {
+        catalog = InheritanceTree.listing(catalog, parent, tableId, false);
+      }
     }
     return catalog;
   }
@@ -122,6 +145,10 @@ public final class Dependencies {
           .forEach(it -> lines.add(it + " depends on " + Dependents.describe(each)));
       if (each instanceof TableDescriptor table) {
         lines.addAll(TableRowTypes.dependents(table, all, catalog));
+        InheritanceTree.children(catalog, table).stream()
+            .filter(it -> !all.contains(it.id()))
+            .forEach(it ->
+                lines.add(Dependents.describe(it) + " depends on " + Dependents.describe(table)));
       }
     }
     if (!lines.isEmpty()) {

@@ -10,6 +10,7 @@ import io.massifdb.expression.call.Function;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Trees;
 import java.util.HashSet;
@@ -87,5 +88,29 @@ public final class GeneratedColumnRules {
           }
         });
     return columns.stream().filter(column -> named.contains(column.name())).toList();
+  }
+
+  /// A child may have an expression of its own for a column that its parent generates.
+  public static void requireInheritable(ColumnDescriptor inherited, Ddl.ColumnDefinition own) {
+    ColumnDescriptor.Filling filling = own.filling();
+    String column = "column \"" + inherited.name() + "\"";
+    if (inherited.isGenerated()
+        && !filling.isGenerated()
+        && (own.serial() || own.defaultValue() != null)) {
+      throw new SqlException(
+          SqlState.INVALID_COLUMN_DEFINITION,
+          column
+              + " inherits from generated column but specifies "
+              + (filling.isIdentity() ? "identity" : "default"));
+    }
+    if (filling.isGenerated() && !inherited.isGenerated()) {
+      throw new SqlException(
+              SqlState.INVALID_COLUMN_DEFINITION,
+              "child " + column + " specifies generation expression")
+          .withHint("A child table column cannot be generated unless its parent column is.");
+    }
+    if (filling.isGenerated() && filling != inherited.filling()) {
+      throw otherKind(SqlState.INVALID_COLUMN_DEFINITION, inherited);
+    }
   }
 }

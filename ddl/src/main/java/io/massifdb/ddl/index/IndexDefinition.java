@@ -327,7 +327,7 @@ public final class IndexDefinition {
     return new SchemaChange.NewCheck(
         table.id(),
         "EXISTS (SELECT FROM %s WHERE %s GROUP BY %s HAVING count(*) > 1)"
-            .formatted(Names.qualified(table, catalog), counted, String.join(", ", columns)),
+            .formatted(Names.ownRows(table, catalog), counted, String.join(", ", columns)),
         _ ->
             new SqlException(
                 SqlState.UNIQUE_VIOLATION,

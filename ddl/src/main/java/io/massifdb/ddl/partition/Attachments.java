@@ -3,13 +3,12 @@ package io.massifdb.ddl.partition;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.dependency.StoredText;
-import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.GeneratedNames;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Inheritance;
 import io.massifdb.catalog.descriptor.PartitionBound;
 import io.massifdb.catalog.descriptor.Partitioning;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -20,10 +19,8 @@ import io.massifdb.catalog.partition.PartitionScheme;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.column.GeneratedColumnRules;
-import io.massifdb.ddl.definition.Definitions;
 import io.massifdb.ddl.table.ForeignKeyDefinition;
-import io.massifdb.ddl.table.NotNullConstraints;
+import io.massifdb.ddl.table.ParentLikeness;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -68,8 +65,14 @@ final class Attachments {
     }
     requireSameLifetime(parent, table, "attach", context.catalog());
     PartitionIdentities.requireAttachable(table);
-    requireSameColumns(parent, table);
-    requireChecks(parent, table, context);
+    if (!table.inheritance().equals(Inheritance.NONE)) {
+      throw new SqlException(
+          SqlState.WRONG_OBJECT_TYPE,
+          "cannot attach inheritance %s as partition"
+              .formatted(table.inheritance().hasParents() ? "child" : "parent"));
+    }
+    requireNoOtherColumns(parent, table);
+    ParentLikeness.require(parent, table, context);
     SchemaChange change = Regrouping.ofAttached(linked(parent, table, bound, context), table.id());
     String condition =
         PartitionConstraint.of(change.catalog(), change.catalog().table(table.id()).orElseThrow());
@@ -288,94 +291,15 @@ final class Attachments {
         : "permanent";
   }
 
-  private static void requireSameColumns(TableDescriptor parent, TableDescriptor table) {
+  private static void requireNoOtherColumns(TableDescriptor parent, TableDescriptor table) {
     for (ColumnDescriptor column : table.visibleColumns()) {
       if (parent.column(column.name()).filter(it -> !it.hidden()).isEmpty()) {
-        throw mismatch(
+        throw new SqlException(
+                SqlState.DATATYPE_MISMATCH,
                 "table \"%s\" contains column \"%s\" not found in parent \"%s\""
                     .formatted(table.name(), column.name(), parent.name()))
             .withDetail("The new partition may contain only the columns present in parent.");
       }
     }
-    for (ColumnDescriptor wanted : parent.visibleColumns()) {
-      ColumnDescriptor column =
-          table
-              .column(wanted.name())
-              .filter(it -> !it.hidden())
-              .orElseThrow(
-                  () -> mismatch("child table is missing column \"" + wanted.name() + "\""));
-      if (!column.type().equals(wanted.type())) {
-        throw mismatch(
-            "child table \"%s\" has different type for column \"%s\""
-                .formatted(table.name(), column.name()));
-      }
-      NotNullConstraints.requireAttachable(table, column, wanted);
-      if (wanted.isGenerated() && !column.isGenerated()) {
-        throw mismatch(
-            "column \"" + column.name() + "\" in child table must be a generated column");
-      }
-      if (wanted.isGenerated() != column.isGenerated()
-          || wanted.isComputedOnRead() != column.isComputedOnRead()) {
-        throw wanted.isGenerated()
-            ? GeneratedColumnRules.otherKind(SqlState.DATATYPE_MISMATCH, wanted)
-            : mismatch(
-                "column \"" + column.name() + "\" in child table must not be a generated column");
-      }
-    }
-  }
-
-  /// Stored texts can differ in explicit casts, which LIKE and dumps add. So the printed texts,
-  /// which show all casts, are compared too.
-  static boolean isSameCheck(
-      TableDescriptor parent,
-      CheckConstraint wanted,
-      TableDescriptor table,
-      CheckConstraint check,
-      DdlContext context) {
-    String inherited = PartitionTree.text(parent, wanted.expressionSql(), table);
-    Definition own =
-        new Definition(
-            table, Definition.Kind.CHECK, table.checks().indexOf(check), check.expressionSql());
-    return own.text().equals(inherited)
-        || Definitions.byName(own, context)
-            .equals(Definitions.byName(own.withText(inherited), context));
-  }
-
-  private static void requireChecks(
-      TableDescriptor parent, TableDescriptor table, DdlContext context) {
-    for (CheckConstraint wanted : parent.checks()) {
-      CheckConstraint check =
-          table.checks().stream()
-              .filter(it -> it.name().equals(wanted.name()))
-              .findFirst()
-              .orElseThrow(
-                  () -> mismatch("child table is missing constraint \"" + wanted.name() + "\""));
-      if (!isSameCheck(parent, wanted, table, check, context)) {
-        throw mismatch(
-            "child table \"%s\" has different definition for check constraint \"%s\""
-                .formatted(table.name(), check.name()));
-      }
-      requireAsEnforced(wanted, table, check);
-      if (wanted.validated() && !check.validated()) {
-        throw new SqlException(
-            SqlState.INVALID_OBJECT_DEFINITION,
-            "constraint \"%s\" conflicts with NOT VALID constraint on child table \"%s\""
-                .formatted(check.name(), table.name()));
-      }
-    }
-  }
-
-  static void requireAsEnforced(
-      CheckConstraint wanted, TableDescriptor table, CheckConstraint check) {
-    if (wanted.enforced() && !check.enforced()) {
-      throw new SqlException(
-          SqlState.INVALID_OBJECT_DEFINITION,
-          "constraint \"%s\" conflicts with NOT ENFORCED constraint on child table \"%s\""
-              .formatted(check.name(), table.name()));
-    }
-  }
-
-  private static SqlException mismatch(String message) {
-    return new SqlException(SqlState.DATATYPE_MISMATCH, message);
   }
 }

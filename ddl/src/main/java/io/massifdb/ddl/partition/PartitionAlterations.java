@@ -196,9 +196,9 @@ public final class PartitionAlterations {
         .orElse(null);
   }
 
-  /// Returns the column's definition for partitions: without constraints, and with the parent's
-  /// sequence.
-  private static Ddl.ColumnDefinition inherited(
+  /// Returns the column's definition for partitions and heirs: without constraints, and with the
+  /// parent's sequence.
+  public static Ddl.ColumnDefinition inherited(
       Ddl.ColumnDefinition column, TableDescriptor table, DdlContext after) {
     if (column.filling().isIdentity() && !table.partitioning().partitions().isEmpty()) {
       return PartitionIdentities.plain(column);

@@ -127,7 +127,7 @@ final class PartitionTriggers {
       TableDescriptor table, TableDescriptor old, @Nullable TableDescriptor parent) {
     for (Trigger trigger : table.triggers().list()) {
       if (trigger.forEachRow()
-          && !(trigger.oldTable() + trigger.newTable()).isEmpty()
+          && trigger.hasTransitionTables()
           && (parent != null || table.isPartitioned())) {
         throw new SqlException(
             SqlState.FEATURE_NOT_SUPPORTED,

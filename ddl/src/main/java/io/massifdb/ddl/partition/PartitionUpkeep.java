@@ -9,6 +9,7 @@ import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.table.NotNullConstraints;
+import io.massifdb.ddl.table.ParentLikeness;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -63,7 +64,10 @@ public final class PartitionUpkeep {
 
   /// Whether the change concerns several tables of a tree, which must succeed or fail together.
   public static boolean spansTree(CatalogSnapshot before, CatalogSnapshot after) {
-    return Each.any(after.tablesChangedSince(before), TableDescriptor::isPartitioned);
+    List<TableDescriptor> changed = after.tablesChangedSince(before);
+    return Each.any(
+        changed,
+        it -> it.isPartitioned() || (changed.size() > 1 && it.inheritance().hasChildren()));
   }
 
   /// Removes the table from its parent's list of partitions.
@@ -151,14 +155,14 @@ public final class PartitionUpkeep {
       if (present == null
           ? table.hasConstraint(check.name())
           : !old.hasConstraint(check.name())
-              && !Attachments.isSameCheck(ancestor, check, table, present, context)) {
+              && !ParentLikeness.isSameCheck(ancestor, check, table, present, context)) {
         throw new SqlException(
             SqlState.DUPLICATE_OBJECT,
             "constraint \"%s\" for relation \"%s\" already exists"
                 .formatted(check.name(), table.name()));
       }
       if (present != null) {
-        Attachments.requireAsEnforced(check, table, present);
+        ParentLikeness.requireAsEnforced(check, table, present);
       }
       checks.put(
           check.name(),

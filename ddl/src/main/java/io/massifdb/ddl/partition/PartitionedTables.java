@@ -39,9 +39,7 @@ public final class PartitionedTables {
   private PartitionedTables() {}
 
   public static SchemaChange create(Ddl.CreateTable written, DdlContext context) {
-    if (!written.partitions().parents().isEmpty()) {
-      throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "INHERITS is not supported");
-    }
+
     PartitionClauses.Of of = written.partitions().of();
     TableDescriptor parent = of == null ? null : parent(of.parent(), context);
     SchemaChange change =
@@ -113,7 +111,11 @@ public final class PartitionedTables {
     TableDescriptor result = table;
     for (Ddl.ColumnDefinition option : options) {
       int id = column(table, option.name(), "").id();
-      requireInheritable(table.column(id), option);
+      GeneratedColumnRules.requireInheritable(table.column(id), option);
+      if (option.filling().isIdentity()) {
+        throw new SqlException(
+            SqlState.FEATURE_NOT_SUPPORTED, "identity columns are not supported on partitions");
+      }
       Statement.Expression value = option.defaultValue();
       result =
           result.withColumn(
@@ -124,32 +126,6 @@ public final class PartitionedTables {
       GeneratedColumnRules.check(result.column(id), result.columns());
     }
     return result;
-  }
-
-  /// A partition may have an expression of its own for a column that its parent generates.
-  private static void requireInheritable(ColumnDescriptor inherited, Ddl.ColumnDefinition option) {
-    ColumnDescriptor.Filling filling = option.filling();
-    String column = "column \"" + inherited.name() + "\"";
-    if (inherited.isGenerated()
-        && filling == ColumnDescriptor.Filling.DEFAULT
-        && option.defaultValue() != null) {
-      throw new SqlException(
-          SqlState.INVALID_COLUMN_DEFINITION,
-          column + " inherits from generated column but specifies default");
-    }
-    if (filling.isIdentity()) {
-      throw new SqlException(
-          SqlState.FEATURE_NOT_SUPPORTED, "identity columns are not supported on partitions");
-    }
-    if (filling.isGenerated() && !inherited.isGenerated()) {
-      throw new SqlException(
-              SqlState.INVALID_COLUMN_DEFINITION,
-              "child " + column + " specifies generation expression")
-          .withHint("A child table column cannot be generated unless its parent column is.");
-    }
-    if (filling.isGenerated() && filling != inherited.filling()) {
-      throw GeneratedColumnRules.otherKind(SqlState.INVALID_COLUMN_DEFINITION, inherited);
-    }
   }
 
   private static ColumnDescriptor column(TableDescriptor table, SqlIdentifier name, String use) {

@@ -10,10 +10,12 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableReplication;
 import io.massifdb.catalog.name.CatalogNames;
+import io.massifdb.catalog.partition.InheritanceTree;
 import io.massifdb.catalog.publication.PublishedTable;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.tree.Only;
 import io.massifdb.sqlfrontend.tree.PublicationChange;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
@@ -40,15 +42,16 @@ final class PublicationMembers {
   CatalogSnapshot add(PublicationChange.Members members) {
     Map<Long, PublicationChange.Table> named = new LinkedHashMap<>();
     for (PublicationChange.Table item : members.tables()) {
-      TableDescriptor table = publishable(item.name());
-      PublicationChange.Table earlier = named.putIfAbsent(table.id(), item);
-      if (earlier == null) {
-        addTable(table, item);
-      } else if (isRestricted(earlier) || isRestricted(item)) {
-        throw new SqlException(
-            SqlState.DUPLICATE_OBJECT,
-            "conflicting or redundant WHERE clauses or column lists for table \"%s\""
-                .formatted(table.name()));
+      for (TableDescriptor table : withHeirs(publishable(item.name()), item)) {
+        PublicationChange.Table earlier = named.putIfAbsent(table.id(), item);
+        if (earlier == null) {
+          addTable(table, item);
+        } else if (isRestricted(earlier) || isRestricted(item)) {
+          throw new SqlException(
+              SqlState.DUPLICATE_OBJECT,
+              "conflicting or redundant WHERE clauses or column lists for table \"%s\""
+                  .formatted(table.name()));
+        }
       }
     }
     members.schemas().stream().map(this::schema).distinct().forEach(this::addSchema);
@@ -69,13 +72,14 @@ final class PublicationMembers {
             SqlState.SYNTAX_ERROR,
             "cannot use a WHERE clause or a column list when removing a table from a publication");
       }
-      TableDescriptor table = context.with(catalog).table(item.name());
-      if (membership(table).isEmpty()) {
-        throw new SqlException(
-            SqlState.UNDEFINED_OBJECT,
-            "relation \"" + table.name() + "\" is not part of the publication");
+      for (TableDescriptor table : withHeirs(context.with(catalog).table(item.name()), item)) {
+        if (membership(table).isEmpty()) {
+          throw new SqlException(
+              SqlState.UNDEFINED_OBJECT,
+              "relation \"" + table.name() + "\" is not part of the publication");
+        }
+        remove(table);
       }
-      remove(table);
     }
     for (String name : members.schemas()) {
       SchemaDescriptor schema = schema(name);
@@ -89,6 +93,14 @@ final class PublicationMembers {
               publication.schemas().stream().filter(it -> it.schemaId() != schema.id()).toList());
     }
     return Publications.with(publication, context.databaseId(), catalog);
+  }
+
+  /// A name without ONLY also stands for the tables that inherit from the table now.
+  private List<TableDescriptor> withHeirs(TableDescriptor table, PublicationChange.Table item) {
+    List<TableDescriptor> tables =
+        item.name() instanceof Only ? List.of(table) : InheritanceTree.subtree(catalog, table);
+    tables.stream().skip(1).forEach(context::requireOwner);
+    return tables;
   }
 
   private static boolean isRestricted(PublicationChange.Table item) {

@@ -24,7 +24,7 @@ import io.massifdb.ddl.declaration.IndexDeclarations;
 import io.massifdb.ddl.declaration.TableDeclarations;
 import io.massifdb.ddl.definition.Definitions;
 import io.massifdb.ddl.definition.Dependents;
-import io.massifdb.ddl.partition.PartitionAlterations;
+import io.massifdb.ddl.inheritance.InheritanceAlterations;
 import io.massifdb.ddl.partition.PartitionIndexes;
 import io.massifdb.ddl.policy.Policies;
 import io.massifdb.ddl.publication.ReplicatedTables;
@@ -150,7 +150,7 @@ public final class TableAlterations {
     requireKind(statement.kind(), found.get());
     return switch (found.get()) {
       case TableDescriptor table ->
-          PartitionAlterations.alter(
+          InheritanceAlterations.alter(
               table,
               NotNullConstraints.resolved(table, action, context),
               statement.name() instanceof Only,

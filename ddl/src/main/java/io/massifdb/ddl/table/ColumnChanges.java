@@ -142,7 +142,7 @@ public final class ColumnChanges {
         domain.oid());
   }
 
-  static SchemaChange.NewCheck notNullCheck(TableDescriptor table, ColumnDescriptor column) {
+  public static SchemaChange.NewCheck notNullCheck(TableDescriptor table, ColumnDescriptor column) {
     return new SchemaChange.NewCheck(
         table.id(),
         // IS NULL would look into the fields of a composite value.

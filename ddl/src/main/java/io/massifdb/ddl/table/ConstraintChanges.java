@@ -438,7 +438,7 @@ public final class ConstraintChanges {
             .formatted(name, table.name(), kind));
   }
 
-  static SqlException duplicate(TableDescriptor table, String name) {
+  public static SqlException duplicate(TableDescriptor table, String name) {
     return new SqlException(
         SqlState.DUPLICATE_OBJECT,
         "constraint \"%s\" for relation \"%s\" already exists".formatted(name, table.name()));

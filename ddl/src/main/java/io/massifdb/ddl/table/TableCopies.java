@@ -104,6 +104,21 @@ final class TableCopies {
         written.options());
   }
 
+  /// A parent's column as its child gets it: without identity, and as yet without NOT NULL.
+  ColumnDefinition inherited(TableDescriptor parent, ColumnDescriptor column) {
+    boolean identity = column.filling().isIdentity();
+    return new ColumnDefinition(
+        name(column.name()),
+        column.declaredType(),
+        false,
+        identity ? Filling.DEFAULT : column.filling(),
+        null,
+        null,
+        identity || column.defaultSql() == null ? null : copied(Definition.of(parent, column.id())),
+        List.of(),
+        List.of());
+  }
+
   private ColumnDefinition column(ColumnDescriptor column, Copy copy) {
     boolean identity = column.filling().isIdentity();
     boolean generated = column.filling().isGenerated();

@@ -40,6 +40,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -80,9 +81,26 @@ public final class TableDefinition {
         create(written, false, given), written.options(), given);
   }
 
+  /// Creates a table with the columns of its parents. The caller adds their constraints.
+  ///
+  /// @param parents is asked only if the table is new
+  public static SchemaChange inheriting(
+      Ddl.CreateTable written, Supplier<List<TableDescriptor>> parents, DdlContext given) {
+    return TableDeclarations.withOwnParameters(
+        create(written, false, parents, given), written.options(), given);
+  }
+
   /// @param partitioned whether the caller will give the table a partition key
   public static SchemaChange create(
       Ddl.CreateTable written, boolean partitioned, DdlContext given) {
+    return create(written, partitioned, List::of, given);
+  }
+
+  private static SchemaChange create(
+      Ddl.CreateTable written,
+      boolean partitioned,
+      Supplier<List<TableDescriptor>> parents,
+      DdlContext given) {
     DdlContext context = given.forCreating(written.name(), written.temporary());
     SchemaDescriptor schema = context.targetSchema(written.name());
     String name = last(written.name());
@@ -94,7 +112,8 @@ public final class TableDefinition {
     }
     context.requireFree(schema.id(), name);
     TableCopies copies = new TableCopies(RepeatedKeys.without(written), context);
-    Ddl.CreateTable statement = copies.expanded();
+    InheritedColumns inherited = new InheritedColumns(parents.get());
+    Ddl.CreateTable statement = inherited.merged(copies.expanded(), copies);
     // A partition has its parent's columns, whatever they are called.
     if (!Each.any(written.likes(), Ddl.TableLike::ofParent)) {
       statement.columns().forEach(it -> SystemColumns.requireOtherName(last(it.name())));
@@ -140,7 +159,7 @@ public final class TableDefinition {
       }
     }
     change = TableDeclarations.ofNew(change, definition.tableId, statement.options(), partitioned);
-    return copies.finish(definition.tableId, change);
+    return inherited.finish(definition.tableId, copies.finish(definition.tableId, change));
   }
 
   /// Keeps UNLOGGED, the compression of the columns and the storage parameters of the keys.

@@ -4,6 +4,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.InheritanceTree;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
@@ -37,6 +38,11 @@ public final class Truncation {
                     + " directly.");
       }
       add(table, tables, context);
+      if (!(name instanceof Only)) {
+        InheritanceTree.subtree(context.catalog(), table).stream()
+            .skip(1)
+            .forEach(it -> add(it, tables, context));
+      }
     }
     for (int i = 0; i < tables.size(); i++) {
       TableDescriptor parent = tables.get(i);

@@ -103,6 +103,10 @@ record TriggerDefinition(TriggerChange.Create create, TableDescriptor table, Ddl
     if (table.isView()) {
       throw wrongKind("Triggers on views cannot have transition tables.");
     }
+    if (create.forEachRow() && table.inheritance().hasParents()) {
+      throw unsupported(
+          "ROW triggers with transition tables are not supported on inheritance children");
+    }
     if (create.time() != Time.AFTER) {
       throw invalid("transition table name can only be specified for an AFTER trigger");
     }

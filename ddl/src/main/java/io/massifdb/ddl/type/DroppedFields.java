@@ -3,6 +3,7 @@ package io.massifdb.ddl.type;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.InheritanceTree;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.definition.Dependents;
@@ -29,8 +30,10 @@ public record DroppedFields(List<String> conversions) {
       }
       for (TableDescriptor user : after.usersOfRowType(table.id())) {
         for (ColumnDescriptor column : user.visibleColumns()) {
-          // A partition is converted with its parent.
-          if (user.isPartition() || !column.type().rowTypeTables().contains(table.id())) {
+          // An inherited column is converted with that of the parent.
+          if (user.isPartition()
+              || !InheritanceTree.columnSources(after, user, column.name()).isEmpty()
+              || !column.type().rowTypeTables().contains(table.id())) {
             continue;
           }
           boolean convertible =

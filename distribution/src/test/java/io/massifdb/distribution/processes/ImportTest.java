@@ -182,11 +182,11 @@ class ImportTest {
         .contains("view public.summary", "publication downstream", "subscription upstream")
         .contains("pg_read_server_files");
     assertThat(report[1])
-        .contains("extension \"seg\"", "CREATE RULE keep", "INHERITS", "FOREIGN TABLE public.far")
+        .contains("extension \"seg\"", "CREATE RULE keep", "FOREIGN TABLE public.far")
         .contains("public.in_c()", "EVENT TRIGGER watch", "\"No Key\" has no replica identity")
         .contains("public.computed has a generated column", "ICU_LOCALE 'de', and the target")
         .contains("is not empty (public.mine)", "nothing was changed")
-        .doesNotContain("CREATE INDEX");
+        .doesNotContain("CREATE INDEX", "INHERITS");
     assertThat(source.slots("odd")).isEmpty();
     assertThat(target("massif", "SELECT datname FROM pg_database")).doesNotContain("trial");
     assertThat(run("odd?user=reader", "--check", "--pg-dump", "false").failed(1))

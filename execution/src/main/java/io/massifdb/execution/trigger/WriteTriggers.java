@@ -28,6 +28,10 @@ public final class WriteTriggers {
   private final List<Integer> visible = new ArrayList<>();
   private final List<SqlType> types;
 
+  /// A table with heirs has one operator for the statement and another for its own rows, and only
+  /// the first may fill the transition tables.
+  private final boolean keepsRows;
+
   /// All operators of a statement are made before the first one runs.
   ///
   /// @param statement called only if a trigger is armed, so other statements need no such object
@@ -54,6 +58,7 @@ public final class WriteTriggers {
         visible.add(i);
       }
     }
+    keepsRows = armed.stream().anyMatch(it -> it.site.trigger().hasTransitionTables());
     types = armed.isEmpty() ? List.of() : Objects.requireNonNull(duties.rowType().row()).types();
   }
 
@@ -114,7 +119,7 @@ public final class WriteTriggers {
       return;
     }
     TableEvent all = statement.get().event(table.tableId(), event);
-    if (all.keepsRows()) {
+    if (keepsRows && all.keepsRows()) {
       all.keep(record(oldRow), record(newRow));
     }
     for (ActiveTrigger each : armed) {

@@ -248,7 +248,8 @@ final class Definitions {
             WHERE item !~ '^security_(invoker|barrier)=false$|^(tenant_group|local_reads|ttl_pause)='),
           relrowsecurity, relforcerowsecurity, relreplident,
           CASE relkind WHEN 'p' THEN pg_get_partkeydef(oid) END,
-          (SELECT inhparent::regclass FROM pg_inherits WHERE inhrelid = r.oid),
+          (SELECT string_agg(inhparent::regclass::text, ', ' ORDER BY inhseqno) FROM pg_inherits
+            WHERE inhrelid = r.oid),
           pg_get_expr(relpartbound, oid),
           CASE WHEN relkind IN ('v', 'm') THEN pg_get_viewdef(oid) END,
           relispopulated, obj_description(oid, 'pg_class')

@@ -15,12 +15,14 @@ import org.jspecify.annotations.Nullable;
 final class StandbyStream {
   private static final Duration POLL = Duration.ofMillis(20);
 
-  /// Each table that holds rows, once with itself and once with each table above it.
+  /// Each table that holds rows, once with itself and once with each table of which it is a
+  /// partition.
   private static final String LINEAGE =
       """
       WITH RECURSIVE above (leaf, id) AS (
         SELECT c.oid, c.oid %s AND relkind = 'r'
-        UNION ALL SELECT leaf, inhparent FROM above JOIN pg_inherits ON inhrelid = id)
+        UNION ALL SELECT leaf, inhparent FROM above JOIN pg_inherits ON inhrelid = id
+          JOIN pg_class part ON part.oid = id AND part.relispartition)
       SELECT leaf::regclass::text, id::regclass::text FROM above\
       """
           .formatted(Definitions.RELATIONS);

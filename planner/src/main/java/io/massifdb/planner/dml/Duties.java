@@ -39,7 +39,7 @@ final class Duties {
       for (Trigger.Event event : trigger.events()) {
         if (events.contains(event)
             && trigger.mode() != Trigger.Mode.DISABLED
-            && !(table.isPartitioned() && trigger.forEachRow())
+            && !(table.hasLeaves() && trigger.forEachRow())
             && (event != Trigger.Event.UPDATE || watches(trigger, table, assigned))) {
           triggers.add(
               new PlannedTrigger(trigger, event, condition(trigger, table, layout, definitions)));

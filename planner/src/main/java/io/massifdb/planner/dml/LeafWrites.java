@@ -41,8 +41,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Plans what a change of a partitioned table does to one leaf, with the leaf's own columns,
-/// indexes, constraints and row triggers.
+/// Plans what a change of a table with partitions or heirs does to one leaf, with the leaf's own
+/// columns, indexes, constraints and row triggers.
 final class LeafWrites {
   private final QueryPlanner queries;
   private final DmlPlanner plans;
@@ -71,7 +71,8 @@ final class LeafWrites {
     this.layout = IndexedLayouts.ofLeaf(table, queries.definitions());
     this.row = outputs(table);
     Function<String, Expression> above = PartitionKeys.columnsOf(parent.columns());
-    this.fromParent = Each.map(table.columns(), it -> PartitionKeys.stored(table, it, above));
+    this.fromParent =
+        Each.map(table.columns(), it -> PartitionKeys.stored(parent, table, it, above));
     Function<String, Expression> own = PartitionKeys.columnsOf(table.columns());
     this.toParent = Each.map(parent.columns(), it -> PartitionKeys.shown(it, table, own));
     this.newRow = queries.definitions().binder(table.databaseId()).newRow(table);
@@ -109,7 +110,7 @@ final class LeafWrites {
             References.checks(table, layout, queries.definitions(), changed),
             References.referenced(table, layout, queries.definitions().catalog(), changed),
             concat(toParent, read(whole.input().columns(), 2 * row.size() + parentRow.size())),
-            duties.only(it -> it.time() == Trigger.Time.AFTER));
+            moves ? duties.only(it -> it.time() == Trigger.Time.AFTER) : duties);
     if (!moves) {
       return new PartitionTarget(layout, null, update, null, null, null);
     }
@@ -176,9 +177,11 @@ final class LeafWrites {
   }
 
   private boolean isClone(Trigger trigger) {
-    return PartitionTree.original(
-            requireNonNull(PartitionTree.parent(queries.definitions().catalog(), table)), trigger)
-        .isPresent();
+    return table.isPartition()
+        && PartitionTree.original(
+                requireNonNull(PartitionTree.parent(queries.definitions().catalog(), table)),
+                trigger)
+            .isPresent();
   }
 
   private List<RowCheck> bound(CheckKind kind, String refusal) {

@@ -4,9 +4,11 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.Publication;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.publication.PublishedTable;
 import io.massifdb.catalog.publication.ReplicaIdentity;
 import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.planner.partition.PartitionKeys;
 import io.massifdb.planner.plan.ExpressionTree;
@@ -24,8 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/// Plans a change of a partitioned table: beside the plan that an ordinary table would get, one for
-/// each leaf ([LeafWrites]).
+/// Plans a change of a table with partitions or heirs: beside the plan that an ordinary table would
+/// get, one for each leaf ([LeafWrites]).
 public final class PartitionWrites {
   private PartitionWrites() {}
 
@@ -33,17 +35,17 @@ public final class PartitionWrites {
   public static PhysicalPlan of(
       BoundStatement.Change statement, PhysicalPlan whole, QueryPlanner queries) {
     TableDescriptor table = statement.table();
-    if (!table.isPartitioned()) {
+    if (!table.hasLeaves()) {
       return whole;
     }
     List<TableDescriptor> leaves = new ArrayList<>();
-    Routing routing =
-        PartitionKeys.routing(
-            table, PartitionKeys.columnsOf(table.columns()), leaves, queries.definitions());
+    Routing routing = routing(statement, leaves, queries);
     List<Integer> assigned = assigned(statement);
     boolean moves =
         assignsKey(routing, table, assigned)
-            || (!assigned.isEmpty() && Each.any(leaves, PartitionWrites::hasBeforeUpdate));
+            || (table.isPartitioned()
+                && !assigned.isEmpty()
+                && Each.any(leaves, PartitionWrites::hasBeforeUpdate));
     Map<Long, Integer> numbers = new HashMap<>();
     leaves.forEach(leaf -> numbers.put(leaf.id(), numbers.size()));
     List<PartitionTarget> targets =
@@ -58,6 +60,26 @@ public final class PartitionWrites {
         targets,
         numbers,
         identityErrors(statement, leaves, queries.definitions().catalog()));
+  }
+
+  /// Among tables that inherit, no row moves, and MERGE inserts into the table that it names.
+  private static Routing routing(
+      BoundStatement.Change statement, List<TableDescriptor> leaves, QueryPlanner queries) {
+    TableDescriptor table = statement.table();
+    if (table.isPartitioned()) {
+      return PartitionKeys.routing(
+          table, PartitionKeys.columnsOf(table.columns()), leaves, queries.definitions());
+    }
+    if (Each.any(table.triggers().list(), it -> it.forEachRow() && it.hasTransitionTables())) {
+      throw new SqlException(
+              SqlState.FEATURE_NOT_SUPPORTED,
+              "cannot change the children of table \"%s\", which has a ROW trigger with transition tables"
+                  .formatted(table.name()))
+          .withHint("Use ONLY, or make the trigger FOR EACH STATEMENT.");
+    }
+    List<TableDescriptor> all = PartitionTree.leaves(queries.definitions().catalog(), table);
+    leaves.addAll(statement instanceof BoundStatement.Insert ? all.subList(0, 1) : all);
+    return new Routing.Target(0);
   }
 
   private static Map<Long, Supplier<SqlException>> identityErrors(

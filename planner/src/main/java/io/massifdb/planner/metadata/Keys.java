@@ -68,7 +68,7 @@ final class Keys implements BuiltInMetadata.ColumnUniqueness.Handler {
 
   private static boolean isKey(
       @Nullable TableDescriptor table, ImmutableBitSet columns, boolean ignoreNulls) {
-    if (table == null || columns.isEmpty() || (table.isPartitioned() && table.hasImplicitKey())) {
+    if (table == null || columns.isEmpty() || (table.hasLeaves() && table.hasImplicitKey())) {
       return false;
     }
     List<ColumnDescriptor> all = table.publicColumns();

@@ -54,7 +54,7 @@ final class RowCounts implements BuiltInMetadata.RowCount.Handler {
                     ? table.partitioning().partitions().stream()
                         .mapToDouble(it -> statistics.rowCount(it.tableId()))
                         .sum()
-                    : statistics.rowCount(table.id());
+                    : statistics.rowCount(table.id()) + rowsOfChildren(table);
           }
           case Values values -> values.getTuples().size();
           case Filter filter ->
@@ -71,6 +71,12 @@ final class RowCounts implements BuiltInMetadata.RowCount.Handler {
               node.getInputs().isEmpty() ? UNKNOWN_ROWS : query.getRowCount(node.getInput(0));
         };
     return Math.max(1, rows);
+  }
+
+  private double rowsOfChildren(TableDescriptor table) {
+    return table.spansHeirs()
+        ? table.inheritance().childIds().stream().mapToDouble(statistics::rowCount).sum()
+        : 0;
   }
 
   private static double limit(Sort sort, RexNode fetch) {

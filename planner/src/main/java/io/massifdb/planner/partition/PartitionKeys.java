@@ -9,6 +9,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.partition.PartitionScheme;
 import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.catalog.partition.SpanningTable;
 import io.massifdb.expression.ShownValues;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
@@ -99,14 +100,19 @@ public final class PartitionKeys {
   /// Returns the value that a leaf stores in one of its columns. The writer computes index
   /// expressions itself.
   ///
-  /// @param columns the columns of a partitioned table above it, by name
+  /// @param columns the columns of `above`, by name
   public static Expression stored(
-      TableDescriptor leaf, ColumnDescriptor column, Function<String, Expression> columns) {
+      TableDescriptor above,
+      TableDescriptor leaf,
+      ColumnDescriptor column,
+      Function<String, Expression> columns) {
     if (leaf.hasImplicitKey() && leaf.primary().columnIds().contains(column.id())) {
       return columns.apply(Partitioning.ROW_ID);
     }
-    return column.state().isWritten() && !column.hidden()
-        ? columns.apply(column.name())
+    return column.state().isWritten()
+            && !column.hidden()
+            && (column.isStored() || above.isPartitioned())
+        ? columns.apply(nameAbove(above, column))
         : new Expression.Constant(null, column.type());
   }
 
@@ -124,11 +130,14 @@ public final class PartitionKeys {
     if (column.name().equals(Partitioning.ROW_ID) && leaf.hasImplicitKey()) {
       return columns.apply(leaf.column(leaf.primary().columnIds().getFirst()).name());
     }
-    return new Expression.Constant(column.nullable() ? null : (Object) 0L, column.type());
+    return SpanningTable.columnBelow(column, leaf)
+        .map(it -> columns.apply(it.name()))
+        .orElseGet(
+            () -> new Expression.Constant(column.nullable() ? null : (Object) 0L, column.type()));
   }
 
   /// The column of a partitioned table that shows a column of a leaf's storage key.
-  public static String nameAbove(ColumnDescriptor key) {
-    return key.hidden() ? Partitioning.ROW_ID : key.name();
+  public static String nameAbove(TableDescriptor table, ColumnDescriptor key) {
+    return key.hidden() ? Partitioning.ROW_ID : SpanningTable.nameAbove(table, key);
   }
 }

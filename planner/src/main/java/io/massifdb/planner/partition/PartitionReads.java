@@ -5,6 +5,7 @@ import io.massifdb.catalog.descriptor.Partitioning;
 import io.massifdb.catalog.descriptor.StampColumn;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionScheme;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.kvapi.admission.Work;
@@ -37,8 +38,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Plans the read of a partitioned table: each leaf that is not pruned is read by its own best
-/// access path.
+/// Plans the read of a table with partitions or heirs: each leaf that is not pruned is read by its
+/// own best access path.
 public final class PartitionReads {
   private final TableDefinitions definitions;
   private final RowGoals goals;
@@ -77,6 +78,13 @@ public final class PartitionReads {
   }
 
   private UnprunedLeaves survivors(List<Expression> conditions) {
+    if (table.spansHeirs()) {
+      List<TableDescriptor> all =
+          Each.map(
+              PartitionTree.leaves(definitions.catalog(), table),
+              it -> StampColumn.passDown(table, it));
+      return new UnprunedLeaves(all, new PartitionChoice.All(all.size()));
+    }
     List<TableDescriptor> leaves = new ArrayList<>();
     PartitionChoice choice = choice(table, conditions, leaves);
     if (choice.alternatives() > 1) {
@@ -138,7 +146,7 @@ public final class PartitionReads {
   /// hold values from between the others, and NULL.
   private boolean areInOrder(TableDescriptor node, PartitionChoice choice, Expression key) {
     if (!(choice instanceof PartitionChoice.Among among)) {
-      return true;
+      return choice instanceof PartitionChoice.Input;
     }
     PartitionScheme scheme = among.scheme();
     boolean ordered =
@@ -188,8 +196,9 @@ public final class PartitionReads {
 
   /// Whether at most one leaf is read, whatever the parameters are.
   private static boolean readsOneLeaf(PartitionChoice choice) {
-    return !(choice instanceof PartitionChoice.Among among)
-        || (among.pruning().selectsOnePartition(among.scheme())
+    return choice instanceof PartitionChoice.Input
+        || (choice instanceof PartitionChoice.Among among
+            && among.pruning().selectsOnePartition(among.scheme())
             && Each.all(among.partitions().values(), PartitionReads::readsOneLeaf));
   }
 

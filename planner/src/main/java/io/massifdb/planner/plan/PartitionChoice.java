@@ -4,6 +4,7 @@ import io.massifdb.catalog.partition.PartitionScheme;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 /// Which inputs of a [PhysicalPlan.Append] are read.
 public sealed interface PartitionChoice {
@@ -23,6 +24,14 @@ public sealed interface PartitionChoice {
     @Override
     public void addTo(List<Integer> inputs, Pruning.Values values) {
       inputs.add(number);
+    }
+  }
+
+  /// A table and those that inherit from it, which no bounds tell apart.
+  record All(int count) implements PartitionChoice {
+    @Override
+    public void addTo(List<Integer> inputs, Pruning.Values values) {
+      IntStream.range(0, count).forEach(inputs::add);
     }
   }
 

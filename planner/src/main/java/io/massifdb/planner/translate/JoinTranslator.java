@@ -278,7 +278,7 @@ public final class JoinTranslator {
   private static boolean hasPartitions(RelNode node) {
     TableDescriptor table =
         node instanceof TableScan scan ? scan.getTable().unwrap(TableDescriptor.class) : null;
-    return (table != null && table.isPartitioned())
+    return (table != null && table.hasLeaves())
         || Each.any(node.getInputs(), JoinTranslator::hasPartitions);
   }
 

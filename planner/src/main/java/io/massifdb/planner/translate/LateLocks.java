@@ -87,7 +87,7 @@ record LateLocks(LockedRows node, RelTranslator translator, Leaves leaves) {
     if (pin.scan() != null) {
       TableDescriptor table = table(pin);
       fields.addAll(
-          table.isPartitioned()
+          table.hasLeaves()
               ? PartitionTree.identity(table, stores(table))
               : Each.map(
                   table.primary().columnIds(),
@@ -124,7 +124,7 @@ record LateLocks(LockedRows node, RelTranslator translator, Leaves leaves) {
     return new LockedTable(
         table.name(),
         Locking.of(requireNonNull(pin.scan()).lock()),
-        table.isPartitioned()
+        table.hasLeaves()
             ? columns.apply(Partitioning.TABLE_OID)
             : new Expression.Constant(table.id(), SqlType.INT8),
         stores,
@@ -146,7 +146,7 @@ record LateLocks(LockedRows node, RelTranslator translator, Leaves leaves) {
     for (int field : fields) {
       ColumnDescriptor column = table.publicColumns().get(field);
       Expression value =
-          table.isPartitioned()
+          table.hasLeaves()
               ? PartitionKeys.shown(column, leaf, own)
               : new Column(field, column.type());
       if (value instanceof Column ofLeaf) {
@@ -159,14 +159,14 @@ record LateLocks(LockedRows node, RelTranslator translator, Leaves leaves) {
             leaf.primary().columnIds(),
             id ->
                 columns.apply(
-                    table.isPartitioned()
-                        ? PartitionKeys.nameAbove(leaf.column(id))
+                    table.hasLeaves()
+                        ? PartitionKeys.nameAbove(table, leaf.column(id))
                         : leaf.column(id).name()));
     return new LockedTable.Store(index, keys, Each.map(ids, index::source), stored);
   }
 
   private List<TableDescriptor> stores(TableDescriptor table) {
-    return table.isPartitioned()
+    return table.hasLeaves()
         ? Each.map(
             PartitionTree.leaves(leaves.definitions().catalog(), table),
             it -> StampColumn.passDown(table, it))

@@ -143,7 +143,7 @@ public final class Leaves {
       @Nullable FirstRows first) {
     TableDescriptor descriptor = scan.getTable().unwrapOrThrow(TableDescriptor.class);
 
-    if (!descriptor.isPartitioned()) {
+    if (!descriptor.hasLeaves()) {
       return stored(descriptor, needed, conditions, locking, first, scan instanceof LockingScan);
     }
     PartitionReads partitions =

@@ -77,6 +77,19 @@ final class RelationFooters {
       ORDER BY pg_catalog.pg_get_expr(c.relpartbound, c.oid) = 'DEFAULT', 1
       """;
 
+  private static final String INHERITS =
+      """
+      SELECT inhparent::pg_catalog.regclass::text
+      FROM pg_catalog.pg_inherits JOIN pg_catalog.pg_class c ON c.oid = inhrelid
+      WHERE inhrelid = :oid AND NOT c.relispartition ORDER BY inhseqno
+      """;
+
+  private static final String CHILDREN =
+      """
+      SELECT inhrelid::pg_catalog.regclass::text FROM pg_catalog.pg_inherits
+      WHERE inhparent = :oid ORDER BY 1
+      """;
+
   private static final String OPTIONS =
       """
       SELECT 'Options: ' || pg_catalog.array_to_string(reloptions, ', ')
@@ -116,6 +129,8 @@ final class RelationFooters {
     section("Triggers firing on replica only:", TRIGGERS.formatted("R"));
     if (kind == 'p') {
       partitions(plus);
+    } else if (kind == 'r') {
+      inheritance(plus);
     }
     if (plus) {
       footers.addAll(lines(OPTIONS));
@@ -135,6 +150,20 @@ final class RelationFooters {
     String head = "Policies (" + (forced ? "forced " : "") + "row security enabled):";
     if (!section(forced ? head : "Policies:", POLICIES)) {
       footers.add(head + " (none)");
+    }
+  }
+
+  private void inheritance(boolean plus) throws SQLException {
+    List<String> parents = lines(INHERITS);
+    if (!parents.isEmpty()) {
+      footers.add("Inherits: " + String.join(",\n          ", parents));
+    }
+    List<String> children = lines(CHILDREN);
+    if (!children.isEmpty()) {
+      footers.add(
+          plus
+              ? "Child tables: " + String.join(",\n              ", children)
+              : "Number of child tables: " + children.size() + " (Use \\d+ to list them.)");
     }
   }
 

@@ -63,7 +63,7 @@ record DeferrableKeys(InternalExecutor statements, CatalogSnapshot catalog) {
     List<String> own = columns.stream().map(column -> "child_row." + column).toList();
     String query =
         "SELECT %1$s FROM %2$s AS child_row"
-            .formatted(String.join(", ", own), Names.qualified(table, catalog));
+            .formatted(String.join(", ", own), Names.ownRows(table, catalog));
     String repeated =
         " GROUP BY "
             + String.join(", ", own)

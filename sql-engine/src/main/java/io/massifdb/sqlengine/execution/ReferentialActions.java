@@ -565,7 +565,7 @@ public final class ReferentialActions {
   }
 
   private String qualified(TableDescriptor table) {
-    return Names.qualified(table, catalogView.catalog());
+    return Names.ownRows(table, catalogView.catalog());
   }
 
   private @Nullable Reference find(long keyOid) {

@@ -97,6 +97,7 @@ record CatalogGap(
         && old.schemaId() == table.schemaId()
         && Objects.equals(old.viewSql(), table.viewSql())
         && old.properties().security().equals(table.properties().security())
+        && old.inheritance().childIds().equals(table.inheritance().childIds())
         && routesAlike(old, table);
   }
 

@@ -106,6 +106,7 @@ public final class ObjectDefinitions {
               + timing(key.timing());
       case Check check ->
           check(check.condition(), pretty)
+              + (check.check().noInherit() ? " NO INHERIT" : "")
               + validity(check.check().enforced(), check.check().validated());
       case ConstraintView.NotNull notNull ->
           "NOT NULL "

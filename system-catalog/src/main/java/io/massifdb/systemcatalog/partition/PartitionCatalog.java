@@ -3,7 +3,9 @@ package io.massifdb.systemcatalog.partition;
 import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Inheritance;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.InheritanceTree;
 import io.massifdb.catalog.partition.PartitionScheme;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.collect.Each;
@@ -68,7 +70,34 @@ public final class PartitionCatalog {
             .set("inhseqno", 1)
             .set("inhdetachpending", isDetachPending(relation));
       }
+      List<Long> parents = inheritance(relation).parentIds();
+      for (int i = 0; i < parents.size(); i++) {
+        rows.add()
+            .set("inhrelid", relation.oid())
+            .set("inhparent", parents.get(i))
+            .set("inhseqno", i + 1)
+            .set("inhdetachpending", false);
+      }
     }
+  }
+
+  private static Inheritance inheritance(RelationView relation) {
+    return relation.index() == null && relation.descriptor() instanceof TableDescriptor table
+        ? table.inheritance()
+        : Inheritance.NONE;
+  }
+
+  /// Sets the columns of `pg_attribute` that tell whether a column comes from parents.
+  public static void describe(
+      RowSet.Row row, RelationView relation, String column, DatabaseView database) {
+    int sources = relation.index() == null && parent(relation) != 0 ? 1 : 0;
+    boolean local = sources == 0;
+    if (inheritance(relation).hasParents()
+        && relation.descriptor() instanceof TableDescriptor table) {
+      sources = InheritanceTree.columnSources(database.catalog(), table, column).size();
+      local = sources == 0 || !table.inheritance().columns().contains(column);
+    }
+    row.set("attislocal", local).set("attinhcount", sources);
   }
 
   private static void partitioned(RowSet rows, DatabaseView database) {
@@ -149,7 +178,8 @@ public final class PartitionCatalog {
 
   /// Sets the columns of `pg_class` in which tables and indexes of a tree differ from others.
   public static void describe(RowSet.Row row, RelationView relation) {
-    row.set("relispartition", parent(relation) != 0);
+    row.set("relispartition", parent(relation) != 0)
+        .set("relhassubclass", inheritance(relation).hasChildren());
     if (parent(relation) != 0 && relation.index() == null) {
       row.set("relpartbound", PartitionTexts.boundTree(relation.oid()));
     }

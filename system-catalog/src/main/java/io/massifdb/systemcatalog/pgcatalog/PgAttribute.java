@@ -85,38 +85,35 @@ public final class PgAttribute extends CatalogTable {
       RowSet rows, RelationView relation, Attribute attribute, DatabaseView database) {
     TypeCatalog.PgType type = TypeCatalog.of(attribute.type());
     Declarations.OfColumn declared = declared(relation, attribute);
-    boolean inherited = relation.index() == null && PartitionCatalog.parent(relation) != 0;
-    RowSet.Row row =
-        rows.add()
-            .set("attrelid", relation.oid())
-            .set("attname", attribute.name())
-            .set("atttypid", type.oid())
-            .set("attstattarget", statisticsTarget(declared.statisticsTarget(), database))
-            .set("attcompression", declared.compression())
-            .set("attoptions", PgClass.array(declared.options()))
-            .set("attlen", type.length())
-            .set("attnum", attribute.number())
-            .set("attndims", type.isArray() && relation.index() == null ? 1 : 0)
-            .set("attcacheoff", -1)
-            .set("atttypmod", attribute.type().domain() == null ? attribute.type().typmod() : -1)
-            .set("attbyval", type.byValue())
-            .set("attalign", type.alignment())
-            .set("attstorage", declared.storage().isEmpty() ? type.storage() : declared.storage())
-            .set("attnotnull", attribute.required())
-            .set("atthasdef", attribute.value() != null)
-            .set("attidentity", attribute.identity())
-            .set("attgenerated", attribute.generation())
-            .set("attislocal", !inherited)
-            .set("attinhcount", inherited ? 1 : 0)
-            .set(
-                "attcollation",
-                database
-                    .collations()
-                    .oid(
-                        attribute.type(),
-                        relation.schemaId(),
-                        collation(relation, attribute, type, database)))
-            .set("attacl", acl(relation, attribute, database));
+    RowSet.Row row = rows.add();
+    PartitionCatalog.describe(row, relation, attribute.name(), database);
+    row.set("attrelid", relation.oid())
+        .set("attname", attribute.name())
+        .set("atttypid", type.oid())
+        .set("attstattarget", statisticsTarget(declared.statisticsTarget(), database))
+        .set("attcompression", declared.compression())
+        .set("attoptions", PgClass.array(declared.options()))
+        .set("attlen", type.length())
+        .set("attnum", attribute.number())
+        .set("attndims", type.isArray() && relation.index() == null ? 1 : 0)
+        .set("attcacheoff", -1)
+        .set("atttypmod", attribute.type().domain() == null ? attribute.type().typmod() : -1)
+        .set("attbyval", type.byValue())
+        .set("attalign", type.alignment())
+        .set("attstorage", declared.storage().isEmpty() ? type.storage() : declared.storage())
+        .set("attnotnull", attribute.required())
+        .set("atthasdef", attribute.value() != null)
+        .set("attidentity", attribute.identity())
+        .set("attgenerated", attribute.generation())
+        .set(
+            "attcollation",
+            database
+                .collations()
+                .oid(
+                    attribute.type(),
+                    relation.schemaId(),
+                    collation(relation, attribute, type, database)))
+        .set("attacl", acl(relation, attribute, database));
     if (attribute.filling() == ColumnDescriptor.Filling.GENERATED_VIRTUAL) {
       row.setOnRead("attgenerated", session -> OlderDumps.generation(relation, attribute, session));
     }

@@ -5,6 +5,7 @@ import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.partition.InheritanceTree;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.type.SqlType;
@@ -73,6 +74,10 @@ public final class PgConstraint extends CatalogTable {
         .set("confmatchtype", " ");
   }
 
+  private static void inherited(RowSet.Row row, List<TableDescriptor> sources, boolean undeclared) {
+    row.set("conislocal", sources.isEmpty() || !undeclared).set("coninhcount", sources.size());
+  }
+
   private static void add(RowSet rows, ConstraintView constraint, DatabaseView database) {
     boolean inherited =
         constraint instanceof ConstraintView.NotNull notNull
@@ -100,6 +105,19 @@ public final class PgConstraint extends CatalogTable {
             .set("confdeltype", " ")
             .set("confmatchtype", " ")
             .set("conkey", numbers(constraint.table(), constraint.columnIds()));
+    TableDescriptor table = constraint.table();
+    if (table.inheritance().hasParents() && constraint instanceof ConstraintView.NotNull notNull) {
+      String column = notNull.column().name();
+      inherited(
+          row,
+          InheritanceTree.notNullSources(database.catalog(), table, column),
+          table.inheritance().notNulls().contains(column));
+    } else if (table.inheritance().hasParents() && constraint instanceof Check) {
+      inherited(
+          row,
+          InheritanceTree.checkSources(database.catalog(), table, constraint.name()),
+          table.inheritance().checks().contains(constraint.name()));
+    }
     switch (constraint) {
       case KeyConstraint key ->
           row.set("conperiod", key.key().index().isTemporalKey())
@@ -107,7 +125,9 @@ public final class PgConstraint extends CatalogTable {
               .set("conexclop", AccessMethods.exclusionOperators(key.key()))
               .set("conparentid", PartitionTree.parentIndex(key.table(), key.key().index()));
       case ConstraintView.NotNull notNull -> row.set("connoinherit", notNull.noInherit());
-      case Check check -> row.set("conbin", NodeTrees.of(check.condition()));
+      case Check check ->
+          row.set("conbin", NodeTrees.of(check.condition()))
+              .set("connoinherit", check.check().noInherit());
       case Reference reference ->
           reference(
               row.set(

@@ -178,6 +178,7 @@ record StructuralDependencies(RowSet rows, DatabaseView database) {
       add(member, whole, "a");
       it.columnIds().forEach(id -> add(member, column(table, id), "n"));
     }
+    table.inheritance().parentIds().forEach(id -> add(whole, relation(id), "n"));
     if (table.partitioning().boundingId() != 0) {
       add(whole, relation(table.partitioning().boundingId()), "a");
     }

@@ -109,7 +109,7 @@ public enum ObjectLookup {
         yield oid != 0;
       }
       case PARTITIONED -> {
-        owners.forEach(it -> add(catalog.partitionsOf(it.id()), ids));
+        owners.forEach(it -> addChildren(it, catalog, ids));
         yield true;
       }
       case OID_OF_USER -> {
@@ -143,12 +143,19 @@ public enum ObjectLookup {
     ids.add(oid);
     add(catalog.ownedSequences(oid), ids);
     add(catalog.referencing(oid), ids);
-    add(catalog.partitionsOf(oid), ids);
+    addChildren(found, catalog, ids);
     add(catalog.dependentRelations(oid), ids);
     add(catalog.usersOfRowType(oid), ids);
     add(catalog.typesOfRowType(oid), ids);
     add(catalog.unresolved(database.id()), ids);
     return true;
+  }
+
+  private static void addChildren(Relation parent, CatalogSnapshot catalog, Set<Long> ids) {
+    add(catalog.partitionsOf(parent.id()), ids);
+    if (parent instanceof TableDescriptor table) {
+      ids.addAll(table.inheritance().childIds());
+    }
   }
 
   private static void add(List<? extends Relation> objects, Set<Long> ids) {

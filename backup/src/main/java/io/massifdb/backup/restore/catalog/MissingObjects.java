@@ -16,6 +16,7 @@ import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.partition.InheritanceTree;
 import io.massifdb.ddl.column.ExpressionColumns;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -69,7 +70,9 @@ final class MissingObjects {
           switch (relation) {
             case TableDescriptor table ->
                 settleDefinitions(
-                    settleForeignKeys(settleParent(settleRowTypes(settleOwnedSequences(table)))));
+                    settleForeignKeys(
+                        settleParent(
+                            settleInheritance(settleRowTypes(settleOwnedSequences(table))))));
             case SequenceDescriptor sequence -> settleOwner(sequence);
             case TypeDescriptor type -> settleDefinitions(requireRowTypes(type));
             case RoutineDescriptor _ -> settleDefinitions(relation);
@@ -166,6 +169,20 @@ final class MissingObjects {
       }
     }
     return table.withoutRowTypesOf(id -> !hasRowType(id));
+  }
+
+  /// What a table had from a parent that is not restored becomes its own.
+  private TableDescriptor settleInheritance(TableDescriptor table) {
+    for (long id : Each.filter(table.inheritance().parentIds(), it -> !chosen.containsKey(it))) {
+      remarks.add(
+          "%s no longer inherits from %s, which is not restored with it; ALTER TABLE ... INHERIT joins them"
+              .formatted(describe(table), describe(id)));
+    }
+    return InheritanceTree.withOrphansAdopted(
+        source,
+        table.inheriting(it ->
+            it.withParents(Each.filter(it.parentIds(), id -> chosen.containsKey(id)))
+                .withChildren(Each.filter(it.childIds(), id -> chosen.containsKey(id)))));
   }
 
   /// A pending detach is completed, since the restored tables have no users to wait for.

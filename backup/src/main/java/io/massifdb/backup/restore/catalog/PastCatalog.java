@@ -185,6 +185,7 @@ public final class PastCatalog {
 
   private static boolean showsNoMoreThan(TableDescriptor old, TableDescriptor last) {
     return Each.all(old.visibleColumns(), it -> has(last, it.id()))
+        && Set.copyOf(last.inheritance().childIds()).containsAll(old.inheritance().childIds())
         && Set.copyOf(last.partitioning().partitions())
             .containsAll(old.partitioning().partitions());
   }

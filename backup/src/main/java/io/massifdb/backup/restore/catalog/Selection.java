@@ -32,8 +32,8 @@ import java.util.TreeSet;
 import java.util.function.LongPredicate;
 
 /// The objects that a restore takes from a backup's catalog, under their old ids. A table brings
-/// its partitions, types, routines and owned sequences. The database and schema of every relation
-/// are included, even if they already exist in the target.
+/// its partitions or heirs, types, routines and owned sequences. The database and schema of every
+/// relation are included, even if they already exist in the target.
 ///
 /// @param source the backup's whole catalog
 /// @param remarks what was left out, for the user
@@ -55,7 +55,8 @@ public record Selection(
         source
             .table(id)
             .ifPresent(table ->
-                PartitionTree.subtree(source, table).forEach(it -> withPartitions.add(it.id()))));
+                PartitionTree.withDescendants(source, table)
+                    .forEach(it -> withPartitions.add(it.id()))));
     for (Relation relation : source.relations()) {
       if (isAskedFor(relation, request, withPartitions)
           && !isTemporary(relation.schemaId(), source)) {

@@ -305,7 +305,7 @@ public final class Applier {
     CatalogSnapshot catalog = writes.catalog();
     String sql =
         "TRUNCATE "
-            + String.join(", ", Each.map(tables, it -> Names.qualified(it, catalog)))
+            + String.join(", ", Each.map(tables, it -> Names.ownRows(it, catalog)))
             + (restartIdentity ? " RESTART IDENTITY" : "");
     List<TableDescriptor> withCode =
         tables.stream()

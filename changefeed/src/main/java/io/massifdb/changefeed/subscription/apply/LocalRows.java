@@ -50,7 +50,7 @@ final class LocalRows {
   LocalRows(ReplicaWrites writes, TableDescriptor table) {
     this.writes = writes;
     this.table = table;
-    this.name = Names.qualified(table, writes.catalog());
+    this.name = Names.ownRows(table, writes.catalog());
     this.writable = Each.filter(table.visibleColumns(), it -> !it.isGenerated());
   }
 

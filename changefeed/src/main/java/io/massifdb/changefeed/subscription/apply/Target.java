@@ -60,6 +60,7 @@ final class Target {
   private final Message.Relation relation;
   private final TableDescriptor table;
   private final String name;
+  private final String ownRows;
   private final List<ColumnDescriptor> columns;
   private final ReceivedValues values;
   private final LocalRows localRows;
@@ -87,6 +88,7 @@ final class Target {
     this.relation = relation;
     this.table = table;
     this.name = Names.qualified(table, catalog);
+    this.ownRows = Names.ownRows(table, catalog);
     this.columns =
         Targets.columns(
             table, relation.schema(), Each.map(relation.columns(), Message.Column::name));
@@ -379,7 +381,7 @@ final class Target {
     String condition = match(given, rows.getFirst());
     return planned(
         "UPDATE %s AS target SET %s FROM %s WHERE %s"
-            .formatted(name, String.join(", ", assignments), ReplicaWrites.ROWS, condition),
+            .formatted(ownRows, String.join(", ", assignments), ReplicaWrites.ROWS, condition),
         given,
         rows);
   }
@@ -388,7 +390,8 @@ final class Target {
     List<SqlType> given = new ArrayList<>();
     String condition = match(given, rows.getFirst());
     return planned(
-        "DELETE FROM %s AS target USING %s WHERE %s".formatted(name, ReplicaWrites.ROWS, condition),
+        "DELETE FROM %s AS target USING %s WHERE %s"
+            .formatted(ownRows, ReplicaWrites.ROWS, condition),
         given,
         rows);
   }

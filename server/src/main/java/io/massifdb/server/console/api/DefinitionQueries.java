@@ -23,10 +23,12 @@ final class DefinitionQueries {
              pg_get_partkeydef(c.oid) AS partition_key,
              CASE WHEN relkind IN ('v', 'm') THEN pg_get_viewdef(c.oid, true) END AS query,
              inhparent, inhparent::regclass::text AS parent, pg_get_expr(relpartbound, c.oid) AS bound,
+             (SELECT string_agg('INHERIT ' || i.inhparent::regclass::text, ', ' ORDER BY i.inhseqno)
+              FROM pg_inherits AS i WHERE i.inhrelid = c.oid AND NOT relispartition) AS inherits,
              relrowsecurity, relforcerowsecurity,
              quote_literal(obj_description(c.oid, 'pg_class')) AS remark
       FROM pg_class AS c JOIN pg_namespace AS massif_console ON massif_console.oid = relnamespace
-        LEFT JOIN pg_inherits ON inhrelid = c.oid
+        LEFT JOIN pg_inherits ON inhrelid = c.oid AND relispartition
       WHERE c.oid = :id\
       """;
 
@@ -186,6 +188,7 @@ final class DefinitionQueries {
     statements.add(
         table.between(
             "ALTER TABLE ", "parent", " ATTACH PARTITION " + name + " " + table.text("bound")));
+    statements.add(table.between(alter, "inherits", ""));
     for (Row trigger : rows(TRIGGERS)) {
       statements.add(trigger.text("sql"));
       statements.add(trigger.between(alter, "state", " TRIGGER " + trigger.text("name")));

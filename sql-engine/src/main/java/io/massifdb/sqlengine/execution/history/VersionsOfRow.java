@@ -119,7 +119,7 @@ final class VersionsOfRow extends ComputedRows {
                 + " FROM (SELECT %s FROM %s WHERE %s) r) v")
             .formatted(
                 String.join(", ", Each.map(readable, it -> Names.quoted(it.name()))),
-                Names.qualified(then, version.view().catalog()),
+                Names.ownRows(then, version.view().catalog()),
                 String.join(" AND ", tests));
     try (PastReads.QueryRows rows =
         executor

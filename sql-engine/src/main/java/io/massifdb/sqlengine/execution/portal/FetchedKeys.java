@@ -5,6 +5,7 @@ import io.massifdb.catalog.descriptor.Partitioning;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.catalog.partition.SpanningTable;
 import io.massifdb.execution.access.RowMoves;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -59,7 +60,11 @@ final class FetchedKeys implements AutoCloseable {
   }
 
   private List<TableDescriptor> leaves(long tableId) {
-    return PartitionTree.leaves(opened, opened.table(tableId).orElseThrow());
+    return PartitionTree.leaves(opened, scanned(opened, tableId));
+  }
+
+  private static TableDescriptor scanned(CatalogSnapshot catalog, long tableId) {
+    return SpanningTable.of(catalog, catalog.table(tableId).orElseThrow());
   }
 
   /// Returns the current key of a fetched row, or NULLs if the row is gone.
@@ -144,7 +149,7 @@ final class FetchedKeys implements AutoCloseable {
 
   private static List<List<Long>> primaries(CatalogSnapshot catalog, long tableId) {
     return Each.map(
-        PartitionTree.leaves(catalog, catalog.table(tableId).orElseThrow()),
+        PartitionTree.leaves(catalog, scanned(catalog, tableId)),
         it -> List.of(it.id(), (long) it.primary().id()));
   }
 
@@ -181,11 +186,13 @@ final class FetchedKeys implements AutoCloseable {
   /// Returns the positions of the leaf's primary key columns within a fetched key.
   private List<Integer> places(long tableId, TableDescriptor leaf) {
     List<String> names = keyNames(tableId);
-    return Each.map(leaf.id() == tableId ? names : PartitionTree.keyNames(leaf), names::indexOf);
+    TableDescriptor table = scanned(opened, tableId);
+    return Each.map(
+        table.hasLeaves() ? PartitionTree.keyNames(table, leaf) : names, names::indexOf);
   }
 
   private List<String> keyNames(long tableId) {
-    TableDescriptor table = opened.table(tableId).orElseThrow();
+    TableDescriptor table = scanned(opened, tableId);
     return Each.map(PartitionTree.rowKey(opened, table), id -> table.column(id).name());
   }
 

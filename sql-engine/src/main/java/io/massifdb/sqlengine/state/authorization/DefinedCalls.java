@@ -50,7 +50,7 @@ public final class DefinedCalls {
       case INDEXED, TRIGGER, DOMAIN_CHECK, TTL -> true;
       case CHECK, GENERATED ->
           definition.owner() instanceof TableDescriptor table
-              && PartitionTree.parent(catalog, table) != null;
+              && (PartitionTree.parent(catalog, table) != null || table.inheritance().hasParents());
       case QUERY, DEFAULT, POLICY_USING, POLICY_CHECK, PARAMETER_DEFAULT, ROUTINE, DOMAIN_DEFAULT ->
           false;
     };

@@ -146,7 +146,7 @@ public final class ForeignCode {
         check(table, code -> table.isView() && code.kind() == Definition.Kind.QUERY);
         if (!it.privilege().equals("select")) {
           boolean deletes = it.privilege().equals("delete");
-          for (TableDescriptor part : PartitionTree.subtree(catalog, table)) {
+          for (TableDescriptor part : PartitionTree.withDescendants(catalog, table)) {
             check(part, code -> runsInWrite(code, table, deletes, /* replica= */ false));
           }
           if (!deletes) {

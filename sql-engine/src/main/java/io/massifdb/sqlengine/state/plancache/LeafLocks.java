@@ -90,7 +90,8 @@ record LeafLocks(
 
   private static void collect(
       PhysicalPlan plan, List<PhysicalPlan.Append> reads, Set<Long> needed) {
-    if (plan instanceof PhysicalPlan.Append read) {
+    if (plan instanceof PhysicalPlan.Append read
+        && !(read.choice() instanceof PartitionChoice.All)) {
       reads.add(read);
       return;
     }
@@ -115,6 +116,7 @@ record LeafLocks(
     switch (choice) {
       case PartitionChoice.Input(int number) ->
           PlanLocks.scanned(read.inputs().get(number)).forEach(id -> addLate(id, locks));
+      case PartitionChoice.All _ -> throw new AssertionError("heirs are locked from the start");
       case PartitionChoice.Among among -> {
         for (int number : among.pruning().partitions(among.scheme(), values).stream().toArray()) {
           PartitionChoice below = among.partitions().get(number);

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.InheritanceTree;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockName;
@@ -86,8 +87,11 @@ public final class PlanLocks {
     }
     BiConsumer<Long, LockMode> add =
         (id, mode) -> {
-          for (TableDescriptor table : subtree(catalog, id)) {
-            if (table.id() == id || table.isPartitioned() || reached.contains(table.id())) {
+          for (TableDescriptor table : withDescendants(catalog, id, lookedUp)) {
+            if (table.id() == id
+                || table.isPartitioned()
+                || table.inheritance().hasParents()
+                || reached.contains(table.id())) {
               modes.merge(table.id(), mode, LockMode::with);
             }
           }
@@ -133,6 +137,15 @@ public final class PlanLocks {
             : LeafLocks.of(plan, tables, named, catalog),
         null,
         tables);
+  }
+
+  /// INSERT and statements with ONLY do not look up the heirs, and so lock none.
+  private static List<TableDescriptor> withDescendants(
+      CatalogSnapshot catalog, long id, Set<Long> lookedUp) {
+    TableDescriptor table = catalog.table(id).orElse(null);
+    return table != null && Each.any(table.inheritance().childIds(), lookedUp::contains)
+        ? InheritanceTree.subtree(catalog, table)
+        : subtree(catalog, id);
   }
 
   /// Empty for a relation that is no table or view.

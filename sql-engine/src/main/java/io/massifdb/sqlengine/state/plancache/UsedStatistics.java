@@ -1,7 +1,6 @@
 package io.massifdb.sqlengine.state.plancache;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.planner.statistics.Statistics;
 import io.massifdb.planner.statistics.TableStatistics;
 import java.util.HashMap;
@@ -41,7 +40,10 @@ public final class UsedStatistics implements Statistics {
   /// Ends the planning.
   UsedStatistics under(CatalogSnapshot catalog) {
     for (long id : used.keySet()) {
-      if (catalog.table(id).filter(TableDescriptor::isPartition).isPresent()) {
+      if (catalog
+          .table(id)
+          .filter(it -> it.isPartition() || it.inheritance().hasParents())
+          .isPresent()) {
         partitions.add(id);
       }
     }

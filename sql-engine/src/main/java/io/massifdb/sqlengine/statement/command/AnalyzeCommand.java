@@ -78,7 +78,7 @@ public final class AnalyzeCommand {
         tables.addAll(
             analyze.alone().contains(name)
                 ? List.of(table)
-                : PartitionTree.subtree(catalog, table));
+                : PartitionTree.withDescendants(catalog, table));
       }
     }
     for (Utility.Analyze.Columns listed : analyze.columns()) {

@@ -142,7 +142,7 @@ public final class ConstraintCheck {
     String key = String.join(", ", Each.map(index.columnIds(), id -> name(table, id)));
     String counted =
         "(SELECT *, pg_catalog.count(*) OVER (PARTITION BY %s) AS \"?holders?\" FROM %s)"
-            .formatted(key, Names.qualified(table, catalog));
+            .formatted(key, Names.ownRows(table, catalog));
     String condition = "\"?holders?\" OPERATOR(pg_catalog.>) 1";
     if (!index.nullsNotDistinct()) {
       condition += " AND pg_catalog.num_nulls(" + key + ")" + KeyComparison.EQUALS + "0";
@@ -151,7 +151,7 @@ public final class ConstraintCheck {
   }
 
   private void find(Kind kind, String object, String condition, List<Integer> shown) {
-    find(kind, object, Names.qualified(table, catalog), condition, shown);
+    find(kind, object, Names.ownRows(table, catalog), condition, shown);
   }
 
   private void find(Kind kind, String object, String rows, String condition, List<Integer> shown) {

@@ -91,7 +91,7 @@ public record TableLocks(
       return Each.map(
           name instanceof Only
               ? List.of(relation)
-              : PartitionTree.subtree(catalogView.catalog(), relation),
+              : PartitionTree.withDescendants(catalogView.catalog(), relation),
           it -> LockName.object(it.id()).in(mode));
     }
     for (Access access : read.accesses()) {

@@ -324,7 +324,7 @@ public final class CopyRunner {
     return "SELECT "
         + String.join(", ", names)
         + " FROM "
-        + Names.qualified(table, catalogView.catalog());
+        + Names.ownRows(table, catalogView.catalog());
   }
 
   private int write(

@@ -20,6 +20,7 @@ import io.massifdb.ddl.grant.GrantAuthority;
 import io.massifdb.ddl.grant.Grants;
 import io.massifdb.ddl.index.IndexDefinition;
 import io.massifdb.ddl.index.Reindexing;
+import io.massifdb.ddl.inheritance.Parents;
 import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.partition.PartitionedTables;
 import io.massifdb.ddl.policy.Policies;
@@ -229,13 +230,17 @@ public final class DdlDispatcher {
     return new DdlHandler(
             role -> role.create(create.name(), create.temporary()),
             context ->
-                create.partitions().equals(PartitionClauses.NONE)
-                    ? TableDefinition.create(ColumnTypes.resolved(create, context), context)
-                    : PartitionedTables.create(create, context))
+                !create.partitions().parents().isEmpty()
+                    ? Parents.create(create, context)
+                    : create.partitions().equals(PartitionClauses.NONE)
+                        ? TableDefinition.create(ColumnTypes.resolved(create, context), context)
+                        : PartitionedTables.create(create, context))
         .waitingFor(
-            create.ifNotExists() || partitionOf == null
+            create.ifNotExists()
                 ? List.of()
-                : List.of(partitionOf.parent()));
+                : partitionOf == null
+                    ? create.partitions().parents()
+                    : List.of(partitionOf.parent()));
   }
 
   /// Creates the empty table. [DdlRows] fills it afterwards.

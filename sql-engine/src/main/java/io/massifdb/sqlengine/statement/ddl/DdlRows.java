@@ -417,6 +417,6 @@ public final class DdlRows {
 
   private String qualified(long tableId) {
     CatalogSnapshot catalog = schema.catalog();
-    return Names.qualified(catalog.table(tableId).orElseThrow(), catalog);
+    return Names.ownRows(catalog.table(tableId).orElseThrow(), catalog);
   }
 }

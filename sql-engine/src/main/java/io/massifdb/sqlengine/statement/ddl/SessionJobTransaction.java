@@ -148,7 +148,8 @@ public record SessionJobTransaction(
                     + " AS "
                     + Names.quoted(table.column(id).name()))
             .collect(Collectors.joining(", "));
-    return "(SELECT %s FROM %s AS stored)".formatted(columns, StoredText.relation(table.id()));
+    return "(SELECT %s FROM %s AS stored)"
+        .formatted(columns, table.only() + StoredText.relation(table.id()));
   }
 
   @Override

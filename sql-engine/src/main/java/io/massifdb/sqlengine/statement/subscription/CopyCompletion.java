@@ -103,7 +103,7 @@ public final class CopyCompletion implements CopyReader.Sink, AutoCloseable {
     records.finish();
     flush();
     CatalogSnapshot catalog = writes.forReplica(table, _ -> true);
-    String name = Names.qualified(table, catalog);
+    String name = Names.ownRows(table, catalog);
     List<String> own = Each.map(columns, it -> Names.quoted(it.name()));
     List<String> given = IntStream.range(0, own.size()).mapToObj(i -> "v" + i).toList();
     String surplus =
@@ -116,13 +116,17 @@ public final class CopyCompletion implements CopyReader.Sink, AutoCloseable {
         }
       }
       return OptionalLong.of(
-          writes.write(writes.plan(catalog, insertion(name, own, given), types), received));
+          writes.write(
+              writes.plan(
+                  catalog, insertion(Names.qualified(table, catalog), name, own, given), types),
+              received));
     });
   }
 
   /// Among equal rows each local one counts -1 and comes first. So the sum is positive for just
   /// those received rows that have no local twin.
-  private static String insertion(String name, List<String> own, List<String> given) {
+  private static String insertion(
+      String target, String name, List<String> own, List<String> given) {
     String values = String.join("", Each.map(given, it -> it + ", "));
     return """
     INSERT INTO %s %s SELECT %s FROM (
@@ -132,7 +136,7 @@ public final class CopyCompletion implements CopyReader.Sink, AutoCloseable {
     WHERE surplus > 0 ORDER BY line\
     """
         .formatted(
-            name,
+            target,
             own.isEmpty() ? "" : "(" + String.join(", ", own) + ")",
             String.join(", ", given),
             values,

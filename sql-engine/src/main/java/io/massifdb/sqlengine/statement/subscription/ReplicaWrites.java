@@ -271,7 +271,7 @@ public final class ReplicaWrites {
 
   /// Others may write to the table meanwhile, which does not fail this transaction.
   public boolean hasRows(TableDescriptor table) {
-    String sql = "SELECT 1 FROM " + Names.qualified(table, catalog()) + " LIMIT 1";
+    String sql = "SELECT 1 FROM " + Names.ownRows(table, catalog()) + " LIMIT 1";
     return asOwnerOf(table, () -> firstRow(sql, List.of(), List.of()) != null);
   }
 

@@ -47,7 +47,7 @@ final class KeyedDelete {
     String sql =
         "DELETE FROM %s AS target USING %s.%s WHERE %s"
             .formatted(
-                StoredText.relation(table.id()),
+                table.only() + StoredText.relation(table.id()),
                 Names.quoted(StoredRows.SCHEMA),
                 KEYS,
                 String.join(" AND ", conditions));

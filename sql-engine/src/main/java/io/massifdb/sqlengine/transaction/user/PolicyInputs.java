@@ -11,6 +11,7 @@ import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.catalog.partition.SpanningTable;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.call.Function;
@@ -177,6 +178,7 @@ public final class PolicyInputs {
 
   private static List<KeySpan> spans(TableDescriptor table, CatalogSnapshot catalog) {
     return Each.map(
-        PartitionTree.leaves(catalog, table), it -> TableLayout.of(it, "").primary().span());
+        PartitionTree.leaves(catalog, SpanningTable.of(catalog, table)),
+        it -> TableLayout.of(it, "").primary().span());
   }
 }

@@ -39,6 +39,11 @@ final class CursorCondition {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED, "WHERE CURRENT OF on a view is not implemented");
     }
+    if (table.inheritance().hasChildren() && !table.spansHeirs() && !target.isDefinition()) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "WHERE CURRENT OF is not supported with ONLY on a table that has children");
+    }
     RexNode name = name(cursor, scope);
     List<RexNode> parts = new ArrayList<>();
     for (int id : PartitionTree.rowKey(binding.context().catalog(), table)) {
@@ -63,7 +68,7 @@ final class CursorCondition {
       TableDescriptor table,
       List<Column> row,
       Binding binding) {
-    if (!table.isPartitioned()
+    if (!table.hasLeaves()
         || !table.hasImplicitKey()
         || column.name().equals(Partitioning.TABLE_OID)) {
       return same;
@@ -72,7 +77,7 @@ final class CursorCondition {
     Value own = Value.of(row.get(table.publicColumns().indexOf(oid)).read());
     List<RexNode> ways = new ArrayList<>(List.of(same));
     for (TableDescriptor leaf : PartitionTree.leaves(binding.context().catalog(), table)) {
-      if (!PartitionTree.keyNames(leaf).contains(column.name())) {
+      if (!PartitionTree.keyNames(table, leaf).contains(column.name())) {
         RexNode id = binding.rex().makeBigintLiteral(BigDecimal.valueOf(leaf.id()));
         Value wanted = Value.of(binding.call(oid.type(), SqlStdOperatorTable.CAST, List.of(id)));
         ways.add(new Comparisons(binding).binary("=", own, wanted, 0));

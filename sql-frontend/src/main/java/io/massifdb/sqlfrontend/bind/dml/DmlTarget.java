@@ -107,7 +107,7 @@ final class DmlTarget {
     this.namedAccess = scope.access().withOwnReadFlag();
     this.access = namedAccess;
     RelationLookup.Found found = RelationLookup.find(name.names, Errors.position(name), scope);
-    this.named = InheritedIdentities.of(binding.context().catalog(), changeable(found, name));
+    this.named = reached(changeable(found, name), name instanceof Only, change);
     this.namedSchema = found.schema();
     this.empty = name instanceof Only && named.isPartitioned();
     this.table = named;
@@ -143,12 +143,18 @@ final class DmlTarget {
       if (!(found.relation() instanceof TableDescriptor below) || below.isMaterializedView()) {
         throw SimpleView.notUpdatable(table, verb);
       }
-      table = InheritedIdentities.of(binding.context().catalog(), below);
+      table = reached(below, view.base().only(), change);
       empty = view.base().only() && below.isPartitioned();
       schema = found.schema();
     }
 
     this.policies = new WritePolicies(table, schema, access, scope);
+  }
+
+  /// INSERT concerns only the table that it names, not those that inherit from it.
+  private TableDescriptor reached(TableDescriptor found, boolean only, Statement.Change change) {
+    TableDescriptor own = InheritedIdentities.of(binding.context().catalog(), found);
+    return only || change instanceof Statement.Insert ? own : Relations.withHeirs(own, binding);
   }
 
   /// Whether the statement is bound to be stored or shown. Checks that depend on triggers or
@@ -452,7 +458,7 @@ final class DmlTarget {
 
   /// The executor checks the partitions of a table, once it knows which of them are pruned.
   private void noteIdentity(String privilege) {
-    if (privilege.equals("insert") || table.isView() || table.isPartitioned()) {
+    if (privilege.equals("insert") || table.isView() || table.hasLeaves()) {
       return;
     }
     Publication.Action action =

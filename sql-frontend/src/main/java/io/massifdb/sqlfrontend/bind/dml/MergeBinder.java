@@ -122,7 +122,7 @@ final class MergeBinder {
     }
     return new BoundStatement.Once(
         oldRow.size(),
-        table.isPartitioned()
+        table.hasLeaves()
             ? PartitionTree.identity(
                 table, PartitionTree.leaves(binding.context().catalog(), table))
             : target.keyPlaces());

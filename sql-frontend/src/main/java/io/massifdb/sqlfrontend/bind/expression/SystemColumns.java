@@ -178,7 +178,7 @@ public final class SystemColumns {
 
   private RexNode tableOid(RangeEntry entry, RangeEntry.Stored relation) {
     TableDescriptor table = relation.table();
-    if (table != null && table.isPartitioned()) {
+    if (table != null && table.hasLeaves()) {
       return read(entry, table, table.column(Partitioning.TABLE_OID).orElseThrow());
     }
     // Calcite's rules compute with literals and casts of them, and know nothing of our types.
@@ -200,7 +200,7 @@ public final class SystemColumns {
     operands.add(stamp);
     operands.add(tableOid(entry, requireNonNull(entry.relation())));
     List<TableDescriptor> leaves =
-        table.isPartitioned()
+        table.hasLeaves()
             ? PartitionTree.leaves(binding.context().catalog(), table)
             : List.of(table);
     RowAddress address =
@@ -214,15 +214,18 @@ public final class SystemColumns {
   /// A row must have the same `ctid` whether it is read through its partition or through a parent.
   private List<ColumnDescriptor> storageKey(TableDescriptor table) {
     List<List<String>> keys =
-        table.isPartitioned()
+        table.hasLeaves()
             ? PartitionTree.leaves(binding.context().catalog(), table).stream()
-                .map(PartitionTree::keyNames)
+                .map(leaf -> PartitionTree.keyNames(table, leaf))
                 .distinct()
                 .toList()
             : List.of();
     if (keys.size() > 1) {
       throw unsupported(
-          "of a table whose partitions are stored by different keys", "Query each partition.");
+          table.isPartitioned()
+              ? "of a table whose partitions are stored by different keys"
+              : "of a table whose children are stored by different keys",
+          table.isPartitioned() ? "Query each partition." : "Query each table with ONLY.");
     }
     return keys.isEmpty()
         ? Each.map(table.primary().columnIds(), table::column)

@@ -43,6 +43,7 @@ public final class CursorKeys {
       TableDescriptor table = entry.table();
       if (table == null
           || table.isView()
+          || (table.inheritance().hasChildren() && !table.spansHeirs())
           || Each.filter(sources, it -> it.table() != null && it.table().id() == table.id()).size()
               > 1) {
         continue;

@@ -6,6 +6,7 @@ import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.SpanningTable;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.algebra.LockingScan;
@@ -76,9 +77,10 @@ public final class Relations {
       return system(item, requireNonNull(found.system()));
     }
     scope.access().reads(relation, Access.ANY_COLUMN);
-    if (!(relation instanceof TableDescriptor table)) {
+    if (!(relation instanceof TableDescriptor own)) {
       return system(item, SystemRelation.of((SequenceDescriptor) relation, found.schema()));
     }
+    TableDescriptor table = item.only() ? own : withHeirs(own, binding);
     String name = alias == null ? table.name() : alias.name();
     RowLock lock = locks.of(name);
     if (lock != null) {
@@ -94,6 +96,13 @@ public final class Relations {
         new RangeEntry.Stored(table.id(), found.schema(), table, scope.access());
     return Source.of(
         rows, TableEntries.of(name, item, rows.columns(), source, scope).namedBy(item), scope);
+  }
+
+  /// A definition depends only on the table that it names, and finds the heirs when it is used.
+  public static TableDescriptor withHeirs(TableDescriptor table, Binding binding) {
+    return binding.resolutions().areKept()
+        ? table
+        : SpanningTable.of(binding.context().catalog(), table);
   }
 
   private Rows tableRows(TableDescriptor table, String schema, @Nullable RowLock lock) {

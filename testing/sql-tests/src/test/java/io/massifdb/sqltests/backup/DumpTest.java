@@ -94,6 +94,26 @@ class DumpTest {
   }
 
   @Test
+  void inheritanceIsRestored() throws Exception {
+    Optional<Path> dump = ThrowawayPostgres.program("pg_dump");
+    Optional<Path> psql = ThrowawayPostgres.program("psql");
+    assumeTrue(dump.isPresent() && psql.isPresent());
+    Path script = InheritedTablesTest.OBJECTS;
+    List<List<String>> shown = new ArrayList<>();
+    for (String database : List.of("inheriting", "reinheriting")) {
+      try (Connection admin = CLUSTER.connect(0)) {
+        run(admin, "CREATE DATABASE " + database);
+      }
+      call(psql.get(), database, "-v", "ON_ERROR_STOP=1", "-q1f", script.toString());
+      script = dump(dump.get(), database);
+      try (Connection session = CLUSTER.connect(0, "massif", database)) {
+        shown.add(TestCluster.rows(session, InheritedTablesTest.SHOWN));
+      }
+    }
+    assertThat(shown.getLast()).isEqualTo(shown.getFirst()).contains("port 2 place");
+  }
+
+  @Test
   void constraintsThatVersion15LacksAreRestored() throws Exception {
     Optional<Path> dump = ThrowawayPostgres.program("pg_dump");
     Optional<Path> psql = ThrowawayPostgres.program("psql");

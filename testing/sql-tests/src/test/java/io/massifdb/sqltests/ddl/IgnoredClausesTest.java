@@ -111,7 +111,6 @@ class IgnoredClausesTest {
       textBlock =
           """
           0A000 | CREATE OR REPLACE RULE r AS ON DELETE TO t DO INSTEAD NOTHING
-          0A000 | CREATE TABLE heir () INHERITS (t)
           0A000 | CREATE FOREIGN DATA WRAPPER w
           0A000 | CREATE USER MAPPING FOR PUBLIC SERVER s
           0A000 | ALTER FOREIGN TABLE f OWNER TO massif

@@ -45,6 +45,30 @@ class SubscriptionTest {
   }
 
   @Test
+  void changesOfAParentLeaveItsHeirsAlone() throws Exception {
+    try (SubscriptionPair pair = pair("heirs")) {
+      pair.both(
+          "CREATE TABLE elder (id int PRIMARY KEY, v int)",
+          "CREATE TABLE heir (w int, PRIMARY KEY (id)) INHERITS (elder)");
+      run(
+          pair.source(),
+          "INSERT INTO elder VALUES (1, 1), (2, 2)",
+          "INSERT INTO heir VALUES (1, 10, 0), (2, 20, 0)");
+      pair.subscribe("FOR TABLE elder", "");
+      pair.assertSame("elder", "heir");
+      run(
+          pair.source(),
+          "UPDATE elder SET v = v + 1",
+          "UPDATE ONLY elder SET v = 0",
+          "DELETE FROM ONLY elder WHERE id = 2");
+      pair.assertSame("elder", "heir");
+      run(pair.source(), "TRUNCATE ONLY elder");
+      pair.assertSame("elder", "heir");
+      assertThat(rows(pair.target(), "TABLE elder")).containsExactly("1|11", "2|21");
+    }
+  }
+
+  @Test
   void copiesAndThenFollows() throws Exception {
     try (SubscriptionPair pair = pair("follows")) {
       pair.both(

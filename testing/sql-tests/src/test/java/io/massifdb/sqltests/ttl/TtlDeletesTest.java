@@ -48,6 +48,19 @@ class TtlDeletesTest {
   }
 
   @Test
+  void theRowsOfHeirsDoNotExpireWithTheirParents() throws SQLException {
+    run(
+        sql,
+        "CREATE TABLE elder (id int PRIMARY KEY, e timestamptz)",
+        "CREATE TABLE heir () INHERITS (elder)",
+        "INSERT INTO heir VALUES (1, " + Ttls.PAST + ")",
+        "INSERT INTO elder TABLE heir",
+        "ALTER TABLE elder SET (" + Ttls.BY_E + ")");
+    Ttls.awaitRows(sql, "SELECT tableoid::regclass FROM elder", "heir");
+    run(sql, "DROP TABLE elder CASCADE");
+  }
+
+  @Test
   void rowsExpireUnderEveryKindOfKey() throws SQLException {
     List<String> keys =
         List.of(

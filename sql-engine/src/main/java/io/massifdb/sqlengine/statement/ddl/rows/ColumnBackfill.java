@@ -201,7 +201,7 @@ public final class ColumnBackfill {
             .define(
                 role,
                 "UPDATE %s SET %s"
-                    .formatted(Names.qualified(table, catalog), String.join(", ", assignments)),
+                    .formatted(Names.ownRows(table, catalog), String.join(", ", assignments)),
                 catalog.with(table));
   }
 

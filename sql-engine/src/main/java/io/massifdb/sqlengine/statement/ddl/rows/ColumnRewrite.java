@@ -52,7 +52,7 @@ record ColumnRewrite(InternalExecutor statements, CatalogSnapshot catalog) {
     var _ =
         statements.define(
             role,
-            "UPDATE " + Names.qualified(both, catalog) + " SET " + String.join(", ", assignments),
+            "UPDATE " + Names.ownRows(both, catalog) + " SET " + String.join(", ", assignments),
             catalog.with(both.withoutUnvalidatedNotNulls()));
   }
 }

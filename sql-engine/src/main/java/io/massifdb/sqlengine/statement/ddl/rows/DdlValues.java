@@ -92,7 +92,7 @@ public record DdlValues(
     CatalogSnapshot present = catalogView.catalog();
     CatalogSnapshot catalog =
         (present.schema(schema.id()).isPresent() ? present : present.with(schema)).with(table);
-    String query = "SELECT (" + sql + ") FROM " + Names.qualified(table, catalog);
+    String query = "SELECT (" + sql + ") FROM " + Names.ownRows(table, catalog);
     SqlType type = storable(ownStatements.types(query, catalog)).getFirst();
     return VectorClasses.hasDimensions(type) ? type : type.withoutModifiers();
   }

@@ -60,7 +60,7 @@ final class RowCopy {
                 "SELECT %s FROM %s"
                     .formatted(
                         selected.isEmpty() ? "1" : String.join(", ", selected),
-                        Names.qualified(source, sourceCatalog)));
+                        Names.ownRows(source, sourceCatalog)));
     List<@Nullable SqlType> types = new ArrayList<>();
     DdlValues.storable(query.types()).stream()
         .limit(selected.size())
