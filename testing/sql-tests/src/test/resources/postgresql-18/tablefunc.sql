@@ -55,6 +55,16 @@ DROP TYPE tablefunc_crosstab_2;
 DROP EXTENSION tablefunc;
 DROP EXTENSION tablefunc CASCADE;
 SELECT to_regclass('pivot'), to_regclass('kept'), to_regtype('tablefunc_crosstab_2');
+-- section: an ordinary role installs it
+CREATE ROLE extensions_installer;
+DO $$BEGIN EXECUTE format('GRANT CREATE ON DATABASE %I TO extensions_installer', current_database()); END$$;
+SET ROLE extensions_installer;
+CREATE EXTENSION tablefunc SCHEMA public;
+SELECT ROW('a', 'b', 'c')::tablefunc_crosstab_2::text;
+RESET ROLE;
+DROP OWNED BY extensions_installer;
+DROP ROLE extensions_installer;
+SELECT to_regtype('tablefunc_crosstab_2');
 -- section: connectby
 CREATE EXTENSION IF NOT EXISTS tablefunc;
 CREATE TABLE part (id int PRIMARY KEY, parent int, place int);

@@ -91,9 +91,19 @@ class FinalizeTest {
         Statement statement = session.createStatement()) {
       assertThat(cluster.node(2).version().awaitsFinalizing()).isTrue();
       assertThat(formats()).containsOnly("15");
+      List<String> newer =
+          List.of(
+              "CREATE EXTENSION fuzzystrmatch",
+              "CREATE TABLE extents (c pg_catalog.cube)",
+              "CREATE TABLE lists (a int[]); CREATE INDEX ON lists USING gin (a"
+                  + " pg_catalog.gin__int_ops)");
+      for (String sql : newer) {
+        assertThatThrownBy(() -> statement.execute(sql)).hasMessageContaining("this definition of");
+      }
 
       cluster.process(3).close();
       statement.execute(FINALIZE);
+      statement.execute(newer.getFirst());
       statement.execute("SET CLUSTER SETTING drain.timeout = '9s'");
       // Node 2 has acknowledged that write, so it has marked its directory before.
       assertThat(formats()).containsExactly(NEWEST, NEWEST, "15");

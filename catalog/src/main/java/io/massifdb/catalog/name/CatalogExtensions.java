@@ -16,9 +16,12 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.datatype.search.Configurations;
+import io.massifdb.expression.function.tablefunc.TableFunctions;
 import io.massifdb.expression.search.Configuration;
 import io.massifdb.expression.search.Dictionary;
 import io.massifdb.expression.text.Quoting;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -48,7 +51,7 @@ public record CatalogExtensions(CatalogSnapshot catalog, long databaseId) {
   }
 
   /// Finds one of the extension's [defined types][Extension#definedTypes].
-  public Optional<TypeDescriptor> definedType(Extension extension, String name) {
+  private Optional<TypeDescriptor> definedType(Extension extension, String name) {
     return home(extension)
         .flatMap(it -> catalog.relation(databaseId, it.name(), name))
         .filter(TypeDescriptor.class::isInstance)
@@ -59,6 +62,34 @@ public record CatalogExtensions(CatalogSnapshot catalog, long databaseId) {
     return extension.definedTypes().stream()
         .flatMap(it -> definedType(extension, it).stream())
         .toList();
+  }
+
+  /// Returns the type that the extension declares for an argument of its function. The library has
+  /// `cube` in the place of `earth`.
+  public SqlType declared(Function function, SqlType argument) {
+    return Extension.of(function) == Extension.EARTHDISTANCE && argument.kind() == TypeKind.CUBE
+        ? definedOr(Extension.EARTHDISTANCE, "earth", argument)
+        : argument;
+  }
+
+  /// Returns the function's result, or the defined type that its extension declares instead.
+  public SqlType declaredResult(Function function) {
+    return switch (function.name()) {
+      case "ll_to_earth" -> declared(function, function.result());
+      case "crosstab2", "crosstab3", "crosstab4" -> {
+        int categories = Integer.parseInt(function.name().substring("crosstab".length()));
+        yield definedOr(
+            Extension.TABLEFUNC,
+            "tablefunc_crosstab_" + categories,
+            SqlType.row(TableFunctions.rowOfTexts(categories)));
+      }
+      default -> function.result();
+    };
+  }
+
+  /// A restore of single tables brings only the types that those use.
+  private SqlType definedOr(Extension extension, String name, SqlType otherwise) {
+    return definedType(extension, name).map(TypeDescriptor::type).orElse(otherwise);
   }
 
   public String schemaName(long id) {

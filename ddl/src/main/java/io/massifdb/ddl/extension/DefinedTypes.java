@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.InstalledExtension;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.name.CatalogExtensions;
 import io.massifdb.ddl.DdlContext;
@@ -58,7 +59,7 @@ public final class DefinedTypes {
     for (String name : extension.definedTypes()) {
       String schema = requireNonNull(extensions(context).schema(extension));
       String sql = definition(Quoting.identifier(schema) + "." + name);
-      DdlContext next = context.with(change.catalog());
+      DdlContext next = unrestricted(context.with(change.catalog()));
       change =
           change.then(
               switch (((Ddl.DefineType) SqlParser.parseOne(sql).statement()).change()) {
@@ -67,7 +68,33 @@ public final class DefinedTypes {
                 default -> throw new AssertionError(sql);
               });
     }
+    for (TypeDescriptor type : extensions(context.with(change.catalog())).definedTypes(extension)) {
+      change =
+          change.then(
+              TypeDefinitions.store(
+                  type,
+                  type.name(),
+                  type.schemaId(),
+                  Owner.named(context.user()),
+                  context.with(change.catalog())));
+    }
     return change;
+  }
+
+  /// As in PostgreSQL, installing an extension needs no privilege on its schema. A trusted user
+  /// without a role has them all.
+  private static DdlContext unrestricted(DdlContext context) {
+    return new DdlContext(
+        context.catalog(),
+        context.databaseId(),
+        /* user= */ "",
+        context.sessionUser(),
+        context.searchPath(),
+        context.newId(),
+        context.values(),
+        context.temporaryName(),
+        /* temporary= */ false,
+        /* trusted= */ true);
   }
 
   private static String definition(String name) {

@@ -78,6 +78,34 @@ class ImportFrom18Test extends ImportFromNewerVersion {
     assertThat(target("embedded", digest)).isEqualTo(expected).endsWith("|7");
   }
 
+  @Test
+  void placesAndIntegerListsArriveAndFollowTheSource() throws Exception {
+    source.sql("massif", "CREATE DATABASE placed");
+    source.sql(
+        "placed",
+        """
+        CREATE EXTENSION earthdistance CASCADE; CREATE EXTENSION intarray;
+        CREATE EXTENSION tablefunc; CREATE EXTENSION fuzzystrmatch;
+        GRANT EXECUTE ON ALL FUNCTIONS IN SCHEMA public TO pg_monitor;
+        CREATE TABLE site (extent cube PRIMARY KEY, place earth, tags int[], wanted query_int, name text);
+        CREATE INDEX ON site USING gist (place); CREATE INDEX ON site USING gin (tags gin__int_ops);
+        CREATE INDEX ON site (dmetaphone(name));
+        INSERT INTO site SELECT cube(i, 0.1), ll_to_earth(i, i), ARRAY[i, 1], '1&!2', 'n' || i
+          FROM generate_series(1, 20) i;
+        CREATE VIEW near AS SELECT tags + 7 AS tags FROM site
+          WHERE earth_box(ll_to_earth(3, 3), 9) @> place AND tags @> '{1}' AND tags @@ wanted;
+        CREATE VIEW pivot AS SELECT * FROM crosstab('VALUES (1, 1, 5)') AS t (a int, b int)\
+        """);
+    run("placed").succeeded();
+    source.sql("placed", "UPDATE site SET tags = tags | 9, extent = cube(extent, 1)");
+    String digest =
+        "SELECT md5(string_agg(site::text, '' ORDER BY extent)), (SELECT b FROM pivot), (TABLE"
+            + " near) FROM site";
+    String expected = source.sql("placed", digest);
+    run("placed", "--cut-over").succeeded();
+    assertThat(target("placed", digest)).isEqualTo(expected).endsWith("|5|{1,3,9,7}");
+  }
+
   /// PostgreSQL publishes to MassifDB, which publishes the same rows back to a second database.
   @Test
   void embeddingsAreStreamedInBothDirections() throws Exception {

@@ -66,6 +66,17 @@ class StoredFormsTest {
   }
 
   @Test
+  void cubesAndIntegerQueriesKeepTheirBytes() {
+    assertThat(value(TypeKind.CUBE, "(1),(-2)"))
+        .isEqualTo("14" + "00000001" + "3ff0000000000000" + "c000000000000000");
+    assertThat(value(TypeKind.QUERY_INT, "1&!2"))
+        .isEqualTo("0c" + "0000000001" + "0000000002" + "2126");
+    assertThat(key(TypeKind.CUBE, "(0,1.1),(-1.1,0)"))
+        .isEqualTo(
+            "01" + "00ffc00e666666666665" + "80" + "fe3ff199999999999a" + "80" + "02" + "0001");
+  }
+
+  @Test
   void sortKeysAreThoseOfIcu76() {
     assertThat(Collation.icu("c", "de", true).version()).isEqualTo("76.1");
     assertThat(

@@ -178,6 +178,8 @@ public final class ExpressionTree {
   public static boolean isSessionFree(SqlType from, SqlType to) {
     return from.sameKind(to)
         || (isZoneless(from) && isZoneless(to))
+        // Only the output of a cube depends on the session.
+        || (from.kind().isText() && to.kind() == TypeKind.CUBE)
         || (isSessionFree(from) && isSessionFree(to) && !isStyled(from, to));
   }
 

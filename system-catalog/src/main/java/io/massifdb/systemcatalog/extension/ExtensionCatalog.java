@@ -16,6 +16,7 @@ import io.massifdb.expression.datatype.search.Configurations;
 import io.massifdb.expression.inverted.OperatorClass;
 import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.registry.OperatorClasses;
+import io.massifdb.expression.registry.PostgresSignature.Parameter;
 import io.massifdb.expression.search.DictionaryTemplate;
 import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.type.SqlType;
@@ -177,6 +178,32 @@ public final class ExtensionCatalog {
         .findFirst()
         .map(Extension::of)
         .orElse(null);
+  }
+
+  /// Returns the function as its extension declares it, with the types that the extension has
+  /// defined in this database.
+  public static FunctionCatalog.Entry declared(FunctionCatalog.Entry entry, DatabaseView database) {
+    Function function = entry.function();
+    Extension owner = function == null ? null : Extension.of(function);
+    if (function == null || owner == null || owner.definedTypes().isEmpty()) {
+      return entry;
+    }
+    CatalogExtensions names = names(database);
+    List<Long> arguments =
+        Each.map(function.arguments(), it -> (long) names.declared(function, it).catalogOid());
+    return new FunctionCatalog.Entry(
+        entry.oid(),
+        entry.name(),
+        arguments,
+        names.declaredResult(function).catalogOid(),
+        entry.volatility(),
+        entry.strict(),
+        entry.returnsSet(),
+        entry.kind(),
+        entry.variadic(),
+        entry.optional(),
+        Each.map(arguments, it -> new Parameter("", "i", it, null)),
+        function);
   }
 
   public static @Nullable Extension ownerOfFunction(long oid) {

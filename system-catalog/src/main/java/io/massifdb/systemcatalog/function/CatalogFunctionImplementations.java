@@ -224,9 +224,7 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
               .orElse("unknown (OID=" + oid(arguments, 0) + ")");
       case "pg_get_serial_sequence" -> serialSequence(text(arguments, 0), text(arguments, 1));
       case "pg_get_function_arguments", "pg_get_function_identity_arguments" ->
-          function(arguments)
-              .map(it -> FunctionTexts.arguments(it, !function.contains("identity")))
-              .orElse(null);
+          function(arguments).map(it -> it.arguments(!function.contains("identity"))).orElse(null);
       case "pg_get_function_result" -> function(arguments).map(FunctionTexts::result).orElse(null);
       case "pg_get_replica_identity_index" ->
           database
@@ -488,8 +486,9 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
         .orElse(null);
   }
 
-  private Optional<FunctionCatalog.Entry> function(List<@Nullable Object> arguments) {
-    return Optional.ofNullable(names.functions().find(oid(arguments, 0)));
+  private Optional<FunctionTexts> function(List<@Nullable Object> arguments) {
+    return Optional.ofNullable(names.functions().find(oid(arguments, 0)))
+        .map(it -> new FunctionTexts(it, names, database));
   }
 
   private static long number(@Nullable Object value) {

@@ -1,11 +1,16 @@
 package io.massifdb.systemcatalog.function;
 
+import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.registry.PostgresSignature.Parameter;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.systemcatalog.builtin.FunctionCatalog;
+import io.massifdb.systemcatalog.database.DatabaseView;
+import io.massifdb.systemcatalog.extension.ExtensionCatalog;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 /// Signatures of functions as `pg_get_function_arguments` and `pg_get_function_result` print them.
@@ -17,13 +22,19 @@ final class FunctionTexts {
   private static final Set<String> HYPOTHETICAL_SET =
       Set.of("rank", "dense_rank", "percent_rank", "cume_dist");
 
-  private FunctionTexts() {}
+  private final FunctionCatalog.Entry entry;
+  private final RegisteredNames names;
 
-  static String types(FunctionCatalog.Entry entry) {
-    return String.join(", ", entry.arguments().stream().map(FunctionTexts::type).toList());
+  FunctionTexts(FunctionCatalog.Entry builtIn, RegisteredNames names, DatabaseView database) {
+    this.entry = ExtensionCatalog.declared(builtIn, database);
+    this.names = names;
   }
 
-  static String arguments(FunctionCatalog.Entry entry, boolean withDefaults) {
+  String types() {
+    return String.join(", ", entry.arguments().stream().map(this::type).toList());
+  }
+
+  String arguments(boolean withDefaults) {
     List<String> texts = Each.map(entry.parameters(), it -> parameter(it, withDefaults));
     if (ORDERED_SET.contains(entry.name())) {
       return (texts.size() > 1 ? texts.getFirst() + " " : "") + "ORDER BY " + texts.getLast();
@@ -34,7 +45,7 @@ final class FunctionTexts {
         : list;
   }
 
-  private static String parameter(Parameter parameter, boolean withDefault) {
+  private String parameter(Parameter parameter, boolean withDefault) {
     String mode =
         switch (parameter.mode()) {
           case "o" -> "OUT ";
@@ -49,12 +60,15 @@ final class FunctionTexts {
             : "");
   }
 
-  static String result(FunctionCatalog.Entry entry) {
+  String result() {
     return (entry.returnsSet() ? "SETOF " : "") + type(entry.result());
   }
 
-  private static String type(long oid) {
+  /// The type of an extension has its schema unless the search path finds it.
+  private String type(long oid) {
     SqlType type = SqlType.fromOid((int) oid, -1);
-    return type == null ? "???" : type.displayName();
+    return type == null || Extension.of(type) != null
+        ? Objects.requireNonNullElse(names.display(TypeKind.REGTYPE, oid), "???")
+        : type.displayName();
   }
 }

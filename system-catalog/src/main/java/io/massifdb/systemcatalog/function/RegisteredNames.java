@@ -276,7 +276,7 @@ final class RegisteredNames {
     List<@Nullable Long> arguments = arguments(signature);
     List<String> name = parts(signature.substring(0, signature.indexOf('(')));
     return builtIn(name)
-        .filter(entry -> entry.arguments().equals(arguments))
+        .filter(entry -> ExtensionCatalog.declared(entry, database).arguments().equals(arguments))
         .map(FunctionCatalog.Entry::oid)
         .findFirst()
         .or(() ->
@@ -409,7 +409,7 @@ final class RegisteredNames {
         : ExtensionCatalog.qualified(
                 ExtensionCatalog.owner(entry), Quoting.identifier(entry.name()), database)
             + "("
-            + FunctionTexts.types(entry).replace(", ", ",")
+            + new FunctionTexts(entry, this, database).types().replace(", ", ",")
             + ")";
   }
 }

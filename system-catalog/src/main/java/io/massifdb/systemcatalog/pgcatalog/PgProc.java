@@ -84,9 +84,27 @@ public final class PgProc extends CatalogTable {
         new ExtensionCatalog(database)
             .placed(builtInRows, ordinal("pronamespace"), ExtensionCatalog::ownerOfFunction);
     Installations installed = ExtensionCatalog.names(database).installations();
+    if (Each.any(installed.extensions(), it -> !it.extension().definedTypes().isEmpty())) {
+      rows = Each.map(rows, row -> withDeclaredTypes(row, database));
+    }
     return installed.hasChangedPrivileges()
         ? Each.map(rows, row -> withPrivileges(row, installed, database))
         : rows;
+  }
+
+  private List<@Nullable Object> withDeclaredTypes(
+      List<@Nullable Object> row, DatabaseView database) {
+    long oid = (Long) requireNonNull(row.getFirst());
+    FunctionCatalog.Entry entry =
+        requireNonNull(FunctionCatalog.of(database.postgresVersion()).find(oid));
+    FunctionCatalog.Entry declared = ExtensionCatalog.declared(entry, database);
+    if (declared.equals(entry)) {
+      return row;
+    }
+    List<@Nullable Object> changed = new ArrayList<>(row);
+    changed.set(ordinal("prorettype"), declared.result());
+    changed.set(ordinal("proargtypes"), RowSet.vector(SqlType.OID, declared.arguments()));
+    return changed;
   }
 
   private List<@Nullable Object> withPrivileges(
