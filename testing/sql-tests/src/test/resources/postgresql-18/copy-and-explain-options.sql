@@ -123,6 +123,5 @@ EXPLAIN (SERIALIZE) SELECT 1;
 EXPLAIN (ANALYZE, SERIALIZE xml) SELECT 1;
 CREATE FUNCTION output_of(options text) RETURNS text LANGUAGE plpgsql AS $$ DECLARE plan json; BEGIN EXECUTE 'EXPLAIN (ANALYZE, FORMAT json, ' || options || ') SELECT n, NULL::text FROM generate_series(1, 1000) n' INTO plan; RETURN plan -> 0 -> 'Serialization' ->> 'Output Volume'; END $$;
 SELECT output_of('SERIALIZE'), output_of('SERIALIZE binary'), output_of('SERIALIZE none, MEMORY off');
--- differs: the planner's memory is not measured
 DO $$ BEGIN EXECUTE 'EXPLAIN (MEMORY) SELECT 1'; END $$;
 DO $$ BEGIN EXECUTE 'EXPLAIN (GENERIC_PLAN) SELECT * FROM k WHERE n = $1'; END $$;

@@ -61,6 +61,7 @@ COPY stock FROM STDIN WHERE id = unnest(ARRAY[1]);
 \.
 COPY stock FROM STDIN WHERE rank() OVER () = 1;
 \.
+-- differs: a row that is not stored yet has no system columns
 COPY stock FROM STDIN WHERE xmin IS NULL;
 \.
 CREATE TABLE derived (a int, gone int, kept int GENERATED ALWAYS AS (a * 2) STORED, shown int GENERATED ALWAYS AS (a * 3), n int GENERATED ALWAYS AS IDENTITY);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.execution.profile.PlanProfile;
 import io.massifdb.planner.explain.Explanation;
+import io.massifdb.planner.explain.StructuredFormat;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import java.util.List;
@@ -54,11 +55,13 @@ class ExplainTest {
     PhysicalPlan plan =
         database.plan(SqlParser.parseOne("SELECT * FROM t WHERE b = '\"'").statement());
     String json =
-        Explanation.of(plan, _ -> 5, _ -> null, /* estimates= */ true)
-            .json(List.of("\"Planning Time\": 0.5"));
+        StructuredFormat.JSON.print(
+            Explanation.of(plan, _ -> 5, _ -> null, /* estimates= */ true)
+                .fields(null)
+                .addMillis("Planning Time", 5e5));
     assertThat(json)
         .startsWith("[\n  {\n    \"Plan\": {\n")
         .contains("\"Plan Rows\": 5", "\"Filter\": \"(b = '\\\"'::text)\"")
-        .endsWith("\"Planning Time\": 0.5\n  }\n]");
+        .endsWith("\"Planning Time\": 0.500\n  }\n]");
   }
 }

@@ -113,7 +113,7 @@ public final class IgnoredOptions {
   public static Optional<IgnoredNotice> explainOption(String name, String value) {
     Ignored kind =
         switch (name) {
-          case "verbose", "settings", "buffers", "wal" ->
+          case "verbose", "settings", "buffers", "wal", "memory" ->
               unless(isOff(value), Ignored.EXPLAIN_OPTION);
           case "timing" -> unless(!isOff(value), Ignored.EXPLAIN_OPTION);
           default -> null;

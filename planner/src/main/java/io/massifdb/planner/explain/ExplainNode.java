@@ -1,5 +1,6 @@
 package io.massifdb.planner.explain;
 
+import io.massifdb.planner.plan.PhysicalPlan;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -9,12 +10,22 @@ import org.jspecify.annotations.Nullable;
 /// @param properties in display order; one with an empty text is shown as its name alone
 /// @param run the actual statistics; null if the plan was not run
 record ExplainNode(
+    PhysicalPlan plan,
     String title,
     List<Property> properties,
     double estimatedRows,
     @Nullable NodeRun run,
     List<ExplainNode> children) {
-  record Property(String name, String text) {}
+  /// @param items the parts of a text that is a list; else empty
+  record Property(String name, String text, List<String> items) {
+    Property(String name, String text) {
+      this(name, text, List.of());
+    }
+
+    Property(String name, List<String> items) {
+      this(name, String.join(", ", items), items);
+    }
+  }
 
   ExplainNode {
     properties = List.copyOf(properties);

@@ -64,6 +64,7 @@ final class ExplainTree {
 
   ExplainNode node(PhysicalPlan plan) {
     return new ExplainNode(
+        plan,
         title(plan),
         properties(plan),
         estimator.applyAsDouble(plan),
@@ -314,9 +315,7 @@ final class ExplainTree {
 
   private static void addGroups(List<Property> found, List<Integer> groups, List<String> names) {
     if (!groups.isEmpty()) {
-      found.add(
-          new Property(
-              "Group Key", groups.stream().map(names::get).collect(Collectors.joining(", "))));
+      found.add(new Property("Group Key", Each.map(groups, names::get)));
     }
   }
 
@@ -371,7 +370,7 @@ final class ExplainTree {
     return parts.isEmpty() ? column + " IS NOT NULL" : String.join(" AND ", parts);
   }
 
-  private static String keys(List<SortKey> keys, List<String> names) {
+  private static List<String> keys(List<SortKey> keys, List<String> names) {
     return keys.stream()
         .map(key ->
             names.get(key.column())
@@ -379,7 +378,7 @@ final class ExplainTree {
                 + (key.nullsFirst() == key.descending()
                     ? ""
                     : key.nullsFirst() ? " NULLS FIRST" : " NULLS LAST"))
-        .collect(Collectors.joining(", "));
+        .toList();
   }
 
   private static List<String> names(PhysicalPlan... plans) {

@@ -2,6 +2,7 @@ package io.massifdb.planner.explain;
 
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Waits;
+import io.massifdb.planner.cost.Cost;
 import io.massifdb.planner.plan.PhysicalPlan;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,15 +112,10 @@ public final class Explanation {
         run.loops());
   }
 
-  /// The tree as PostgreSQL's EXPLAIN (FORMAT JSON) has it: an array with one object.
+  /// Returns the result for a [StructuredFormat], to which the caller may add fields.
   ///
-  /// @param footer further members of the object, already in JSON
-  public String json(List<String> footer) {
-    StringBuilder out = new StringBuilder("[\n  {\n    \"Plan\": ");
-    new ExplainJson(out, estimates).write(root, 2);
-    for (String member : footer) {
-      out.append(",\n    ").append(member);
-    }
-    return out.append("\n  }\n]").toString();
+  /// @param costs null to leave them out
+  public Field.Group fields(@Nullable Function<PhysicalPlan, Cost> costs) {
+    return new Field.Group().add("Plan", new NodeFields(estimates, costs).of(root));
   }
 }

@@ -1,7 +1,7 @@
 package io.massifdb.sqlengine.execution;
 
 import io.massifdb.execution.trigger.TriggerSite;
-import io.massifdb.expression.json.JsonText;
+import io.massifdb.planner.explain.Field;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -60,25 +60,18 @@ public final class TriggerTimes {
                 name.trigger(), several ? " on " + name.table() : "", sum.millis(), sum.calls()));
   }
 
-  /// The member of the JSON object; none if no trigger fired.
-  public List<String> json() {
-    List<String> objects =
+  public Field fields() {
+    return new Field.Groups(
+        "Trigger",
         each((name, sum) ->
-            "{\"Trigger Name\": %s, \"Relation\": %s, \"Time\": %s, \"Calls\": %d}"
-                .formatted(
-                    quoted(name.trigger()), quoted(name.table()), sum.millis(), sum.calls()));
-    return objects.isEmpty()
-        ? List.of()
-        : List.of("\"Triggers\": [" + String.join(", ", objects) + "]");
+            new Field.Group()
+                .add("Trigger Name", name.trigger())
+                .add("Relation", name.table())
+                .addMillis("Time", (double) sum.nanos())
+                .add("Calls", sum.calls())));
   }
 
-  private static String quoted(String name) {
-    StringBuilder out = new StringBuilder();
-    JsonText.quote(out, name);
-    return out.toString();
-  }
-
-  private List<String> each(BiFunction<Name, Sum, String> text) {
-    return sums.entrySet().stream().map(it -> text.apply(it.getKey(), it.getValue())).toList();
+  private <T> List<T> each(BiFunction<Name, Sum, T> shown) {
+    return sums.entrySet().stream().map(it -> shown.apply(it.getKey(), it.getValue())).toList();
   }
 }

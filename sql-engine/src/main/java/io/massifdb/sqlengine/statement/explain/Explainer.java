@@ -4,11 +4,15 @@ import io.massifdb.execution.profile.PlanProfile;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.pgwire.ResultSink.Column;
-import io.massifdb.planner.Planner;
+import io.massifdb.planner.cost.CardinalityEstimator;
+import io.massifdb.planner.cost.PlanCosts;
 import io.massifdb.planner.explain.Explanation;
+import io.massifdb.planner.explain.Field;
+import io.massifdb.planner.explain.StructuredFormat;
 import io.massifdb.planner.peek.Peeking;
 import io.massifdb.planner.peek.RunValues;
 import io.massifdb.sqlengine.execution.PlanExecutor;
@@ -25,6 +29,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// Implements EXPLAIN: checks the options, plans the statement, runs it for ANALYZE, and formats
 /// the plan.
@@ -33,7 +38,10 @@ public final class Explainer {
   private final Clock clock;
   private final PlanExecutor executor;
   private final Utility.Explain explain;
-  private final boolean json;
+
+  /// Null for text.
+  private final @Nullable StructuredFormat format;
+
   private final boolean costs;
   private final boolean summary;
   private final boolean generic;
@@ -52,8 +60,8 @@ public final class Explainer {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED, "only queries and DML statements can be explained");
     }
-    explain.options().forEach(Explainer::check);
-    this.json = isJson(explain);
+    explain.options().keySet().forEach(Explainer::check);
+    this.format = format(explain);
     this.costs = Boolean.parseBoolean(explain.options().getOrDefault("costs", "true"));
     this.summary =
         Boolean.parseBoolean(
@@ -86,29 +94,10 @@ public final class Explainer {
     };
   }
 
-  private static void check(String name, String value) {
+  private static void check(String name) {
     switch (name) {
-      case "format" -> {
-        switch (value.toLowerCase(Locale.ROOT)) {
-          case "text", "json" -> {}
-          case "xml", "yaml" ->
-              throw new SqlException(
-                  SqlState.FEATURE_NOT_SUPPORTED, "EXPLAIN format " + value + " is not supported");
-          default ->
-              throw new SqlException(
-                  SqlState.INVALID_PARAMETER_VALUE,
-                  "unrecognized value for EXPLAIN option \"format\": \"" + value + "\"");
-        }
-      }
       case "verbose", "costs", "settings", "buffers", "wal", "timing", "summary" -> {}
-      case "generic_plan", "serialize" -> {}
-      case "memory" -> {
-        // The planner has no memory of its own whose size could be told.
-        if (Boolean.parseBoolean(value)) {
-          throw new SqlException(
-              SqlState.FEATURE_NOT_SUPPORTED, "EXPLAIN option MEMORY is not supported");
-        }
-      }
+      case "format", "generic_plan", "serialize", "memory" -> {}
       default ->
           throw new SqlException(
               SqlState.SYNTAX_ERROR, "unrecognized EXPLAIN option \"" + name + "\"");
@@ -120,12 +109,28 @@ public final class Explainer {
     return Boolean.parseBoolean(explain.options().getOrDefault("generic_plan", "false"));
   }
 
-  private static boolean isJson(Utility.Explain explain) {
-    return "json".equalsIgnoreCase(explain.options().getOrDefault("format", "text"));
+  private static @Nullable StructuredFormat format(Utility.Explain explain) {
+    String name = explain.options().getOrDefault("format", "text");
+    return switch (name.toLowerCase(Locale.ROOT)) {
+      case "text" -> null;
+      case "json" -> StructuredFormat.JSON;
+      case "yaml" -> StructuredFormat.YAML;
+      case "xml" -> StructuredFormat.XML;
+      default ->
+          throw SqlException.invalidParameter(
+              "unrecognized value for EXPLAIN option \"format\": \"" + name + "\"");
+    };
   }
 
   public static Column column(Utility.Explain explain) {
-    return new Column("QUERY PLAN", 0, 0, isJson(explain) ? SqlType.JSON : SqlType.TEXT, (short) 0);
+    SqlType type =
+        switch (format(explain)) {
+          case JSON -> SqlType.JSON;
+          case XML -> SqlType.of(TypeKind.XML);
+          case YAML -> SqlType.TEXT;
+          case null -> SqlType.TEXT;
+        };
+    return new Column("QUERY PLAN", 0, 0, type, (short) 0);
   }
 
   /// Returns the result rows. ANALYZE measures `atEnd` as part of the statement.
@@ -160,21 +165,27 @@ public final class Explainer {
           .measuring(
               triggers,
               () -> executor.runProfiled(plan, arguments, profile, rows, output::restart, atEnd));
-      times.add(Map.entry("Execution Time", (nanos() - begun) / 1e6));
+      if (summary) {
+        times.add(Map.entry("Execution Time", (nanos() - begun) / 1e6));
+      }
     }
+    RunValues values =
+        generic ? RunValues.NONE : executor.plans().visibleValues(arguments.values());
+    CardinalityEstimator estimator = new CardinalityEstimator(planner.statistics());
     Explanation explanation =
         Peeking.estimating(
-            generic ? RunValues.NONE : executor.plans().visibleValues(arguments.values()),
-            () ->
-                Explanation.of(
-                    plan.plan(), Planner.estimator(planner.statistics()), profile::run, costs));
-    if (json) {
-      List<String> members = new ArrayList<>(triggers.json());
-      if (serializes) {
-        members.add(output.json());
+            values, () -> Explanation.of(plan.plan(), estimator::rows, profile::run, costs));
+    if (format != null) {
+      Field.Group result =
+          Peeking.estimating(values, () -> explanation.fields(new PlanCosts(estimator)::of));
+      if (explain.analyze()) {
+        result.add("Triggers", triggers.fields());
       }
-      times.forEach(it -> members.add('"' + it.getKey() + "\": " + millis(it)));
-      return List.of(explanation.json(members));
+      if (serializes) {
+        result.add("Serialization", output.fields());
+      }
+      times.forEach(it -> result.add(it.getKey(), new Field.Literal(millis(it))));
+      return List.of(format.print(result));
     }
     List<String> lines = new ArrayList<>(explanation.text());
     lines.addAll(triggers.lines());

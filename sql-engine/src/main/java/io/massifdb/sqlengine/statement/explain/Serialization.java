@@ -6,6 +6,7 @@ import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
+import io.massifdb.planner.explain.Field;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.LongSupplier;
@@ -61,13 +62,11 @@ final class Serialization {
         format());
   }
 
-  String json() {
-    return String.format(
-        Locale.ROOT,
-        "\"Serialization\": {\"Time\": %.3f, \"Output Volume\": %d, \"Format\": \"%s\"}",
-        nanos / 1e6,
-        kilobytes(),
-        format());
+  Field fields() {
+    return new Field.Group()
+        .addMillis("Time", (double) nanos)
+        .add("Output Volume", kilobytes())
+        .add("Format", format());
   }
 
   private long kilobytes() {

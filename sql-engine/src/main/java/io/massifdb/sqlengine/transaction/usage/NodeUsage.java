@@ -7,6 +7,7 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.planner.Planner;
 import io.massifdb.planner.explain.Explanation;
+import io.massifdb.planner.explain.StructuredFormat;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.state.peers.NodeQuestions;
 import io.massifdb.sqlengine.state.statistics.StatisticsStore;
@@ -232,8 +233,9 @@ public final class NodeUsage {
   }
 
   private String json(PhysicalPlan plan) {
-    return Explanation.of(plan, Planner.estimator(statistics.forPlanner()), _ -> null, true)
-        .json(List.of());
+    return StructuredFormat.JSON.print(
+        Explanation.of(plan, Planner.estimator(statistics.forPlanner()), _ -> null, true)
+            .fields(null));
   }
 
   /// @param oid a table or an index; 0 for all of them and the database itself

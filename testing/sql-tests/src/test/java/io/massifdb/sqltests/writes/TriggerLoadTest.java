@@ -116,7 +116,8 @@ class TriggerLoadTest {
       assertThat(
               rows(connection, "EXPLAIN (ANALYZE, FORMAT JSON) INSERT INTO timed VALUES (3)")
                   .getFirst())
-          .contains("\"Triggers\": [{\"Trigger Name\": \"odd\", \"Relation\": \"timed\"");
+          .containsIgnoringWhitespaces(
+              "\"Triggers\": [{\"Trigger Name\": \"odd\", \"Relation\": \"timed\"");
     }
   }
 

@@ -3,7 +3,8 @@ import { plural } from '../format.js';
 import { empty } from '../parts/states.js';
 import { h } from '../view.js';
 
-const DRAWN_APART = new Set(['Node Type', 'Description', 'Plan Rows', 'Plans']);
+const DRAWN_APART = new Set(['Node Type', 'Description', 'Plan Rows', 'Plans',
+  'Relation Name', 'Index Name', 'Scan Direction', 'Function Name', 'CTE Name', 'Operation']);
 
 /** `plan` is what EXPLAIN (FORMAT JSON) prints. */
 export function planTree(plan) {
