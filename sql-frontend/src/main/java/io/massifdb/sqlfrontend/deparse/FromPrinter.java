@@ -18,6 +18,7 @@ import io.massifdb.sqlfrontend.tree.RowLock;
 import io.massifdb.sqlfrontend.tree.Trees;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Prints a FROM clause, as PostgreSQL's `get_from_clause` does.
 final class FromPrinter {
@@ -69,7 +70,19 @@ final class FromPrinter {
     String name = requireNonNull(entries.of(item));
     String columns = entry.table() == null ? columnList(item) : tableColumns(item, entry);
     boolean implied = name.equals(own) && columns.isEmpty() && !EntryNames.hasAlias(item);
-    return implied ? source : source + " " + Printer.name(name) + columns;
+    return (implied ? source : source + " " + Printer.name(name) + columns) + sample(item.sample());
+  }
+
+  private String sample(FromItem.@Nullable Sample sample) {
+    if (sample == null) {
+      return "";
+    }
+    Expr seed = sample.seed();
+    return " TABLESAMPLE %s (%s)%s"
+        .formatted(
+            sample.method().getLast(),
+            Printer.list(sample.arguments(), printer.expressions::text),
+            seed == null ? "" : " REPEATABLE (" + printer.expressions.text(seed) + ")");
   }
 
   /// The stored style names a table's columns by pairs of reference and name, not by place.

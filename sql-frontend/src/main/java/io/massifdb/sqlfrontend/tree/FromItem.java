@@ -13,15 +13,25 @@ public sealed interface FromItem extends Node {
   /// @param types of a column definition list; else empty
   record Alias(String name, List<String> columns, List<SqlType> types) {}
 
+  /// TABLESAMPLE.
+  ///
+  /// @param seed that of REPEATABLE
+  record Sample(List<String> method, List<Expr> arguments, @Nullable Expr seed, int position) {}
+
   /// A table, a view or a CTE.
   ///
   /// @param only without the rows of partitions
   /// @param asOf the time at which this one table is read; null for the statement's own
   record Table(
-      List<String> name, @Nullable Alias alias, int position, boolean only, @Nullable AsOf asOf)
+      List<String> name,
+      @Nullable Alias alias,
+      int position,
+      boolean only,
+      @Nullable AsOf asOf,
+      @Nullable Sample sample)
       implements FromItem {
     public Table(List<String> name, @Nullable Alias alias, int position, boolean only) {
-      this(name, alias, position, only, null);
+      this(name, alias, position, only, null, null);
     }
 
     public Table(List<String> name, @Nullable Alias alias, int position) {

@@ -158,7 +158,13 @@ public final class Trees {
 
     void of(FromItem item) {
       switch (item) {
-        case FromItem.Table _ -> {}
+        case FromItem.Table it -> {
+          FromItem.Sample sample = it.sample();
+          if (sample != null) {
+            nodes.addAll(sample.arguments());
+            add(sample.seed());
+          }
+        }
         case FromItem.Derived it -> add(it.query());
         case FromItem.Functions it -> nodes.addAll(it.calls());
         case FromItem.Join it -> add(it.left(), it.right(), it.on());

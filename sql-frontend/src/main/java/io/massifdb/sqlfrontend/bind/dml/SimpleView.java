@@ -81,6 +81,7 @@ public record SimpleView(
         && isPlain(select)
         && select.from().size() == 1
         && select.from().getFirst() instanceof FromItem.Table base
+        && base.sample() == null
         && select.targets().stream().allMatch(it -> keepsRows(it.value(), base, catalog))
         && query.order().stream().allMatch(it -> keepsRows(it.key(), base, catalog))) {
       return select;

@@ -51,7 +51,8 @@ public final class FromBinder {
   /// @param left the names that a LATERAL item sees
   private Source item(FromItem item, Namespace left, RowLocks around) {
     return switch (item) {
-      case FromItem.Table table -> new Relations(scope).bind(table, around);
+      case FromItem.Table table ->
+          new TableSamples(scope).of(table, new Relations(scope).bind(table, around));
       case FromItem.Derived derived -> derived(derived, left, around);
       case FromItem.Functions functions -> new FromFunctions(scope.seeing(left)).bind(functions);
       case FromItem.Join join -> join(join, left, around);

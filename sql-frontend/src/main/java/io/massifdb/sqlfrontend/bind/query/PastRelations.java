@@ -63,7 +63,8 @@ final class PastRelations {
         (item.only() ? "ONLY " : "")
             + Quoting.identifier(found.schema())
             + "."
-            + Quoting.identifier(table == null ? item.name().getLast() : table.name());
+            + Quoting.identifier(table == null ? item.name().getLast() : table.name())
+            + TableSamples.textForPast(item.sample());
     PastTable past = new PastTable(moment.reader(), source, fields(item, found));
     Rows rows = scope.rows(Scans.of(binding.cluster(), past));
     List<Attribute> attributes = new ArrayList<>();

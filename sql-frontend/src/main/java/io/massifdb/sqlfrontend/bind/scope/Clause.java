@@ -14,6 +14,7 @@ public enum Clause {
   SINGLE_VALUES("VALUES", false, false, true),
   VALUES("VALUES"),
   FROM("FROM clause of their own query level"),
+  SAMPLE("functions in FROM"),
   JOIN("JOIN conditions"),
   WHERE("WHERE"),
   COPY_WHERE("COPY FROM WHERE conditions"),
