@@ -1,6 +1,7 @@
 package io.massifdb.catalog.name;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.NotNullNames;
 import io.massifdb.catalog.descriptor.Relation;
@@ -132,6 +133,13 @@ public final class CatalogTypes {
     return type.user() instanceof UserType.Name(List<String> name)
         ? name.size() > 1 || builtIn(name.getFirst()) == null || isHidden(name.getFirst(), order)
         : type.user() != null;
+  }
+
+  /// Whether a parsed type is `anyarray`, which only a cast may name and [#resolve] does not find.
+  public static boolean namesAnyArray(SqlType type) {
+    return type.user() instanceof UserType.Name(List<String> name)
+        && (name.equals(List.of("anyarray"))
+            || name.equals(List.of(SystemSchemas.PG_CATALOG, "anyarray")));
   }
 
   /// The built-in type that a name means if no user's type has it; else null.

@@ -1,6 +1,7 @@
 package io.massifdb.sqlfrontend.deparse;
 
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.bind.scope.Resolutions;
@@ -134,7 +135,7 @@ final class Conversions {
 
   Printed explicit(Expr.Cast cast) {
     SqlType type = printer.type(cast);
-    String name = printer.objects.of(cast.type());
+    String name = printer.objects.of(CatalogTypes.namesAnyArray(cast.type()) ? type : cast.type());
     Expr operand = withoutCastCall(cast);
     if (Literals.isUntyped(operand)) {
       return constant((Expr.Literal) operand, type, name);

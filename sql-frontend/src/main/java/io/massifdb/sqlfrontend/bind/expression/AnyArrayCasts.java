@@ -1,13 +1,9 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
-import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.expression.type.UserType;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.bind.scope.Value;
-import io.massifdb.sqlfrontend.tree.Expr;
-import java.util.List;
 import org.apache.calcite.rex.RexLiteral;
 
 /// Casts to the pseudo-type `anyarray`, which leave an array as it is. Tools write them for the
@@ -16,12 +12,6 @@ final class AnyArrayCasts {
   private static final String NAME = "anyarray";
 
   private AnyArrayCasts() {}
-
-  static boolean isOne(Expr.Cast cast) {
-    return cast.type().user() instanceof UserType.Name name
-        && (name.parts().equals(List.of(NAME))
-            || name.parts().equals(List.of(SystemSchemas.PG_CATALOG, NAME)));
-  }
 
   static Value of(Value operand, int position, Coercion coercion) {
     if (operand.type().isArray()) {

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
+import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.type.RowType;
@@ -168,7 +169,7 @@ public final class ExpressionBinder {
   }
 
   private Value cast(Expr.Cast cast) {
-    if (AnyArrayCasts.isOne(cast)) {
+    if (CatalogTypes.namesAnyArray(cast.type())) {
       return AnyArrayCasts.of(bind(cast.operand()), cast.position(), coercion());
     }
     SqlType type = scope.resolve(cast.type(), cast.position());
