@@ -10,6 +10,8 @@ CREATE TYPE mood AS ENUM ('sad', 'happy');
 CREATE TYPE address AS (street text, zip int);
 CREATE DOMAIN positive AS int DEFAULT 1 CONSTRAINT above_zero CHECK (VALUE > 0);
 CREATE CAST (varchar AS mood) WITH INOUT AS IMPLICIT;
+CREATE FUNCTION on_ddl() RETURNS event_trigger LANGUAGE plpgsql AS 'BEGIN END';
+CREATE EVENT TRIGGER watch ON sql_drop EXECUTE FUNCTION on_ddl();
 CREATE COLLATION german (provider = icu, locale = 'de');
 CREATE TEXT SEARCH DICTIONARY plain (TEMPLATE = simple);
 CREATE TEXT SEARCH CONFIGURATION words (COPY = english);

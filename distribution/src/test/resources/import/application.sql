@@ -111,3 +111,14 @@ GRANT SELECT ON public.customers TO "Shop ""Staff""
 and friends";
 RESET ROLE;
 CREATE PUBLICATION reports FOR TABLE customers;
+
+GRANT SELECT ON LARGE OBJECT 4242 TO clerk WITH GRANT OPTION;
+SET ROLE clerk;
+GRANT SELECT ON LARGE OBJECT 4242 TO PUBLIC;
+RESET ROLE;
+CREATE TYPE public.urgency AS ENUM ('high');
+CREATE FUNCTION public.weight(public.urgency) RETURNS int LANGUAGE sql RETURN 9;
+CREATE CAST (public.urgency AS int) WITH FUNCTION public.weight;
+-- It must not stop the import from dropping its own schema.
+CREATE FUNCTION public.keep_schemas() RETURNS event_trigger LANGUAGE plpgsql AS $$ BEGIN RAISE 'kept'; END $$;
+CREATE EVENT TRIGGER keep_schemas ON sql_drop WHEN TAG IN ('DROP SCHEMA') EXECUTE FUNCTION public.keep_schemas();

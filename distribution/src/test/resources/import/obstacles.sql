@@ -10,7 +10,7 @@ CREATE SERVER nowhere FOREIGN DATA WRAPPER nothing;
 CREATE FOREIGN TABLE far (id int) SERVER nowhere;
 CREATE FUNCTION in_c() RETURNS trigger LANGUAGE c AS '$libdir/autoinc', 'autoinc';
 CREATE FUNCTION on_ddl() RETURNS event_trigger LANGUAGE plpgsql AS 'BEGIN END';
-CREATE EVENT TRIGGER watch ON sql_drop EXECUTE FUNCTION on_ddl();
+CREATE EVENT TRIGGER watch ON sql_drop WHEN TAG IN ('DROP SUBSCRIPTION') EXECUTE FUNCTION on_ddl();
 CREATE TABLE "No Key" (id int);
 CREATE TABLE computed (a int, b int GENERATED ALWAYS AS (a + 1) STORED PRIMARY KEY);
 CREATE TABLE names (name text PRIMARY KEY) PARTITION BY RANGE (name);

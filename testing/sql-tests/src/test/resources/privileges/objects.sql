@@ -71,3 +71,5 @@ CREATE INDEX theirs_a ON theirs (a);
 CREATE TEMP SEQUENCE their_sequence;
 GRANT ALL ON theirs, their_sequence TO m_grantee;
 ALTER TABLE theirs OWNER TO m_owner;
+CREATE FUNCTION on_ddl() RETURNS event_trigger LANGUAGE plpgsql AS 'BEGIN END';
+CREATE EVENT TRIGGER watch ON sql_drop EXECUTE FUNCTION on_ddl();

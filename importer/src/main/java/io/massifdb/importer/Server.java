@@ -59,7 +59,8 @@ public final class Server implements AutoCloseable {
 
   /// @param side "source" or "target", for messages
   Server(String side, ConnectionTarget address) {
-    this(side, address, SETTINGS);
+    // The imported event triggers are for the application's DDL, and could refuse the import's own.
+    this(side, address, side.equals("target") ? SETTINGS + "; SET event_triggers = off" : SETTINGS);
   }
 
   private Server(String side, ConnectionTarget address, String settings) {

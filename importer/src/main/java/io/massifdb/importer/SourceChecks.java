@@ -118,10 +118,6 @@ final class SourceChecks {
         SELECT format('the large objects (%s, in %s) are copied during the cut-over, while writes pause', count(*), pg_size_pretty(pg_table_size('pg_largeobject')))
         FROM pg_largeobject_metadata HAVING count(*) > 0\
         """,
-        """
-        SELECT format('the grants on large objects (%s) are left out; at the target only the owner uses one', count(*))
-        FROM pg_largeobject_metadata WHERE lomacl <> acldefault('L', lomowner) HAVING count(*) > 0\
-        """,
         "SELECT format('materialized view %s is refreshed just before the cut-over, not copied',"
             + " c.oid::regclass)"
             + scope.relations()

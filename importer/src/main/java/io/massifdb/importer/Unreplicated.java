@@ -8,6 +8,27 @@ import java.util.stream.Collectors;
 final class Unreplicated {
   private static final int CHUNK_BYTES = 1 << 20;
 
+  /// The statements that grant the privileges of the large object `m`, each as its grantor.
+  private static final String GRANTS =
+      """
+      SELECT coalesce(string_agg(CASE grantor WHEN lomowner THEN sql ELSE format(
+          'SET SESSION AUTHORIZATION %s; %s; RESET SESSION AUTHORIZATION', grantor::regrole, sql) END,
+        '; ' ORDER BY grantor <> lomowner, ordinality), '')
+      FROM aclexplode(coalesce(lomacl, acldefault('L', lomowner))) WITH ORDINALITY,
+        format('GRANT %s ON LARGE OBJECT %s TO %s%s', privilege_type, m.oid,
+          CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END,
+          CASE WHEN is_grantable THEN ' WITH GRANT OPTION' END) sql\
+      """;
+
+  /// Who would get privileges on the objects that the import creates, each after a comma.
+  private static final String DEFAULT_GRANTEES =
+      """
+      SELECT coalesce(string_agg(
+        ', ' || CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END, ''), '')
+      FROM pg_default_acl, aclexplode(defaclacl)
+      WHERE defaclobjtype = 'L' AND pg_get_userbyid(defaclrole) = current_user\
+      """;
+
   private final Server source;
   private final Server target;
 
@@ -106,12 +127,18 @@ final class Unreplicated {
   /// Copies and compares them in the target's open transaction, and returns their number.
   long copyLargeObjects() throws ImportException {
     long count = 0;
+    String byDefault = target.value(DEFAULT_GRANTEES);
     for (List<List<String>> batch = largeObjectsAfter("0");
         !batch.isEmpty();
         batch = largeObjectsAfter(batch.getLast().getFirst())) {
       for (List<String> object : batch) {
         try {
           copyLargeObject(object.get(0), object.get(1));
+          if (object.get(2).equals("t") || !byDefault.isEmpty()) {
+            target.run(
+                "REVOKE ALL ON LARGE OBJECT %s FROM %s%s; %s"
+                    .formatted(object.get(0), Sql.name(object.get(1)), byDefault, object.get(3)));
+          }
         } catch (ImportException e) {
           throw e.during("copying large object " + object.get(0));
         }
@@ -123,8 +150,8 @@ final class Unreplicated {
 
   private List<List<String>> largeObjectsAfter(String oid) throws ImportException {
     return source.rows(
-        "SELECT oid, pg_get_userbyid(lomowner) FROM pg_largeobject_metadata WHERE oid > '%s' ORDER BY oid LIMIT 1000"
-            .formatted(oid));
+        "SELECT oid, pg_get_userbyid(lomowner), lomacl IS NOT NULL, (%s) FROM pg_largeobject_metadata m WHERE oid > '%s' ORDER BY oid LIMIT 1000"
+            .formatted(GRANTS, oid));
   }
 
   private void copyLargeObject(String oid, String owner) throws ImportException {

@@ -4,6 +4,7 @@ import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.type.UserType;
 import io.massifdb.expression.value.RecordValue;
 import io.massifdb.sqlfrontend.tree.Ddl;
@@ -33,7 +34,7 @@ final class DdlCommands {
           SqlType.TEXT,
           SqlType.TEXT,
           SqlType.BOOLEAN,
-          SqlType.TEXT);
+          SqlType.of(TypeKind.PG_DDL_COMMAND));
 
   private final DdlStep step;
   private final ObjectNames names;

@@ -29,6 +29,10 @@ public final class CastFunction {
       throw unsupported("a cast from or to a domain")
           .withHint("PostgreSQL ignores such a cast. Create it for the domain's base type.");
     }
+    if (Stream.of(create.source(), create.target())
+        .anyMatch(it -> context.resolveForColumn(it).oid() != context.resolve(it).oid())) {
+      throw unsupported("a cast by a function from or to the row type of a table");
+    }
     SqlType source = context.resolve(create.source());
     SqlType target = context.resolve(create.target());
     if (Signatures.find(name, context) == null

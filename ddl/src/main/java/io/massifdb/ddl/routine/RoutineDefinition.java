@@ -238,11 +238,15 @@ final class RoutineDefinition {
     }
     if (isOpaque(result)
         && result.kind() != TypeKind.VOID
-        && (sql || result.kind() != TypeKind.TRIGGER)) {
+        && (sql
+            || (result.kind() != TypeKind.TRIGGER && result.kind() != TypeKind.EVENT_TRIGGER))) {
       throw refused(sql, "return type " + result.displayName());
     }
     if (result.kind() == TypeKind.TRIGGER && !parameters.isEmpty()) {
       throw invalid("trigger functions cannot have declared arguments");
+    }
+    if (result.kind() == TypeKind.EVENT_TRIGGER && !parameters.isEmpty()) {
+      throw invalid("event trigger functions cannot have declared arguments");
     }
     for (RoutineParameter parameter : parameters) {
       SqlType type = parameter.type();
@@ -254,7 +258,7 @@ final class RoutineDefinition {
 
   private static boolean isOpaque(SqlType type) {
     return switch (type.kind()) {
-      case ANY, CSTRING, INTERNAL, TRIGGER, VOID, UNKNOWN -> true;
+      case ANY, CSTRING, INTERNAL, TRIGGER, EVENT_TRIGGER, PG_DDL_COMMAND, VOID, UNKNOWN -> true;
       default -> false;
     };
   }

@@ -8,6 +8,7 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.cascade.TypeDrops;
 import io.massifdb.ddl.collation.CollationRefresh;
 import io.massifdb.ddl.extension.DefinedTypes;
+import io.massifdb.ddl.routine.CastFunction;
 import io.massifdb.ddl.type.CastDefinitions;
 import io.massifdb.ddl.type.CollationDefinitions;
 import io.massifdb.ddl.type.CompositeFields;
@@ -76,7 +77,8 @@ public final class TypeStatements {
       case TypeChange.AlterCollation alter -> CollationDefinitions.alter(alter, context);
       case TypeChange.RefreshCollations refresh -> CollationRefresh.refresh(refresh, context);
       case TypeChange.DropCollations drop -> CollationDefinitions.drop(drop, context);
-      case TypeChange.CreateCast create -> CastDefinitions.create(create, context);
+      case TypeChange.CreateCast create ->
+          CastDefinitions.create(create, () -> CastFunction.of(create, context), context);
       case TypeChange.DropCast drop -> CastDefinitions.drop(drop, context);
       case TypeChange.Drop drop -> TypeDrops.drop(drop, context);
     };

@@ -13,6 +13,7 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.tree.EventTriggerChange;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -101,7 +102,7 @@ public final class EventTriggers {
             .orElseThrow(() ->
                 new SqlException(
                     SqlState.UNDEFINED_FUNCTION, "function " + written + "() does not exist"));
-    if (!function.result().sqlName().equals("event_trigger")) {
+    if (function.result().kind() != TypeKind.EVENT_TRIGGER) {
       throw new SqlException(
           SqlState.INVALID_OBJECT_DEFINITION,
           "function " + written + " must return type event_trigger");

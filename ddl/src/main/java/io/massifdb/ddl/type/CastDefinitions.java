@@ -22,14 +22,6 @@ import java.util.function.LongSupplier;
 public final class CastDefinitions {
   private CastDefinitions() {}
 
-  public static SchemaChange create(TypeChange.CreateCast create, DdlContext context) {
-    if (create.function() != null) {
-      throw new SqlException(
-          SqlState.FEATURE_NOT_SUPPORTED, "CREATE CAST WITH FUNCTION is not supported");
-    }
-    return create(create, () -> 0, context);
-  }
-
   /// @param functionId finds and checks the function; 0 for WITH INOUT
   public static SchemaChange create(
       TypeChange.CreateCast create, LongSupplier functionId, DdlContext context) {

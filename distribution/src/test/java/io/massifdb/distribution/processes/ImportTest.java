@@ -135,7 +135,10 @@ class ImportTest {
             "SELECT * FROM sessions ORDER BY 1",
             "SELECT * FROM best",
             "SELECT matviewname, ispopulated FROM pg_matviews ORDER BY 1",
-            "SELECT md5(lo_get(oid)), pg_get_userbyid(lomowner) FROM pg_largeobject_metadata",
+            "SELECT md5(lo_get(oid)), pg_get_userbyid(lomowner), lomacl FROM"
+                + " pg_largeobject_metadata",
+            "SELECT evtname, evtevent, evtenabled FROM pg_event_trigger",
+            "SELECT 'high'::urgency::int",
             "SELECT tgenabled FROM pg_trigger WHERE tgname = 'noted' AND tgrelid ="
                 + " 'customers'::regclass",
             "SELECT convalidated FROM pg_constraint WHERE conname = 'at_least_ten'",

@@ -83,6 +83,8 @@ class StandbyCheckTest {
       REVOKE EXECUTE ON FUNCTION plus FROM PUBLIC => routine public.plus(integer,integer): grants
       DROP AGGREGATE total(int); CREATE AGGREGATE total(int) (SFUNC = plus, STYPE = int) => routine public.total(integer): definition
       DROP OPERATOR ### (int, int); CREATE OPERATOR ### (LEFTARG = int, RIGHTARG = int, FUNCTION = minus) => operator public.###(integer,integer): function
+      ALTER EVENT TRIGGER watch DISABLE => event trigger watch: enabled
+      GRANT SELECT ON LARGE OBJECT 7 TO clerk => privileges on large object 7: only
       SELECT lo_put(7, 1100000, 'x') => large objects: their contents
       """;
 

@@ -71,6 +71,7 @@ public final class KeyCodec {
     return switch (type.kind()) {
       case ARRAY -> isSupported(type.elementType());
       case JSON, JSONPATH, RECORD, UNKNOWN, NAMED, VOID, CSTRING, TRIGGER, INTERNAL, XID -> false;
+      case EVENT_TRIGGER, PG_DDL_COMMAND -> false;
       default -> !type.kind().isPolymorphic() && DataTypes.of(type.kind()).isOrdered();
     };
   }

@@ -53,11 +53,11 @@ public final class ComparisonFunctions {
     registry.strict("texteq(text,text) bool", (a, _) -> compare(a, SqlType.TEXT) == 0);
   }
 
-  /// For each added type with an order; ranges share theirs.
+  /// For each added type with an order; ranges share theirs, and pseudo-types have none.
   public static void registerDataTypes(FunctionRegistry registry) {
     List<String> pairs = new ArrayList<>(List.of(twice("anyrange"), twice("anymultirange")));
     for (TypeKind kind : TypeKind.values()) {
-      if (kind.isAdded() && DataTypes.of(kind).isOrdered() && kind.category() != 'R') {
+      if (kind.isAdded() && DataTypes.of(kind).isOrdered() && "RP".indexOf(kind.category()) < 0) {
         pairs.add(twice(kind.catalogName()));
       }
     }

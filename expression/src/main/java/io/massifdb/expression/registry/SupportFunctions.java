@@ -128,7 +128,7 @@ final class SupportFunctions {
 
   private static boolean hasValues(SqlType type) {
     return switch (type.kind()) {
-      case UNKNOWN, VOID, TRIGGER, INTERNAL, PG_NODE_TREE -> false;
+      case UNKNOWN, VOID, TRIGGER, EVENT_TRIGGER, PG_DDL_COMMAND, INTERNAL, PG_NODE_TREE -> false;
       case ANY, ANYELEMENT, ANYNONARRAY, ANYCOMPATIBLE -> false;
       default -> true;
     };

@@ -100,6 +100,7 @@ public final class TypeLibrary implements BuiltIns {
       case ARRAY, INT2VECTOR, OIDVECTOR -> new ArrayType();
       case RECORD -> new RecordType();
       case VOID, NAMED, TRIGGER, INTERNAL, ANY, ANYELEMENT, ANYARRAY -> new StringType.Pseudo();
+      case EVENT_TRIGGER, PG_DDL_COMMAND -> new StringType.Pseudo();
       case ANYNONARRAY, ANYENUM, ANYRANGE, ANYMULTIRANGE, ANYCOMPATIBLE -> new StringType.Pseudo();
       case ANYCOMPATIBLEARRAY, ANYCOMPATIBLERANGE, ANYCOMPATIBLEMULTIRANGE ->
           new StringType.Pseudo();

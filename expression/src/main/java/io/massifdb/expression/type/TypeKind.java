@@ -106,6 +106,8 @@ public enum TypeKind {
   CSTRING(2275, 1263, "cstring", 'P', -2, Datum.TEXT),
   VOID(2278, 0, "void", 'P', 4, Datum.TEXT),
   TRIGGER(2279, 0, "trigger", 'P', 4, Datum.TEXT),
+  EVENT_TRIGGER(3838, 0, "event_trigger", 'P', 4, Datum.TEXT, FormatFeature.EVENT_TRIGGERS),
+  PG_DDL_COMMAND(32, 0, "pg_ddl_command", 'P', 8, Datum.TEXT, FormatFeature.EVENT_TRIGGERS),
   INTERNAL(2281, 0, "internal", 'P', 8, Datum.TEXT),
   ANY(2276, 0, "any", "\"any\"", 'P', false, 4, Datum.ANY),
   ANYELEMENT(2283, 0, "anyelement", 'P', 4, Datum.ANY),

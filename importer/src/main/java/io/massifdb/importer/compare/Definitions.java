@@ -74,6 +74,8 @@ final class Definitions {
           routines(),
           operators(),
           casts(),
+          eventTriggers(),
+          largeObjectGrants(),
           collations(),
           dictionaries(),
           searchConfigurations());
@@ -199,7 +201,8 @@ final class Definitions {
         """
         SELECT format('default privileges of %%I on %%s', pg_get_userbyid(defaclrole),
             CASE defaclobjtype WHEN 'r' THEN 'tables' WHEN 'S' THEN 'sequences'
-              WHEN 'f' THEN 'routines' WHEN 'T' THEN 'types' ELSE 'schemas' END)
+              WHEN 'f' THEN 'routines' WHEN 'T' THEN 'types' WHEN 'L' THEN 'large objects'
+              ELSE 'schemas' END)
             || coalesce(' in ' || quote_ident(nspname), ''),
           'schema ' || quote_ident(nspname), %s
         FROM pg_default_acl LEFT JOIN pg_namespace n ON n.oid = defaclnamespace\
@@ -420,6 +423,30 @@ final class Definitions {
         FROM pg_cast WHERE oid >= 16384 AND %s\
         """
             .formatted(isOwn("pg_cast", "oid")));
+  }
+
+  private static Kind eventTriggers() {
+    return new Kind(
+        "event triggers",
+        "owner, event, tags, function, enabled, comment",
+        """
+        SELECT 'event trigger ' || quote_ident(evtname), '', pg_get_userbyid(evtowner), evtevent,
+          %s, evtfoid::regprocedure, evtenabled, obj_description(oid, 'pg_event_trigger')
+        FROM pg_event_trigger\
+        """
+            .formatted(sorted("evttags")));
+  }
+
+  /// The objects themselves are compared with the rows.
+  private static Kind largeObjectGrants() {
+    return new Kind(
+        "grants on large objects",
+        "grants",
+        """
+        SELECT 'privileges on large object ' || oid, '', %s
+        FROM pg_largeobject_metadata WHERE lomacl::text <> acldefault('L', lomowner)::text\
+        """
+            .formatted(sorted("lomacl")));
   }
 
   private static Kind collations() {

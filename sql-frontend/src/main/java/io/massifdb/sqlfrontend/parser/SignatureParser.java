@@ -127,9 +127,6 @@ final class SignatureParser {
       return new TypeName(SqlType.UNKNOWN, column);
     }
     SqlToken word = in.peek(last);
-    if (word.is("event_trigger")) {
-      throw in.unsupported("an event trigger", word);
-    }
     SqlType pseudo = SqlType.fromName(word.value);
     if (last > 1 || pseudo == null || !pseudo.kind().isPolymorphic()) {
       return new TypeName(in.dataType(), List.of());

@@ -27,7 +27,11 @@ public final class Headings {
 
   public static Program.Heading of(RoutineDescriptor routine) {
     List<String> specials =
-        isTrigger(routine) ? TRIGGER_VARIABLES : isPolymorphic(routine) ? List.of("$0") : List.of();
+        switch (routine.result().kind()) {
+          case TRIGGER -> TRIGGER_VARIABLES;
+          case EVENT_TRIGGER -> List.of("tg_event", "tg_tag");
+          default -> isPolymorphic(routine) ? List.of("$0") : List.of();
+        };
     return new Program.Heading(
         routine.name(),
         Each.map(routine.parameters(), RoutineParameter::name),
@@ -38,6 +42,10 @@ public final class Headings {
 
   public static boolean isTrigger(RoutineDescriptor routine) {
     return routine.result().kind() == TypeKind.TRIGGER;
+  }
+
+  public static boolean isEventTrigger(RoutineDescriptor routine) {
+    return routine.result().kind() == TypeKind.EVENT_TRIGGER;
   }
 
   public static boolean isPolymorphic(RoutineDescriptor routine) {
@@ -54,6 +62,8 @@ public final class Headings {
     }
     return hasOutputs(routine)
         ? Program.Returns.OUTPUTS
-        : routine.result().kind() == TypeKind.VOID ? Program.Returns.VOID : Program.Returns.VALUE;
+        : routine.result().kind() == TypeKind.VOID || isEventTrigger(routine)
+            ? Program.Returns.VOID
+            : Program.Returns.VALUE;
   }
 }

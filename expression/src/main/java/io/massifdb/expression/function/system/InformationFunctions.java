@@ -99,6 +99,7 @@ public final class InformationFunctions {
         .with(Flag.STABLE, Flag.GATEWAY_ONLY)
         .newerThan15();
     registerFacts(registry);
+    EventTriggerFunctions.register(registry);
     registry.strict(
         "@>(aclitem[],aclitem) bool", (a, _) -> aclContains(array(a, 0), item(text(a, 1))));
   }

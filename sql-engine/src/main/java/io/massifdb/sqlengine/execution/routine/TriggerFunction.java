@@ -10,7 +10,5 @@ public interface TriggerFunction {
   @Nullable RecordValue fire(TriggerCall call);
 
   /// Runs the function of an event trigger, with the values of TG_EVENT and TG_TAG.
-  default void fireForEvent(String event, String tag) {
-    throw new AssertionError("no function returns event_trigger");
-  }
+  void fireForEvent(String event, String tag);
 }

@@ -66,6 +66,7 @@ record DeclaredTypes(PlEnvironment runtime) {
         };
     if (type.kind().isPolymorphic()
         || type.kind() == TypeKind.VOID
+        || type.kind() == TypeKind.EVENT_TRIGGER
         || type.kind() == TypeKind.TRIGGER) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED,

@@ -98,7 +98,9 @@ public final class PlRoutine implements CompiledRoutine, TriggerFunction {
     List<Consumer<Frame>> entries =
         Headings.isTrigger(routine)
             ? TriggerVariables.declarations(routine, body.runtime.catalogView().catalog())
-            : List.of(frame -> enter(frame, new Object[routine.inputs().size()]));
+            : Headings.isEventTrigger(routine)
+                ? List.of(frame -> enterEvent(frame, "", ""))
+                : List.of(frame -> enter(frame, new Object[routine.inputs().size()]));
     Map<Integer, Map<String, SqlException>> everywhere = null;
     for (Consumer<Frame> entry : entries) {
       Map<Integer, SqlException> here =
@@ -131,7 +133,7 @@ public final class PlRoutine implements CompiledRoutine, TriggerFunction {
 
   @Override
   public @Nullable Object call(@Nullable Object[] arguments) {
-    if (Headings.isTrigger(routine)) {
+    if (Headings.isTrigger(routine) || Headings.isEventTrigger(routine)) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED, "trigger functions can only be called as triggers");
     }
@@ -185,6 +187,24 @@ public final class PlRoutine implements CompiledRoutine, TriggerFunction {
               "returned row structure does not match the structure of the triggering table");
           return (RecordValue) frame.convert(returned, row);
         });
+  }
+
+  @Override
+  public void fireForEvent(String event, String tag) {
+    var _ =
+        language.<@Nullable Datum>call(
+            body,
+            mode,
+            frame -> {
+              enterEvent(frame, event, tag);
+              return new Interpreter(frame, null).run();
+            });
+  }
+
+  /// The function has no parameters, so TG_EVENT and TG_TAG have the first slots.
+  private static void enterEvent(Frame frame, String event, String tag) {
+    frame.define(0, Datum.ofText(event));
+    frame.define(1, Datum.ofText(tag));
   }
 
   private void enter(Frame frame, @Nullable Object[] arguments) {

@@ -316,7 +316,7 @@ final class RoutineCalls {
 
   private SqlType result(RoutineDescriptor routine, List<SqlType> types) {
     SqlType result = Polymorphism.instantiated(routine.result(), routine.inputTypes(), types);
-    if (result.kind() == TypeKind.TRIGGER) {
+    if (result.kind() == TypeKind.TRIGGER || result.kind() == TypeKind.EVENT_TRIGGER) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED, "trigger functions can only be called as triggers");
     }
