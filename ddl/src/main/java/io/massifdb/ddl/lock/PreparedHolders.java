@@ -1,5 +1,6 @@
 package io.massifdb.ddl.lock;
 
+import io.massifdb.ddl.lease.ShownIds;
 import io.massifdb.ddl.lease.StaleCatalogException;
 import io.massifdb.ddl.lease.Waits;
 import io.massifdb.ddl.prepared.PreparedEntry;
@@ -22,10 +23,17 @@ import java.util.function.BiPredicate;
 public final class PreparedHolders {
   private final LockManager manager;
   private final PreparedList list;
+  private final ShownIds shownIds;
 
   PreparedHolders(LockManager manager) {
+    this.shownIds = new ShownIds(manager.services.waits().clock());
     this.manager = manager;
     this.list = new PreparedList(manager.services.sender());
+  }
+
+  /// The node's memory of transaction ids, to which an ended transaction passes from the list.
+  public ShownIds shownIds() {
+    return shownIds;
   }
 
   public PreparedList list() {
@@ -96,7 +104,8 @@ public final class PreparedHolders {
     if (!barriers.isEmpty()) {
       manager.gateways.liftEverywhere(barriers.stream().distinct().toList());
     }
-    return list.remove(listed);
+    return shownIds.takeOver(listed.entry().shownId(), manager.services.now().get())
+        && list.remove(listed);
   }
 
   /// Returns those claims of prepared transactions whose entry is gone. A late write can leave one.

@@ -23,6 +23,9 @@ final class PreparedCodec {
             .setOwner(entry.ownerId())
             .setOwnerName(entry.ownerName())
             .setPreparedMicros(entry.preparedMicros());
+    if (entry.shownId() != out.getTransaction()) {
+      out.setShownId(entry.shownId());
+    }
     for (PreparedEntry.Held lock : entry.locks()) {
       out.addLocks(
           StoredPrepared.Lock.newBuilder()
@@ -42,6 +45,7 @@ final class PreparedCodec {
           new TransactionToken(
               new TransactionId(new Timestamp(in.getTransaction())),
               new Key(in.getAnchor().toByteArray())),
+          in.hasShownId() ? in.getShownId() : in.getTransaction(),
           in.getDatabase(),
           in.getOwner(),
           in.getOwnerName(),

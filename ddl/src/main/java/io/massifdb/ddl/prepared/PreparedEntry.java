@@ -7,10 +7,12 @@ import java.util.List;
 /// What the list says of a transaction. Only its record tells whether it is prepared yet, or still.
 ///
 /// @param gid the name that the client gave it
+/// @param shownId what `txid_current()` gave, or would have given
 /// @param ownerId 0 for a trusted user without a role
 public record PreparedEntry(
     String gid,
     TransactionToken token,
+    long shownId,
     long databaseId,
     long ownerId,
     String ownerName,

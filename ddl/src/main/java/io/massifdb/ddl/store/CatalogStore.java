@@ -7,6 +7,7 @@ import io.massifdb.ddl.lease.CatalogLease;
 import io.massifdb.ddl.lease.CatalogLeaseRegistry;
 import io.massifdb.ddl.lease.CatalogPeers;
 import io.massifdb.ddl.lease.Evictor;
+import io.massifdb.ddl.lease.ShownIds;
 import io.massifdb.ddl.lease.StaleCatalogException;
 import io.massifdb.ddl.lease.Waits;
 import io.massifdb.ddl.lock.LockManager;
@@ -139,6 +140,10 @@ public final class CatalogStore implements AutoCloseable {
 
   public MetaEntries entries() {
     return entries;
+  }
+
+  public ShownIds shownIds() {
+    return locks.prepared().shownIds();
   }
 
   public LockManager locks() {

@@ -226,6 +226,7 @@ final class LeaseRenewal {
     leases.write(self, new NodeLeases.Entry(book.oldestInUse(), until));
     Timestamp written = transactions.now();
     Previous previous = previousAt(written);
+    locks.prepared().shownIds().leased(written, until, previous != Previous.VALID);
     if (previous != Previous.VALID) {
       locks.rejoin();
     }
@@ -312,8 +313,11 @@ final class LeaseRenewal {
         waits.pause();
       }
       isGivenBack = true;
+      locks.prepared().shownIds().leaseGivenBack();
       // The previous process may have crashed moments ago, with a commit in flight.
-      leases.write(self, new NodeLeases.Entry(0, locks.earlierLeaseEnd()));
+      // A snapshot from before now must not take this node for one that was gone by then.
+      Timestamp end = Timestamp.max(locks.earlierLeaseEnd(), transactions.now());
+      leases.write(self, new NodeLeases.Entry(0, end));
     } finally {
       renewal.unlock();
     }

@@ -44,6 +44,7 @@ import io.massifdb.sqlengine.state.localreads.NodeCopies;
 import io.massifdb.sqlengine.state.notification.NotificationHub;
 import io.massifdb.sqlengine.state.plancache.PlanCache;
 import io.massifdb.sqlengine.state.plancache.StatementPlanner;
+import io.massifdb.sqlengine.state.prepared.ClusterIds;
 import io.massifdb.sqlengine.state.prepared.PreparedUpkeep;
 import io.massifdb.sqlengine.state.sequence.RowIds;
 import io.massifdb.sqlengine.state.sequence.SequenceStore;
@@ -154,6 +155,7 @@ final class SqlPart {
     backups
         .jobs()
         .register(JobKind.SUBSCRIPTION, new SubscriptionJob(subscriptions, subscriptionMetrics));
+    ClusterIds.serve(cluster.backends.questions(), catalog.shownIds());
     PlanCache plans = new PlanCache(metrics);
     NodeUsage usage =
         new NodeUsage(self, cluster.backends.questions(), catalog, tableStatistics, clock);

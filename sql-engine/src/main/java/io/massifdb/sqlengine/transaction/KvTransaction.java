@@ -25,6 +25,7 @@ public final class KvTransaction {
   private final TransactionWatcher watcher;
   private final SessionSettings settings;
   private final Nesting nesting;
+  private final ShownId id;
   private volatile @Nullable Transaction own;
 
   /// Null if the transaction reads the present.
@@ -41,7 +42,6 @@ public final class KvTransaction {
 
   private final CarriedAttempt carried = new CarriedAttempt();
   private boolean exported;
-  private boolean idShown;
   private long xmin = RowStamps.NONE;
   private int writingStatements;
 
@@ -53,7 +53,9 @@ public final class KvTransaction {
       Function<@Nullable Transaction, Transaction> beginInPresent,
       TransactionWatcher watcher,
       SessionSettings settings,
-      Nesting nesting) {
+      Nesting nesting,
+      ShownId id) {
+    this.id = id;
     this.beginInPresent = beginInPresent;
     this.watcher = watcher;
     this.settings = settings;
@@ -114,8 +116,11 @@ public final class KvTransaction {
 
   /// The id as `txid_current()` gives it.
   public long showId() {
-    idShown = true;
-    return open().id().begin().value();
+    return id.show(open());
+  }
+
+  public ShownId id() {
+    return id;
   }
 
   /// Returns the stamp of the rows that one more statement writes. Its `xmin` is random because a
@@ -129,7 +134,7 @@ public final class KvTransaction {
 
   /// Whether the transaction has written or shown its id, after which PostgreSQL has assigned one.
   public boolean hasAssignedId() {
-    return hasWritten() || idShown;
+    return hasWritten() || id.isShown();
   }
 
   // ---- the time of reads
@@ -285,13 +290,14 @@ public final class KvTransaction {
     Transaction open = current();
     if (open != null) {
       try (var _ = Work.stoppedOnlyBy(StopSignal.NEVER)) {
-        open.commit();
+        id.commit(open);
       }
     }
   }
 
   void rollback() {
     ifBegun(Transaction::rollback);
+    id.release();
   }
 
   // ---- repeats
@@ -327,7 +333,7 @@ public final class KvTransaction {
     own = null;
     recent = false;
     exported = false;
-    idShown = false;
+    id.forgetAttempt();
     xmin = RowStamps.NONE;
     writingStatements = 0;
   }

@@ -75,7 +75,9 @@ public final class SessionTransaction {
             new DeferredReferences(this::ruleOutMissedChildren),
             new RowMoves(),
             new NotificationRequests());
-    kv = new KvTransaction(this::beginInPresent, shown.watcher(), settings, nesting);
+    ShownId id =
+        new ShownId(store.shownIds(), coordinator::now, () -> schema().heldLease().expiry());
+    kv = new KvTransaction(this::beginInPresent, shown.watcher(), settings, nesting, id);
     characteristics = new Characteristics(kv, settings);
     status = new BlockStatus(characteristics, nesting);
     var client = new SessionLockClient(store, kv, shown);

@@ -1,5 +1,8 @@
 package io.massifdb.sqlengine.transaction;
 
+import io.massifdb.ddl.lease.ShownIds;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.sqlengine.state.settings.SessionSettings;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionWatcher;
@@ -14,19 +17,31 @@ final class Parts {
   final SessionSettings settings = new SessionSettings();
   final Nesting nesting = new Nesting(() -> {});
   final KvTransaction kv =
-      new KvTransaction(_ -> begin("present"), TransactionWatcher.NOBODY, settings, nesting);
+      new KvTransaction(
+          _ -> begin("present"),
+          TransactionWatcher.NOBODY,
+          settings,
+          nesting,
+          new ShownId(
+              new ShownIds(noting(Clock.class, "clock")),
+              () -> Timestamp.MAX,
+              () -> Timestamp.MAX));
   final Characteristics characteristics = new Characteristics(kv, settings);
   final BlockStatus status = new BlockStatus(characteristics, nesting);
 
   Transaction begin(String name) {
     calls.add(name + " begins");
-    return (Transaction)
+    return noting(Transaction.class, name);
+  }
+
+  private <T> T noting(Class<T> type, String name) {
+    return type.cast(
         Proxy.newProxyInstance(
-            Transaction.class.getClassLoader(),
-            new Class<?>[] {Transaction.class},
+            type.getClassLoader(),
+            new Class<?>[] {type},
             (_, method, _) -> {
               calls.add(name + " " + method.getName());
               return null;
-            });
+            }));
   }
 }

@@ -5,6 +5,7 @@ import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.expression.call.ConnectionEnds;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.call.HistoryAccess;
+import io.massifdb.expression.call.TransactionIds;
 import io.massifdb.expression.ignored.IgnoredNotice;
 import io.massifdb.expression.value.AddressCipher;
 import io.massifdb.expression.value.RowStamps;
@@ -18,6 +19,7 @@ import io.massifdb.sqlengine.execution.routine.SessionRoutines;
 import io.massifdb.sqlengine.session.services.ChangeStreams;
 import io.massifdb.sqlengine.session.services.SqlServices;
 import io.massifdb.sqlengine.state.monitor.SessionMonitor;
+import io.massifdb.sqlengine.state.prepared.ClusterIds;
 import io.massifdb.sqlengine.state.settings.SessionSettings;
 import io.massifdb.sqlengine.statement.lifecycle.SessionStatistics;
 import io.massifdb.sqlengine.statement.plpgsql.PlPgSql;
@@ -292,6 +294,16 @@ public final class SessionResources implements SessionView {
     return services.version().isActive(FormatFeature.STATEMENT_STAMPS)
         ? stamp
         : RowStamps.xmin(stamp);
+  }
+
+  TransactionIds transactionIds() {
+    services
+        .version()
+        .require(FormatFeature.TRANSACTION_SNAPSHOTS, "asking which transactions have ended");
+    return new SessionTransactionIds(
+        transaction.kv(),
+        new ClusterIds(
+            services.catalog(), services.transactions(), services.backends().questions()));
   }
 
   AddressCipher addressCipher() {

@@ -93,6 +93,11 @@ public final class NodeQuestions {
     return ask(List.of(node), topic, question, timeout, _ -> false);
   }
 
+  /// Asks these nodes; blocks for a second at most.
+  public Answers ask(List<NodeId> nodes, String topic, byte[] question) {
+    return ask(nodes, topic, question, TIMEOUT, _ -> false);
+  }
+
   /// Asks the other members, and waits no longer once an answer is `enough`.
   public Answers askOthers(
       String topic, byte[] question, Duration timeout, Predicate<byte[]> enough) {

@@ -1,5 +1,6 @@
 package io.massifdb.sqlengine.state.prepared;
 
+import io.massifdb.ddl.lease.ShownIds;
 import io.massifdb.ddl.lock.PreparedHolders;
 import io.massifdb.ddl.prepared.PreparedEntry;
 import io.massifdb.ddl.prepared.PreparedList;
@@ -7,6 +8,7 @@ import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.settings.ClusterSetting;
 import io.massifdb.txnlayer.PreparedRecords;
@@ -105,6 +107,8 @@ public final class PreparedTransactions {
   public boolean finish(PreparedList.Listed listed, boolean commit) {
     boolean finished = records.decide(listed.entry().token(), commit);
     if (finished) {
+      ShownIds.Status status = commit ? ShownIds.Status.COMMITTED : ShownIds.Status.ABORTED;
+      holders.shownIds().end(listed.entry().shownId(), status, Timestamp.ZERO);
       remove(listed);
     }
     return finished;

@@ -118,6 +118,7 @@ public final class TwoPhaseCommands {
                 new PreparedEntry(
                     gid,
                     token,
+                    transaction.kv().id().toPrepare(token.id()),
                     session.databaseId(),
                     ownerId,
                     user,
