@@ -15,6 +15,7 @@ import io.massifdb.expression.call.SequenceAccess;
 import io.massifdb.expression.call.SlotAccess;
 import io.massifdb.expression.call.TextStyle;
 import io.massifdb.expression.type.DomainType;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.AddressCipher;
 import io.massifdb.expression.zone.Zone;
 import java.util.List;
@@ -267,6 +268,11 @@ public class ScopedEvaluation implements EvaluationContext {
   @Override
   public boolean hidesType(String name) {
     return session.hidesType(name);
+  }
+
+  @Override
+  public boolean movesToFind(TypeKind kind, String name) {
+    return session.movesToFind(kind, name);
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.DomainType;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.AddressCipher;
 import io.massifdb.expression.value.RowStamps;
 import io.massifdb.expression.zone.Zone;
@@ -211,6 +212,12 @@ public interface EvaluationContext {
 
   default CatalogFunctionPort catalog() {
     throw gatewayOnly("catalog functions");
+  }
+
+  /// Moves the transaction to a newer catalog if that has the object which [#catalog] lacks, and
+  /// returns whether it has moved.
+  default boolean movesToFind(TypeKind kind, String name) {
+    return false;
   }
 
   /// Whether [#catalog] may be called.

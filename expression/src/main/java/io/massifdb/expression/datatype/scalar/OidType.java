@@ -46,6 +46,9 @@ public final class OidType implements DataType {
       return builtIn;
     }
     Long oid = context.catalog().lookUp(type.kind(), name);
+    if (oid == null && context.movesToFind(type.kind(), name)) {
+      oid = context.catalog().lookUp(type.kind(), name);
+    }
     if (oid == null) {
       throw undefined(type.kind(), name);
     }

@@ -1,5 +1,6 @@
 package io.massifdb.sqlengine.session.resources;
 
+import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.SqlException;
@@ -16,6 +17,7 @@ import io.massifdb.expression.call.TextStyle;
 import io.massifdb.expression.datetime.TimeZoneSetting;
 import io.massifdb.expression.ignored.IgnoredOptions;
 import io.massifdb.expression.type.DomainType;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.AddressCipher;
 import io.massifdb.expression.value.RowStamps;
 import io.massifdb.expression.zone.Zone;
@@ -31,6 +33,7 @@ import io.massifdb.sqlengine.transaction.context.SearchPath;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.systemcatalog.function.CatalogFunctionImplementations;
 import io.massifdb.systemcatalog.state.SystemContext;
+import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.time.Duration;
 import java.util.List;
@@ -350,6 +353,25 @@ public final class SessionEvaluation implements EvaluationContext {
       catalogFunctions = functions;
     }
     return functions;
+  }
+
+  /// At READ COMMITTED the statement has begun with the newest catalog, and keeps it.
+  @Override
+  public boolean movesToFind(TypeKind kind, String name) {
+    return transaction.characteristics().isolation() != IsolationLevel.READ_COMMITTED
+        && transaction.schema().moveToFind(newer -> functionsIn(newer).lookUp(kind, name) == null);
+  }
+
+  private CatalogFunctionPort functionsIn(CatalogSnapshot catalog) {
+    SystemContext now = resources.systemContext();
+    return new CatalogFunctionImplementations(
+        new SystemContext(
+            catalog,
+            now.databaseId(),
+            now.currentUser(),
+            session.searchPath().in(catalog),
+            now.state(),
+            now.rights()));
   }
 
   @Override

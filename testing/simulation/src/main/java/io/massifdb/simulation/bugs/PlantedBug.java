@@ -291,6 +291,20 @@ public enum PlantedBug {
       "a refresh overlooks intents of others",
       no("rangestore.evaluation.RefreshPage", "foreignIntents")),
   READ_SPANS_LOST("a transaction forgets what it read", no("txnlayer.footprint.ReadSpans", "add")),
+  ONLY_NEW_VERSION_JUDGED(
+      "a refresh overlooks a row that has left its filter",
+      no("rangestore.evaluation.FilteredRefresh", "oldValue")),
+  ONLY_OLD_VERSION_JUDGED(
+      "a refresh overlooks a row that has entered its filter",
+      no("rangestore.evaluation.FilteredRefresh", "newValue")),
+  UNDECIDED_INTENT_NOT_JUDGED(
+      "a refresh with a filter passes every undecided intent",
+      no("rangestore.evaluation.FilteredRefresh", "mayMatter")),
+  COMMITTED_INTENT_NOT_JUDGED(
+      "a refresh with a filter passes the intents of committed transactions",
+      no("rangestore.evaluation.FilteredRefresh", "committedSinceRead")),
+  FILTERS_CONFUSED(
+      "a transaction keeps one filter for all scans of a span", yes("kvapi.ScanFilter", "equals")),
   PARENT_NOT_LOOKED_FOR(
       "a commit that moves takes the rows that it refers to for present",
       yes("txnlayer.coordinator.Refresher", "areStillPresent")),
@@ -588,6 +602,12 @@ public enum PlantedBug {
               ANY_COPY_VOUCHES,
               COPY_NOT_PINNED ->
               List.of(WorkloadKind.LOCAL_READS);
+          case ONLY_NEW_VERSION_JUDGED,
+              ONLY_OLD_VERSION_JUDGED,
+              UNDECIDED_INTENT_NOT_JUDGED,
+              COMMITTED_INTENT_NOT_JUDGED,
+              FILTERS_CONFUSED ->
+              List.of(WorkloadKind.FILTERS);
           case SCANNED_ROWS_NOT_GUARDED -> List.of(WorkloadKind.QUEUE);
           case PREPARED_READS_UNLOCKED, PREPARED_READS_FORGOTTEN, PREPARED_LOCKS_NOT_STORED ->
               List.of(WorkloadKind.PREPARED);
@@ -672,6 +692,8 @@ public enum PlantedBug {
           Focus.on(Fault.CRASH, Fault.ISOLATION, Fault.MOVE)
               .with(TinyLimit.LOGS, TinyLimit.VERSIONS);
       case SNAPSHOT_BEFORE_CLEAN_UP, SNAPSHOT_BEFORE_SPLIT -> Focus.RETURNS;
+      case UNDECIDED_INTENT_NOT_JUDGED, COMMITTED_INTENT_NOT_JUDGED ->
+          Focus.on(Fault.SPLIT, Fault.SLOW_LINK);
       case RUN_NOT_CUT -> Focus.on(Fault.SPLIT, Fault.MERGE);
       case RUNS_FORGOTTEN -> Focus.on(Fault.CRASH, Fault.SPLIT, Fault.MERGE);
       case COMBINER_PREFETCHES, COMBINED_SHARES_OVERLAP, COMBINED_EVICTION_LOST ->
@@ -697,6 +719,7 @@ public enum PlantedBug {
   public @Nullable String test() {
     String rules = "rangestore.replica.LeaseholderRulesTest#";
     String scenarios = "rangestore.replica.ProtocolScenariosTest#";
+    String filtered = "rangestore.replica.FilteredRefreshTest#";
     String announced = "rangestore.replica.AnnouncedCommitTest#";
     String delegated = "txnlayer.coordinator.DelegatedCommitTest#";
     String leaseStates = "rangestore.loop.LeaseStateTest#";
@@ -722,6 +745,10 @@ public enum PlantedBug {
           delegated + "f41ALateDelegateCannotCompleteACommitThatWasRefused";
       case DEADLOCK_NOT_SEEN ->
           "txnlayer.deadlock.DeadlockDetectorTest#theYoungestOfACycleIsTheVictim";
+      case ONLY_NEW_VERSION_JUDGED -> filtered + "aRowThatLeavesIsAConflict";
+      case ONLY_OLD_VERSION_JUDGED -> filtered + "aRowThatEntersIsAConflict";
+      case UNDECIDED_INTENT_NOT_JUDGED -> filtered + "anUndecidedIntentIsAwaitedOnlyIfItMatters";
+      case COMMITTED_INTENT_NOT_JUDGED -> filtered + "aCommittedIntentIsJudgedLikeAVersion";
       case NO_REFRESH ->
           "txnlayer.coordinator.CommitScenariosTest"
               + "#f5APushedParallelCommitRefreshesThenCommitsAtTheLargest";

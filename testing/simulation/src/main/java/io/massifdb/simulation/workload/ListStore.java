@@ -17,6 +17,12 @@ interface ListStore {
 
   String split(SeededRandom random);
 
+  /// Whether most transactions should append to one list and read another, which invites write
+  /// skew.
+  default boolean wantsCrossings() {
+    return false;
+  }
+
   /// Errors with which it refuses two appends at one time.
   default String[] refusals() {
     return new String[0];

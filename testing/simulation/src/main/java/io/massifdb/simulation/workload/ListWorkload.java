@@ -39,6 +39,10 @@ final class ListWorkload implements Workload {
   @Override
   public void act(Actor actor) {
     SeededRandom random = actor.tolerating(store.refusals()).random();
+    if (store.wantsCrossings() && random.chance(0.8)) {
+      histories.record(actor, isolation.begin(), attempt -> cross(actor, attempt));
+      return;
+    }
     boolean readOnly = random.chance(0.2);
     int length = 1 + random.nextInt(4);
     histories.record(
@@ -50,6 +54,23 @@ final class ListWorkload implements Workload {
           }
           return random.chance(0.97);
         });
+  }
+
+  /// Nothing but the validation of the read keeps two such transactions from missing each other.
+  private boolean cross(Actor actor, Attempt attempt) {
+    SeededRandom random = actor.random();
+    int written = random.nextInt(activeKeys);
+    long read = firstKey + (written % 2 == 0 ? written + 1 : written - 1);
+    long appended = firstKey + written;
+    boolean appendsFirst = random.chance(0.5);
+    if (appendsFirst) {
+      append(actor, attempt, appended);
+    }
+    attempt.readList(read, store.read(actor, read));
+    if (!appendsFirst) {
+      append(actor, attempt, appended);
+    }
+    return true;
   }
 
   private void step(Actor actor, Attempt attempt, boolean readOnly) {

@@ -78,7 +78,9 @@ public enum WorkloadKind {
   /// Rows that expire while they are extended, and while their jobs are paused and cancelled.
   TTL,
   /// APPEND or RANGES, while large rows fill the disks and are deleted again.
-  FULL_DISKS;
+  FULL_DISKS,
+  /// Appends to lists that only the filters of scans tell apart.
+  FILTERS;
 
   /// A workload with the details drawn.
   public Workload draw(SeededRandom random, boolean readCommitted) {
@@ -92,6 +94,7 @@ public enum WorkloadKind {
               random);
       case RANGES ->
           new ListWorkload(new RowLists(random.chance(0.5), oneSnapshot), isolation, random);
+      case FILTERS -> new ListWorkload(new SlotLists(), isolation, random);
       case REGISTER -> new RegisterWorkload(isolation, random);
       case BANK, STALLS -> new BankWorkload(Banks.ONE_TABLE, isolation, random);
       case BANK_TABLES -> new BankWorkload(Banks.TABLE_EACH, isolation, random);

@@ -201,8 +201,7 @@ class FlowsTest {
   void whatFlowsLeaveOutIsNoConflict() throws SQLException {
     try (Connection one = forcing(0);
         Connection two = forcing(1)) {
-      // The session's lock rules out that a repeat of the transaction hides a conflict.
-      run(two, "BEGIN", "SELECT pg_advisory_lock(1)", SORTED + " LIMIT 1");
+      run(two, "SET repeat_transactions = off", "BEGIN", SORTED + " LIMIT 1");
       run(one, "UPDATE facts SET n = n + 1 WHERE id = 2", "SELECT n FROM facts WHERE id = 25001");
       run(two, "UPDATE facts SET n = n + 1 WHERE id = 25001", "COMMIT");
       assertThat(rows(one, "SELECT n FROM facts WHERE id = 25001")).containsExactly("6251.25");

@@ -33,7 +33,7 @@ class NewerObjectsTest {
     other = CLUSTER.connect(2);
     String schema = "s" + ++schemas;
     run(other, "CREATE SCHEMA " + schema, "SET search_path = " + schema);
-    run(user, "SET search_path = " + schema);
+    run(user, "SET search_path = " + schema, "SET repeat_transactions = off");
     run(
         other,
         "CREATE TABLE seen (n int); INSERT INTO seen VALUES (1)",
@@ -99,6 +99,17 @@ class NewerObjectsTest {
     run(other, "CREATE SCHEMA more" + schemas + " CREATE TABLE shelf (n int)");
     assertThat(rows(user, "SELECT * FROM more" + schemas + ".shelf")).isEmpty();
     run(user, "COMMIT");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"SERIALIZABLE", "REPEATABLE READ"})
+  void aNameInATextFindsANewObject(String level) throws SQLException {
+    takeSnapshot(level);
+    run(other, "CREATE SEQUENCE numbers");
+    assertThat(rows(user, "SELECT nextval('numbers') FROM seen")).containsExactly("1");
+    run(other, "CREATE TABLE shelf (n int)");
+    assertThat(rows(user, "SELECT 'shelf'::regclass")).containsExactly("shelf");
+    fails("42P01", "SELECT 'missing'::regclass");
   }
 
   @ParameterizedTest
