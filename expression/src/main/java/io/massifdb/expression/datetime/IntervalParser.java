@@ -25,12 +25,16 @@ public final class IntervalParser {
   private static final Pattern ISO_PART =
       Pattern.compile("([+-]?(?:\\d+(?:\\.\\d*)?|\\.\\d+)(?:e[+-]?\\d{1,2})?)([ymwdhs])");
 
-  /// The other forms of ISO 8601, `P0001-02-03T04:05:06` and `P00010203T040506`.
+  private static final String ISO_NUMBER = "([+-]?\\d+(?:\\.\\d*)?)";
+
+  /// The other forms of ISO 8601, `P0001-02-03T04:05:06` and `P00010203T040506`. The compact one
+  /// with a sign or a fraction must not be taken for a count of years or hours.
   private static final Pattern ISO_DATE =
-      Pattern.compile("(\\d{4})(\\d\\d)(\\d\\d)|(\\d+)(?:-(\\d+)(?:-(\\d+))?)?");
+      Pattern.compile(
+          "(\\d{4})(\\d\\d)(\\d\\d)|(?![+-]?\\d{8}(?:\\.\\d*)?$)%1$s(?:-%1$s(?:-%1$s)?)?".formatted(ISO_NUMBER));
 
   private static final Pattern ISO_TIME =
-      Pattern.compile("(\\d\\d)(\\d\\d)(\\d\\d)|(\\d+)(?::(\\d+)(?::(\\d+(?:\\.\\d*)?))?)?");
+      Pattern.compile("(\\d\\d)(\\d\\d)(\\d\\d)|(?![+-]?\\d{6}(?:\\.\\d*)?$)%1$s(?::%1$s(?::%1$s)?)?".formatted(ISO_NUMBER));
 
   /// Punctuation that only separates fields, as in `1 day, 2 hours`.
   private static final Pattern SEPARATOR = Pattern.compile("[\\p{Punct}&&[^-+.:@/]]");
@@ -58,6 +62,7 @@ public final class IntervalParser {
   private final Set<Unit> given = EnumSet.noneOf(Unit.class);
   private final String original;
   private final int fields;
+  private BigDecimal years = BigDecimal.ZERO;
   private BigDecimal months = BigDecimal.ZERO;
   private BigDecimal days = BigDecimal.ZERO;
   private BigDecimal micros = BigDecimal.ZERO;
@@ -260,7 +265,9 @@ public final class IntervalParser {
 
   /// Fractions of a year are rounded to months.
   private void addYears(BigDecimal amount, int factor) {
-    BigDecimal sum = amount.multiply(BigDecimal.valueOf(12L * factor));
+    BigDecimal whole = amount.setScale(0, RoundingMode.DOWN);
+    years = years.add(whole.multiply(BigDecimal.valueOf(factor)));
+    BigDecimal sum = amount.subtract(whole).multiply(BigDecimal.valueOf(12L * factor));
     months = months.add(sum.setScale(0, RoundingMode.HALF_EVEN));
   }
 
@@ -300,14 +307,18 @@ public final class IntervalParser {
     }
   }
 
+  /// A field that does not fit is another error than years and months that do not fit together.
   private Interval build(boolean ago) {
+    int sign = ago ? -1 : 1;
     try {
-      Interval interval =
-          new Interval(
-              months.intValueExact(),
-              days.intValueExact(),
-              micros.setScale(0, RoundingMode.HALF_DOWN).longValueExact());
-      return ago ? DateTimes.negate(interval) : interval;
+      long allMonths =
+          12L * Math.multiplyExact(sign, years.intValueExact()) + Math.multiplyExact(sign, months.intValueExact());
+      int allDays = Math.multiplyExact(sign, days.intValueExact());
+      long time = Math.multiplyExact(micros.setScale(0, RoundingMode.HALF_DOWN).longValueExact(), sign);
+      if (allMonths != (int) allMonths) {
+        throw DateTimes.intervalOutOfRange();
+      }
+      return new Interval((int) allMonths, allDays, time);
     } catch (ArithmeticException _) {
       throw fieldOutOfRange();
     }

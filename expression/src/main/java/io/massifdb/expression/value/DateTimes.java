@@ -220,7 +220,7 @@ public final class DateTimes {
       return Interval.infinity(interval.micros() < 0);
     }
     try {
-      return new Interval(
+      return finite(
           Math.negateExact(interval.months()),
           Math.negateExact(interval.days()),
           Math.negateExact(interval.micros()));
@@ -237,13 +237,22 @@ public final class DateTimes {
       return left.infinite() ? left : right;
     }
     try {
-      return new Interval(
+      return finite(
           Math.addExact(left.months(), right.months()),
           Math.addExact(left.days(), right.days()),
           Math.addExact(left.micros(), right.micros()));
     } catch (ArithmeticException _) {
       throw intervalOutOfRange();
     }
+  }
+
+  /// The result of arithmetic on finite intervals, which must not reach the marks of an infinity.
+  public static Interval finite(int months, int days, long micros) {
+    Interval result = new Interval(months, days, micros);
+    if (result.hasExtremeParts()) {
+      throw intervalOutOfRange();
+    }
+    return result;
   }
 
   public static SqlException intervalOutOfRange() {

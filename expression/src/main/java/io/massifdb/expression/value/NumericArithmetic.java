@@ -71,7 +71,8 @@ public final class NumericArithmetic {
     return a.signum() == b.signum() ? Numeric.INFINITY : Numeric.NEGATIVE_INFINITY;
   }
 
-  private static Numeric checked(BigDecimal value) {
+  /// @throws SqlException 22003 if the value has more digits before the point than a `numeric` can
+  public static Numeric checked(BigDecimal value) {
     if ((long) value.precision() - value.scale() > 131_072) {
       throw new SqlException(SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "value overflows numeric format");
     }
@@ -159,9 +160,9 @@ public final class NumericArithmetic {
     if (!a.isFinite()) {
       return a;
     }
-    int limited = Math.max(Math.min(digits, SCALE_MAX), -131_072);
+    int limited = Math.max(Math.min(digits, SCALE_MAX), -131_073);
     BigDecimal rounded = a.value().setScale(limited, mode);
-    return Numeric.of(limited < 0 ? rounded.setScale(0, RoundingMode.UNNECESSARY) : rounded);
+    return limited < 0 ? checked(rounded.setScale(0, RoundingMode.UNNECESSARY)) : Numeric.of(rounded);
   }
 
   public static Numeric squareRoot(Numeric a) {
@@ -268,22 +269,23 @@ public final class NumericArithmetic {
   }
 
   public static Numeric power(Numeric base, Numeric exponent) {
+    boolean numbers = !base.isNaN() && !exponent.isNaN();
+    if (numbers && base.signum() == 0 && exponent.signum() < 0) {
+      throw new SqlException(
+          SqlState.INVALID_ARGUMENT_FOR_POWER_FUNCTION,
+          "zero raised to a negative power is undefined");
+    }
+    boolean whole = !exponent.isFinite() || exponent.value().stripTrailingZeros().scale() <= 0;
+    if (numbers && base.signum() < 0 && !whole) {
+      throw new SqlException(
+          SqlState.INVALID_ARGUMENT_FOR_POWER_FUNCTION,
+          "a negative number raised to a non-integer power yields a complex result");
+    }
     if (!base.isFinite() || !exponent.isFinite()) {
       return powerOfSpecial(base, exponent);
     }
     BigDecimal b = base.value();
     BigDecimal e = exponent.value();
-    if (b.signum() == 0 && e.signum() < 0) {
-      throw new SqlException(
-          SqlState.INVALID_ARGUMENT_FOR_POWER_FUNCTION,
-          "zero raised to a negative power is undefined");
-    }
-    boolean whole = e.stripTrailingZeros().scale() <= 0;
-    if (b.signum() < 0 && !whole) {
-      throw new SqlException(
-          SqlState.INVALID_ARGUMENT_FOR_POWER_FUNCTION,
-          "a negative number raised to a non-integer power yields a complex result");
-    }
     if (b.signum() == 0) {
       int scale = whole ? wholePowerScale(b, e, 0) : MIN_SIGNIFICANT_DIGITS;
       return Numeric.of((e.signum() == 0 ? BigDecimal.ONE : BigDecimal.ZERO).setScale(scale));

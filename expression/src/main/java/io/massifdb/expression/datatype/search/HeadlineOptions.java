@@ -1,5 +1,6 @@
 package io.massifdb.expression.datatype.search;
 
+import java.nio.charset.StandardCharsets;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
@@ -41,9 +42,9 @@ record HeadlineOptions(
     }
     HeadlineOptions options =
         new HeadlineOptions(
-            take(given, "StartSel", "<b>"),
-            take(given, "StopSel", "</b>"),
-            take(given, "FragmentDelimiter", " ... "),
+            marker(given, "StartSel", "<b>"),
+            marker(given, "StopSel", "</b>"),
+            marker(given, "FragmentDelimiter", " ... "),
             number(take(given, "MinWords", "15")),
             number(take(given, "MaxWords", "35")),
             number(take(given, "ShortWord", "3")),
@@ -63,6 +64,13 @@ record HeadlineOptions(
 
   private static String take(Map<String, String> given, String name, String otherwise) {
     return Objects.requireNonNullElse(given.remove(name), otherwise);
+  }
+
+  /// The bound is PostgreSQL's. A marker is repeated for each match, so it multiplies the text.
+  private static String marker(Map<String, String> given, String name, String otherwise) {
+    String value = take(given, name, otherwise);
+    require(value.getBytes(StandardCharsets.UTF_8).length <= Short.MAX_VALUE, "value for \"" + name + "\" is too long");
+    return value;
   }
 
   private static int number(String text) {

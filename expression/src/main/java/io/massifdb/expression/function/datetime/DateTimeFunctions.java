@@ -238,7 +238,7 @@ public final class DateTimeFunctions {
     if (!(Math.abs(days) <= 0x1p31 && micros >= -0x1p63 && micros < 0x1p63)) {
       throw DateTimes.intervalOutOfRange();
     }
-    return new Interval(
+    return DateTimes.finite(
         fitted((long) months),
         fitted((long) days + (int) monthDays + (int) (seconds / 86_400)),
         (long) micros);

@@ -364,7 +364,7 @@ public final class MathFunctions {
     BigInteger digits =
         operation.apply(
             x.value().setScale(scale).unscaledValue(), y.value().setScale(scale).unscaledValue());
-    return Numeric.of(new BigDecimal(digits, scale));
+    return NumericArithmetic.checked(new BigDecimal(digits, scale));
   }
 
   private static BigInteger big(long value) {
@@ -397,6 +397,9 @@ public final class MathFunctions {
     registry.strict(
         "width_bucket(anycompatible,anycompatiblearray) int4",
         (a, site) -> {
+          if (Arguments.array(a, 1).dimensions().size() > 1) {
+            throw new SqlException(SqlState.ARRAY_SUBSCRIPT_ERROR, "thresholds must be one-dimensional array");
+          }
           long place = 0;
           for (Object bound : Arguments.array(a, 1).values()) {
             if (bound == null) {

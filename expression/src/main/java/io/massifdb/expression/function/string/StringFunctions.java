@@ -4,6 +4,7 @@ import static io.massifdb.expression.function.Arguments.small;
 import static io.massifdb.expression.function.Arguments.text;
 import static io.massifdb.expression.function.Arguments.value;
 
+import java.util.HexFormat;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.AsciiFunctions;
@@ -515,15 +516,17 @@ public final class StringFunctions {
         start++;
         digits = 6;
       }
+      int codePoint;
       try {
-        out.appendCodePoint(Integer.parseInt(text, start, start + digits, 16));
+        codePoint = HexFormat.fromHexDigits(text, start, start + digits);
       } catch (IllegalArgumentException | IndexOutOfBoundsException _) {
         throw new SqlException(SqlState.SYNTAX_ERROR, "invalid Unicode escape");
       }
+      if (codePoint == 0 || !Character.isValidCodePoint(codePoint)) {
+        throw SqlException.invalidParameter("invalid Unicode code point: %04X".formatted(codePoint));
+      }
+      out.appendCodePoint(codePoint);
       i = start + digits - 1;
-    }
-    if (out.indexOf("\0") >= 0) {
-      throw new SqlException(SqlState.INVALID_PARAMETER_VALUE, "invalid Unicode code point: 0000");
     }
     return Texts.requirePaired(out, SqlState.SYNTAX_ERROR);
   }

@@ -51,6 +51,10 @@ public record SettingDefinition(
   public static final String SCRAM_ITERATIONS = "scram_iterations";
   public static final String TRACE_PARENT = "traceparent";
 
+  /// Identifiers with dots between them.
+  private static final Pattern CUSTOM_NAME =
+      Pattern.compile("(?!\\.)(?:(?:^|\\.)[a-zA-Z_\\P{ASCII}][\\w$\\P{ASCII}]*+){2,}+");
+
   private static final Pattern RESERVED_PREFIX = Pattern.compile("(?i)(hnsw|ivfflat)\\.");
 
   enum Kind {
@@ -677,6 +681,10 @@ public record SettingDefinition(
     }
     if (!name.contains(".")) {
       throw unknown(name);
+    }
+    if (!CUSTOM_NAME.matcher(name).matches()) {
+      throw new SqlException(SqlState.INVALID_NAME, "invalid configuration parameter name \"" + name + "\"")
+          .withDetail("Custom parameter names must be two or more simple identifiers separated by dots.");
     }
     if (RESERVED_PREFIX.matcher(name).lookingAt()) {
       throw new SqlException(

@@ -107,6 +107,9 @@ public final class ArrayValues {
       return hstoreSubscript(whole, subscript);
     }
     boolean slices = subscript.indexes().stream().anyMatch(Expr.Index::slice);
+    if (slices && whole.type().kind() == TypeKind.POINT) {
+      throw Errors.at(whole.position(), SqlState.FEATURE_NOT_SUPPORTED, "slices of fixed-length arrays not implemented");
+    }
     List<Value> arguments = new ArrayList<>(List.of(whole));
     Expr assigned = subscript.assigned();
     if (assigned != null) {
