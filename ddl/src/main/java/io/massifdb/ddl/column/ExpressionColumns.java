@@ -8,7 +8,10 @@ import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +53,14 @@ public final class ExpressionColumns {
         return new Added(present, column, false);
       }
     }
-    ColumnDescriptor column = next(table, context.typeOf(sql, table).withoutTableNames(), virtual);
+    SqlType type = context.typeOf(sql, table);
+    if (!virtual && type.user() instanceof RowType row && !row.isNamed()) {
+      throw new SqlException(
+              SqlState.INVALID_TABLE_DEFINITION,
+              "a partition key cannot have the pseudo-type record")
+          .withHint("List the fields as keys.");
+    }
+    ColumnDescriptor column = next(table, type.withoutTableNames(), virtual);
     GeneratedColumnRules.check(column.withDefault(sql), table.columns());
     return new Added(with(table, column.withDefault(stored)), column.withDefault(stored), !virtual);
   }

@@ -6,6 +6,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TypeDeclaration;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.column.DefaultCollations;
@@ -35,6 +36,11 @@ public final class RangeTypes {
     SqlType subtype = subtype(create, context);
     SqlIdentifier given = create.multirangeName();
     SchemaDescriptor twinSchema = given == null ? schema : context.targetSchema(given);
+    if (CatalogNames.isTemporary(twinSchema.name()) && !CatalogNames.isTemporary(schema.name())) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "a permanent range type cannot have a temporary multirange type");
+    }
     String twinName = given == null ? multirangeName(name) : last(given);
     RangeDefinition range =
         new RangeDefinition(

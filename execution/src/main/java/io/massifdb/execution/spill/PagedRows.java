@@ -49,6 +49,11 @@ public final class PagedRows implements AutoCloseable {
     return firstNewest + newest.size();
   }
 
+  /// The memory of the rows that are not on disk.
+  public long newestBytes() {
+    return newestBytes;
+  }
+
   public void append(@Nullable Object[] row) {
     if (newestBytes >= PAGE_BYTES) {
       writePage();

@@ -31,10 +31,13 @@ public final class IntervalParser {
   /// with a sign or a fraction must not be taken for a count of years or hours.
   private static final Pattern ISO_DATE =
       Pattern.compile(
-          "(\\d{4})(\\d\\d)(\\d\\d)|(?![+-]?\\d{8}(?:\\.\\d*)?$)%1$s(?:-%1$s(?:-%1$s)?)?".formatted(ISO_NUMBER));
+          "(\\d{4})(\\d\\d)(\\d\\d)|(?![+-]?\\d{8}(?:\\.\\d*)?$)%1$s(?:-%1$s(?:-%1$s)?)?"
+              .formatted(ISO_NUMBER));
 
   private static final Pattern ISO_TIME =
-      Pattern.compile("(\\d\\d)(\\d\\d)(\\d\\d)|(?![+-]?\\d{6}(?:\\.\\d*)?$)%1$s(?::%1$s(?::%1$s)?)?".formatted(ISO_NUMBER));
+      Pattern.compile(
+          "(\\d\\d)(\\d\\d)(\\d\\d)|(?![+-]?\\d{6}(?:\\.\\d*)?$)%1$s(?::%1$s(?::%1$s)?)?"
+              .formatted(ISO_NUMBER));
 
   /// Punctuation that only separates fields, as in `1 day, 2 hours`.
   private static final Pattern SEPARATOR = Pattern.compile("[\\p{Punct}&&[^-+.:@/]]");
@@ -312,9 +315,11 @@ public final class IntervalParser {
     int sign = ago ? -1 : 1;
     try {
       long allMonths =
-          12L * Math.multiplyExact(sign, years.intValueExact()) + Math.multiplyExact(sign, months.intValueExact());
+          12L * Math.multiplyExact(sign, years.intValueExact())
+              + Math.multiplyExact(sign, months.intValueExact());
       int allDays = Math.multiplyExact(sign, days.intValueExact());
-      long time = Math.multiplyExact(micros.setScale(0, RoundingMode.HALF_DOWN).longValueExact(), sign);
+      long time =
+          Math.multiplyExact(micros.setScale(0, RoundingMode.HALF_DOWN).longValueExact(), sign);
       if (allMonths != (int) allMonths) {
         throw DateTimes.intervalOutOfRange();
       }

@@ -162,7 +162,9 @@ public final class NumericArithmetic {
     }
     int limited = Math.max(Math.min(digits, SCALE_MAX), -131_073);
     BigDecimal rounded = a.value().setScale(limited, mode);
-    return limited < 0 ? checked(rounded.setScale(0, RoundingMode.UNNECESSARY)) : Numeric.of(rounded);
+    return limited < 0
+        ? checked(rounded.setScale(0, RoundingMode.UNNECESSARY))
+        : Numeric.of(rounded);
   }
 
   public static Numeric squareRoot(Numeric a) {

@@ -9,8 +9,11 @@ import io.massifdb.txnlayer.IsolationLevel;
 import java.util.Locale;
 
 /// The isolation level and access mode of a session's transaction. It keeps the settings
-/// `transaction_isolation` and `transaction_read_only` in step with them.
+/// `transaction_isolation` and `transaction_read_only` in step with them. DEFERRABLE is only shown,
+/// since every read-only transaction has what it promises.
 public final class Characteristics {
+  private static final String DEFERRABLE = "transaction_deferrable";
+
   private final KvTransaction kv;
   private final SessionSettings settings;
   private IsolationLevel isolation = IsolationLevel.SERIALIZABLE;
@@ -43,6 +46,7 @@ public final class Characteristics {
 
   void useDefaults() {
     adopt(settings.get("default_transaction_isolation"), isOn("default_transaction_read_only"));
+    show(DEFERRABLE, settings.get("default_transaction_deferrable"));
   }
 
   /// A rollback to a savepoint restores all settings, and the access mode with them.
@@ -93,11 +97,15 @@ public final class Characteristics {
       }
       adopt(settings.get("transaction_isolation"), only);
     }
+    Boolean deferrable = modes.deferrable();
+    if (deferrable != null) {
+      show(DEFERRABLE, deferrable ? "on" : "off");
+    }
   }
 
   /// Returns the modes that AND CHAIN passes to the next transaction.
   public TransactionModes modes() {
-    return new TransactionModes(settings.get("transaction_isolation"), readOnly, null);
+    return new TransactionModes(settings.get("transaction_isolation"), readOnly, isOn(DEFERRABLE));
   }
 
   private void adopt(String level, boolean only) {

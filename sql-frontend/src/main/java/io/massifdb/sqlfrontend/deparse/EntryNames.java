@@ -248,11 +248,20 @@ final class EntryNames {
   /// For a merged column of a join without alias, returns the input column that it equals, or null
   /// if it is computed.
   private @Nullable Attribute sideOf(Attribute column) {
-    if (column.item() instanceof FromItem.Join join && join.kind() != FromItem.Join.Kind.FULL) {
+    if (column.item() instanceof FromItem.Join join) {
       for (Resolutions.Merged pair : merged(join)) {
         if (pair.column().name().equals(column.name())) {
-          Attribute side = join.kind() == FromItem.Join.Kind.RIGHT ? pair.right() : pair.left();
-          return typeOf(side).equals(typeOf(column)) ? side : null;
+          List<Attribute> sides =
+              switch (join.kind()) {
+                case INNER -> List.of(pair.left(), pair.right());
+                case RIGHT -> List.of(pair.right());
+                case LEFT -> List.of(pair.left());
+                case FULL -> List.of();
+              };
+          return sides.stream()
+              .filter(it -> typeOf(it).equals(typeOf(column)))
+              .findFirst()
+              .orElse(null);
         }
       }
     }

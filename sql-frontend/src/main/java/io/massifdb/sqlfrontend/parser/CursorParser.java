@@ -8,6 +8,7 @@ import io.massifdb.expression.ignored.IgnoredOptions;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Scrolling;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.Query;
 import io.massifdb.sqlfrontend.tree.Utility;
@@ -171,7 +172,12 @@ final class CursorParser {
               SqlState.INVALID_CURSOR_DEFINITION,
               "DECLARE INSENSITIVE CURSOR ... %s is not valid".formatted(clause));
     }
-    return new Utility.DeclareCursor(name, scroll, hold, binary, query, statements.heldText(first));
+    Scrolling scrolling =
+        scroll || noScroll || !query.node().locks().isEmpty()
+            ? Scrolling.of(scroll)
+            : Scrolling.WHILE_SMALL;
+    return new Utility.DeclareCursor(
+        name, scrolling, hold, binary, query, statements.heldText(first));
   }
 
   private Statement fetch(boolean move) throws ParseException {

@@ -229,9 +229,9 @@ final class RoutineParser {
   }
 
   private RoutineChange aggregate(boolean orReplace, SqlIdentifier name) throws ParseException {
-    // The old syntax has the one input among the options.
-    List<Parameter> parameters =
-        in.peek(3).kind == EQ ? new ArrayList<>() : signatures.parameters();
+    // The old syntax has the one input among the options, where ANY stands for none.
+    boolean hasInput = in.peek(3).kind != EQ;
+    List<Parameter> parameters = hasInput ? signatures.parameters() : new ArrayList<>();
     Map<String, SqlIdentifier> functions = new LinkedHashMap<>();
     TypeName state = null;
     in.expect(LPAREN);
@@ -240,7 +240,9 @@ final class RoutineParser {
       boolean given = in.accept(EQ);
       switch (word.value) {
         case "sfunc", "finalfunc", "combinefunc" -> functions.put(word.value, supportFunction());
-        case "stype" -> state = signatures.type();
+        case "sfunc1" -> functions.put("sfunc", supportFunction());
+        case "stype", "stype1" -> state = signatures.type();
+        case "initcond1" -> put("initcond", statements.optionValue(), word);
         case "sortop",
             "sspace",
             "finalfunc_modify",
@@ -257,7 +259,14 @@ final class RoutineParser {
           statements.ignored.add(Ignored.AGGREGATE_OPTION.of(word.value.toUpperCase(Locale.ROOT)));
           skipValue();
         }
-        case "basetype" -> parameters.add(new Parameter("", null, signatures.type(), null));
+        case "basetype" -> {
+          hasInput = true;
+          if (in.peek(1).value.equalsIgnoreCase("any")) {
+            in.next();
+          } else {
+            parameters.add(new Parameter("", null, signatures.type(), null));
+          }
+        }
         case "finalfunc_extra" -> {
           boolean extra = !given || IgnoredOptions.isOn(word.value, statements.optionValue());
           put(word.value, Boolean.toString(extra), word);
@@ -270,6 +279,10 @@ final class RoutineParser {
       }
     } while (in.accept(COMMA));
     in.expect(RPAREN);
+    if (!hasInput) {
+      throw new SqlException(
+          SqlState.INVALID_FUNCTION_DEFINITION, "aggregate input type must be specified");
+    }
     return new RoutineChange.CreateAggregate(orReplace, name, parameters, state, functions, values);
   }
 

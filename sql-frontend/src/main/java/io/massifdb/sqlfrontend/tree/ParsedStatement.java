@@ -40,7 +40,7 @@ public record ParsedStatement(
     }
     String head = "DECLARE c CURSOR FOR ";
     return new ParsedStatement(
-        new Utility.DeclareCursor("c", false, false, false, query, sql),
+        new Utility.DeclareCursor("c", Scrolling.NEVER, false, false, query, sql),
         head + sql,
         offset - head.length(),
         parameterCount,

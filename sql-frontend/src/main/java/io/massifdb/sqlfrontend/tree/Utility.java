@@ -136,7 +136,7 @@ public sealed interface Utility extends Statement {
   record Deallocate(@Nullable String name) implements SessionChange {}
 
   record DeclareCursor(
-      String name, boolean scroll, boolean hold, boolean binary, Query query, String querySql)
+      String name, Scrolling scrolling, boolean hold, boolean binary, Query query, String querySql)
       implements Utility, QueryHolder {}
 
   /// FETCH or MOVE.

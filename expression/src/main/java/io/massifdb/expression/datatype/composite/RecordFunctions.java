@@ -105,6 +105,7 @@ public final class RecordFunctions {
   }
 
   private static List<RecordValue> records(@Nullable Object[] a, CallSite site, String type) {
+    var _ = rowType(site);
     List<RecordValue> rows = new ArrayList<>();
     if (a[1] == null) {
       return rows;
@@ -135,13 +136,25 @@ public final class RecordFunctions {
         == null;
   }
 
-  private static RecordValue record(String json, @Nullable Object base, CallSite site) {
+  private static RowType rowType(CallSite site) {
     RowType type = site.result().row();
-    if (type == null) {
-      throw new SqlException(
-          SqlState.DATATYPE_MISMATCH, "first argument of json_populate_record must be a row type");
+    if (type != null) {
+      return type;
     }
-    RecordValue row = new JsonRows(site.context()).row(json, type, base);
+    throw site.result().equals(SqlType.RECORD)
+        ? new SqlException(
+                SqlState.FEATURE_NOT_SUPPORTED,
+                "could not determine row type for result of json_populate_record")
+            .withHint(
+                "Provide a non-null record argument, or call the function in FROM with a column"
+                    + " definition list.")
+        : new SqlException(
+            SqlState.DATATYPE_MISMATCH,
+            "first argument of json_populate_record must be a row type");
+  }
+
+  private static RecordValue record(String json, @Nullable Object base, CallSite site) {
+    RecordValue row = new JsonRows(site.context()).row(json, rowType(site), base);
     DomainChecks.of(site.arguments().getFirst()).check(row, site.context());
     return row;
   }

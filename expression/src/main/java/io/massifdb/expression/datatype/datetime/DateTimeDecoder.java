@@ -471,7 +471,8 @@ final class DateTimeDecoder {
   private void label(String word, int index) {
     boolean beforeNumber =
         index + 1 < tokens.size() && kind(index + 1) != Kind.WORD && kind(index + 1) != Kind.OFFSET;
-    if (!label.isEmpty() || (word.equals("t") && !(beforeNumber && (timeOnly || seen.containsAll(DATE))))) {
+    if (!label.isEmpty()
+        || (word.equals("t") && !(beforeNumber && (timeOnly || seen.containsAll(DATE))))) {
       throw input.invalid();
     }
     label = word;

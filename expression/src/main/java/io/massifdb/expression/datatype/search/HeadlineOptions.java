@@ -1,11 +1,11 @@
 package io.massifdb.expression.datatype.search;
 
-import java.nio.charset.StandardCharsets;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.type.SqlType;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -69,7 +69,9 @@ record HeadlineOptions(
   /// The bound is PostgreSQL's. A marker is repeated for each match, so it multiplies the text.
   private static String marker(Map<String, String> given, String name, String otherwise) {
     String value = take(given, name, otherwise);
-    require(value.getBytes(StandardCharsets.UTF_8).length <= Short.MAX_VALUE, "value for \"" + name + "\" is too long");
+    require(
+        value.getBytes(StandardCharsets.UTF_8).length <= Short.MAX_VALUE,
+        "value for \"" + name + "\" is too long");
     return value;
   }
 

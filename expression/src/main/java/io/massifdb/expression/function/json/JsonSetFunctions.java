@@ -129,6 +129,9 @@ public final class JsonSetFunctions {
   }
 
   private static String object(ArrayValue keys, ArrayValue values, boolean binary) {
+    if (keys.dimensions().size() > 1 || values.dimensions().size() > 1) {
+      throw new SqlException(SqlState.ARRAY_SUBSCRIPT_ERROR, "wrong number of array subscripts");
+    }
     if (keys.size() != values.size()) {
       throw new SqlException(SqlState.ARRAY_SUBSCRIPT_ERROR, "mismatched array dimensions");
     }

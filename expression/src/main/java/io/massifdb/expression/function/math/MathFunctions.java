@@ -398,7 +398,8 @@ public final class MathFunctions {
         "width_bucket(anycompatible,anycompatiblearray) int4",
         (a, site) -> {
           if (Arguments.array(a, 1).dimensions().size() > 1) {
-            throw new SqlException(SqlState.ARRAY_SUBSCRIPT_ERROR, "thresholds must be one-dimensional array");
+            throw new SqlException(
+                SqlState.ARRAY_SUBSCRIPT_ERROR, "thresholds must be one-dimensional array");
           }
           long place = 0;
           for (Object bound : Arguments.array(a, 1).values()) {

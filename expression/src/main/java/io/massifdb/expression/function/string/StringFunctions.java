@@ -4,7 +4,6 @@ import static io.massifdb.expression.function.Arguments.small;
 import static io.massifdb.expression.function.Arguments.text;
 import static io.massifdb.expression.function.Arguments.value;
 
-import java.util.HexFormat;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.AsciiFunctions;
@@ -28,6 +27,7 @@ import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.IntUnaryOperator;
@@ -523,7 +523,8 @@ public final class StringFunctions {
         throw new SqlException(SqlState.SYNTAX_ERROR, "invalid Unicode escape");
       }
       if (codePoint == 0 || !Character.isValidCodePoint(codePoint)) {
-        throw SqlException.invalidParameter("invalid Unicode code point: %04X".formatted(codePoint));
+        throw SqlException.invalidParameter(
+            "invalid Unicode code point: %04X".formatted(codePoint));
       }
       out.appendCodePoint(codePoint);
       i = start + digits - 1;

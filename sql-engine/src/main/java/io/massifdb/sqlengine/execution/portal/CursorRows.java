@@ -16,6 +16,7 @@ import io.massifdb.sqlengine.state.plancache.PlannedStatement;
 import io.massifdb.sqlengine.transaction.CatalogView;
 import io.massifdb.sqlengine.transaction.DeferredWork;
 import io.massifdb.sqlengine.transaction.KvTransaction;
+import io.massifdb.sqlfrontend.tree.Scrolling;
 import io.massifdb.txnlayer.StatementView;
 import java.util.Arrays;
 import java.util.List;
@@ -23,8 +24,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The rows and the position of a declared cursor. The position is 0 before the first row, n on the
-/// n-th row, and the row count plus one after the last. Unless the cursor is NO SCROLL, rows
-/// already read are kept so that it can move backward.
+/// n-th row, and the row count plus one after the last. Rows already read are kept as long as the
+/// cursor can move backward.
 public final class CursorRows {
   /// The estimated memory of the portal and of operators that have not yet read anything.
   private static final long CURSOR_BYTES = 4 << 10;
@@ -34,12 +35,16 @@ public final class CursorRows {
   /// does.
   private static final int BATCH_SHARE = 8;
 
+  /// What a cursor that was not declared SCROLL keeps at most. It is less than a page of
+  /// [PagedRows], so such a cursor writes no file.
+  private static final long SMALL_BYTES = 64 << 10;
+
   private final List<SqlType> types;
   private final CursorShape shape;
   private final @Nullable StatementView view;
   private final @Nullable FetchedKeys keys;
   private final boolean mayRepeatRows;
-  private boolean keeps;
+  private Scrolling scrolling;
   private final PagedRows rows;
   private final SessionMemory memory;
   private SessionMemory.@Nullable Values parameters;
@@ -56,7 +61,7 @@ public final class CursorRows {
       CatalogView catalogView,
       DeferredWork deferredWork,
       PlannedStatement plan,
-      boolean keeps,
+      Scrolling scrolling,
       SessionMemory memory,
       SpillSpace spill) {
     this.source = source;
@@ -66,7 +71,7 @@ public final class CursorRows {
     this.keys =
         shape.keyTables().isEmpty() ? null : new FetchedKeys(kv, catalogView, deferredWork, shape);
     this.mayRepeatRows = joins(plan.plan());
-    this.keeps = keeps;
+    this.scrolling = scrolling;
     this.memory = memory;
     this.rows = new PagedRows(types, memory, spill);
   }
@@ -79,7 +84,7 @@ public final class CursorRows {
     this.shape = CursorShape.of(columns);
     this.keys = null;
     this.mayRepeatRows = true;
-    this.keeps = true;
+    this.scrolling = Scrolling.ALWAYS;
     this.memory = memory;
     this.rows = new PagedRows(types, memory, spill);
   }
@@ -137,10 +142,10 @@ public final class CursorRows {
       case "backward" -> walk(-count, sink);
       case "absolute" -> {
         if (count < 0) {
+          readAll();
           if (count < -1) {
             requireKept();
           }
-          readAll();
         }
         yield to(count < 0 ? rows.size() + 1 + count : count, sink);
       }
@@ -180,7 +185,7 @@ public final class CursorRows {
   }
 
   private void requireKept() {
-    if (!keeps) {
+    if (scrolling == Scrolling.NEVER) {
       throw new SqlException(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
           "cursor can only scan forward",
@@ -199,10 +204,10 @@ public final class CursorRows {
   /// Reads all remaining rows, after which the cursor no longer needs its transaction.
   public void hold() {
     closeKeys();
-    boolean scrolls = keeps;
-    keeps = true;
+    Scrolling declared = scrolling;
+    scrolling = Scrolling.ALWAYS;
     readAll();
-    keeps = scrolls;
+    scrolling = declared;
   }
 
   private void readAll() {
@@ -237,7 +242,10 @@ public final class CursorRows {
     }
     nextInBatch++;
     if (!wasChanged(row, view)) {
-      if (!keeps) {
+      if (scrolling == Scrolling.WHILE_SMALL && rows.newestBytes() > SMALL_BYTES) {
+        scrolling = Scrolling.NEVER;
+      }
+      if (scrolling == Scrolling.NEVER) {
         rows.discardNewest();
       }
       rows.append(row);

@@ -46,16 +46,11 @@ public final class ExplainCommand {
 
   public void run(
       Utility.Explain explain, ParsedStatement parsed, Arguments arguments, boolean describeRows) {
-    Explainer explainer = new Explainer(planner, clock, executor, explain);
-
-    ParsedStatement inner =
-        new ParsedStatement(
-            explain.statement(),
-            ExplainText.withoutExplain(parsed.sql()),
-            parsed.offset(),
-            parsed.parameterCount(),
-            List.of());
-    write(explainer, explain, inner, arguments, describeRows);
+    ParsedStatement inner = ExplainText.explained(explain, parsed);
+    Utility.Explain resolved =
+        new Utility.Explain(inner.statement(), explain.analyze(), explain.options());
+    write(
+        new Explainer(planner, clock, executor, resolved), explain, inner, arguments, describeRows);
   }
 
   /// EXPLAIN EXECUTE.

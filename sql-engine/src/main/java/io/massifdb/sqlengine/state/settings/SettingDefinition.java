@@ -683,8 +683,10 @@ public record SettingDefinition(
       throw unknown(name);
     }
     if (!CUSTOM_NAME.matcher(name).matches()) {
-      throw new SqlException(SqlState.INVALID_NAME, "invalid configuration parameter name \"" + name + "\"")
-          .withDetail("Custom parameter names must be two or more simple identifiers separated by dots.");
+      throw new SqlException(
+              SqlState.INVALID_NAME, "invalid configuration parameter name \"" + name + "\"")
+          .withDetail(
+              "Custom parameter names must be two or more simple identifiers separated by dots.");
     }
     if (RESERVED_PREFIX.matcher(name).lookingAt()) {
       throw new SqlException(

@@ -27,6 +27,7 @@ import io.massifdb.sqlengine.transaction.DeferredWork;
 import io.massifdb.sqlengine.transaction.KvTransaction;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import io.massifdb.sqlfrontend.tree.Scrolling;
 import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.List;
 import java.util.Objects;
@@ -88,10 +89,10 @@ public final class CursorCommands {
     status.ensure();
     Portal portal =
         new Portal(prepared, arguments.values(), cursor.binary() ? new short[] {1} : new short[0])
-            .declared(cursor.scroll(), cursor.hold())
+            .declared(cursor.scrolling() == Scrolling.ALWAYS, cursor.hold())
             .declaredBy(parsed.sql())
             .createdAt(clock.wallMillis() * 1000);
-    portal.keep(cursorRows(portal, cursor.scroll()));
+    portal.keep(cursorRows(portal, cursor.scrolling()));
     portals.put(cursor.name(), portal);
   }
 
@@ -172,7 +173,7 @@ public final class CursorCommands {
   CursorRows rows(Portal portal) {
     CursorRows rows = portal.rows();
     if (rows == null) {
-      rows = cursorRows(portal, portal.scrolls());
+      rows = cursorRows(portal, Scrolling.of(portal.scrolls()));
       portal.keep(rows);
     }
     return rows;
@@ -209,7 +210,7 @@ public final class CursorCommands {
   }
 
   /// Opens the rows of a cursor that is being declared.
-  private CursorRows cursorRows(Portal portal, boolean keeps) {
+  private CursorRows cursorRows(Portal portal, Scrolling scrolling) {
     ParsedStatement parsed = Objects.requireNonNull(portal.statement().parsed());
     PlannedStatement plan =
         executor
@@ -217,7 +218,7 @@ public final class CursorCommands {
             .forCursor(parsed.forCursor(), portal.statement().given(), portal.parameters());
     executor.requireRights(plan);
     ResultCursor source = executor.open(plan, executor.evaluation(portal.parameters()));
-    return new CursorRows(source, kv, catalogView, deferredWork, plan, keeps, memory, spill())
+    return new CursorRows(source, kv, catalogView, deferredWork, plan, scrolling, memory, spill())
         .counted(portal.parameters());
   }
 }

@@ -21,6 +21,7 @@ import io.massifdb.sqlengine.transaction.DeferredWork;
 import io.massifdb.sqlengine.transaction.KvTransaction;
 import io.massifdb.sqlengine.transaction.Nesting;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import io.massifdb.sqlfrontend.tree.Scrolling;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.Arrays;
 import java.util.List;
@@ -102,7 +103,7 @@ public final class RoutineCursors {
                 catalogView,
                 deferredWork,
                 plan,
-                portal.scrolls(),
+                Scrolling.of(portal.scrolls()),
                 memory(),
                 commands.spill())
             .counted(bindings.values()));

@@ -129,10 +129,12 @@ public final class StatementPreparer {
           opener.withoutBeginning(() -> planArguments(it, parsed, given)).parameterTypes();
       // A client that declares no parameters binds none for a generic plan.
       case Utility.Explain it when Explainer.isGeneric(it) && given.isEmpty() -> List.of();
-      case Utility.Explain it ->
-          it.statement() instanceof Statement.Planned
-              ? parametersOf(ExplainText.withoutExplain(parsed.sql()), parsed, given)
-              : List.of();
+      case Utility.Explain it -> {
+        ParsedStatement inner = ExplainText.explained(it, parsed);
+        yield inner.statement() instanceof Statement.Planned
+            ? parametersOf(inner.sql(), parsed, given)
+            : List.of();
+      }
       case Utility.DeclareCursor it -> parametersOf(it.querySql(), parsed, given);
       case Ddl.InvalidateConstraints it -> parametersOf(it.querySql(), parsed, given);
       case Ddl.CreateTableAs it ->

@@ -109,9 +109,8 @@ final class InsertBinder {
       return query(
           rows.rows(), row.complete(rows.values().stream().map(Value::rex).toList()), names);
     }
-    parts.requireNone("with a query");
     OpenQuery query = QueryBinder.bind(source, outer);
-    List<Value> values = query.values();
+    List<Value> values = parts.ofQuery(query.values(), outer.child());
     row.setWidth(values.size(), i -> values.get(i).position());
     // The volatile calls of the query come before those of the defaults.
     Map<Column, RexNode> first = new LinkedHashMap<>();

@@ -1,7 +1,13 @@
 package io.massifdb.sqlfrontend.bind.dml;
 
 import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
+import io.massifdb.sqlfrontend.bind.scope.Attribute;
+import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
+import io.massifdb.sqlfrontend.bind.scope.Namespace;
+import io.massifdb.sqlfrontend.bind.scope.Scope;
+import io.massifdb.sqlfrontend.bind.scope.Value;
 import io.massifdb.sqlfrontend.tree.ColumnPart;
 import io.massifdb.sqlfrontend.tree.Expr;
 import java.util.ArrayList;
@@ -10,8 +16,8 @@ import java.util.List;
 import java.util.Map;
 import org.apache.calcite.sql.SqlIdentifier;
 
-/// Turns `INSERT INTO t (a[1], a[2], c.f) VALUES …` into an INSERT of whole columns. Each such
-/// column begins as NULL, not as its default.
+/// Turns `INSERT INTO t (a[1], a[2], c.f) …` into an INSERT of whole columns. Each such column
+/// begins as NULL, not as its default.
 final class InsertedParts {
   private final List<SqlIdentifier> written;
   private final DmlTarget target;
@@ -53,6 +59,26 @@ final class InsertedParts {
     }
   }
 
+  /// Returns one value for each of [#columns], from the results of a query.
+  List<Value> ofQuery(List<Value> results, Scope scope) {
+    if (assembled.isEmpty()) {
+      return results;
+    }
+    List<Attribute> attributes = new ArrayList<>();
+    List<Expr> cells = new ArrayList<>();
+    for (Value result : results) {
+      // The subscripts are bound among these names, which must not capture one of theirs.
+      String name = "........result." + cells.size() + "........";
+      attributes.add(new Attribute(name, null, null, false, _ -> result.rex()));
+      cells.add(
+          result.isUntypedConstant() && result.source() instanceof Expr.Literal literal
+              ? literal
+              : new Expr.ColumnRef(List.of(name), result.position()));
+    }
+    Scope reading = scope.in(Clause.VALUES).seeing(Namespace.EMPTY.withColumns(attributes));
+    return new ExpressionBinder(reading).bind(values(cells));
+  }
+
   /// Returns one value for each of [#columns].
   List<Expr> values(List<Expr> cells) {
     if (assembled.isEmpty()) {
@@ -60,7 +86,7 @@ final class InsertedParts {
     }
     if (cells.size() != written.size()) {
       throw Errors.at(
-          cells.getLast().position(),
+          cells.isEmpty() ? 0 : cells.getLast().position(),
           SqlState.SYNTAX_ERROR,
           cells.size() > written.size()
               ? "INSERT has more expressions than target columns"

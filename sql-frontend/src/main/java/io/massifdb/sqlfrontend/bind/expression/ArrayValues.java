@@ -108,7 +108,10 @@ public final class ArrayValues {
     }
     boolean slices = subscript.indexes().stream().anyMatch(Expr.Index::slice);
     if (slices && whole.type().kind() == TypeKind.POINT) {
-      throw Errors.at(whole.position(), SqlState.FEATURE_NOT_SUPPORTED, "slices of fixed-length arrays not implemented");
+      throw Errors.at(
+          whole.position(),
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "slices of fixed-length arrays not implemented");
     }
     List<Value> arguments = new ArrayList<>(List.of(whole));
     Expr assigned = subscript.assigned();

@@ -236,6 +236,9 @@ final class FunctionCalls {
       return null;
     }
     Value value = arguments.getFirst();
+    if (isLiteralOfBuiltInType(call, value, type)) {
+      return bindAs(call, new Expr.Cast(call.arguments().getFirst(), type, call.position()));
+    }
     if (!isLiteralOfType(call, value)
         && FunctionLibrary.resolve(name, Value.types(arguments)) != null) {
       return null;
@@ -256,6 +259,16 @@ final class FunctionCalls {
     return owner != null
         && owner.feature() != FormatFeature.BASE
         && !extensions().provides(owner, schemaOf(call));
+  }
+
+  /// `cidr('10.0.0.0/8')` is a literal of the type, and no call of the cast from `inet`. A stored
+  /// definition keeps the function that an earlier release chose.
+  private boolean isLiteralOfBuiltInType(Expr.Call call, Value argument, SqlType type) {
+    return argument.isUnknown()
+        && call.arguments().getFirst() instanceof Expr.Literal
+        && !binding.isLenient()
+        && Extension.of(type) == null
+        && Each.all(candidates(call), it -> it.result().sameKind(type));
   }
 
   /// `hstore('')` is a literal of the type, though several functions of that name could take it.

@@ -71,6 +71,11 @@ final class FromFunctions {
     for (int i = 0; i < item.calls().size(); i++) {
       Expr call = item.calls().get(i);
       FromItem.Alias own = item.definitions().get(i);
+      FromItem.Alias declared = item.calls().size() == 1 && own == null ? item.alias() : null;
+      if (declared != null && !declared.types().isEmpty() && returnsItsArgument(call)) {
+        calls.add(matching(call(call), declared, item));
+        continue;
+      }
       separate(own == null ? defined(call, item) : definedAlone(call, own, item))
           .forEach(each -> calls.add(call(each)));
     }
@@ -191,6 +196,30 @@ final class FromFunctions {
             new Expr.Cast(none, SqlType.row(RowType.of(fields)), item.position()),
             call.arguments().getLast()),
         call.position());
+  }
+
+  /// Whether the result has the fields of an argument, so that a column definition list only names
+  /// them. A stored definition cannot have that, because earlier releases would not bind it.
+  private boolean returnsItsArgument(Expr function) {
+    return function instanceof Expr.Call call
+        && call.simpleName().matches("coalesce|jsonb?_populate_record(set)?")
+        && !takesDefinition(call)
+        && !binding.resolutions().areKept();
+  }
+
+  private Called matching(Called call, FromItem.Alias declared, FromItem.Functions item) {
+    RowType row = call.value().type().row();
+    if (row == null || row.isNamed()) {
+      var _ = FromBinder.withoutTypes(item);
+    } else if (!Each.map(row.types(), SqlType::catalogOid)
+        .equals(
+            Each.map(declared.types(), it -> scope.resolve(it, item.position()).catalogOid()))) {
+      throw Errors.at(
+          item.position(),
+          SqlState.DATATYPE_MISMATCH,
+          "function return row and query-specified return row do not match");
+    }
+    return call;
   }
 
   private boolean takesDefinition(Expr.Call call) {
