@@ -82,16 +82,16 @@ public final class InheritanceAlterations {
       case AlterAction.AddColumn add -> addColumn(add);
       case AlterAction.DropColumn drop -> dropColumn(drop);
       case AlterAction.RenameColumn(var column, var newName) -> {
-        requireOwnColumn(
-            "rename", last(column), "inherited column \"%s\" must be renamed in child tables too");
+        refuseOnly("inherited column \"" + last(column) + "\" must be renamed in child tables too");
+        requireOwnColumn("rename", last(column));
         alterAll(action);
         tree.forEach(each -> mark(each, it -> it.withColumnRenamed(last(column), last(newName))));
       }
       case AlterAction.SetType set -> {
-        requireOwnColumn(
-            "alter",
-            last(set.column()),
-            "type of inherited column \"%s\" must be changed in child tables too");
+        String column = DdlContext.column(table, set.column()).name();
+        requireOwnColumn("alter", column);
+        refuseOnly(
+            "type of inherited column \"" + column + "\" must be changed in child tables too");
         alterAll(action);
       }
       case AlterAction.DropExpression drop -> dropExpression(drop);
@@ -183,11 +183,11 @@ public final class InheritanceAlterations {
   }
 
   /// Requires that the column can change in all heirs, none of which has it from elsewhere.
-  private void requireOwnColumn(String verb, String column, String withOnly) {
+  private void requireOwnColumn(String verb, String column) {
     if (InheritanceTree.column(table, column).isEmpty()) {
       return;
     }
-    refuseOnly(withOnly.formatted(column));
+
     for (TableDescriptor each : tree) {
       if (hasOutsider(InheritanceTree.columnSources(before.catalog(), each, column))) {
         throw invalid(

@@ -3,8 +3,10 @@ package io.massifdb.ddl.partition;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.CheckConstraint;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.InheritanceTree;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
@@ -30,10 +32,10 @@ public final class PartitionUpkeep {
   /// @param context the context before the change
   public static SchemaChange propagate(
       SchemaChange given, Statement statement, DdlContext context) {
+    List<TableDescriptor> changed = given.catalog().tablesChangedSince(context.catalog());
+    changed.forEach(it -> requireInheritedColumns(it, given.catalog()));
     List<TableDescriptor> tables =
-        Each.filter(
-            given.catalog().tablesChangedSince(context.catalog()),
-            it -> it.isPartitioned() || it.isPartition());
+        Each.filter(changed, it -> it.isPartitioned() || it.isPartition());
     if (tables.isEmpty()) {
       return given;
     }
@@ -60,6 +62,20 @@ public final class PartitionUpkeep {
       requireSound(table, context.catalog().table(table.id()).orElse(table), after);
     }
     return withoutRowWork(change);
+  }
+
+  /// CASCADE drops a generated column with a function that it calls, which its parent's need not.
+  private static void requireInheritedColumns(TableDescriptor table, CatalogSnapshot catalog) {
+    for (TableDescriptor parent : InheritanceTree.parents(catalog, table)) {
+      for (ColumnDescriptor column : parent.visibleColumns()) {
+        if (InheritanceTree.column(table, column.name()).isEmpty()) {
+          throw new SqlException(
+              SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+              "cannot drop inherited column \"%s\" of relation \"%s\""
+                  .formatted(column.name(), table.name()));
+        }
+      }
+    }
   }
 
   /// Whether the change concerns several tables of a tree, which must succeed or fail together.

@@ -111,11 +111,11 @@ public final class PartitionedTables {
     TableDescriptor result = table;
     for (Ddl.ColumnDefinition option : options) {
       int id = column(table, option.name(), "").id();
-      GeneratedColumnRules.requireInheritable(table.column(id), option);
       if (option.filling().isIdentity()) {
         throw new SqlException(
             SqlState.FEATURE_NOT_SUPPORTED, "identity columns are not supported on partitions");
       }
+      GeneratedColumnRules.requireInheritable(table.column(id), option);
       Statement.Expression value = option.defaultValue();
       result =
           result.withColumn(

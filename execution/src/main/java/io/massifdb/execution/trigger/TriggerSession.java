@@ -7,6 +7,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.RecordValue;
 import io.massifdb.kvapi.Key;
+import io.massifdb.planner.plan.PhysicalPlan;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -48,8 +49,8 @@ public interface TriggerSession {
   default void noteUnlocked(
       long keyOid, List<SqlType> types, @Nullable Object[] values, Workspace workspace) {}
 
-  /// Runs work during which no routine may change the table's shape.
-  default void using(long tableId, Runnable work) {
+  /// Runs work during which no routine may change the shape of the tables that the plan writes.
+  default void using(PhysicalPlan.Mutation write, Runnable work) {
     work.run();
   }
 

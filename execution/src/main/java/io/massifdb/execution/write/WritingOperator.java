@@ -186,10 +186,7 @@ public abstract class WritingOperator implements MutationOperator {
       if (returning != null) {
         results = new RowSpool(Each.map(returning, Expression::type), context.workspace());
       }
-      context
-          .references()
-          .session()
-          .using(table.tableId(), rowByRow ? this::writeRows : this::writeAll);
+      context.references().session().using(plan, rowByRow ? this::writeRows : this::writeAll);
       unreadResults = results == null ? null : results.reader();
       batch = unreadResults == null ? null : unreadResults.get();
     }

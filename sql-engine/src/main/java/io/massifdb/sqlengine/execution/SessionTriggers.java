@@ -19,6 +19,8 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.RecordValue;
 import io.massifdb.kvapi.Key;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.planner.plan.Routing;
 import io.massifdb.sqlengine.execution.routine.TriggerFunction;
 import io.massifdb.sqlengine.state.authorization.RunAs;
 import io.massifdb.sqlengine.transaction.CatalogView;
@@ -27,6 +29,7 @@ import io.massifdb.sqlengine.transaction.KvTransaction;
 import io.massifdb.sqlengine.transaction.TransactionLocks;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.txnlayer.IsolationLevel;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -167,12 +170,19 @@ public final class SessionTriggers implements TriggerSession {
   }
 
   @Override
-  public void using(long tableId, Runnable work) {
-    busy.enter(tableId);
+  public void using(PhysicalPlan.Mutation write, Runnable work) {
+    // A busy table stands for its partitions, but not for its heirs: a trigger of an INSERT may
+    // create
+    // and index those.
+    Collection<Long> ids =
+        write instanceof PhysicalPlan.PartitionedWrite it && it.routing() instanceof Routing.Target
+            ? it.leaves().keySet()
+            : List.of(write.table().tableId());
+    ids.forEach(busy::enter);
     try {
       work.run();
     } finally {
-      busy.leave();
+      ids.forEach(_ -> busy.leave());
     }
   }
 

@@ -28,7 +28,7 @@ public final class MergeOperator implements MutationOperator {
   private final List<SqlType> types;
   private final StepRows returned = new StepRows();
   private final Operator result = returned.reader();
-  private final long tableId;
+  private final PhysicalPlan.Mutation firstClause;
   private final ExecutionContext context;
   private boolean done;
   private long affected;
@@ -50,7 +50,7 @@ public final class MergeOperator implements MutationOperator {
       PhysicalPlan.Step last = new PhysicalPlan.Step("", plan.body(), null);
       clauses.add(new StepsOperator.Part(last, body, new StepRows(), Set.of()));
     }
-    this.tableId = ((PhysicalPlan.Mutation) plan.children().get(1)).table().tableId();
+    this.firstClause = (PhysicalPlan.Mutation) plan.children().get(1);
     this.context = context;
   }
 
@@ -66,7 +66,7 @@ public final class MergeOperator implements MutationOperator {
       done = true;
       RowSpool rows = new RowSpool(types, context.workspace());
       returned.set(rows);
-      context.references().session().using(tableId, () -> merge(rows));
+      context.references().session().using(firstClause, () -> merge(rows));
       result.open();
     }
     return result.next();

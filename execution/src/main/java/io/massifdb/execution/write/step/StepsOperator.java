@@ -117,7 +117,7 @@ public final class StepsOperator implements MutationOperator {
     for (int i = from; i < parts.size(); i++) {
       if (parts.get(i).step().plan() instanceof PhysicalPlan.Mutation write) {
         int next = i + 1;
-        context.references().session().using(write.table().tableId(), () -> using(next, work));
+        context.references().session().using(write, () -> using(next, work));
         return;
       }
     }

@@ -17,6 +17,9 @@ public enum Form {
   ROUTINES,
   /// A change and a query of a partitioned table.
   PARTITIONS,
+
+  /// DDL, a change and a query of tables that inherit from each other.
+  INHERITANCE,
   /// Queries over ranges, bit strings, money, boxes and collated strings.
   TYPES,
   /// Whole rows and their expansion, as in `(r).*`.

@@ -56,6 +56,7 @@ public final class FormGenerator {
           case RECORDS -> records();
           case TRIGGERS -> new TriggerForm(choices).statements();
           case PARTITIONS -> new PartitionForm(choices, queries, table).statements();
+          case INHERITANCE -> new InheritanceForm(choices, queries, table).statements();
           case VOLATILE_CALLS ->
               List.of(
                   sql("CREATE SEQUENCE s"),

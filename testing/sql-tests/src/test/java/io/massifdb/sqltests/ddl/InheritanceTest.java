@@ -86,6 +86,26 @@ class InheritanceTest {
   }
 
   @Test
+  void noStatementTakesAnHeirOutOfShape() throws SQLException {
+    try (Connection sql = CLUSTER.connect(0)) {
+      run(
+          sql,
+          "CREATE FUNCTION one() RETURNS int IMMUTABLE RETURN 1",
+          "CREATE TABLE e (id int, g int GENERATED ALWAYS AS (2) STORED)",
+          "CREATE TABLE e1 (g int GENERATED ALWAYS AS (one()) STORED) INHERITS (e)",
+          "CREATE FUNCTION index_heir() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN CREATE INDEX ON"
+              + " e1 (id); RETURN new; END'",
+          "CREATE TRIGGER t BEFORE INSERT OR UPDATE ON e FOR EACH ROW EXECUTE FUNCTION"
+              + " index_heir()",
+          "INSERT INTO e VALUES (1)");
+      assertThatThrownBy(() -> run(sql, "UPDATE e SET id = 2"))
+          .hasMessageContaining("is being used by active queries");
+      assertThatThrownBy(() -> run(sql, "DROP FUNCTION one CASCADE"))
+          .hasMessageContaining("cannot drop inherited column");
+    }
+  }
+
+  @Test
   void localReadsAndChecksConcernOneTable() throws SQLException {
     try (Connection sql = CLUSTER.connect(0)) {
       run(
