@@ -101,9 +101,12 @@ public interface Transaction {
   void restartStatement();
 
   /// Forgets all reads and writes and takes a fresh snapshot, but keeps the id and the row locks,
-  /// so that the caller can run all statements again (R19). Returns false, and changes nothing, if
-  /// the transaction has ended or has flushed, or runs at READ COMMITTED.
-  boolean restart();
+  /// so that the caller can run all statements again (R19). It requires [#canRestart]. No suspended
+  /// statement may go on afterwards.
+  void restart();
+
+  /// False if the transaction has ended, flushed or exported its snapshot, and at READ COMMITTED.
+  boolean canRestart();
 
   /// Locks rows before the first statement, which then reads above their last writers.
   ///

@@ -69,7 +69,10 @@ final class SessionRepeats {
     boolean isUnseen = !repeats.hasSeenWork();
     boolean isVictim =
         !isUnseen && running == null && conflict.failure() instanceof DeadlockException;
-    lifecycle.repeatBegins(isVictim ? conflict.error() : null);
+    if (isVictim || repeats.isPreparing()) {
+      lifecycle.limitCatchingUp(conflict.error(), /* fromNow= */ !repeats.isPreparing());
+    }
+    lifecycle.repeatBegins();
     endMessage();
     Runnable restore = repeats.undoStatements();
     resources.sequences().undoToMark();

@@ -310,12 +310,18 @@ public final class KvTransaction {
   /// it has ended, or cannot forget what it has done.
   boolean restart() {
     Transaction open = own;
-    if (open == null || past != null || exported || !open.restart()) {
+    if (open == null || !canRestart()) {
       return false;
     }
+    open.restart();
     carried.keepRestarted(open);
     own = null;
     return true;
+  }
+
+  boolean canRestart() {
+    Transaction open = own;
+    return open != null && past == null && open.canRestart();
   }
 
   /// Whether the next attempt begins with row locks.

@@ -301,6 +301,12 @@ public final class SessionTransaction {
         || (status.isIdle() ? hadExplicitRowLocks : kv.hasExplicitLocks());
   }
 
+  /// Whether [#undo] would take row locks away that the client may still be working under. A client
+  /// that has sent COMMIT is done with them.
+  public boolean wouldLoseRowLocks() {
+    return kv.hasExplicitLocks() && !kv.canRestart();
+  }
+
   /// Ends the attempt so that the transaction can run again (R19). Returns whether the next attempt
   /// keeps the row locks.
   ///

@@ -112,7 +112,7 @@ class ContentionTest {
     String sharing = "SELECT * FROM t WHERE id = 1 FOR SHARE";
     // A shared lock queues only if a holder is in its way when it comes.
     s.a.run("BEGIN", sharing, "SAVEPOINT s", ONE);
-    s.b.run("BEGIN", TWO);
+    s.b.run("BEGIN", "SET LOCAL repeat_transactions = off", TWO);
     Supplier<String> ahead = s.c.start(ONE);
     Supplier<String> behind = s.b.start(sharing);
     s.a.run("ROLLBACK TO s", TWO, "COMMIT");
@@ -140,7 +140,10 @@ class ContentionTest {
   }
 
   private void aSchemaChange() {
-    s.a.run("BEGIN ISOLATION LEVEL REPEATABLE READ", "SELECT * FROM totals");
+    s.a.run(
+        "BEGIN ISOLATION LEVEL REPEATABLE READ",
+        "SET LOCAL repeat_transactions = off",
+        "SELECT * FROM totals");
     s.b.run("BEGIN", "ALTER TABLE t ADD w int", "COMMIT");
     assertThat(s.a.outcome(ONE))
         .startsWith(CONFLICT)

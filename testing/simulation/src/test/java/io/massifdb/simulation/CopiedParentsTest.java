@@ -114,7 +114,7 @@ class CopiedParentsTest {
         "ON UPDATE CASCADE",
         () -> {
           reset();
-          s.a.run(BEGIN_READ_COMMITTED, REFILL);
+          s.a.run("SET repeat_transactions = off", BEGIN_READ_COMMITTED, REFILL);
           s.c.run(ADD);
           s.a.run("UPDATE parent SET id = 7 WHERE id = 5");
           assertThat(s.a.outcome("COMMIT")).startsWith("40001");

@@ -196,6 +196,7 @@ class SilentGatewayTest {
     boolean survives = failure == Failure.FREEZE || failure == Failure.CUT_OFF;
     if (survives && role.mustEndTransaction()) {
       String next = role == Role.READER ? "TABLE " + role : "COMMIT";
+      silent.run("SET repeat_transactions = off");
       softly.assertThat(silent.outcome(next)).as("%s", role).startsWith("40001");
     }
     if (survives && role != Role.AWAITS_LOCK) {
@@ -209,6 +210,8 @@ class SilentGatewayTest {
     s.play(() -> {
       gatherLeasesOn(0);
       Client reader = s.another(2);
+      // A repeat under the next lease would wait for the lock, and hide what the old one may do.
+      List.of(s.c, reader).forEach(it -> it.run("SET repeat_transactions = off"));
       for (int times = 1; times <= 2; times++) {
         // Neither needs a timestamp, and the closed timestamp has not passed their snapshots.
         s.c.run("BEGIN", "TABLE t", "INSERT INTO t VALUES (4, 4)");

@@ -67,7 +67,8 @@ class SnapshotMoveTest {
         () -> {
           s.b.run("SELECT pg_export_snapshot()");
           assertConflict("SELECT * FROM t WHERE id = 1", "SELECT");
-          s.b.run("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ");
+          s.b.run(
+              "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ", "SET repeat_transactions = off");
           assertConflict("SELECT * FROM t WHERE id = 1", "SELECT");
         });
   }

@@ -159,6 +159,7 @@ class TableLocksTest {
   void aStatementThatWaitedObeysTheNewDefinition() {
     s.play(() -> {
       s.a.run("CREATE TABLE c AS SELECT 1 AS p", "CREATE TABLE other ()");
+      s.b.run("SET repeat_transactions = off");
       Map.of("READ COMMITTED", "23503", "SERIALIZABLE", "23503", "REPEATABLE READ", "40001")
           .entrySet()
           .stream()
@@ -284,7 +285,7 @@ class TableLocksTest {
   void aPausedGatewayKeepsItsLocksUntilItCannotCommit() {
     s.play(() -> {
       SimulatedMachine paused = s.world.cluster().machines().get(1);
-      s.b.run(BEGIN, "INSERT INTO t VALUES (4, 4)");
+      s.b.run("SET repeat_transactions = off", BEGIN, "INSERT INTO t VALUES (4, 4)");
       paused.pause();
       s.a.run(BEGIN, "LOCK t");
       paused.resume();

@@ -272,19 +272,19 @@ final class BufferedTransaction implements Transaction {
   }
 
   @Override
-  public boolean restart() {
-    if (ended
-        || writes.hasFlushed()
-        || timestamps.isExported()
-        || statements.areAnySuspended()
-        || context.isolation == IsolationLevel.READ_COMMITTED) {
-      return false;
-    }
+  public boolean canRestart() {
+    return !ended
+        && !writes.hasFlushed()
+        && !timestamps.isExported()
+        && context.isolation != IsolationLevel.READ_COMMITTED;
+  }
+
+  @Override
+  public void restart() {
     truncate(0);
     statements.forgetAll();
     forgetReads();
     hasSetSavepoint = false;
-    return true;
   }
 
   @Override

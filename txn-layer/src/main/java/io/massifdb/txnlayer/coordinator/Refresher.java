@@ -283,6 +283,10 @@ final class Refresher {
     if (!(answer instanceof Answer.Refused refused)) {
       throw new AssertionError("a refresh was answered " + answer);
     }
+    // Neither says that a read has changed, which a repeat of the transaction could overcome.
+    if (refused.equals(Answer.Refused.LOCK_LOST) || refused.equals(Answer.Refused.UNDECIDED)) {
+      throw Refusals.exception(refused);
+    }
     return switch (refused.reason()) {
       case CONFLICT, NEWER_VERSION, LOCK_NOT_AVAILABLE -> false;
       case TOO_OLD, LOCK_TIMEOUT -> {

@@ -57,6 +57,7 @@ final class Statements {
   /// Returns to the state before the first statement.
   void forgetAll() {
     marks.clear();
+    pins.clear();
     anyHasRead = false;
     begin(0, false);
   }

@@ -52,6 +52,7 @@ public final class TransactionRepeats {
   private long workFrom = NOWHERE;
 
   private boolean hasSeenWork;
+  private boolean isPreparing;
 
   /// The setting `repeat_transactions` at the last statement, since a failed commit resets it.
   private boolean isWanted;
@@ -87,6 +88,7 @@ public final class TransactionRepeats {
     }
     openBlock = isIdle ? null : transaction.characteristics().modes();
     repeats = 0;
+    isPreparing = false;
     workFrom = NOWHERE;
     hasSeenWork = false;
     statements.mark();
@@ -115,6 +117,7 @@ public final class TransactionRepeats {
 
   public void aboutToRun(Statement statement) {
     isFresh &= statement instanceof Utility.Begin;
+    isPreparing |= statement instanceof Utility.PrepareTransaction;
     switch (statement) {
       case Utility.Begin _, Utility.SetTransaction _, Utility.SetVariable _, Utility.Show _ -> {}
       case Utility.Prepare it -> aboutToReplace(it.name());
@@ -175,6 +178,12 @@ public final class TransactionRepeats {
     }
   }
 
+  /// Whether the client has sent PREPARE TRANSACTION. Its manager may wait for that answer before
+  /// it decides another transaction, for which a repeat must therefore not wait long.
+  public boolean isPreparing() {
+    return isPreparing;
+  }
+
   // ---- deciding
 
   /// Whether another attempt may overcome the failure.
@@ -199,7 +208,10 @@ public final class TransactionRepeats {
             && transaction.characteristics().isolation() == IsolationLevel.READ_COMMITTED)) {
       return false;
     }
-    return (keepsLocks(failure) || !transaction.hasExplicitLocks())
+    boolean hidesLossOfLocks =
+        keepsLocks(failure) ? transaction.wouldLoseRowLocks() : transaction.hasExplicitLocks();
+    return !hidesLossOfLocks
+        && (!isPreparing || keepsLocks(failure))
         && (!transaction.kv().hasShownToken() || mayReplaceToken.getAsBoolean());
   }
 

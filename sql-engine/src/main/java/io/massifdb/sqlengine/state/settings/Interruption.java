@@ -90,6 +90,10 @@ public final class Interruption {
       return () -> {};
     }
     long meant = statements;
+    if (limit.after().isZero()) {
+      passed(limit, meant); // a short statement would end before any timer
+      return () -> {};
+    }
     return clock.schedule(limit.after(), () -> passed(limit, meant));
   }
 

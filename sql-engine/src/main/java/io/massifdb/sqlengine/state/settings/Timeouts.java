@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Which of a session's timeouts ends first, and with what error. Confined to its thread.
 public final class Timeouts {
-  /// The other party of a deadlock may keep the locks for as long as its client likes. The victim
-  /// waits for it no longer than PostgreSQL takes to notice a deadlock.
-  private static final Duration AFTER_DEADLOCK = Duration.ofSeconds(1);
+  /// The time for a repeat that may wait for a transaction which will not end soon, such as the
+  /// other party of a deadlock. PostgreSQL takes as long to notice one.
+  private static final Duration CATCHING_UP = Duration.ofSeconds(1);
 
   private final SessionSettings settings;
   private long transactionNanos;
@@ -21,10 +21,10 @@ public final class Timeouts {
   private long statementMillis;
   private boolean isRepeating;
 
-  /// The error of a deadlock whose victim is being repeated, and when the deadlock was found.
-  private @Nullable SqlException deadlock;
+  /// The error that ends a repeat after [#CATCHING_UP], and since when that counts.
+  private @Nullable SqlException tooLate;
 
-  private long deadlockNanos;
+  private long limitedSinceNanos;
 
   /// A timeout. If `ends` is true it ends the session, and otherwise only the statement.
   public record Limit(Duration after, SqlException error, boolean ends) {}
@@ -53,15 +53,19 @@ public final class Timeouts {
   }
 
   /// Ends a repeat with the error unless it is [#caughtUp] soon.
-  public void limitCatchingUp(SqlException error, long nowNanos) {
-    if (deadlock == null) {
-      deadlock = error;
-      deadlockNanos = nowNanos;
+  public void limitCatchingUp(SqlException error, long sinceNanos) {
+    if (tooLate == null) {
+      tooLate = error;
+      limitedSinceNanos = sinceNanos;
     }
   }
 
+  public long statementNanos() {
+    return statementNanos;
+  }
+
   public void caughtUp() {
-    deadlock = null;
+    tooLate = null;
   }
 
   public void repeatEnds() {
@@ -81,9 +85,9 @@ public final class Timeouts {
                 SqlState.QUERY_CANCELED,
                 "canceling statement due to statement timeout",
                 false);
-    if (deadlock != null) {
-      long left = AFTER_DEADLOCK.toNanos() - (nowNanos - deadlockNanos);
-      limit = earlier(limit, new Limit(Duration.ofNanos(Math.max(0, left)), deadlock, false));
+    if (tooLate != null) {
+      long left = CATCHING_UP.toNanos() - (nowNanos - limitedSinceNanos);
+      limit = earlier(limit, new Limit(Duration.ofNanos(Math.max(0, left)), tooLate, false));
     }
     return earlier(limit, transaction(nowNanos));
   }

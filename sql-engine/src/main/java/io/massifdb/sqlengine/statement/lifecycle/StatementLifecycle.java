@@ -116,16 +116,18 @@ public final class StatementLifecycle {
   }
 
   /// The statements up to the last one, which has met a conflict, run again under its timeout.
-  ///
-  /// @param deadlock the error, if the client has seen locks that a deadlock has now taken away
-  public void repeatBegins(@Nullable SqlException deadlock) {
-    if (deadlock != null) {
-      timeouts.limitCatchingUp(deadlock, clock.monotonicNanos());
-    }
+  public void repeatBegins() {
     repeatsUntil = Math.max(repeatsUntil, transaction.drawn().statement());
     timeouts.repeatBegins();
     interruption.setRepeating(true);
     watch.repeatBegins();
+  }
+
+  /// Ends the repeat with the error unless it catches up within a second.
+  ///
+  /// @param fromNow false to count from the start of the statement that has met the conflict
+  public void limitCatchingUp(SqlException error, boolean fromNow) {
+    timeouts.limitCatchingUp(error, fromNow ? clock.monotonicNanos() : timeouts.statementNanos());
   }
 
   /// @param error what the client gets; null if the repeat has caught up
