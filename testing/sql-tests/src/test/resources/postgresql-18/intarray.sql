@@ -11,8 +11,8 @@ CREATE INDEX ON bare USING gist (a);
 CREATE INDEX ON bare USING gin (a gin__int_ops);
 -- section: functions and operators
 CREATE EXTENSION intarray;
-SELECT a, icount(a), # a, sort(a), sort(a, 'DESC'), sort_asc(a), sort_desc(a), uniq(a), idx(a, 3), a # 1, a + 1, a - 3, a | 2 FROM (VALUES ('{}'::int[]), ('{3}'), ('{3,3,-1,3,2}'), ('[4:6]={3,1,1}'), ('{{4,4},{3,1}}'), (NULL)) v (a);
-SELECT a + b, b + a, a - b, a | b, a & b, a @> b, a <@ b, a && b, _int_contains(a, b), _int_contained(a, b), _int_overlap(a, b), _int_same(a, b), _int_different(a, b) FROM (VALUES ('{}'::int[]), ('{2,1}'), ('{5,1,1,2}')) l (a), (VALUES ('{}'::int[]), ('{1,2}'), ('{7,5}')) r (b) ORDER BY a, b;
+SELECT a, icount(a), # a, sort(a), sort(a, 'DESC'), sort_asc(a), sort_desc(a), uniq(a), idx(a, 3), a # 1, a + 1, a - 3, a | 2, intarray_push_elem(a, 1), intarray_del_elem(a, 3), intset_union_elem(a, 2) FROM (VALUES ('{}'::int[]), ('{3}'), ('{3,3,-1,3,2}'), ('[4:6]={3,1,1}'), ('{{4,4},{3,1}}'), (NULL)) v (a);
+SELECT a + b, b + a, intarray_push_array(a, b), intset_subtract(a, b), _int_union(a, b), _int_inter(a, b), a - b, a | b, a & b, a @> b, a <@ b, a && b, _int_contains(a, b), _int_contained(a, b), _int_overlap(a, b), _int_same(a, b), _int_different(a, b) FROM (VALUES ('{}'::int[]), ('{2,1}'), ('{5,1,1,2}')) l (a), (VALUES ('{}'::int[]), ('{1,2}'), ('{7,5}')) r (b) ORDER BY a, b;
 SELECT s, n, subarray('{1,2,3,4,5}', s, n), subarray('{1,2,3,4,5}', s) FROM unnest('{-7,-2,0,2,6}'::int[]) s, unnest('{-9,-1,0,2,9}'::int[]) n ORDER BY 1, 2;
 SELECT intset(4), icount('{1,NULL}'), sort('{1}', 'up'), '{1,2}'::int[] + '{3}', ARRAY[1]::int2[] + 2, ARRAY[1, 2] OPERATOR(public.@>) ARRAY[1], ARRAY[1] OPERATOR(public.+) 2;
 SELECT sort('{2,1}', 'up');
@@ -22,7 +22,7 @@ SELECT '{1,NULL}'::int[] @@ '1';
 SELECT '{1,NULL}'::int[] @> '{1}';
 -- section: query_int
 CREATE EXTENSION IF NOT EXISTS intarray;
-SELECT q::query_int, '{1,3}'::int[] @@ q::query_int, q::query_int ~~ '{}'::int[] FROM unnest(ARRAY['1', ' -3 ', '!!1', '1|2|3&4&5', '1&(2|!3)', '!(1&2)|(4|(5|6))', '!1&!2&3', '010', '((7))', '2147483647&-2147483648']) q;
+SELECT q::query_int, '{1,3}'::int[] @@ q::query_int, q::query_int ~~ '{}'::int[], boolop('{2}', q::query_int), rboolop(q::query_int, '{7,8}') FROM unnest(ARRAY['1', ' -3 ', '!!1', '1|2|3&4&5', '1&(2|!3)', '!(1&2)|(4|(5|6))', '!1&!2&3', '010', '((7))', '2147483647&-2147483648']) q;
 SELECT q, pg_input_is_valid(q, 'query_int') FROM unnest(ARRAY['', '1 2', '1&', '(1', '1)', '()', '2147483648', 'x', '1!', '0000000000000001']) q;
 SELECT '1|'::query_int;
 SELECT '1'::query_int = '1';

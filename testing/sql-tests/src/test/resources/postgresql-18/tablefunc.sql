@@ -10,7 +10,7 @@ SELECT * FROM crosstab('SELECT shop, city, month, amount FROM sale ORDER BY 1, 3
 SELECT * FROM crosstab3('SELECT shop, month, city FROM sale ORDER BY 1, 2') WITH ORDINALITY;
 -- differs: the whole row of any function in FROM is an anonymous record
 SELECT c FROM crosstab2('SELECT shop, month, city FROM sale ORDER BY 1, 2') c;
-SELECT crosstab4('SELECT shop, month, city FROM sale ORDER BY 1, 2');
+SELECT crosstab4('SELECT shop, month, city FROM sale ORDER BY 1, 2'), crosstab2('SELECT shop, month, city FROM sale ORDER BY 1, 2');
 SELECT * FROM crosstab('SELECT 1 WHERE false') AS t (a int);
 SELECT * FROM crosstab(NULL) AS t (a int, b int);
 SELECT n, t.* FROM generate_series(1, 2) n, crosstab(format('VALUES (%s, 1, 2)', n)) AS t (a int, b int) ORDER BY 1;

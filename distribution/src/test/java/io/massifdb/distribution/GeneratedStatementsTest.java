@@ -41,6 +41,11 @@ class GeneratedStatementsTest {
   }
 
   @Test
+  void searchWithExtensionsAsInPostgresql() {
+    compareWithPostgresql("100", "--forms", "SEARCH");
+  }
+
+  @Test
   void compareMixedTypesAndUseSystemColumnsAsInPostgresql() {
     compareWithPostgresql("150", "--forms", "MIXED_COMPARISONS,SYSTEM_COLUMNS");
   }
