@@ -14,7 +14,7 @@ DECLARE
   numbers int[] := '{}';
   word text;
 BEGIN
-  -- txid_current_snapshot() is only a comment here.
+  -- pg_last_committed_xact() is only a comment here.
   SELECT * INTO STRICT whole FROM items WHERE id = $1;
   FOR r IN SELECT id, rate FROM rates LOOP numbers[r.id] := r.rate + 1; END LOOP;
   FOR found_row IN c(1) LOOP one := upper(found_row.name); END LOOP;
@@ -54,7 +54,7 @@ END $$;
 
 CREATE FUNCTION bad_branch(rare bool) RETURNS text LANGUAGE plpgsql AS $$
 BEGIN
-  IF rare THEN RETURN txid_current_snapshot(); END IF;
+  IF rare THEN RETURN pg_last_committed_xact(); END IF;
   RETURN '';
 END $$;
 CREATE FUNCTION bad_computed(name text) RETURNS void LANGUAGE plpgsql AS $$
@@ -63,7 +63,7 @@ CREATE FUNCTION bad_column() RETURNS void LANGUAGE plpgsql AS 'BEGIN PERFORM cmi
 CREATE FUNCTION bad_sql() RETURNS text LANGUAGE sql AS 'SELECT pg_read_file(''x'')';
 CREATE TABLE wide (
   id int PRIMARY KEY, first_of_many_columns text, second_of_many_columns text, third_of_many_columns text,
-  taken text DEFAULT txid_current_snapshot());
+  taken text DEFAULT pg_last_committed_xact());
 
 \if :is_18
 CREATE FUNCTION bad_trigger() RETURNS trigger LANGUAGE plpgsql AS $$
@@ -77,7 +77,7 @@ CREATE TRIGGER turned BEFORE INSERT ON items FOR EACH ROW EXECUTE FUNCTION bad_o
 CREATE FUNCTION bad_arity() RETURNS void LANGUAGE plpgsql AS
   'BEGIN CREATE TEMPORARY TABLE t AS SELECT pg_read_file(''x'', 1, 6); END';
 CREATE FUNCTION bad_aggregate() RETURNS xml LANGUAGE sql AS 'SELECT xmlagg(name::xml) FROM items';
-CREATE FUNCTION bad_cast(a text) RETURNS text LANGUAGE plpgsql AS 'BEGIN RETURN a::pg_snapshot; END';
+CREATE FUNCTION bad_cast(a text) RETURNS text LANGUAGE plpgsql AS 'BEGIN RETURN a::gtsvector; END';
 CREATE FUNCTION bad_syntax(a xml) RETURNS bool LANGUAGE plpgsql AS 'BEGIN RETURN a IS DOCUMENT; END';
 CREATE FUNCTION bad_constant() RETURNS interval LANGUAGE plpgsql AS 'BEGIN RETURN ''PT0x10S''::interval; END';
 CREATE FUNCTION bad_view() RETURNS bigint LANGUAGE plpgsql AS 'BEGIN RETURN (SELECT count(*) FROM pg_stat_io); END';

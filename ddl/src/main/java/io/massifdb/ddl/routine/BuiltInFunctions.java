@@ -24,9 +24,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Applies GRANT and REVOKE to a named function that is no user's.
 final class BuiltInFunctions {
-  /// The parser reads this type as `bigint`.
-  private static final long XID8 = 5069;
-
   private BuiltInFunctions() {}
 
   static SchemaChange grant(
@@ -83,8 +80,7 @@ final class BuiltInFunctions {
     }
     List<Long> oids = Each.map(types, it -> (long) it.catalogOid());
     return named.stream()
-        .filter(it ->
-            Each.map(it.arguments(), type -> type == XID8 ? SqlType.INT8.oid() : type).equals(oids))
+        .filter(it -> it.arguments().equals(oids))
         .findFirst()
         .orElseThrow(() -> Signatures.missing(name, context));
   }

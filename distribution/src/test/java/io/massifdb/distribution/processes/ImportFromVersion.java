@@ -159,8 +159,8 @@ abstract class ImportFromVersion {
     assertThat(faulty).hasSize(version == 18 ? 24 : 4);
     assertThat(blockers)
         .contains(faulty)
-        .contains("line 3: IF rare THEN RETURN txid_current_snapshot(); END IF;")
-        .contains("line 6: taken text DEFAULT txid_current_snapshot()")
+        .contains("line 3: IF rare THEN RETURN pg_last_committed_xact(); END IF;")
+        .contains("line 6: taken text DEFAULT pg_last_committed_xact()")
         .doesNotContain("late_");
     assertThat(result.out())
         .contains("only a call knows", "public.late_polymorphic", "public.late_temporary")

@@ -29,6 +29,7 @@ public final class AggregateFunctions {
     registerSums(registry);
     ORDERED.forEach(type -> registerExtremes(registry, type));
     registerExtremes(registry, "tid");
+    registerExtremes(registry, "xid8");
     // A range cannot send a row whose type says nothing about its fields, so these do not merge.
     registry
         .aggregate("min(record) record", (types, _) -> extreme(-1, types.getFirst()))

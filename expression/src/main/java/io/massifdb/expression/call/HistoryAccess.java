@@ -21,4 +21,7 @@ public interface HistoryAccess {
 
   /// `massif_table_changes`.
   Iterator<RecordValue> tableChanges(long tableId);
+
+  /// Tells which transactions have ended.
+  TransactionIds transactionIds();
 }

@@ -40,10 +40,8 @@ public final class OmittedNames {
               "pg_dependencies",
               "pg_mcv_list",
               "pg_ndistinct",
-              "pg_snapshot",
               "table_am_handler",
-              "tsm_handler",
-              "txid_snapshot"),
+              "tsm_handler"),
           "information_schema",
           Set.of("cardinal_number", "character_data", "sql_identifier", "time_stamp", "yes_or_no"));
 

@@ -558,7 +558,6 @@ public record SqlType(
       }
     }
     kinds.put("int", TypeKind.INT4);
-    kinds.put("xid8", TypeKind.INT8); // as pg_current_xact_id() returns it
 
     kinds.put("dec", TypeKind.NUMERIC);
     kinds.put("decimal", TypeKind.NUMERIC);

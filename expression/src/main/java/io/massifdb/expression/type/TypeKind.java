@@ -83,6 +83,10 @@ public enum TypeKind {
   LINE(628, 629, "line", 'G', 24, Datum.BYTES, BASE),
   CIRCLE(718, 719, "circle", 'G', 24, Datum.BYTES, BASE),
   REFCURSOR(1790, 2201, "refcursor", 'U', -1, Datum.TEXT, BASE),
+  XID8(5069, 271, "xid8", 'U', 8, Datum.BYTES, FormatFeature.TRANSACTION_SNAPSHOTS),
+  PG_SNAPSHOT(5038, 5039, "pg_snapshot", 'U', -1, Datum.TEXT, FormatFeature.TRANSACTION_SNAPSHOTS),
+  TXID_SNAPSHOT(
+      2970, 2949, "txid_snapshot", 'U', -1, Datum.TEXT, FormatFeature.TRANSACTION_SNAPSHOTS),
   CITEXT(8000, 8001, "citext", 'S', -1, Datum.TEXT, BASE),
   TSVECTOR(3614, 3643, "tsvector", 'U', -1, Datum.BYTES, BASE),
   TSQUERY(3615, 3645, "tsquery", 'U', -1, Datum.BYTES, BASE),

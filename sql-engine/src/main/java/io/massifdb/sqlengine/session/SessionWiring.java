@@ -164,7 +164,8 @@ final class SessionWiring {
     reports =
         new StateReports(session, transaction, resources, carried, services.catalog(), writer);
     resources.routines().spoolBy(executor::spool);
-    resources.connect(new SessionPast(session, services.history(), executor));
+    resources.connect(
+        new SessionPast(session, services.history(), executor, resources::transactionIds));
     var opener = new TransactionOpener(transaction, executor);
     var portalRunner =
         new PortalRunner(

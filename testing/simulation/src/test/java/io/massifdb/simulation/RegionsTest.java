@@ -43,7 +43,7 @@ class RegionsTest {
           aLimitGetsItsRowsFromAnyPartition();
           readsOfThePastKeepTheirMeaning();
           anIdleRangeStaysReadableInTheRegion();
-          noProgramCanCompareIdsWithASnapshot();
+          aSpareIdIsNotShownBelowASnapshot();
           // The gateway is then nearer to the oracle than the range, and draws its own snapshots.
           regions.placeLeases("TABLE accounts", "b");
           aWaiterBesideTheOracleSeesTheHoldersWrite();
@@ -181,13 +181,18 @@ class RegionsTest {
   }
 
   /// An outbox poller would skip the rows of a transaction whose spare id is below its horizon.
-  private void noProgramCanCompareIdsWithASnapshot() {
+  private void aSpareIdIsNotShownBelowASnapshot() {
     SimulatedClient far = regions.connect("c");
-    for (String function : List.of("txid_current_snapshot", "pg_current_snapshot")) {
-      assertThatThrownBy(() -> far.query("SELECT " + function + "()"))
-          .isInstanceOf(SqlException.class)
-          .hasMessageContaining(function);
-    }
+    far.query("SELECT txid_current()");
+    String horizon =
+        regions
+            .connect("a")
+            .query("SELECT txid_snapshot_xmin(txid_current_snapshot())")
+            .rows()
+            .getFirst()
+            .getFirst();
+    assertThat(far.query("SELECT txid_current() >= " + horizon).rows())
+        .containsExactly(List.of("t"));
   }
 
   private void aWaiterBesideTheOracleSeesTheHoldersWrite() {

@@ -194,18 +194,7 @@ public final class SessionFunctions {
     registry
         .strict("pg_export_snapshot() text", (_, site) -> site.context().exportSnapshot())
         .with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
-    for (String name : List.of("txid_current", "pg_current_xact_id")) {
-      registry
-          .strict(name + "() int8", (_, site) -> site.context().transactionId())
-          .with(Flag.STABLE, Flag.GATEWAY_ONLY);
-      registry
-          .strict(
-              name + "_if_assigned() int8",
-              (_, site) ->
-                  site.context().hasTransactionId() ? (Long) site.context().transactionId() : null)
-          .with(Flag.STABLE, Flag.GATEWAY_ONLY)
-          .added();
-    }
+    TransactionIdFunctions.register(registry);
   }
 
   private static void registerSleep(

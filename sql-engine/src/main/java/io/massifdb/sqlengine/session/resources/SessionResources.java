@@ -296,7 +296,7 @@ public final class SessionResources implements SessionView {
         : RowStamps.xmin(stamp);
   }
 
-  TransactionIds transactionIds() {
+  public TransactionIds transactionIds() {
     services
         .version()
         .require(FormatFeature.TRANSACTION_SNAPSHOTS, "asking which transactions have ended");

@@ -100,8 +100,7 @@ class CatalogComparisonTest {
       // A relation that one side lacks counts once, and not again for its columns and its type.
       boolean implied =
           !name.equals(relation) && theirs.containsKey(relation) != ours.containsKey(relation);
-      // xid8 has no row of its own because it is another name of bigint.
-      if (!ours.containsKey(name) && !name.equals("type pg_catalog.xid8")) {
+      if (!ours.containsKey(name)) {
         requireNotSupported(name);
       }
       String expected = theirs.getOrDefault(name, "absent");
