@@ -108,7 +108,7 @@ public final class DrawnValues {
   /// Makes a call whose effect no rollback undoes. A repeat gets its result without making it
   /// again, and fails unless it comes to the same calls in the same order.
   public long once(Object call, LongSupplier effect) {
-    if (isReusing && callResults.next < callResults.size) {
+    if (hasMadeCall()) {
       if (!calls.get(callResults.next).equals(call)) {
         sent.stop();
         throw diverged();
@@ -125,6 +125,11 @@ public final class DrawnValues {
       sent.stop();
     }
     return result;
+  }
+
+  /// Whether an earlier attempt has made a lasting call that this one has not come to.
+  private boolean hasMadeCall() {
+    return isReusing && callResults.next < callResults.size;
   }
 
   private Source source(Object key) {
@@ -226,7 +231,7 @@ public final class DrawnValues {
   /// Ends the reuse, so that later statements get fresh values. Returns false if the repeat has
   /// left out a lasting call, whose effect would then belong to no transaction.
   public boolean endReuse() {
-    if (callResults.next < callResults.size) {
+    if (hasMadeCall()) {
       return false;
     }
     isReusing = false;

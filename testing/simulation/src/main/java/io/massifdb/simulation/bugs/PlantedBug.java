@@ -491,9 +491,25 @@ public enum PlantedBug {
   FINISHED_PORTAL_RUN_AGAIN(
       "a statement that the server repeats is taken for finished",
       no("sqlengine.execution.portal.Portal", "rewind")),
-  RETRY_AFTER_SEEN(
-      "a transaction is run again although its client has seen something of it",
-      yes("sqlengine.transaction.SessionTransaction", "canRestart")),
+  REPEAT_NOT_COMPARED(
+      "a repeat goes on although its client has seen other results",
+      without("pgwire.SentOutput$Channel", "matches", "equals", true)),
+  REPEAT_DRAWS_ANEW(
+      "a repeat draws other values than its client has seen",
+      no("sqlengine.transaction.DrawnValues", "rewind")),
+  REPEAT_KEEPS_WRITES(
+      "a repeat that keeps its locks keeps its writes too",
+      without("txnlayer.coordinator.BufferedTransaction", "restart", "truncate", false)),
+  REPEAT_LOCKS_TWICE(
+      "a repeat takes a lock of the session for a second time",
+      no("sqlengine.transaction.DrawnValues", "hasMadeCall"),
+      no("sqlengine.transaction.DrawnValues", "requireCaughtUp")),
+  REPEAT_WITHOUT_TOKEN(
+      "the token of a repeated transaction says that it was aborted",
+      no("sqlengine.state.RepeatedCommits", "standFor")),
+  EARLIER_READS_NOT_REFRESHED(
+      "a statement takes a new snapshot although earlier reads do not hold there",
+      no("txnlayer.coordinator.ReadSet", "statementBegins")),
 
   // ---- changes
   CHANGES_NOT_SEALED(
@@ -642,6 +658,13 @@ public enum PlantedBug {
           case SAVEPOINT_NOT_TRUNCATED, OWN_WRITES_INVISIBLE, FLUSHED_WRITES_KEPT ->
               List.of(APPEND, RANGES);
           case FINISHED_PORTAL_RUN_AGAIN -> List.of(SEQUENTIAL, DDL, MONOTONIC);
+          case REPEAT_NOT_COMPARED,
+              REPEAT_DRAWS_ANEW,
+              REPEAT_KEEPS_WRITES,
+              REPEAT_LOCKS_TWICE,
+              REPEAT_WITHOUT_TOKEN,
+              EARLIER_READS_NOT_REFRESHED ->
+              List.of(WorkloadKind.REPEATS);
           case LOOKUP_MISSES_RUNS,
               SCAN_MISSES_RUNS,
               SHADOWED_INTENT_READ,
@@ -863,6 +886,10 @@ public enum PlantedBug {
           "simulation.PreparedTransactionsTest#aWriterThatWaitedForItsReadCommitsAfterIt";
       case PREPARED_LOCKS_NOT_STORED, PREPARED_CLAIMS_DROPPED ->
           "simulation.PreparedTransactionsTest#writesAndLocksOutlastMovesAndTheRestartOfAllNodes";
+      case REPEAT_DRAWS_ANEW, REPEAT_KEEPS_WRITES ->
+          "simulation.RepeatedTransactionsTest#aRepeatWithinAStatementWritesOnceWhatItsClientHasSeen";
+      case EARLIER_READS_NOT_REFRESHED ->
+          "simulation.RepeatedTransactionsTest#aStatementGetsNoNewSnapshotIfAnEarlierReadHasChanged";
       case ANY_COPY_VOUCHES -> local + "aReadOfARevokedCopyIsValidatedAtTheRange";
       case EVICTION_NOT_STORED ->
           evictions + "theNextLeaderTellsTheGatewayAndForgetsOnceTheLeaseHasExpired";

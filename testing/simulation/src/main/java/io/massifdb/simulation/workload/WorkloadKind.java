@@ -77,6 +77,8 @@ public enum WorkloadKind {
   PREPARED_MIX,
   /// Rows that expire while they are extended, and while their jobs are paused and cancelled.
   TTL,
+  /// Transactions that mostly conflict over what their clients do not see.
+  REPEATS,
   /// APPEND or RANGES, while large rows fill the disks and are deleted again.
   FULL_DISKS,
   /// Appends to lists that only the filters of scans tell apart.
@@ -145,6 +147,7 @@ public enum WorkloadKind {
       case TTL -> new TtlWorkload(isolation, random);
       case VECTORS -> new VectorWorkload(isolation, random);
       case MUTEX -> new MutexWorkload();
+      case REPEATS -> new RepeatWorkload(random);
       case MIGRATIONS ->
           new MigrationWorkload(random.chance(0.5) ? Isolation.READ_COMMITTED : isolation);
       case SETS -> new SetWorkload(SetWorkload.Changes.NONE);

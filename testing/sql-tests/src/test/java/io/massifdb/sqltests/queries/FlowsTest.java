@@ -355,7 +355,7 @@ class FlowsTest {
     try (Connection one = shuffling(0);
         Connection two = shuffling(1)) {
       run(one, "BEGIN", query);
-      run(two, "BEGIN", query);
+      run(two, "SET repeat_transactions = off", "BEGIN", query);
       run(one, "UPDATE facts SET n = n + 1 WHERE id = 1", "COMMIT");
       fails(two, "UPDATE facts SET n = n + 1 WHERE id = 25000; COMMIT", "40001");
     }

@@ -1,0 +1,36 @@
+package io.massifdb.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// Repeats whose failure a run with faults could not tell from an ordinary conflict (R19).
+class RepeatedTransactionsTest {
+  private static final String INCREMENT = "UPDATE t SET v = v + 1 WHERE abs(id) = 1";
+
+  private final ThreeSessions s = new ThreeSessions();
+
+  @Test
+  void aRepeatWithinAStatementWritesOnceWhatItsClientHasSeen() {
+    s.play(() -> {
+      s.a.run("CREATE TABLE log (id serial PRIMARY KEY, luck float8 DEFAULT random(), v int)");
+      s.a.run("BEGIN");
+      List<String> seen =
+          s.a.rows("INSERT INTO log (v) SELECT v FROM t WHERE id = 1 RETURNING id, luck");
+      s.b.run("UPDATE t SET v = 7 WHERE id = 1");
+      s.a.run(INCREMENT, "COMMIT");
+      assertThat(s.c.rows("TABLE log")).containsExactly(seen.getFirst() + "|7");
+    });
+  }
+
+  @Test
+  void aStatementGetsNoNewSnapshotIfAnEarlierReadHasChanged() {
+    s.play(() -> {
+      s.a.run("SET speculative_locks = off", "BEGIN", "SELECT * FROM t WHERE id = 2");
+      s.b.run("UPDATE t SET v = v + 10 WHERE id <= 2");
+      assertThat(s.a.outcome("UPDATE t SET v = (SELECT v FROM t WHERE id = 3) WHERE id = 1"))
+          .startsWith("40001");
+    });
+  }
+}
