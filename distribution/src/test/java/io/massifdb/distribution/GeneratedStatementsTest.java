@@ -46,6 +46,11 @@ class GeneratedStatementsTest {
   }
 
   @Test
+  void treatTablesThatInheritAsInPostgresql() {
+    compareWithPostgresql("60", "--forms", "INHERITANCE");
+  }
+
+  @Test
   void compareMixedTypesAndUseSystemColumnsAsInPostgresql() {
     compareWithPostgresql("150", "--forms", "MIXED_COMPARISONS,SYSTEM_COLUMNS");
   }

@@ -110,7 +110,11 @@ public final class InheritanceAlterations {
         handDown(only);
       }
       case AlterAction.RenameConstraint rename -> renameConstraint(rename);
-      case AlterAction.ValidateConstraint _, AlterAction.AlterConstraint _ -> {
+      case AlterAction.AlterConstraint _ -> {
+        alterOne(table, action);
+        handDown(true);
+      }
+      case AlterAction.ValidateConstraint _ -> {
         alterOne(table, action);
         handDownOrRefuse("constraint must be validated on child tables too");
       }
@@ -180,6 +184,10 @@ public final class InheritanceAlterations {
     }
     // Heirs go first, since their defaults depend on a sequence that goes with the parent's column.
     losing.reversed().forEach(it -> alterOne(it, drop));
+    if (only) {
+      InheritanceTree.children(change.catalog(), table)
+          .forEach(child -> mark(child, it -> it.withColumn(name, false)));
+    }
   }
 
   /// Requires that the column can change in all heirs, none of which has it from elsewhere.
@@ -228,6 +236,12 @@ public final class InheritanceAlterations {
     if (!set.notNull()
         && !InheritanceTree.notNullSources(before.catalog(), table, column.name()).isEmpty()) {
       throw inheritedConstraint(requireNonNull(NotNullNames.of(table).get(column.id())));
+    }
+    if (set.notNull() && !only && present != null && present.noInherit() && !column.nullable()) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "cannot change NO INHERIT status of NOT NULL constraint \"%s\" on relation \"%s\""
+              .formatted(NotNullNames.of(table).get(column.id()), table.name()));
     }
     alterOne(table, set);
     if (!set.notNull()) {

@@ -102,7 +102,9 @@ final class InheritedConstraints {
     InheritedConstraints child = new InheritedConstraints(tableId, parent, context);
     TableDescriptor before = child.table;
     TableDescriptor old = handedDown(oldParent);
-    if (!keeps) {
+    if (keeps) {
+      child.adoptLost(old);
+    } else {
       child.dropOrphans(old);
     }
     for (CheckConstraint check : child.parent.checks()) {
@@ -119,6 +121,22 @@ final class InheritedConstraints {
     return new SchemaChange(
         child.table.equals(before) ? context.catalog() : context.store(child.table).catalog(),
         child.effects);
+  }
+
+  /// As in PostgreSQL, a constraint becomes the table's own even if another parent still has it.
+  private void adoptLost(TableDescriptor oldParent) {
+    for (String name : table.inheritance().checks()) {
+      if (InheritanceTree.handsDownCheck(oldParent, name)
+          && !InheritanceTree.handsDownCheck(parent, name)) {
+        table = table.inheriting(it -> it.withCheck(name, false));
+      }
+    }
+    for (String name : table.inheritance().notNulls()) {
+      if (InheritanceTree.handsDownNotNull(oldParent, name)
+          && !InheritanceTree.handsDownNotNull(parent, name)) {
+        table = table.inheriting(it -> it.withNotNull(name, false));
+      }
+    }
   }
 
   private void dropOrphans(TableDescriptor oldParent) {
