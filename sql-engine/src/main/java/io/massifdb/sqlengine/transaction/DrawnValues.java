@@ -34,18 +34,20 @@ public final class DrawnValues {
   private long sealedAtSend;
   private int count;
   private boolean isReusing;
-  private long statement;
+  private int statement;
 
   /// The sources that need no further key. Each has its own order, so that a statement that draws
   /// more of one kind in a repeat leaves the others as they were.
   public enum Kind {
     TRANSACTION_TIME,
+    STATEMENT_TIME,
     CLOCK,
     ASCENDING_CLOCK,
     RANDOM,
     SEEDED_RANDOM,
     ROW_STAMP,
-    ROW_ID
+    ROW_ID,
+    LARGE_OBJECT_ID
   }
 
   private static final class Source {
@@ -94,15 +96,21 @@ public final class DrawnValues {
     return kept.next < kept.size ? kept.values[kept.next++] : keep(kept, fresh.getAsLong());
   }
 
-  /// Returns the first value that was offered under the key. That suits a value which is asked for
+  /// Returns the first time that was offered for the place. That suits a time which is asked for
   /// more or less often, depending on what is cached.
-  public long first(Object key, long offered) {
+  public long timeAt(Kind source, int place, long offeredMicros) {
     if (!isKept()) {
-      return offered;
+      return offeredMicros;
     }
-    Source kept = source(key);
-    kept.next = kept.size;
-    return kept.size > 0 ? kept.values[0] : keep(kept, offered);
+    Source kept = source(source);
+    while (kept.size <= place) {
+      var _ = keep(kept, 0);
+    }
+    kept.next = Math.max(kept.next, place + 1);
+    if (kept.values[place] == 0) {
+      kept.values[place] = offeredMicros;
+    }
+    return kept.values[place];
   }
 
   /// Makes a call whose effect no rollback undoes. A repeat gets its result without making it
@@ -185,11 +193,11 @@ public final class DrawnValues {
   // ---- statements
 
   public void statementBegins() {
-    statement++;
+    statement = statement == Integer.MAX_VALUE ? statement : statement + 1;
   }
 
   /// Returns the number of the client's running statement, which is the same in a repeat.
-  public long statement() {
+  public int statement() {
     return statement;
   }
 

@@ -176,7 +176,7 @@ public final class SessionTransaction {
 
   /// Returns `now()`, which a repeat keeps; see [BlockStatus#beganMicros].
   public long beganMicros(long statementMicros) {
-    return status.beganMicros(drawn.first(DrawnValues.Kind.TRANSACTION_TIME, statementMicros));
+    return status.beganMicros(drawn.timeAt(DrawnValues.Kind.TRANSACTION_TIME, 0, statementMicros));
   }
 
   // ---- steps of all parts

@@ -53,13 +53,11 @@ public final class SessionEvaluation implements EvaluationContext {
   private final List<@Nullable Object> parameters;
   private final long madeMicros;
   private final long statementMicros;
-  private final long statement;
+  private final int statement;
   private @Nullable CatalogFunctionImplementations catalogFunctions;
   private String zoneName = "";
   private @Nullable Zone zone;
   private long rowStamp = RowStamps.NONE;
-
-  private record StatementTime(long statement) {}
 
   public SessionEvaluation(
       SessionContext session,
@@ -161,7 +159,7 @@ public final class SessionEvaluation implements EvaluationContext {
 
   @Override
   public long statementMicros() {
-    return transaction.drawn().first(new StatementTime(statement), statementMicros);
+    return transaction.drawn().timeAt(Kind.STATEMENT_TIME, statement, statementMicros);
   }
 
   @Override

@@ -125,7 +125,10 @@ public final class SessionResources implements SessionView {
             transaction.schema(),
             user,
             databaseId,
-            services.catalog(),
+            () ->
+                transaction
+                    .drawn()
+                    .draw(DrawnValues.Kind.LARGE_OBJECT_ID, services.catalog()::newId),
             services.history());
     SessionMonitor monitor = new SessionMonitor(services.backends(), services.prepared(), writer);
     transaction.shown().activity().afterEachStatement(monitor::statementEnded);

@@ -5,7 +5,6 @@ import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.grant.DefaultGrants;
 import io.massifdb.ddl.grant.OwnerGrants;
-import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.ddl.store.LargeObjectEntry;
 import io.massifdb.ddl.store.LargeObjectKeys;
 import io.massifdb.expression.SqlException;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Reads and writes large objects in the session's transaction. Each object has an entry with its
@@ -37,7 +37,7 @@ public final class SessionLargeObjects implements LargeObjects {
   private final CatalogView catalogView;
   private final SessionUser user;
   private final long databaseId;
-  private final CatalogStore catalog;
+  private final LongSupplier newOid;
   private final History history;
   private final Map<Long, Descriptor> descriptors = new TreeMap<>();
 
@@ -62,23 +62,23 @@ public final class SessionLargeObjects implements LargeObjects {
       CatalogView catalogView,
       SessionUser user,
       long databaseId,
-      CatalogStore catalog,
+      LongSupplier newOid,
       History history) {
     this.kv = kv;
     this.catalogView = catalogView;
     this.user = user;
     this.databaseId = databaseId;
-    this.catalog = catalog;
+    this.newOid = newOid;
     this.history = history;
   }
 
   @Override
   public long create(long oid) {
     user.requireRole(catalogView.catalog());
-    long chosen = oid == 0 ? catalog.newId() : oid;
+    long chosen = oid == 0 ? newOid.getAsLong() : oid;
     // A user or a restore may have used ids that this node had already reserved.
     while (oid == 0 && entry(chosen) != null) {
-      chosen = catalog.newId();
+      chosen = newOid.getAsLong();
     }
     if (oid != 0 && entry(chosen) != null) {
       throw new SqlException(

@@ -179,6 +179,7 @@ class RepeatsTest {
         "random(1, 1000000)",
         "gen_random_uuid()",
         "uuidv7()",
+        "lo_create(0)",
         "nextval('drawn_id_seq')"
       })
   void drawnValuesStay(String value) throws SQLException {
