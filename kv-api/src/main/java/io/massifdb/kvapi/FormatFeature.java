@@ -43,14 +43,8 @@ public enum FormatFeature {
   /// A transaction's token also names the commit of its repeat.
   REPEATED_COMMITS(16),
 
-  /// A table names the tables that it inherits from.
-  TABLE_INHERITANCE(16),
-
   /// The catalog holds event triggers.
   EVENT_TRIGGERS(16),
-
-  /// The catalog holds casts that call a function.
-  FUNCTION_CASTS(16),
 
   /// A large object has privileges.
   LARGE_OBJECT_GRANTS(16),
@@ -65,10 +59,7 @@ public enum FormatFeature {
   TRANSACTION_SNAPSHOTS(16),
 
   /// The extensions fuzzystrmatch, intarray, tablefunc, cube and earthdistance.
-  MORE_EXTENSIONS(16),
-
-  /// The other built-in functions that this version adds.
-  FUNCTIONS_OF_16(16);
+  MORE_EXTENSIONS(16);
 
   private final int version;
 
