@@ -10,6 +10,7 @@ import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.RowOutcome;
+import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.Parents;
@@ -46,6 +47,11 @@ public interface DataAccess {
   /// Whether [#followRows] and checks may see later versions than the statement's other reads.
   default boolean isReadCommitted() {
     return false;
+  }
+
+  /// Returns the timestamp at which reads run now. Only a transaction's can advance.
+  default Timestamp snapshot() {
+    return Timestamp.ZERO;
   }
 
   /// See [Transaction#followRows].

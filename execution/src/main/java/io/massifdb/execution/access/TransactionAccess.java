@@ -11,6 +11,7 @@ import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.RowOutcome;
+import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.Parents;
@@ -115,6 +116,11 @@ public record TransactionAccess(
   public List<byte @Nullable []> check(List<Key> keys, Locking locking) {
     return transaction.atPresent(
         () -> transaction.check(keys, locking.strength(), locking.waitPolicy()));
+  }
+
+  @Override
+  public Timestamp snapshot() {
+    return transaction.readTimestamp();
   }
 
   @Override

@@ -11,7 +11,6 @@ import io.massifdb.planner.piece.LookupTarget;
 import io.massifdb.planner.piece.Piece;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.JoinKind;
-import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -124,14 +123,14 @@ final class LookupJoins {
             index,
             keys,
             new TableRead(
-                table, table.primary().keyOrdinals(), early, Locking.NONE, read.generated()));
+                table, table.primary().keyOrdinals(), early, read.locking(), read.generated()));
     LookupBuilder rows =
         new LookupBuilder(
             entries.build(null, path.entries()),
             kind,
             table.primary(),
             entries.rowKeys(),
-            new TableRead(table, read.output(), late, Locking.NONE, read.generated()));
+            new TableRead(table, read.output(), late, read.locking(), read.generated()));
     return joined(kind, left, target, rows, open, 1);
   }
 

@@ -31,7 +31,7 @@ public enum Distribution {
       case IndexScan scan
           when scan.limit() == null
               && !scan.reverse()
-              && !scan.locking().locks()
+              && scan.locking().equals(Locking.NONE)
               && !scan.spans().skips() ->
           SPANS;
       case Compute compute when travels(compute.filter()) && travel(compute.projections()) ->

@@ -110,9 +110,11 @@ public final class Leaves {
       @Nullable FirstRows first) {
 
     Locking locking =
-        scan instanceof LockingScan locked && !locked.isDeferred()
-            ? Locking.of(locked.lock())
-            : Locking.NONE;
+        switch (scan) {
+          case LockingScan it when it.isDeferred() -> Locking.of(it.lock()).ofCandidates();
+          case LockingScan it -> Locking.of(it.lock());
+          default -> Locking.NONE;
+        };
     Piece rows = read(scan, needed, conditions, locking, first);
     // Only a read by key can test a volatile condition before it locks.
     return rows != null

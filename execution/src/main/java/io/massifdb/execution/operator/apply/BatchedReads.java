@@ -8,6 +8,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.Timestamp;
 import io.massifdb.planner.plan.Locking;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -162,6 +163,11 @@ public final class BatchedReads extends SubQueryAccess {
   @Override
   public <T> T readInPlaceOf(KeySpan witness, Supplier<T> reads) {
     return data.readInPlaceOf(witness, reads);
+  }
+
+  @Override
+  public Timestamp snapshot() {
+    return data.snapshot();
   }
 
   @Override

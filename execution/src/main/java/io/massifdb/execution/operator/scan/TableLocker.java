@@ -13,8 +13,11 @@ import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.Timestamp;
 import io.massifdb.planner.plan.LockedTable;
 import io.massifdb.planner.plan.Retest;
+import io.massifdb.txnlayer.TransactionException;
+import io.massifdb.txnlayer.TransactionRetryException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -42,9 +45,14 @@ final class TableLocker {
 
   private final Map<Integer, Version> newer = new HashMap<>();
 
-  /// Prevents duplicates under SKIP LOCKED, where the read of a single table resumes at a later
-  /// snapshot and may meet a moved row again. Null otherwise.
+  /// Prevents duplicates under SKIP LOCKED, where the search is not validated, and so may resume at
+  /// a later snapshot and meet a moved row again. Null otherwise.
   private final @Nullable Set<Key> delivered;
+
+  private final boolean isJoined;
+
+  /// The snapshot at which a joined search under SKIP LOCKED began.
+  private @Nullable Timestamp firstSnapshot;
 
   private record Version(List<Integer> fields, RecordValue row) {}
 
@@ -52,8 +60,8 @@ final class TableLocker {
     this.plan = plan;
     this.places = retest.outerRows().get(plan.outerRow()).places();
     this.data = data;
-    this.delivered =
-        plan.locking().skips() && retest.outerRows().size() == 1 ? new HashSet<>() : null;
+    this.delivered = plan.locking().skips() ? new HashSet<>() : null;
+    this.isJoined = retest.outerRows().size() > 1;
     this.context = context;
     this.choice =
         new Expressions(
@@ -66,6 +74,7 @@ final class TableLocker {
   void open() {
     if (delivered != null) {
       delivered.clear();
+      firstSnapshot = isJoined && !data.isReadCommitted() ? data.snapshot() : null;
     }
   }
 
@@ -122,9 +131,9 @@ final class TableLocker {
     for (int i = 0; i < keys.length; i++) {
       Key key = keys[i];
       KeyValue entry = key == null ? null : found.get(key);
-      if (entry == null || (delivered != null && !delivered.add(entry.key()))) {
+      if (entry == null || isMetAgain(entry.key())) {
         gone.set(batch.row(i), key != null);
-      } else if (data.isReadCommitted()) {
+      } else if (data.isReadCommitted() || plan.locking().skips()) {
         List<@Nullable Object> old = new ArrayList<>(types.size());
         for (int field : store.fields()) {
           old.add(batch.get(i, places.get(field)));
@@ -137,6 +146,19 @@ final class TableLocker {
         }
       }
     }
+  }
+
+  private boolean isMetAgain(Key key) {
+    if (delivered == null || delivered.add(key)) {
+      return false;
+    }
+    // A join may repeat a row, which cannot be told from a moved one once the snapshot has
+    // advanced.
+    if (firstSnapshot != null && !firstSnapshot.equals(data.snapshot())) {
+      throw new TransactionRetryException(
+          "a row to lock may have moved", TransactionException.Origin.CHANGE);
+    }
+    return !isJoined;
   }
 
   /// Copies the locked version of a row of the last batch into its outer rows.

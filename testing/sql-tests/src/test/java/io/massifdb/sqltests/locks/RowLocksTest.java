@@ -156,6 +156,97 @@ class RowLocksTest {
     }
   }
 
+  /// A scheduler joins its queue with other tables, and must not fail because a job has arrived.
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SET enable_hashjoin = off; SET enable_mergejoin = off",
+        "SET enable_lookupjoin = off; SET enable_mergejoin = off",
+        "SET enable_lookupjoin = off; SET enable_mergejoin = off; SET flow_min_rows = 0"
+      })
+  void aNewJobIsNoConflictForAWorkerThatJoins(String join) throws SQLException {
+    try (Connection worker = CLUSTER.connect(0);
+        Connection other = CLUSTER.connect(1)) {
+      run(
+          worker,
+          "DROP TABLE IF EXISTS kind, task",
+          "CREATE TABLE kind (id int PRIMARY KEY, paused bool)",
+          "CREATE TABLE task (id int PRIMARY KEY, kind int, state text, due int)",
+          "CREATE INDEX ON task (state, kind)",
+          "INSERT INTO kind VALUES (1, false)",
+          "INSERT INTO task SELECT i, i, 'queued', i FROM generate_series(1, 2000) i",
+          "ALTER TABLE task SPLIT AT VALUES (1000)",
+          "ANALYZE kind, task",
+          join,
+          "BEGIN");
+      String next =
+          "SELECT task.id FROM task JOIN kind ON kind.id = task.kind AND NOT paused"
+              + " WHERE state = 'queued' ORDER BY due LIMIT 5 FOR UPDATE OF task SKIP LOCKED";
+      assertThat(numbers(worker, next)).containsExactly(1);
+      run(other, "INSERT INTO task VALUES (0, 1, 'queued', 0)", "SELECT * FROM task");
+
+      run(worker, "UPDATE task SET state = 'running' WHERE id = 1", "COMMIT");
+
+      assertThat(numbers(other, next)).containsExactly(0);
+    }
+  }
+
+  /// The search for candidates is not validated, so a row must be tested again under its lock.
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "chore",
+        "(SELECT * FROM chore WHERE random() < 2) chore",
+        "chore JOIN u ON u.id = chore.owner",
+        "chore JOIN (SELECT id AS owner FROM u) o USING (owner)",
+        "(SELECT * FROM chore WHERE EXISTS (SELECT FROM u WHERE u.id = owner)) chore"
+      })
+  void aWorkerGetsNoJobThatWasDoneAfterItsSnapshot(String tables) throws SQLException {
+    try (Connection worker = CLUSTER.connect(0);
+        Connection other = CLUSTER.connect(1)) {
+      run(
+          other,
+          "DROP TABLE IF EXISTS chore",
+          "CREATE TABLE chore (id int PRIMARY KEY, owner int, done bool, size int)",
+          "INSERT INTO chore SELECT i, 1, false, 0 FROM generate_series(1, 4) i");
+      run(worker, "BEGIN", "SELECT count(*) FROM t");
+      run(
+          other,
+          "UPDATE chore SET done = true WHERE id = 1",
+          "UPDATE chore SET size = 5 WHERE id = 2");
+
+      String next =
+          "SELECT chore.id * 10 + size FROM %s WHERE NOT done".formatted(tables)
+              + " ORDER BY chore.id * 2 LIMIT 2 FOR UPDATE OF chore SKIP LOCKED";
+      assertThat(numbers(worker, next)).containsExactly(25, 30);
+      run(worker, "COMMIT");
+    }
+  }
+
+  /// The lock on the first job advances the snapshot, at which that job also lies further ahead.
+  @Test
+  void aWorkerThatJoinsGetsNoJobTwice() throws SQLException {
+    try (Connection worker = CLUSTER.connect(0);
+        Connection other = CLUSTER.connect(1)) {
+      run(
+          other,
+          "CREATE TABLE errand (id int PRIMARY KEY, owner int, due int)",
+          "CREATE INDEX errand_due ON errand (due) INCLUDE (owner)",
+          "INSERT INTO errand SELECT i, 1, i FROM generate_series(1, 5000) i",
+          "ANALYZE errand, u");
+      run(worker, "SET enable_hashjoin = off", "BEGIN", "SELECT count(*) FROM t");
+      run(other, "UPDATE errand SET due = 7 WHERE id = 1", "DELETE FROM errand WHERE id = 2");
+
+      assertThat(
+              numbers(
+                  worker,
+                  "SELECT errand.id FROM errand JOIN u ON u.id = owner ORDER BY due LIMIT 6"
+                      + " FOR UPDATE OF errand SKIP LOCKED"))
+          .containsExactlyInAnyOrder(1, 3, 4, 5, 6, 7);
+      run(worker, "COMMIT");
+    }
+  }
+
   private static void takeTurns(String isolation, String take) throws SQLException {
     try (Connection one = CLUSTER.connect(0);
         Connection two = CLUSTER.connect(1)) {
