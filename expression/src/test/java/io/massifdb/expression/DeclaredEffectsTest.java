@@ -53,6 +53,7 @@ class DeclaredEffectsTest {
           "version",
           "transactionId",
           "hasTransactionId",
+          "transactionIds.snapshot",
           "showsOids",
           "hidesType",
           "checkCancelled",

@@ -106,7 +106,7 @@ class UrlOptionsTest {
   }
 
   @Test
-  void aConflictNamesTheOptionForTheDefaultIsolation() throws SQLException {
+  void aConflictNamesTheStatementForTheDefaultIsolation() throws SQLException {
     String url = MEM + "hint";
     try (Connection late = DriverManager.getConnection(url);
         Statement statement = late.createStatement()) {
@@ -120,7 +120,8 @@ class UrlOptionsTest {
                 late.commit();
               })
           .hasFieldOrPropertyWithValue("SQLState", "40001")
-          .hasMessageContaining("--default-isolation read-committed");
+          .hasMessageContaining(
+              "ALTER DATABASE massif SET default_transaction_isolation = 'read committed'");
     }
   }
 

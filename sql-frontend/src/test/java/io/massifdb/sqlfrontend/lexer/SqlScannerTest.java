@@ -50,6 +50,8 @@ class SqlScannerTest {
     if (written.matches("(/\\*.*\\*/ )?'[^~]*'")) {
       assertThat(requireNonNull(shape).text())
           .isEqualTo("select '" + value.replace("'", "''") + "' where b = $1");
+    } else if (written.startsWith("E")) {
+      assertThat(requireNonNull(shape).text()).isEqualTo(sql.replace("= 1", "= $1"));
     } else {
       assertThat(shape).isNull();
     }
