@@ -28,14 +28,13 @@ class GeneratedInterleavingsTest {
         SERVERS.generate(
             "--interleavings=" + System.getProperty("massif.fuzz.interleavings", "100"),
             "--shrink-attempts=20");
-    assertThat(report.text())
-        .doesNotContainPattern("DIFFERENT: (final rows|40001|40P01|invariant)");
+    assertThat(report.text()).doesNotContain("DIFFERENT");
+    assertThat(report.exit()).isZero();
     if (FuzzedServers.CHOSEN_VERSION == 15
         && System.getProperties().stringPropertyNames().stream()
             .noneMatch(it -> it.startsWith("massif.fuzz."))) {
       // MassifDB refuses the second row of an INSERT before it waits for the first.
-      assertThat(report.text().lines().filter(line -> line.startsWith("----")))
-          .containsExactly("---- seed 1 batch 85: waits: INSERT waits only in PostgreSQL");
+      assertThat(report.text()).contains("only one server waits before it refuses a row: 1\n");
     }
     assertThat(report.text())
         .contains("cases in which PostgreSQL waits", "cases at serializable", "steps cut");

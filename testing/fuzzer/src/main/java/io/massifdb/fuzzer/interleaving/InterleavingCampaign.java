@@ -87,6 +87,9 @@ public final class InterleavingCampaign {
     InterleavingComparison comparison = new InterleavingComparison(tested, expected, actual);
     List<CrossDifference> differences =
         new ArrayList<>(tested.isComparable() ? comparison.differences() : List.of());
+    if (tested.isComparable() && comparison.waitsOnlyBeforeRefusal()) {
+      count.accept("cases in which only one server waits before it refuses a row");
+    }
     if (!differences.isEmpty() && comparison.upsertsHiddenRow() && postgres.upsertsHiddenRows()) {
       count.accept("cases not compared because this PostgreSQL upserts a row that a view hides");
       differences.clear();

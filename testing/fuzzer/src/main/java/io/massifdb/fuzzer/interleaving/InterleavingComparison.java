@@ -22,11 +22,26 @@ record InterleavingComparison(
       found.add(e);
     }
     first(this::abort).ifPresent(found::add);
-    first(this::waits)
-        .or(() -> first(this::answer))
-        .or(() -> first(this::hiddenWait))
-        .ifPresent(found::add);
+    if (!waitsOnlyBeforeRefusal()) {
+      first(this::waits)
+          .or(() -> first(this::answer))
+          .or(() -> first(this::hiddenWait))
+          .ifPresent(found::add);
+    }
     return found;
+  }
+
+  /// Whether the first wait that differs is the listed one: a write breaks a constraint, which one
+  /// server finds before it waits for a row and the other afterwards. Later steps then run in
+  /// another order, so their waits and answers cannot be compared.
+  boolean waitsOnlyBeforeRefusal() {
+    return first(this::loneWaiter)
+        .filter(ours -> {
+          Event theirs = expected.events().get(ours.place());
+          return failsOnlyLater(ours, theirs)
+              || (ours.state().startsWith("23") && theirs.state().startsWith("23"));
+        })
+        .isPresent();
   }
 
   /// Whether only MassifDB has refused to change a row that a view with a condition hides.
@@ -39,7 +54,7 @@ record InterleavingComparison(
                     && !expected.events().get(event.place()).state().equals("55000"));
   }
 
-  private Optional<CrossDifference> first(IntFunction<Optional<CrossDifference>> check) {
+  private <T> Optional<T> first(IntFunction<Optional<T>> check) {
     return IntStream.range(0, tested.steps().size())
         .mapToObj(check)
         .flatMap(Optional::stream)
@@ -66,13 +81,21 @@ record InterleavingComparison(
   }
 
   private Optional<CrossDifference> waits(int moment) {
+    return loneWaiter(moment)
+        .flatMap(event -> {
+          boolean here = actual.events().get(moment).waits().containsKey(event.step().connection());
+          return difference(
+              "waits: " + verb(event) + " waits only in " + (here ? "MassifDB" : "PostgreSQL"),
+              event);
+        });
+  }
+
+  /// Returns a statement that waits on only one of the servers at this moment.
+  private Optional<Event> loneWaiter(int moment) {
     for (int connection = 0; connection < Interleaving.CONNECTIONS_MAX; connection++) {
       boolean waits = actual.events().get(moment).waits().containsKey(connection);
       if (waits != expected.events().get(moment).waits().containsKey(connection)) {
-        Event event = latest(connection, moment);
-        return difference(
-            "waits: " + verb(event) + " waits only in " + (waits ? "MassifDB" : "PostgreSQL"),
-            event);
+        return Optional.of(latest(connection, moment));
       }
     }
     return Optional.empty();
