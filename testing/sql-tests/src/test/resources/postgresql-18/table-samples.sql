@@ -35,7 +35,8 @@ CREATE FUNCTION some_of(share real) RETURNS bigint BEGIN ATOMIC SELECT count(*) 
 ALTER TABLE lot RENAME id TO number;
 -- differs: PostgreSQL keeps the parentheses of an operation below an implicit cast
 SELECT pg_get_viewdef('few', true);
-SELECT pg_get_viewdef('few'), pg_get_viewdef('kept'), pg_get_viewdef('every');
+-- Version 15 writes the table's name before each column.
+SELECT replace(pg_get_viewdef('few'), 'l.', ''), replace(pg_get_viewdef('kept'), 'lot.', ''), replace(pg_get_viewdef('every'), 'lot.', '');
 SELECT (SELECT count(*) FROM few) = count(*), some_of(100), (SELECT count(*) FROM every) FROM first;
 SELECT * FROM wrong;
 DROP TABLE first;

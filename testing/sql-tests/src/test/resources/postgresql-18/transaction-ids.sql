@@ -36,4 +36,5 @@ ROLLBACK;
 SELECT txid_status(last_value) FROM last_id;
 SELECT pg_xact_status('9000000000000000000');
 CREATE VIEW ready AS SELECT n FROM outbox WHERE writer < pg_snapshot_xmin(pg_current_snapshot()) AND writer > '3';
-SELECT pg_get_viewdef('ready');
+-- Version 15 writes the table's name before each column.
+SELECT replace(pg_get_viewdef('ready'), 'outbox.', '');
