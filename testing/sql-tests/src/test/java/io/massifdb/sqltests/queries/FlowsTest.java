@@ -351,7 +351,7 @@ class FlowsTest {
 
   @Test
   void whatAShuffleReadsIsValidatedAtTheCommit() throws SQLException {
-    String query = "SELECT count(*) FROM facts JOIN kinds USING (k)";
+    String query = "SELECT sum(facts.n) FROM facts JOIN kinds USING (k)";
     try (Connection one = shuffling(0);
         Connection two = shuffling(1)) {
       run(one, "BEGIN", query);
