@@ -96,6 +96,10 @@ class OrderlyRestartTest {
       migration.query("BEGIN");
       migration.query("ALTER TABLE t ADD COLUMN w int");
       stop(1);
+      // The simulation leaves a stopped node silent, where a real one refuses the connection. This
+      // lets node 2 find the system range's new leaseholder first, and needs no catalog lease to
+      // end.
+      assertThat(timed(() -> connect(2).query("NOTIFY moved"))).isLessThan(STALL_MAX);
       assertThat(timed(() -> migration.query("COMMIT"))).isLessThan(STALL_MAX);
       assertThat(timed(() -> migration.query("ALTER TABLE t DROP COLUMN w"))).isLessThan(STALL_MAX);
     });
