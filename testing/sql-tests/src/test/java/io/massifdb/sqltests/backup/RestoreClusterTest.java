@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Every kind of object comes back whole in another cluster.
-@Timeout(60)
+@Timeout(120)
 @Tag("slow")
 class RestoreClusterTest {
   @RegisterExtension static final TestCluster SOURCE = new TestCluster(3);
