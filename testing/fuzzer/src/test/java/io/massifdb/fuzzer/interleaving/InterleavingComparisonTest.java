@@ -42,8 +42,12 @@ class InterleavingComparisonTest {
   }
 
   @Test
-  void anUpdateThatFailsOnBothServersDiffersInItsWait() {
-    assertThat(kinds(atOnce(REFUSED), afterWait(MOVED)))
+  void onlyAWaitBeforeARefusalOnBothServersIsAllowed() {
+    assertThat(kinds(atOnce(REFUSED), afterWait(MOVED))).isEmpty();
+    assertThat(kinds(afterWait(REFUSED), atOnce(REFUSED))).isEmpty();
+    assertThat(kinds(atOnce(new Outcome.Count(1)), afterWait(new Outcome.Count(1))))
+        .containsExactly("waits: UPDATE waits only in MassifDB");
+    assertThat(kinds(atOnce(new Outcome.Count(1)), afterWait(REFUSED)))
         .containsExactly("waits: UPDATE waits only in MassifDB");
   }
 
