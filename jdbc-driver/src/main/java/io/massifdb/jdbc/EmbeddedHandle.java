@@ -4,9 +4,12 @@ import io.massifdb.jdbc.internal.SqlStates;
 import io.massifdb.jdbc.internal.url.DriverOption;
 import io.massifdb.jdbc.internal.url.MassifUrl;
 import io.massifdb.jdbc.spi.ClusterControl;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Properties;
+import org.postgresql.PGConnection;
 
 /// Keeps an embedded database open, as a connection does, and gives access to its nodes.
 /// Applications use `io.massifdb.embedded.EmbeddedDatabase`, which is built on it. Thread safe.
@@ -33,6 +36,20 @@ public final class EmbeddedHandle implements AutoCloseable {
   /// The nodes and their faults.
   public ClusterControl control() throws SQLException {
     return lease.instance().control();
+  }
+
+  /// The node that serves a connection now.
+  public int nodeOf(Connection connection) throws SQLException {
+    // The query moves the connection off a dead node. It must not ask for the process id, because
+    // `massif.replay` gives up a transaction whose answers differ on another node.
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("SELECT 1");
+    }
+    Connection session =
+        connection.isWrapperFor(MassifConnection.class)
+            ? connection.unwrap(MassifConnection.class).physical()
+            : connection;
+    return control().nodeOfSession(session.unwrap(PGConnection.class).getBackendPID());
   }
 
   /// Ends all faults and sessions, empties the database and runs its init scripts again.

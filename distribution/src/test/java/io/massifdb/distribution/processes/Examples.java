@@ -58,7 +58,10 @@ final class Examples implements AutoCloseable {
               "JAVA_HOME",
               System.getProperty("java.home"),
               "MAVEN_OPTS",
-              "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+              "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC",
+              // An option of this build, such as one to ignore failures, must not reach theirs.
+              "MAVEN_ARGS",
+              "");
       String[] command = {
         "mvn",
         "-B",

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.embedded.EmbeddedDatabase;
+import io.massifdb.jdbc.MassifDataSource;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.FutureTask;
@@ -27,6 +28,22 @@ class FaultsTest {
         assertThat(db.nodeOf(connection)).isEqualTo(node);
         assertThat(value(connection, BALANCE)).isEqualTo("100");
       }
+    }
+  }
+
+  @Test
+  void askingForTheNodeDoesNotPreventAReplay(EmbeddedDatabase db) throws SQLException {
+    MassifDataSource replaying = new MassifDataSource(db.url());
+    replaying.setProperty("massif.replay", "true");
+    try (Connection connection = replaying.getConnection()) {
+      connection.setAutoCommit(false);
+      run(connection, DEPOSIT);
+      int first = db.nodeOf(connection);
+      db.kill(first);
+      run(connection, DEPOSIT);
+      connection.commit();
+      assertThat(db.nodeOf(connection)).isNotEqualTo(first);
+      assertThat(value(connection, BALANCE)).isEqualTo("102");
     }
   }
 

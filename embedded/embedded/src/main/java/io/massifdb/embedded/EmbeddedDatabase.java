@@ -7,7 +7,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
@@ -71,11 +70,7 @@ public final class EmbeddedDatabase implements AutoCloseable {
 
   /// The node that serves a connection now. It runs a query on the connection to find out.
   public int nodeOf(Connection connection) throws SQLException {
-    try (Statement statement = connection.createStatement();
-        ResultSet row = statement.executeQuery("SELECT pg_backend_pid()")) {
-      row.next();
-      return control.nodeOfSession(row.getInt(1));
-    }
+    return handle.nodeOf(connection);
   }
 
   /// Stops a node like `kill -9`: its connections break, and it hands no lease over.
