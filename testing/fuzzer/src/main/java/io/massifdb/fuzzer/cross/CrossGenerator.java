@@ -27,6 +27,7 @@ final class CrossGenerator {
   private final CrossUndos undos;
   private final CrossEmbeddings embeddings;
   private final Choices expiries;
+  private final CrossHooks hooks;
   private final List<Supplier<Tree>> shapes = new ArrayList<>();
 
   /// The kind of copy that a case compares besides answers and rows.
@@ -51,6 +52,7 @@ final class CrossGenerator {
     migrations = new CrossMigrations(draft, routines, tables, rules);
     undos = new CrossUndos(draft, choices.aside());
     expiries = choices.aside().aside().aside().aside();
+    hooks = new CrossHooks(draft, expiries.aside().aside().aside());
   }
 
   List<Tree> steps(Copy copy) {
@@ -158,6 +160,9 @@ final class CrossGenerator {
       undos.maybeAdd();
       embeddings.maybeAdd(mayReshape);
       CrossTtl.maybeAdd(draft, expiries);
+      if (mayReshape) {
+        hooks.maybeAdd();
+      }
     }
   }
 
