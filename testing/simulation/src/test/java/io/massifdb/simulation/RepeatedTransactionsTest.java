@@ -25,6 +25,17 @@ class RepeatedTransactionsTest {
   }
 
   @Test
+  void aStatementThatFindsNoRowDoesNotReadItsSubQuery() {
+    s.play(() -> {
+      s.a.run("SET repeat_transactions = off", "BEGIN");
+      s.a.run("UPDATE t SET v = (SELECT count(*) FROM t WHERE id > 3) WHERE id = 0");
+      s.b.run("INSERT INTO t VALUES (4, 4)", "TABLE t");
+      s.a.run("UPDATE t SET v = 9 WHERE id = 1", "COMMIT");
+      assertThat(s.c.rows("SELECT v FROM t WHERE id = 1")).containsExactly("9");
+    });
+  }
+
+  @Test
   void aStatementGetsNoNewSnapshotIfAnEarlierReadHasChanged() {
     s.play(() -> {
       s.a.run("SET speculative_locks = off", "BEGIN", "SELECT * FROM t WHERE id = 2");

@@ -32,6 +32,7 @@ abstract class PairingOperator implements Operator {
   private final @Nullable CompiledExpression condition;
   private final ExecutionContext context;
 
+  private boolean awaitsLeftRow;
   private @Nullable RowStore right;
   private @Nullable Batch leftBatch;
   private int leftIndex;
@@ -78,17 +79,32 @@ abstract class PairingOperator implements Operator {
 
   @Override
   public void open() {
-    openWith(RowStore.drain(rightInput, rightTypes, context.memory(), context.evaluation()));
+    // All left rows are needed anyway, and without any the right side need not be read. That spares
+    // a statement that finds no row its sub-queries, and the conflicts over their reads.
+    awaitsLeftRow = kind == JoinKind.LEFT || kind == JoinKind.ANTI;
+    if (awaitsLeftRow) {
+      left.open();
+    } else {
+      openWith(drainRight());
+    }
   }
 
   /// Opens with the given right rows and takes ownership of them.
   final void openWith(RowStore rows) {
+    take(rows);
+    left.open();
+  }
+
+  private RowStore drainRight() {
+    return RowStore.drain(rightInput, rightTypes, context.memory(), context.evaluation());
+  }
+
+  private void take(RowStore rows) {
     right = rows;
     leftBatch = null;
     rightMatched = new BitSet();
     nextRight = 0;
     prepareRight(rows);
-    left.open();
   }
 
   @Override
@@ -98,6 +114,14 @@ abstract class PairingOperator implements Operator {
 
   @Override
   public @Nullable Batch next(int wanted) {
+    if (awaitsLeftRow) {
+      awaitsLeftRow = false;
+      Batch first = left.next(wanted);
+      if (first != null) {
+        take(drainRight());
+        start(first);
+      }
+    }
     RowStore rows = right;
     if (rows == null) {
       return null;
