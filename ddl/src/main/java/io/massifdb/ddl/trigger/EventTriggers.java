@@ -5,9 +5,7 @@ import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.EventTrigger;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
-import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
-import io.massifdb.catalog.name.CatalogRoutines;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
@@ -21,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import org.apache.calcite.sql.SqlIdentifier;
 
 /// Implements CREATE, ALTER and DROP EVENT TRIGGER. The function of an event trigger runs as
 /// whoever runs DDL, so only a superuser may create one or become its owner.
@@ -58,7 +55,7 @@ public final class EventTriggers {
             Owner.named(context.user()),
             event,
             tags,
-            function(create.function(), context).id(),
+            TriggerFunctions.returning(TypeKind.EVENT_TRIGGER, create.function(), context).id(),
             Trigger.Mode.ORIGIN));
     return SchemaChange.of(context.catalog().with(context.database().withEventTriggers(all)));
   }
@@ -89,25 +86,6 @@ public final class EventTriggers {
       tags = filter.values();
     }
     return tags;
-  }
-
-  private static RoutineDescriptor function(SqlIdentifier name, DdlContext context) {
-    String written = String.join(".", name.names);
-    RoutineDescriptor function =
-        CatalogRoutines.visible(
-                name.names, context.catalog(), context.databaseId(), context.searchPath())
-            .stream()
-            .filter(it -> it.inputs().isEmpty())
-            .findFirst()
-            .orElseThrow(() ->
-                new SqlException(
-                    SqlState.UNDEFINED_FUNCTION, "function " + written + "() does not exist"));
-    if (function.result().kind() != TypeKind.EVENT_TRIGGER) {
-      throw new SqlException(
-          SqlState.INVALID_OBJECT_DEFINITION,
-          "function " + written + " must return type event_trigger");
-    }
-    return function;
   }
 
   private static String free(String name, DdlContext context) {
