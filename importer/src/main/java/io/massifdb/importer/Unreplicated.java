@@ -20,7 +20,8 @@ final class Unreplicated {
           CASE WHEN is_grantable THEN ' WITH GRANT OPTION' END) sql\
       """;
 
-  /// Who would get privileges on the objects that the import creates, each after a comma.
+  /// Lists the roles to which default privileges would give the objects that the import creates. A
+  /// comma comes before each name.
   private static final String DEFAULT_GRANTEES =
       """
       SELECT coalesce(string_agg(

@@ -313,8 +313,8 @@ public final class SessionLargeObjects implements LargeObjects {
     return entry;
   }
 
-  /// Whoever may write through a descriptor may also read through it, and so needs SELECT too. A
-  /// grant does not open the past, which may hold what the owner erased before it.
+  /// A descriptor that is open for writing can also read, so writing needs SELECT too. Only the
+  /// owner may read the past, because it may hold content that was erased before the grant.
   private void requirePrivileges(long oid, LargeObjectEntry entry, boolean writes) {
     Rights rights = user.rights();
     if (!kv.readsPast()) {
