@@ -5,6 +5,10 @@ package io.massifdb.kvapi;
 public enum LockStrength {
   NONE,
 
+  /// Like [#SPECULATIVE], but taken by a read that only fears the writes of others. Such readers do
+  /// not wait for each other.
+  SPECULATIVE_SHARED,
+
   /// Taken by a plain read that a write is likely to follow. The read waits for other locks only
   /// while their queue advances. The lock delays other locks and writes briefly, but does not
   /// exclude them.
@@ -19,6 +23,10 @@ public enum LockStrength {
   /// Whether two transactions cannot both hold it.
   public boolean isExclusive() {
     return compareTo(NO_KEY_EXCLUSIVE) >= 0;
+  }
+
+  public boolean isSpeculative() {
+    return this == SPECULATIVE || this == SPECULATIVE_SHARED;
   }
 
   public boolean isShared() {

@@ -134,7 +134,7 @@ final class RequestCodec {
         KvProto.Get get = request.getGet();
         yield new Request.Get(
             PartsCodec.key(get.getKey()),
-            lock(get.getLock(), get.getSpeculative()),
+            lock(get.getLock(), get.getSpeculative(), get.getSpeculativeShared()),
             wait(get.getWaitPolicy()),
             condition(get));
       }
@@ -220,7 +220,7 @@ final class RequestCodec {
       case PREPARE_LOCK -> {
         KvProto.PrepareLock lock = request.getPrepareLock();
         yield new Request.PrepareLock(
-            PartsCodec.span(lock.getSpan()), lock(lock.getStrength(), false), lock.getPatient());
+            PartsCodec.span(lock.getSpan()), lock(lock.getStrength()), lock.getPatient());
       }
       case REOPEN_TRANSACTION -> {
         KvProto.ReopenTransaction reopen = request.getReopenTransaction();
@@ -235,7 +235,7 @@ final class RequestCodec {
           new Request.ReleaseLocks(
               PartsCodec.span(request.getReleaseLocks()),
               request.getGoesOn(),
-              lock(request.getKeptLock(), false));
+              lock(request.getKeptLock()));
       case META_GET -> new Request.MetaGet(PartsCodec.key(request.getMetaGet()));
       case META_SCAN -> {
         KvProto.MetaScan scan = request.getMetaScan();
@@ -308,6 +308,7 @@ final class RequestCodec {
             .setByteLimit(scan.byteLimit())
             .setLock(lock(scan.lock()))
             .setSpeculative(scan.lock() == LockStrength.SPECULATIVE)
+            .setSpeculativeShared(scan.lock() == LockStrength.SPECULATIVE_SHARED)
             .setWaitPolicy(wait(scan.waitPolicy()));
     byte[] program = scan.program();
     if (program != null) {
@@ -355,7 +356,7 @@ final class RequestCodec {
         scan.hasProgram() ? scan.getProgram().toByteArray() : null,
         scan.getRowLimit(),
         scan.getByteLimit(),
-        lock(scan.getLock(), scan.getSpeculative()),
+        lock(scan.getLock(), scan.getSpeculative(), scan.getSpeculativeShared()),
         wait(scan.getWaitPolicy()),
         PartsCodec.pairs(scan.getOverlayList()),
         scan.hasRowKeys() ? scan.getRowKeys().toByteArray() : null,
@@ -495,7 +496,7 @@ final class RequestCodec {
 
   private static KvProto.LockStrength lock(LockStrength lock) {
     return switch (lock) {
-      case NONE, SPECULATIVE -> KvProto.LockStrength.LOCK_STRENGTH_NONE;
+      case NONE, SPECULATIVE_SHARED, SPECULATIVE -> KvProto.LockStrength.LOCK_STRENGTH_NONE;
       case KEY_SHARED -> KvProto.LockStrength.LOCK_STRENGTH_KEY_SHARED;
       case NO_KEY_EXCLUSIVE -> KvProto.LockStrength.LOCK_STRENGTH_NO_KEY_EXCLUSIVE;
       case SHARED -> KvProto.LockStrength.LOCK_STRENGTH_SHARED;
@@ -503,9 +504,17 @@ final class RequestCodec {
     };
   }
 
-  private static LockStrength lock(KvProto.LockStrength lock, boolean speculative) {
+  private static LockStrength lock(
+      KvProto.LockStrength lock, boolean speculative, boolean speculativeShared) {
+    if (lock != KvProto.LockStrength.LOCK_STRENGTH_NONE || !(speculative || speculativeShared)) {
+      return lock(lock);
+    }
+    return speculative ? LockStrength.SPECULATIVE : LockStrength.SPECULATIVE_SHARED;
+  }
+
+  private static LockStrength lock(KvProto.LockStrength lock) {
     return switch (lock) {
-      case LOCK_STRENGTH_NONE -> speculative ? LockStrength.SPECULATIVE : LockStrength.NONE;
+      case LOCK_STRENGTH_NONE -> LockStrength.NONE;
       case LOCK_STRENGTH_KEY_SHARED -> LockStrength.KEY_SHARED;
       case LOCK_STRENGTH_NO_KEY_EXCLUSIVE -> LockStrength.NO_KEY_EXCLUSIVE;
       case LOCK_STRENGTH_SHARED -> LockStrength.SHARED;
@@ -537,6 +546,7 @@ final class RequestCodec {
             .setKey(PartsCodec.bytes(get.key()))
             .setLock(lock(get.lock()))
             .setSpeculative(get.lock() == LockStrength.SPECULATIVE)
+            .setSpeculativeShared(get.lock() == LockStrength.SPECULATIVE_SHARED)
             .setWaitPolicy(wait(get.waitPolicy()));
     return get.condition() == LockCondition.ALWAYS
         ? builder

@@ -19,6 +19,11 @@ public interface TransactionStatusSource {
     return false;
   }
 
+  /// Whether the transaction has just begun a statement or its commit; false if in doubt.
+  default boolean isAdvancing(NodeId gateway, TransactionId transaction) {
+    return false;
+  }
+
   /// Returns the keys that the transaction has locked without changing their rows, or none if in
   /// doubt.
   default List<Key> onlyLocked(NodeId gateway, TransactionId transaction, List<Key> keys) {

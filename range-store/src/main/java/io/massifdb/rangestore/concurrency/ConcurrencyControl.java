@@ -125,7 +125,7 @@ public final class ConcurrencyControl {
         holder.transaction(),
         holding == null ? null : holding.gateway(),
         holder.intent(),
-        holder.strength() == LockStrength.SPECULATIVE);
+        holder.strength().isSpeculative());
   }
 
   /// Takes all latches, or returns null after the timeout.
@@ -208,7 +208,7 @@ public final class ConcurrencyControl {
 
   /// Revokes the holders' locks if all of them are speculative.
   public void dropSpeculative(Key key, List<QueuePlace.Holder> holders) {
-    if (holders.stream().anyMatch(holder -> holder.strength() != LockStrength.SPECULATIVE)) {
+    if (holders.stream().anyMatch(holder -> !holder.strength().isSpeculative())) {
       return;
     }
     for (QueuePlace.Holder holder : holders) {

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,8 @@ import org.jspecify.annotations.Nullable;
 /// SHARED do not queue unless a holder blocks them.
 ///
 /// A SPECULATIVE claim waits for every earlier waiter and every holder except those of KEY_SHARED.
-/// Only other speculative claims wait for it.
+/// Only other speculative claims wait for it. A SPECULATIVE_SHARED claim waits only for SPECULATIVE
+/// and the exclusive strengths.
 ///
 /// Shared locks that exceed the [LockBudget] become [SpanLocks].
 ///
@@ -99,6 +101,10 @@ final class LockTable {
       LockStrength strength,
       @Nullable Holding holding,
       @Nullable Intent intent) {
+    private @Nullable NodeId gateway() {
+      return intent != null ? intent.gateway() : holding == null ? null : holding.gateway();
+    }
+
     private boolean holdsSince(Timestamp since) {
       return holding != null && !holding.since().isAfter(since);
     }
@@ -127,18 +133,19 @@ final class LockTable {
     final List<Waiter> waiters = new ArrayList<>();
 
     /// Holders of KEY_SHARED that also have a speculative lock. Neither strength implies the other.
-    final Set<TransactionId> speculating = new HashSet<>();
+    final Map<TransactionId, LockStrength> speculating = new HashMap<>();
 
     void remove(TransactionId holder) {
       locks.remove(holder);
       speculating.remove(holder);
     }
 
-    /// Whether the transaction holds more than KEY_SHARED.
+    /// Whether the transaction's lock keeps the speculative locks of others from the row.
     boolean locksValue(TransactionId transaction) {
       Holder own = locks.get(transaction);
-      return own != null
-          && (own.strength() != LockStrength.KEY_SHARED || speculating.contains(transaction));
+      LockStrength strength =
+          speculating.getOrDefault(transaction, own == null ? LockStrength.NONE : own.strength());
+      return conflict(strength, LockStrength.SPECULATIVE_SHARED) || strength == LockStrength.SHARED;
     }
 
     boolean isEmpty() {
@@ -247,7 +254,8 @@ final class LockTable {
     List<QueuePlace.Holder> holders = new ArrayList<>();
     for (Holder holder : blockers(queue, waiter.claim, 0)) {
       holders.add(
-          new QueuePlace.Holder(holder.transaction(), holder.strength(), holder.intent() != null));
+          new QueuePlace.Holder(
+              holder.transaction(), holder.gateway(), holder.strength(), holder.intent() != null));
     }
     Set<TransactionId> behind = waitingFor(own);
     return new QueuePlace(
@@ -284,19 +292,21 @@ final class LockTable {
     if (queue == null || queue.locksValue(transaction)) {
       return false;
     }
-    return !queue.speculating.isEmpty()
-        || queue.locks.values().stream().anyMatch(it -> it.strength() == LockStrength.SPECULATIVE)
-        || queue.waiters.stream().anyMatch(it -> it.claim.strength() == LockStrength.SPECULATIVE);
+    return queue.locks.values().stream()
+            .filter(it -> !it.transaction().equals(transaction))
+            .anyMatch(it ->
+                it.strength().isSpeculative() || queue.speculating.containsKey(it.transaction()))
+        || queue.waiters.stream().anyMatch(it -> it.claim.strength().isSpeculative());
   }
 
   /// Revokes the transaction's lock on the key if it is speculative.
   List<Waiter> dropSpeculative(TransactionId transaction, Key key) {
     Queue queue = queues.get(key);
-    if (queue != null && queue.speculating.remove(transaction)) {
+    if (queue != null && queue.speculating.remove(transaction) != null) {
       return grant(queue, key);
     }
     Holder holder = queue == null ? null : queue.locks.get(transaction);
-    if (queue == null || holder == null || holder.strength() != LockStrength.SPECULATIVE) {
+    if (queue == null || holder == null || !holder.strength().isSpeculative()) {
       return List.of();
     }
     queue.locks.remove(transaction);
@@ -467,7 +477,7 @@ final class LockTable {
     for (Key key : sortedKeys(span::contains)) {
       for (Holder holder : Objects.requireNonNull(queues.get(key)).locks.values()) {
         Holding holding = holder.holding();
-        if (holding != null && !holding.scoped() && holder.strength() != LockStrength.SPECULATIVE) {
+        if (holding != null && !holding.scoped() && !holder.strength().isSpeculative()) {
           held.add(new HeldLock(holder.transaction(), key, holder.strength(), holding.gateway()));
         }
       }
@@ -495,7 +505,7 @@ final class LockTable {
         break;
       }
       for (Holder holder : queue.getValue().locks.values()) {
-        if (into.size() < limit && holder.strength() != LockStrength.SPECULATIVE) {
+        if (into.size() < limit && !holder.strength().isSpeculative()) {
           into.add(
               new KeyLock(holder.transaction(), queue.getKey(), holder.strength(), List.of(), 0));
         }
@@ -552,7 +562,7 @@ final class LockTable {
     return prepared.over(key).stream()
         .filter(it ->
             !it.transaction().equals(transaction)
-                && strength != LockStrength.SPECULATIVE
+                && !strength.isSpeculative()
                 && conflict(it.strength(), strength))
         .map(it -> new Holder(it.transaction(), it.strength(), null, it.asIntent()))
         .toList();
@@ -590,11 +600,11 @@ final class LockTable {
       return blockers;
     }
     Holder own = queue.locks.get(claim.transaction());
-    boolean speculates = claim.strength() == LockStrength.SPECULATIVE;
+    boolean speculates = claim.strength().isSpeculative();
     // A regular lock may have been granted beside a speculative one.
     if (own != null
         && !(speculates && own.strength() == LockStrength.KEY_SHARED)
-        && own.strength() != LockStrength.SPECULATIVE
+        && !own.strength().isSpeculative()
         && own.strength().compareTo(claim.strength()) >= 0) {
       return blockers;
     }
@@ -602,11 +612,11 @@ final class LockTable {
       if (holder.transaction().equals(claim.transaction())) {
         continue;
       }
+      LockStrength beside = queue.speculating.get(holder.transaction());
       if (conflict(holder.strength(), claim.strength())) {
         blockers.add(holder);
-      } else if (speculates && queue.speculating.contains(holder.transaction())) {
-        blockers.add(
-            new Holder(holder.transaction(), LockStrength.SPECULATIVE, holder.holding(), null));
+      } else if (beside != null && conflict(beside, claim.strength())) {
+        blockers.add(new Holder(holder.transaction(), beside, holder.holding(), null));
       }
     }
     boolean holds = own != null;
@@ -645,8 +655,7 @@ final class LockTable {
       if (!other.transaction().equals(claim.transaction())
           && conflict(other.strength(), claim.strength())) {
         blockers.add(new Holder(other.transaction(), other.strength(), other.holding(), null));
-        if (other.strength() != LockStrength.SHARED
-            && other.strength() != LockStrength.KEY_SHARED) {
+        if (!other.strength().isShared() && other.strength() != LockStrength.SPECULATIVE_SHARED) {
           return;
         }
       }
@@ -656,6 +665,7 @@ final class LockTable {
   private static boolean conflict(LockStrength earlier, LockStrength wanted) {
     return switch (wanted) {
       case NONE -> false;
+      case SPECULATIVE_SHARED -> earlier == LockStrength.SPECULATIVE || earlier.isExclusive();
       case SPECULATIVE -> earlier != LockStrength.NONE && earlier != LockStrength.KEY_SHARED;
       case KEY_SHARED -> earlier == LockStrength.EXCLUSIVE;
       case SHARED -> earlier.isExclusive();
@@ -704,9 +714,11 @@ final class LockTable {
               Timestamp.min(holding.since(), own.holding().since()));
       if (strength != LockStrength.KEY_SHARED) {
         queue.speculating.remove(claim.transaction());
-      } else if (own.strength() == LockStrength.SPECULATIVE
-          || claim.strength() == LockStrength.SPECULATIVE) {
-        queue.speculating.add(claim.transaction());
+      } else if (own.strength().isSpeculative() || claim.strength().isSpeculative()) {
+        queue.speculating.merge(
+            claim.transaction(),
+            own.strength().isSpeculative() ? own.strength() : claim.strength(),
+            BinaryOperator.maxBy(Comparator.naturalOrder()));
       }
     }
     queue.locks.put(claim.transaction(), new Holder(claim.transaction(), strength, holding, null));

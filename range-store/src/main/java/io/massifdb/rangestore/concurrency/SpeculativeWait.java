@@ -3,6 +3,8 @@ package io.massifdb.rangestore.concurrency;
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Keys;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.port.TransactionStatusSource;
 import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.LockWait;
 import java.time.Duration;
@@ -10,8 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Decides when to give up waiting for a speculative lock. The wait continues while the queue
-/// moves. It is never reported to the deadlock detector, which might abort a transaction that waits
-/// for a regular lock.
+/// moves, or while the holder goes from one statement to the next. It is never reported to the
+/// deadlock detector, which might abort a transaction that waits for a regular lock.
 ///
 /// An instance serves one wait. Confined to the request's thread.
 public final class SpeculativeWait {
@@ -28,13 +30,19 @@ public final class SpeculativeWait {
   private static final int PLACES_COUNTED = 3;
 
   private final ConcurrencyControl concurrency;
+  private final TransactionStatusSource gateways;
   private final Key key;
   private final Deadline deadline;
   private List<QueuePlace.Holder> holders = List.of();
   private long patientUntil;
 
-  public SpeculativeWait(ConcurrencyControl concurrency, Key key, Deadline deadline) {
+  public SpeculativeWait(
+      ConcurrencyControl concurrency,
+      TransactionStatusSource gateways,
+      Key key,
+      Deadline deadline) {
     this.concurrency = concurrency;
+    this.gateways = gateways;
     this.key = key;
     this.deadline = deadline;
   }
@@ -60,9 +68,23 @@ public final class SpeculativeWait {
     if (now - patientUntil < 0) {
       return null;
     }
+    if (holders.stream().anyMatch(this::isAdvancing)) {
+      patientUntil = now + PATIENCE_NANOS;
+      return null;
+    }
+    // The question took time, in which the lock may have changed hands.
+    QueuePlace later = wait.place();
+    if (later == null || !later.holders().equals(holders)) {
+      return null;
+    }
     // A speculative holder has used up its time, so its lock goes to the first waiter.
     concurrency.dropSpeculative(key, holders);
     return timedOut();
+  }
+
+  private boolean isAdvancing(QueuePlace.Holder holder) {
+    NodeId gateway = holder.gateway();
+    return gateway != null && gateways.isAdvancing(gateway, holder.transaction());
   }
 
   private static Answer.Refused timedOut() {

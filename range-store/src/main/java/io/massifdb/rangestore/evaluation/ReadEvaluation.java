@@ -217,7 +217,7 @@ public final class ReadEvaluation {
       BatchEvaluation evaluation, Request.Scan scan, Key key, Intent intent) {
     boolean wouldWait =
         scan.waitPolicy() != WaitPolicy.SKIP_LOCKED
-            && scan.lock() != LockStrength.SPECULATIVE
+            && !scan.lock().isSpeculative()
             && waitsFor(intent, scan.lock())
             && evaluation.attempt.isLive(intent, evaluation.own());
     return wouldWait && !maySelect(evaluation, scan, key) ? LockStrength.NONE : scan.lock();

@@ -106,8 +106,7 @@ public abstract sealed class ScanOutput implements MvccScan.Rows {
       Work.checkpoint();
       startClock();
       boolean passed = evaluation.accept(key.bytes(), value);
-      int visitedMax =
-          scan.lock() == LockStrength.SPECULATIVE ? SPECULATIVE_VISITED_MAX : VISITED_MAX;
+      int visitedMax = scan.lock().isSpeculative() ? SPECULATIVE_VISITED_MAX : VISITED_MAX;
       boolean enough = ++visited >= visitedMax || (visited % ROWS_BETWEEN_LOOKS == 0 && isLate());
       if (!passed) {
         return enough;

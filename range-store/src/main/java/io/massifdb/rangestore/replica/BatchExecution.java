@@ -51,8 +51,8 @@ import org.jspecify.annotations.Nullable;
 final class BatchExecution {
   private static final Backoff RETRY = Backoff.constant("batch-evaluation", Duration.ofMillis(2));
 
-  /// Long enough to revoke the speculative lock of a holder that does not finish.
-  private static final Duration GIVE_WAY_MAX = Duration.ofMillis(300);
+  /// Only a queue that keeps moving takes so long.
+  private static final Duration GIVE_WAY_MAX = Duration.ofMillis(1500);
 
   /// A prepare gives up a lock once it has met so many obstacles, and waited for so long in all.
   private static final int PREPARE_WAITS_MAX = 3;

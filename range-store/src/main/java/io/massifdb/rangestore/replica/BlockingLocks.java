@@ -55,7 +55,7 @@ final class BlockingLocks {
       if (request instanceof Request.Get get && mustQueue(get)) {
         return Obstacle.lock(get.key(), get.lock(), isUndecided(get), get.waitPolicy());
       }
-      if (request instanceof Request.Scan scan && scan.lock() == LockStrength.SPECULATIVE) {
+      if (request instanceof Request.Scan scan && scan.lock().isSpeculative()) {
         List<Key> points =
             scan.spans().all().stream().filter(KeySpan::isPoint).map(KeySpan::start).toList();
         Key key = firstBlocked(points, scan.lock());

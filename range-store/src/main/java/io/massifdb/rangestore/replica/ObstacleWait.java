@@ -96,8 +96,8 @@ final class ObstacleWait {
     this.deadline = deadline;
     pusher = new TransactionPusher(services.sender());
     speculative =
-        obstacle.strength() == LockStrength.SPECULATIVE
-            ? new SpeculativeWait(concurrency, obstacle.key(), deadline)
+        obstacle.strength().isSpeculative()
+            ? new SpeculativeWait(concurrency, services.statuses(), obstacle.key(), deadline)
             : null;
     beganNanos = services.clock().monotonicNanos();
     reportedNanos = beganNanos;

@@ -157,6 +157,7 @@ final class SqlPart {
         .register(JobKind.SUBSCRIPTION, new SubscriptionJob(subscriptions, subscriptionMetrics));
     ClusterIds.serve(cluster.backends.questions(), catalog.shownIds());
     PlanCache plans = new PlanCache(metrics);
+    plans.readProfiles().shareFailures(cluster.backends.questions(), clock);
     NodeUsage usage =
         new NodeUsage(self, cluster.backends.questions(), catalog, tableStatistics, clock);
     this.services =

@@ -118,7 +118,15 @@ public final class Session implements SessionPort {
     this.expiredRows = parts::expiredRows;
     this.repeats =
         new SessionRepeats(
-            transaction, kept, attempts, lifecycle, extended, copy, resources, interruption);
+            transaction,
+            kept,
+            attempts,
+            lifecycle,
+            extended,
+            copy,
+            resources,
+            interruption,
+            parts.speculations);
     context.usage().opened();
   }
 

@@ -2,6 +2,7 @@ package io.massifdb.sqlengine.session;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.pgwire.SessionPort;
+import io.massifdb.sqlengine.execution.plan.Speculations;
 import io.massifdb.sqlengine.execution.retry.Attempts;
 import io.massifdb.sqlengine.execution.retry.Conflict;
 import io.massifdb.sqlengine.execution.retry.TransactionRepeats;
@@ -26,6 +27,7 @@ final class SessionRepeats {
   private final CopySubprotocol copy;
   private final SessionResources resources;
   private final Interruption interruption;
+  private final Speculations speculations;
 
   /// Null unless a repeat has yet to catch up.
   private @Nullable Running running;
@@ -43,7 +45,8 @@ final class SessionRepeats {
       ExtendedQueries extended,
       CopySubprotocol copy,
       SessionResources resources,
-      Interruption interruption) {
+      Interruption interruption,
+      Speculations speculations) {
     this.transaction = transaction;
     this.repeats = repeats;
     this.attempts = attempts;
@@ -52,6 +55,7 @@ final class SessionRepeats {
     this.copy = copy;
     this.resources = resources;
     this.interruption = interruption;
+    this.speculations = speculations;
   }
 
   boolean beginRound() {
@@ -111,11 +115,15 @@ final class SessionRepeats {
   SqlException abandon(@Nullable SqlException stopped) {
     Running failed = Objects.requireNonNull(running);
     running = null;
+    String last = transaction.shown().party().statement();
+    if (stopped == null) {
+      speculations.resultChanged(failed.conflict().row());
+    }
     endMessage();
     var _ = repeats.undoStatements();
     failed.restore().run();
     transaction.rollback();
-    SqlException error = attempts.lost(failed.conflict(), stopped);
+    SqlException error = attempts.lost(failed.conflict(), stopped, last);
     lifecycle.repeatEnds(error);
     resources.tokens().report();
     if (failed.inBlock()) {

@@ -96,6 +96,7 @@ final class SessionWiring {
   final ExtendedQueries extended;
   final StatementLifecycle lifecycle;
   final ReplicaWrites replicaWrites;
+  final Speculations speculations;
   private final SessionCommit commit;
   private final SqlServices services;
   private final MessageWriter writer;
@@ -167,16 +168,9 @@ final class SessionWiring {
     resources.connect(
         new SessionPast(session, services.history(), executor, resources::transactionIds));
     var opener = new TransactionOpener(transaction, executor);
+    speculations = new Speculations(session, services.plans(), services.clock(), status);
     var portalRunner =
-        new PortalRunner(
-            writer,
-            status,
-            kv,
-            schema,
-            attempts,
-            opener,
-            executor,
-            new Speculations(session, services.plans(), services.clock(), status));
+        new PortalRunner(writer, status, kv, schema, attempts, opener, executor, speculations);
     var preparer =
         new StatementPreparer(services.catalog(), databaseId, lifecycle, opener, executor.plans());
 

@@ -32,6 +32,7 @@ class ContentionTest {
       aLostUpdateNamesTheStatementThatWroteTheRow();
       aPhantomIsFoundAtTheCommit();
       aRowOfWhichOnlySomeColumnsWereRead();
+      theChangedResultIsNamedIfTheFirstConflictWasOverAnotherRow();
       anEntryOfAnIndex();
       aDeadlock();
       aDeadlockThroughAWaiterAhead();
@@ -49,7 +50,7 @@ class ContentionTest {
               CONFLICT
                   + " (Key (id)=(1) of table \"public.t\" was changed by process B: "
                   + WITHOUT_CONSTANTS
-                  + ")");
+                  + changedResult("SELECT * FROM t WHERE id = $1"));
       s.a.run("ROLLBACK");
     }
     assertThat(last(1))
@@ -65,7 +66,8 @@ class ContentionTest {
         .startsWith(CONFLICT)
         .endsWith(
             "Key (id)=(4) of table \"public.t\" was changed by process C: INSERT INTO t VALUES ($1,"
-                + " $2))");
+                + " $2)"
+                + changedResult("SELECT count(*) FROM t"));
     assertThat(last(1).getFirst()).startsWith("serialization failure|f|A|SELECT count(*) FROM t|");
   }
 
@@ -79,7 +81,23 @@ class ContentionTest {
     assertThat(s.a.outcome("COMMIT"))
         .endsWith(
             "(id)=(1) of table \"public.wide\" was changed by process B: UPDATE wide SET x = $1"
-                + " WHERE id = $2)");
+                + " WHERE id = $2"
+                + changedResult("SELECT x FROM wide WHERE id = $1"));
+  }
+
+  private void theChangedResultIsNamedIfTheFirstConflictWasOverAnotherRow() {
+    s.a.run("BEGIN", "INSERT INTO totals SELECT x FROM wide", "SELECT v FROM t WHERE id = 2");
+    s.b.run("UPDATE wide SET x = x + 1", TWO);
+    assertThat(s.a.outcome("UPDATE wide SET y = 0"))
+        .contains("\"public.wide\" was changed")
+        .endsWith(changedResult("SELECT v FROM t WHERE id = $1"));
+    s.a.run("ROLLBACK");
+  }
+
+  private static String changedResult(String statement) {
+    return "\nIn a repeat of the transaction, this statement had another result: "
+        + statement
+        + ")";
   }
 
   private void anEntryOfAnIndex() {
@@ -90,7 +108,8 @@ class ContentionTest {
     assertThat(s.a.outcome("COMMIT"))
         .endsWith(
             "(guest, id)=(Ann, 5) of table \"public.seats\" was changed by process B: INSERT INTO"
-                + " seats VALUES ($1, $2))");
+                + " seats VALUES ($1, $2)"
+                + changedResult("SELECT id FROM seats WHERE guest = $1"));
   }
 
   private void aDeadlock() {
@@ -130,7 +149,9 @@ class ContentionTest {
     s.b.run("BEGIN", "SELECT * FROM totals", ONE, "COMMIT");
     s.a.run("INSERT INTO totals VALUES (0)");
     assertThat(s.a.outcome("COMMIT"))
-        .endsWith("A row of table \"public.t\" was changed by process B.)");
+        .endsWith(
+            "A row of table \"public.t\" was changed by process B."
+                + changedResult("SELECT sum(v) FROM t"));
     s.watcher.run("SET ROLE clerk");
     assertThat(last(1))
         .containsExactly(

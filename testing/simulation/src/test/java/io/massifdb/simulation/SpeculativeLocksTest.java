@@ -79,6 +79,112 @@ class SpeculativeLocksTest {
   }
 
   @Test
+  void aHolderKeepsItsLockWhileItGoesFromStatementToStatement() {
+    Body slow =
+        (client, table, _) -> {
+          long seen = value(client, "SELECT v FROM " + table + " WHERE id = 1");
+          keepBusy(client, Duration.ofMillis(320));
+          client.query("UPDATE " + table + " SET v = " + (seen + 1) + " WHERE id = 1");
+        };
+    world.play(() -> assertThat(failures("on", 4, slow)).isZero());
+  }
+
+  @Test
+  void aLongBatchHoldsUpWritersOnlyAtItsStart() {
+    world.play(() -> {
+      try (SimulatedClient batch = connect(0);
+          SimulatedClient writer = connect(1)) {
+        String table = table(batch);
+        String write = "UPDATE " + table + " SET v = v + 1 WHERE id = 1";
+        run(batch, "BEGIN", "SELECT v FROM " + table + " WHERE id = 1");
+        world.spawn("batch", () -> keepBusy(batch, Duration.ofSeconds(4)));
+        assertThat(time(writer, write, write))
+            .isBetween(Duration.ofSeconds(2), Duration.ofSeconds(3));
+        assertThat(time(writer, write)).isLessThan(AT_ONCE);
+        world.sleep(Duration.ofSeconds(3));
+      }
+    });
+  }
+
+  private void keepBusy(SimulatedClient client, Duration time) {
+    for (long end = world.nanos() + time.toNanos(); world.nanos() < end; ) {
+      client.query("SELECT count(*) FROM pg_database");
+      world.sleep(Duration.ofMillis(20));
+    }
+  }
+
+  @Test
+  void aFailureOnOneNodeMakesWritersShareLocksOnAll() {
+    world.play(() -> {
+      try (SimulatedClient failing = connect(0);
+          SimulatedClient reader = connect(1);
+          SimulatedClient other = connect(1);
+          SimulatedClient writer = connect(2)) {
+        String table = table(writer);
+        String jobs = table(writer);
+        String write = "UPDATE " + table + " SET v = v + 1 WHERE id = 1";
+        // Like a scheduler, it locks a job and reads what belongs to it.
+        String claim =
+            "SELECT t.v FROM %s j JOIN %s t ON t.id = 1 + j.v WHERE j.id = %%d FOR UPDATE OF j"
+                .formatted(jobs, table);
+        run(reader, "BEGIN", claim.formatted(1));
+        assertThat(time(writer, write)).isLessThan(AT_ONCE);
+        run(reader, "ROLLBACK");
+
+        run(failing, "BEGIN", "SELECT v FROM " + table + " WHERE id = 1");
+        run(writer, write);
+        assertThat(outcome(failing, write)).isEqualTo("40001");
+        run(failing, "ROLLBACK");
+        world.sleep(SOON);
+
+        run(reader, "BEGIN", claim.formatted(1));
+        assertThat(time(other, "BEGIN", claim.formatted(2), "ROLLBACK")).isLessThan(AT_ONCE);
+        assertThat(time(writer, write)).isBetween(AT_ONCE, SOON);
+      }
+    });
+  }
+
+  @Test
+  void aReadIsJudgedByItsPlaceInTheTransaction() {
+    world.play(() -> {
+      try (SimulatedClient first = connect(0);
+          SimulatedClient second = connect(0)) {
+        String table = table(first);
+        String read = "SELECT v FROM " + table + " WHERE id = 1";
+        for (int i = 0; i < 5; i++) {
+          run(first, "BEGIN", read, "COMMIT");
+        }
+        run(first, "BEGIN", "SELECT tag FROM " + table + " WHERE id = 2", read);
+        assertThat(time(second, "UPDATE " + table + " SET v = 1 WHERE id = 1"))
+            .isGreaterThan(AT_ONCE);
+      }
+    });
+  }
+
+  /// Half of the clients only read the row that the others change, and then write another.
+  @Test
+  void aReadThatHasFailedItsClientLocksAlthoughNoWriteFollows() {
+    Body body =
+        (client, table, number) -> {
+          client.query("SELECT count(*) FROM " + table + " WHERE id = 99");
+          int row = number % 2 == 0 ? 1 : 2 + number;
+          if (row != 1) {
+            value(client, "SELECT v FROM " + table + " WHERE id = 1");
+          }
+          client.query("UPDATE " + table + " SET v = v + 1 WHERE id = " + row);
+          // This read of all rows keeps the others from committing in the past.
+          world.sleep(THINKING);
+          try (SimulatedClient other = connect(number)) {
+            value(other, "SELECT sum(v) FROM " + table);
+          }
+        };
+    world.play(() -> {
+      assertThat(failures("off", 4 * EACH, body)).isGreaterThan(CLIENTS * EACH);
+      assertThat(failures("on", 4 * EACH, body)).isLessThanOrEqualTo(CLIENTS);
+    });
+  }
+
+  @Test
   void twoRowsAreReadAndThenWritten() {
     world.play(() -> {
       for (int other : List.of(2, 70)) {

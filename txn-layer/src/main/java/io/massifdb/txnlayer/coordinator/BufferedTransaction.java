@@ -239,6 +239,7 @@ final class BufferedTransaction implements Transaction {
   public void beginStatement() {
     context.failIfCancelled();
     writes.failIfDoomed();
+    context.progress.step();
     statements.begin(writes.position(), hasWrites());
     reads.statementBegins();
     if (!ahead.statementBegins()) {
@@ -813,6 +814,7 @@ final class BufferedTransaction implements Transaction {
         writes.abandon();
         context.failIfCancelled();
       }
+      context.progress.step();
       writes.leaveTraces();
       return committer.commit();
     } catch (RuntimeException e) {

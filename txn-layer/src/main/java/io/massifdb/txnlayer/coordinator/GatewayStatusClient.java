@@ -11,6 +11,7 @@ import io.massifdb.kvapi.seam.TransportException;
 import io.massifdb.txnlayer.leader.MessageCodec;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
@@ -44,15 +45,29 @@ record GatewayStatusClient(TransactionRegistry own, Transport transport, Clock c
     if (gateway.equals(transport.self())) {
       return own.onlyLocked(transaction, keys);
     }
-    CompletableFuture<byte[]> reply = ask(gateway, transaction, keys);
+    return replyIfAny(gateway, transaction, keys).map(MessageCodec::onlyLocked).orElse(List.of());
+  }
+
+  @Override
+  public boolean isAdvancing(NodeId gateway, TransactionId transaction) {
+    if (gateway.equals(transport.self())) {
+      return own.isAdvancing(transaction);
+    }
+    return replyIfAny(gateway, transaction, List.of())
+        .filter(MessageCodec::statusAdvancing)
+        .isPresent();
+  }
+
+  private Optional<byte[]> replyIfAny(NodeId gateway, TransactionId transaction, List<Key> rows) {
+    CompletableFuture<byte[]> reply = ask(gateway, transaction, rows);
     try {
       var _ = clock.await(reply, TIMEOUT);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
     return reply.state() == Future.State.SUCCESS
-        ? MessageCodec.onlyLocked(reply.resultNow())
-        : List.of();
+        ? Optional.of(reply.resultNow())
+        : Optional.empty();
   }
 
   private CompletableFuture<byte[]> ask(NodeId gateway, TransactionId transaction, List<Key> rows) {

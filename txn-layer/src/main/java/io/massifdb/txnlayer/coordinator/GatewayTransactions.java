@@ -72,7 +72,7 @@ public final class GatewayTransactions implements TransactionCoordinator {
 
   /// Begins a read-only transaction with a fresh id at a past snapshot.
   private Transaction beginAt(TransactionId id, Timestamp snapshot) {
-    gateway.registry().register(id, snapshot);
+    gateway.registry().register(id, snapshot, null);
     return BufferedTransaction.readerAt(gateway, gateway.self(), id, snapshot);
   }
 

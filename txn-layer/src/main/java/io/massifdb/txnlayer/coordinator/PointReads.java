@@ -327,14 +327,10 @@ final class PointReads {
   private List<Answer> askSpeculatively(
       ReadView view, List<KeySpan> points, SpeculativeLocks.Read read) {
     List<Request> requests = new ArrayList<>(points.size());
-    points.forEach(it ->
-        requests.add(new Request.Get(it.start(), LockStrength.SPECULATIVE, read.waitPolicy())));
+    points.forEach(
+        it -> requests.add(new Request.Get(it.start(), read.strength(), read.waitPolicy())));
     Spec spec =
-        new Spec(
-            LockStrength.SPECULATIVE,
-            WaitPolicy.WAIT,
-            false,
-            false); // a beginning read never waits
+        new Spec(read.strength(), WaitPolicy.WAIT, false, false); // a beginning read never waits
     Answer first =
         mayBeginWith(requests, spec)
             ? beginWith(
@@ -421,7 +417,7 @@ final class PointReads {
               || answer instanceof Answer.Outdated
               || isRefused(answer, Reason.NEWER_VERSION);
       if (isDone || isRefused(answer, Reason.LOCK_NOT_AVAILABLE)) {
-        if (spec.lock() != LockStrength.NONE && spec.lock() != LockStrength.SPECULATIVE) {
+        if (spec.lock() != LockStrength.NONE && !spec.lock().isSpeculative()) {
           locks.asked(get.span(), spec.lock()); // before begin, which may throw
         }
         timestamps.begin(begin);

@@ -158,7 +158,7 @@ final class RangeDraws {
           case Request.Scan scan -> scan.lock();
           default -> LockStrength.NONE;
         };
-    if (lock != LockStrength.NONE && lock != LockStrength.SPECULATIVE) {
+    if (lock != LockStrength.NONE && !lock.isSpeculative()) {
       locks.asked(read.span(), lock);
     }
   }

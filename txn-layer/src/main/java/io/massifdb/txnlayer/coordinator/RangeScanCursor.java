@@ -352,13 +352,11 @@ final class RangeScanCursor implements ScanCursor {
     return answer instanceof Answer.Refused ? null : answered(part, answer);
   }
 
-  /// Reads a short first page with speculative locks, because a write of its rows is likely to
-  /// follow.
+  /// Reads a short first page with speculative locks, because a write of its rows is likely.
   private @Nullable ScanChunk speculativePage(
       SpeculativeLocks.Read read, TransactionHeader header, KeySpans part, List<KeyValue> overlay) {
-    long rows =
-        pageRows == 0 ? SpeculativeLocks.ROWS_MAX : Math.min(pageRows, SpeculativeLocks.ROWS_MAX);
-    Request scan = request(part, rows, overlay, LockStrength.SPECULATIVE, read.waitPolicy());
+    long rows = pageRows == 0 ? read.rowsMax() : Math.min(pageRows, read.rowsMax());
+    Request scan = request(part, rows, overlay, read.strength(), read.waitPolicy());
     read.mayHold(part.all());
     SendOutcome outcome =
         draws.sendToOneRange(
@@ -403,7 +401,7 @@ final class RangeScanCursor implements ScanCursor {
         lock,
         waitPolicy,
         List.copyOf(overlay),
-        lock == LockStrength.SPECULATIVE ? null : rowKeys,
+        lock.isSpeculative() ? null : rowKeys,
         // A SKIP LOCKED worker that retested every row that others took from a queue might never
         // catch up.
         lock != LockStrength.NONE && waitPolicy != WaitPolicy.SKIP_LOCKED && mayRetest());

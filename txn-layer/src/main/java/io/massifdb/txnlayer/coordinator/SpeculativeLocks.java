@@ -19,15 +19,18 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Takes speculative locks for plain reads that are likely to be followed by a write (ADR 0062).
+/// Takes speculative locks for plain reads that are likely to be followed by a write, and shared
+/// ones for the other reads of writers where changes have recently failed a client (ADR 0062).
 /// Nothing relies on such a lock: the read is validated like any other, and after any refusal it is
 /// sent again without the lock. When the transaction ends, each read's profile learns whether a
 /// write followed. Confined to the transaction's thread.
 final class SpeculativeLocks {
   /// A read of more rows than this is unlikely to precede their update.
-  static final int ROWS_MAX = 32;
+  private static final int ROWS_MAX = 32;
 
-  private static final int READS_MAX = 64;
+  private static final int SHARED_ROWS_MAX = 256;
+  private static final int READS_MAX = 256;
+  private static final int HELD_MAX = 2_048;
   private static final int MOVES_MAX = 8;
   private static final Duration HOLD_WAIT = Duration.ofSeconds(1);
 
@@ -89,10 +92,25 @@ final class SpeculativeLocks {
   boolean wouldLock(List<Key> keys) {
     Running now = running;
     Speculation.Target target =
-        now == null || keys.isEmpty() || keys.size() > ROWS_MAX
-            ? null
-            : now.speculation().targetOf(keys.getFirst());
-    return target != null && target.profile().locks(nanos());
+        now == null || keys.isEmpty() ? null : now.speculation().targetOf(keys.getFirst());
+    return target != null && strengthFor(target, keys.size()) != LockStrength.NONE;
+  }
+
+  private LockStrength strengthFor(Speculation.Target target, int spans) {
+    long now = nanos();
+    ReadProfile profile = target.profile();
+    if (spans > SHARED_ROWS_MAX || held.size() > HELD_MAX || profile.isPaused(now)) {
+      return LockStrength.NONE;
+    }
+    if (target.mayBeWritten() && spans <= ROWS_MAX && profile.expectsWrite(now)) {
+      return LockStrength.SPECULATIVE;
+    }
+    // A change of what it only reads fails no transaction but a serializable one that writes.
+    return context.isolation == IsolationLevel.SERIALIZABLE
+            && profile.table().isFragile(now)
+            && (profile.expectsWriter() || !writes.isEmpty() || !heldLocks.areOnlyKeyShared())
+        ? LockStrength.SPECULATIVE_SHARED
+        : LockStrength.NONE;
   }
 
   /// Tracks keys that are read without a lock, so that their profile still learns whether a write
@@ -106,7 +124,10 @@ final class SpeculativeLocks {
   /// Starts to track a plain read of the spans. Returns null if it is no candidate for speculation.
   @Nullable Read begin(ReadView view, List<KeySpan> spans) {
     Running now = running;
-    if (now == null || spans.isEmpty() || spans.size() > ROWS_MAX || reads.size() == READS_MAX) {
+    if (now == null
+        || spans.isEmpty()
+        || spans.size() > SHARED_ROWS_MAX
+        || reads.size() == READS_MAX) {
       return null;
     }
     Speculation.Target target = now.speculation().targetOf(spans.getFirst().start());
@@ -116,7 +137,9 @@ final class SpeculativeLocks {
     Read read = new Read(now, target, spans);
     reads.add(read);
     boolean holdsNothing = held.isEmpty() && heldLocks.areOnlyKeyShared();
-    if (read.locks && holdsNothing && read.profile.isGated(nanos())) {
+    if (read.strength == LockStrength.SPECULATIVE
+        && holdsNothing
+        && read.profile.table().isGated(nanos())) {
       read.passGate(view);
     }
     return read;
@@ -141,7 +164,9 @@ final class SpeculativeLocks {
   /// not cover.
   void end(boolean failed) {
     for (Read read : reads) {
-      if (read.rows > ROWS_MAX || read.spans.stream().noneMatch(this::isWanted)) {
+      read.profile.transactionEnded(!writes.isEmpty());
+      if (Math.max(read.rows, read.spans.size()) > ROWS_MAX
+          || read.spans.stream().noneMatch(this::isWanted)) {
         read.profile.notWritten();
       } else if (!read.gaveUp) {
         read.profile.written(failed || read.contended, nanos());
@@ -170,6 +195,7 @@ final class SpeculativeLocks {
     private final Speculation.Target target;
     private final ReadProfile profile;
     private final List<KeySpan> spans;
+    private final LockStrength strength;
     private final boolean descends;
     private boolean locks;
 
@@ -189,9 +215,10 @@ final class SpeculativeLocks {
       this.profile = target.profile();
       this.spans = spans;
       long now = nanos();
-      locks = profile.locks(now);
+      strength = strengthFor(target, spans.size());
+      locks = strength != LockStrength.NONE;
       waits = hasQueued || profile.isContended(now);
-      descends = locks && holdsAbove(spans.getFirst());
+      descends = strength == LockStrength.SPECULATIVE && holdsAbove(spans.getFirst());
     }
 
     private boolean holdsAbove(KeySpan wanted) {
@@ -217,6 +244,15 @@ final class SpeculativeLocks {
 
     boolean locks() {
       return locks && !statement.waits().hasPassed();
+    }
+
+    LockStrength strength() {
+      return strength;
+    }
+
+    /// How many rows a scan may lock.
+    int rowsMax() {
+      return strength == LockStrength.SPECULATIVE ? ROWS_MAX : SHARED_ROWS_MAX;
     }
 
     WaitPolicy waitPolicy() {
@@ -246,6 +282,7 @@ final class SpeculativeLocks {
       locks = false;
       profile.granted();
       if (contended) {
+        context.progress.turnBegins();
         hasQueued = true;
         profile.contended(nanos());
       }
@@ -268,6 +305,10 @@ final class SpeculativeLocks {
         } else {
           profile.timedOut(nanos());
         }
+        if (reason == Reason.DEADLOCK && profile.table().isFragile(nanos())) {
+          // The holder waits for this transaction, and so keeps all other writers from the row.
+          var _ = move();
+        }
       }
     }
 
@@ -285,6 +326,12 @@ final class SpeculativeLocks {
           && statement.speculation().mayRestart().getAsBoolean()) {
         reads.clear();
         throw new StatementRetryException("could not serialize access due to concurrent update");
+      }
+      // An outdated row would fail the commit, and no repeat could show it to the client again.
+      if (profile.table().isFragile(nanos())
+          && context.isolation == IsolationLevel.SERIALIZABLE
+          && !writes.isEmpty()) {
+        throw mover.conflict();
       }
       return false;
     }

@@ -112,7 +112,7 @@ final class Timestamps {
 
   private TransactionId register(TransactionId begun) {
     id = begun;
-    context.gateway.registry().register(begun, begun.begin());
+    context.gateway.registry().register(begun, begun.begin(), context.progress);
     context.watcher().begun(begun);
     return begun;
   }

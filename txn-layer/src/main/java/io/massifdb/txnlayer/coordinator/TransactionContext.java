@@ -40,6 +40,7 @@ final class TransactionContext {
   final IsolationLevel isolation;
   final boolean readOnly;
   final Cancellation cancellation = new Cancellation();
+  final Progress progress;
 
   private volatile Duration lockTimeout = Duration.ZERO;
   private volatile boolean isPreparing;
@@ -51,6 +52,7 @@ final class TransactionContext {
     this.home = home;
     this.isolation = isolation;
     this.readOnly = readOnly;
+    this.progress = new Progress(gateway.clock());
   }
 
   void observe(TransactionId id, @Nullable Consumer<RequestCost> next) {

@@ -24,21 +24,23 @@ import org.jspecify.annotations.Nullable;
 /// Lock tables ask whether a holder is among them (F34), and garbage collection asks for the oldest
 /// snapshot. Thread-safe.
 public final class TransactionRegistry {
-  private final ConcurrentSkipListMap<TransactionId, Timestamp> live =
-      new ConcurrentSkipListMap<>();
+  private final ConcurrentSkipListMap<TransactionId, Live> live = new ConcurrentSkipListMap<>();
 
   private final Map<TransactionId, HeldLocks> locking = new ConcurrentSkipListMap<>();
   private final PendingBegins beginnings = new PendingBegins();
   private final ReclaimHistory reclaims = new ReclaimHistory();
   private volatile Supplier<@Nullable RecentTime> spareIds = () -> null;
 
+  /// @param progress null for a transaction that takes no locks
+  private record Live(Timestamp oldestSnapshot, @Nullable Progress progress) {}
+
   /// Makes [#oldestNeeded] cover the ids that future transactions may get.
   void cover(Supplier<@Nullable RecentTime> spares) {
     spareIds = spares;
   }
 
-  void register(TransactionId id, Timestamp oldestSnapshot) {
-    live.put(id, oldestSnapshot);
+  void register(TransactionId id, Timestamp oldestSnapshot, @Nullable Progress progress) {
+    live.put(id, new Live(oldestSnapshot, progress));
     beginnings.begun(id);
   }
 
@@ -83,6 +85,11 @@ public final class TransactionRegistry {
     return beginnings.mayHold(id) || live.containsKey(id);
   }
 
+  boolean isAdvancing(TransactionId id) {
+    Live found = live.get(id);
+    return found != null && found.progress() != null && found.progress().isAdvancing();
+  }
+
   public int size() {
     return live.size();
   }
@@ -94,7 +101,8 @@ public final class TransactionRegistry {
     return Stream.concat(
             spares == null ? Stream.<Timestamp>empty() : Stream.of(spares.issued()),
             live.entrySet().stream()
-                .map(entry -> Timestamp.min(entry.getKey().begin(), entry.getValue())))
+                .map(entry ->
+                    Timestamp.min(entry.getKey().begin(), entry.getValue().oldestSnapshot())))
         .min(Timestamp::compareTo);
   }
 
@@ -114,7 +122,7 @@ public final class TransactionRegistry {
       }
       reply.ok(
           span == null
-              ? MessageCodec.statusReply(isAlive(id), onlyLocked(id, rows))
+              ? MessageCodec.statusReply(isAlive(id), isAdvancing(id), onlyLocked(id, rows))
               : MessageCodec.locksReply(locksIn(span)));
     };
   }

@@ -254,9 +254,10 @@ public final class MessageCodec {
     return parse(() -> transaction(TxnLayerProto.StatusRequest.parseFrom(bytes).getTransaction()));
   }
 
-  public static byte[] statusReply(boolean alive, List<Key> onlyLocked) {
+  public static byte[] statusReply(boolean alive, boolean advancing, List<Key> onlyLocked) {
     return TxnLayerProto.StatusReply.newBuilder()
         .setAlive(alive)
+        .setAdvancing(advancing)
         .addAllOnlyLocked(encoded(onlyLocked))
         .build()
         .toByteArray();
@@ -264,6 +265,10 @@ public final class MessageCodec {
 
   public static boolean statusAlive(byte[] bytes) {
     return parse(() -> TxnLayerProto.StatusReply.parseFrom(bytes).getAlive());
+  }
+
+  public static boolean statusAdvancing(byte[] bytes) {
+    return parse(() -> TxnLayerProto.StatusReply.parseFrom(bytes).getAdvancing());
   }
 
   public static byte[] locksRequest(KeySpan span) {

@@ -47,6 +47,11 @@ public record WatchedGateways(
   }
 
   @Override
+  public boolean isAdvancing(NodeId gateway, TransactionId transaction) {
+    return !peers.isLost(gateway) && gateways.isAdvancing(gateway, transaction);
+  }
+
+  @Override
   public List<Key> onlyLocked(NodeId gateway, TransactionId transaction, List<Key> keys) {
     return peers.isLost(gateway) ? List.of() : gateways.onlyLocked(gateway, transaction, keys);
   }

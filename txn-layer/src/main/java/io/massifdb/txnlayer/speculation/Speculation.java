@@ -16,7 +16,8 @@ public record Speculation(List<Target> targets, Duration waitMax, BooleanSupplie
   ///
   /// @param gate a key that no row has, the same on all nodes. Transactions that lock the table's
   ///   rows in no fixed order queue there first.
-  public record Target(KeySpan index, Key gate, ReadProfile profile) {}
+  /// @param mayBeWritten false if the statement locks by itself what its client will write
+  public record Target(KeySpan index, Key gate, boolean mayBeWritten, ReadProfile profile) {}
 
   public @Nullable Target targetOf(Key key) {
     for (Target target : targets) {

@@ -15,7 +15,7 @@ class PendingBeginsTest {
   }
 
   private TransactionId begin(int millis) {
-    registry.register(id(millis), id(millis).begin());
+    registry.register(id(millis), id(millis).begin(), null);
     return id(millis);
   }
 

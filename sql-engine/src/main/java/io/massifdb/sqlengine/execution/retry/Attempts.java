@@ -15,11 +15,13 @@ import io.massifdb.pgwire.ResultSink;
 import io.massifdb.pgwire.SentOutput;
 import io.massifdb.sqlengine.execution.portal.Portals;
 import io.massifdb.sqlengine.state.StatementErrors;
+import io.massifdb.sqlengine.state.contention.ConflictDetail;
 import io.massifdb.sqlengine.state.monitor.ClusterBackends;
 import io.massifdb.sqlengine.state.monitor.SessionContention;
 import io.massifdb.sqlengine.state.settings.Interruption;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.user.SessionUser;
+import io.massifdb.txnlayer.DeadlockException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -258,10 +260,17 @@ public final class Attempts {
   /// Records that the repeat after a conflict has failed, and returns the error for the client.
   ///
   /// @param stopped the cancellation or timeout that has ended the repeat, if one has
-  public SqlException lost(Conflict conflict, @Nullable SqlException stopped) {
+  /// @param statement the last one that the repeat has run
+  public SqlException lost(Conflict conflict, @Nullable SqlException stopped, String statement) {
     metrics.failedRestart();
     SqlException error = described(conflict);
-    return stopped == null ? error : stopped;
+    if (stopped != null) {
+      return stopped;
+    }
+    // The repeat of a deadlock's victim mostly ends because it has waited for too long.
+    return conflict.failure() instanceof DeadlockException
+        ? error
+        : ConflictDetail.addChangedResult(error, statement);
   }
 
   private void pause(int attempt) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public record Conflict(
     RuntimeException failure, SqlException error, @Nullable Incident incident, String role) {
   /// Returns the row that the conflict was about, if it is known.
-  @Nullable Key row() {
+  public @Nullable Key row() {
     return incident == null ? null : incident.key();
   }
 }

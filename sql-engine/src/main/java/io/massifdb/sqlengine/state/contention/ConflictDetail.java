@@ -41,11 +41,23 @@ public final class ConflictDetail {
         other != null && ShownStatements.areVisible(other.user(), rights)
             ? cause + ": " + NormalizedText.of(other.statement()).text()
             : cause + ".";
-    String before = error.detail();
-    return error
-        .withDetail(
-            before == null || before.equals(error.message()) ? sentence : before + "\n" + sentence)
+    return withLine(error, sentence)
         .withSubject(new SqlException.Subject(name.schema(), name.table(), null, null));
+  }
+
+  /// Adds the client's own statement that a repeat of its transaction did not get past. The first
+  /// conflict may have been over another row, which the client never saw.
+  public static SqlException addChangedResult(SqlException error, String statement) {
+    return withLine(
+        error,
+        "In a repeat of the transaction, this statement had another result: "
+            + NormalizedText.of(statement).text());
+  }
+
+  private static SqlException withLine(SqlException error, String line) {
+    String before = error.detail();
+    return error.withDetail(
+        before == null || before.equals(error.message()) ? line : before + "\n" + line);
   }
 
   /// Adds the table name to a NOWAIT error, since the range that raised it knows only the key.

@@ -113,7 +113,7 @@ public final class LockCensus {
   private static int mode(LockStrength strength) {
     return switch (strength) {
       case NO_KEY_EXCLUSIVE, EXCLUSIVE -> 0;
-      case NONE, SPECULATIVE, SHARED -> 1;
+      case NONE, SPECULATIVE_SHARED, SPECULATIVE, SHARED -> 1;
       case KEY_SHARED -> 2;
     };
   }

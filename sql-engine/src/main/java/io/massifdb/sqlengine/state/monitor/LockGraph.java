@@ -169,7 +169,7 @@ final class LockGraph {
   private static String mode(KeyLock lock) {
     return switch (lock.strength()) {
       case KEY_SHARED -> KEY_SHARE;
-      case NONE, SPECULATIVE, SHARED -> SHARE;
+      case NONE, SPECULATIVE_SHARED, SPECULATIVE, SHARED -> SHARE;
       case NO_KEY_EXCLUSIVE, EXCLUSIVE -> EXCLUSIVE;
     };
   }

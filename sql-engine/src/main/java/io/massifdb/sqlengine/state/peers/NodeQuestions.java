@@ -106,6 +106,16 @@ public final class NodeQuestions {
     return ask(others, topic, question, timeout, enough);
   }
 
+  /// Sends the other members a hint that they may miss, and waits for none of them.
+  public void tellOthers(String topic, byte[] hint) {
+    byte[] message = BackendCodec.encode(new BackendRequest.Question(topic, hint));
+    for (NodeId node : members.get()) {
+      if (!node.equals(transport.self())) {
+        var _ = transport.call(node, Channel.BACKENDS, message, TIMEOUT);
+      }
+    }
+  }
+
   /// The number of members, with this node.
   public int nodes() {
     return allNodes().size();

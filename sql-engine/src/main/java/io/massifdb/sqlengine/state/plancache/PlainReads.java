@@ -3,27 +3,33 @@ package io.massifdb.sqlengine.state.plancache;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.expression.program.ScanProgram.Source;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
-/// The indexes from which a non-locking query reads rows that its client may then change.
+/// The indexes from which a query reads rows without locking them.
 ///
 /// @param form a hash of the plan without its expressions, equal for statements that differ only in
 ///   constants, parameters or comments
-public record PlainReads(long form, List<Index> indexes) {
-  static final PlainReads NONE = new PlainReads(0, List.of());
+/// @param locksOthers whether the query locks rows of other tables
+public record PlainReads(long form, List<Index> indexes, boolean locksOthers) {
+  static final PlainReads NONE = new PlainReads(0, List.of(), false);
 
   public record Index(long tableId, int indexId, KeySpan span) {}
 
-  /// Analyzes a plan that neither writes nor locks.
+  /// Returns none for a plan that writes.
   static PlainReads of(PhysicalPlan plan) {
     Walk walk = new Walk();
     if (!walk.visit(plan)) {
       return NONE;
     }
+    // The search for the rows to lock must keep its own rules of waiting, such as NOWAIT.
+    walk.read.removeIf(it -> walk.lockedTables.contains(it.tableId()));
     Map<KeySpan, Index> indexes = new LinkedHashMap<>();
     for (IndexLayout index : walk.read) {
       // A secondary index entry that is only used to find its row needs no lock.
@@ -32,11 +38,12 @@ public record PlainReads(long form, List<Index> indexes) {
         indexes.put(index.span(), new Index(index.tableId(), index.indexId(), index.span()));
       }
     }
-    return new PlainReads(walk.form, List.copyOf(indexes.values()));
+    return new PlainReads(walk.form, List.copyOf(indexes.values()), !walk.lockedTables.isEmpty());
   }
 
   private static final class Walk {
     private final List<IndexLayout> read = new ArrayList<>();
+    private final Set<Long> lockedTables = new HashSet<>();
     private long form;
 
     /// False for a plan that does not read all its rows through the gateway's transaction.
@@ -44,9 +51,16 @@ public record PlainReads(long form, List<Index> indexes) {
       mix(plan.getClass().getName().hashCode());
       plan.columns().forEach(column -> mix(column.name().hashCode()));
       switch (plan) {
-        case PhysicalPlan.IndexScan scan -> add(scan.index(), scan.sources());
-        case PhysicalPlan.PointGet get -> add(get.index(), get.sources());
-        case PhysicalPlan.LookupJoin join -> add(join.entries().index(), join.entries().sources());
+        case PhysicalPlan.IndexScan scan -> add(scan.index(), scan.sources(), scan.locking());
+        case PhysicalPlan.PointGet get -> add(get.index(), get.sources(), get.locking());
+        case PhysicalPlan.KeyLookup lookup ->
+            add(lookup.index(), lookup.sources(), lookup.locking());
+        case PhysicalPlan.LookupJoin join ->
+            add(join.entries().index(), join.entries().sources(), join.entries().locking());
+        case PhysicalPlan.LockRows rows ->
+            rows.locked().stream()
+                .flatMap(table -> table.stores().values().stream())
+                .forEach(store -> lockedTables.add(store.index().tableId()));
         case PhysicalPlan.Values _,
             PhysicalPlan.FunctionScan _,
             PhysicalPlan.Compute _,
@@ -70,8 +84,12 @@ public record PlainReads(long form, List<Index> indexes) {
       return plan.children().stream().allMatch(this::visit);
     }
 
-    private void add(IndexLayout index, List<Source> sources) {
+    private void add(IndexLayout index, List<Source> sources, Locking locking) {
       read.add(index);
+      if (locking.locks()) {
+        lockedTables.add(index.tableId());
+        mix(locking.strength().name().hashCode());
+      }
       mix(index.tableId());
       mix(index.indexId());
       sources.forEach(source -> mix(index.columnName(source).hashCode()));

@@ -193,7 +193,7 @@ public final class StatementPlanner {
         tables,
         PlanLocks.of(plan, bound.accesses(), tables, catalog),
         bound.accesses(),
-        readOnly ? PlainReads.of(plan) : PlainReads.NONE,
+        bound.callsWritingFunction() ? PlainReads.NONE : PlainReads.of(plan),
         order,
         new PlanParts(),
         isKeyed ? UsedStatistics.NONE : used.under(catalog),
