@@ -28,6 +28,7 @@ final class CrossGenerator {
   private final CrossEmbeddings embeddings;
   private final Choices expiries;
   private final CrossHooks hooks;
+  private final CrossLineage lineage;
   private final List<Supplier<Tree>> shapes = new ArrayList<>();
 
   /// The kind of copy that a case compares besides answers and rows.
@@ -53,6 +54,7 @@ final class CrossGenerator {
     undos = new CrossUndos(draft, choices.aside());
     expiries = choices.aside().aside().aside().aside();
     hooks = new CrossHooks(draft, expiries.aside().aside().aside());
+    lineage = new CrossLineage(draft, hooks.choices().aside().aside());
   }
 
   List<Tree> steps(Copy copy) {
@@ -160,6 +162,7 @@ final class CrossGenerator {
       undos.maybeAdd();
       embeddings.maybeAdd(mayReshape);
       CrossTtl.maybeAdd(draft, expiries);
+      lineage.maybeAdd(mayReshape);
       if (mayReshape) {
         hooks.maybeAdd();
       }

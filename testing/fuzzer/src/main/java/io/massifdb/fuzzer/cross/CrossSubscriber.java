@@ -86,9 +86,14 @@ final class CrossSubscriber implements AutoCloseable {
           WHERE (indisunique OR indisexclusion) AND indimmediate\
           """;
 
+  /// The subscriber's tables do not inherit, so a child's rows count for the child alone.
   private static final String QUERIES =
       PUBLISHED
-          + "SELECT format('SELECT concat(%L, ROW(%s)) FROM %s', name, names, name) FROM columns";
+          + """
+          SELECT format('SELECT concat(%L, ROW(%s)) FROM %s %s', name, names,
+            CASE relkind WHEN 'r' THEN 'ONLY' END, name)
+          FROM columns JOIN pg_class ON pg_class.oid = name::regclass\
+          """;
 
   private final CrossServers servers;
   private final Server source;

@@ -31,6 +31,8 @@ final class UndoDependents {
               + " CREATE CONSTRAINT TRIGGER %2$s_g AFTER INSERT ON %2$s FROM %1$s FOR EACH ROW"
               + " EXECUTE FUNCTION %2$s_f()",
           "CREATE PUBLICATION %2$s_pub FOR TABLE %1$s WITH (publish = 'insert, truncate')",
+          "CREATE TABLE %2$s_child (extra int) INHERITS (%1$s); INSERT INTO %2$s_child (id, k)"
+              + " VALUES (900, 1)",
           "CREATE STATISTICS %2$s_s ON id, k FROM %1$s; COMMENT ON TABLE %1$s IS 'a table'");
 
   /// As [#FORMS], in the SQL of PostgreSQL 16 to 18.
