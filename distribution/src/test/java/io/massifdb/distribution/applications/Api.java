@@ -26,11 +26,10 @@ final class Api implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String JSON_TYPE = "application/json";
 
-  private final HttpClient http =
-      HttpClient.newBuilder()
-          .version(HttpClient.Version.HTTP_1_1)
-          .proxy(HttpClient.Builder.NO_PROXY)
-          .build();
+  /// Each client has its own connection. A server may close it after an error without saying so,
+  /// and the next request would then fail for no fault of the database.
+  private final Map<Thread, HttpClient> connections = new ConcurrentHashMap<>();
+
   private final String url;
   private final Map<String, String> headers = new ConcurrentHashMap<>();
   private final AtomicInteger requests = new AtomicInteger();
@@ -127,8 +126,9 @@ final class Api implements AutoCloseable {
     requests.incrementAndGet();
     try {
       HttpResponse<String> response =
-          http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+          connection().send(request.build(), HttpResponse.BodyHandlers.ofString());
       if (response.statusCode() / 100 != 2) {
+        connections.remove(Thread.currentThread()).shutdownNow();
         throw new Failure(
             "%s %s: %d %s".formatted(method, path, response.statusCode(), response.body().strip()));
       }
@@ -144,8 +144,18 @@ final class Api implements AutoCloseable {
     }
   }
 
+  private HttpClient connection() {
+    return connections.computeIfAbsent(
+        Thread.currentThread(),
+        _ ->
+            HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .proxy(HttpClient.Builder.NO_PROXY)
+                .build());
+  }
+
   @Override
   public void close() {
-    http.shutdownNow();
+    connections.values().forEach(HttpClient::shutdownNow);
   }
 }
