@@ -192,7 +192,13 @@ public final class SentOutput {
 
     private int messages;
 
-    private record Group(int messages, byte[] digest) {}
+    /// How many of those messages are ReadyForQuery, and whether the last one is.
+    private int readies;
+
+    private boolean isReady;
+
+    /// @param readiesAtEnd the number of ReadyForQuery messages if the last message is one; else -1
+    private record Group(int messages, int readiesAtEnd, byte[] digest) {}
 
     private static MessageDigest sha256() {
       try {
@@ -204,12 +210,14 @@ public final class SentOutput {
 
     void add(byte[] buffer, int at, int size) {
       digest.update(buffer, at, size);
+      isReady = buffer[at] == 'Z';
+      readies = (messages == 0 ? 0 : readies) + (isReady ? 1 : 0);
       messages++;
     }
 
     void seal() {
       if (messages > 0) {
-        groups.add(new Group(messages, digest.digest()));
+        groups.add(new Group(messages, isReady ? readies : -1, digest.digest()));
         done++;
         messages = 0;
       }
@@ -219,7 +227,8 @@ public final class SentOutput {
     boolean matches(byte[] buffer, int at, int size) {
       add(buffer, at, size);
       Group expected = groups.get(done);
-      if (messages < expected.messages()) {
+      // A result with fewer rows must show at its own end, or the next statement would be blamed.
+      if (messages < expected.messages() && readies != expected.readiesAtEnd()) {
         return true;
       }
       messages = 0;

@@ -33,6 +33,7 @@ class ContentionTest {
       aPhantomIsFoundAtTheCommit();
       aRowOfWhichOnlySomeColumnsWereRead();
       theChangedResultIsNamedIfTheFirstConflictWasOverAnotherRow();
+      aResultThatHasShrunkIsNamed();
       anEntryOfAnIndex();
       aDeadlock();
       aDeadlockThroughAWaiterAhead();
@@ -90,6 +91,15 @@ class ContentionTest {
     s.b.run("UPDATE wide SET x = x + 1", TWO);
     assertThat(s.a.outcome("UPDATE wide SET y = 0"))
         .contains("\"public.wide\" was changed")
+        .endsWith(changedResult("SELECT v FROM t WHERE id = $1"));
+    s.a.run("ROLLBACK");
+  }
+
+  private void aResultThatHasShrunkIsNamed() {
+    s.a.run("INSERT INTO t VALUES (5, 5)", "BEGIN", "SELECT v FROM t WHERE id = 5");
+    s.a.run("SELECT x FROM wide");
+    s.b.run("DELETE FROM t WHERE id = 5");
+    assertThat(s.a.outcome("UPDATE t SET v = 0 WHERE id = 5"))
         .endsWith(changedResult("SELECT v FROM t WHERE id = $1"));
     s.a.run("ROLLBACK");
   }
