@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// @param patient whether the leaseholder may wait to share its call for B with other nodes
 /// @param decisionWait how long the batch waits for the decision of a prepared transaction before
 ///   it is refused (R15). Zero means without limit
+/// @param spared whether another member of a deadlock should be its victim
 public record TransactionHeader(
     TransactionId id,
     @Nullable Key anchor,
@@ -38,7 +39,8 @@ public record TransactionHeader(
     @Nullable List<KeySpan> earlierReads,
     boolean needsSnapshot,
     boolean patient,
-    Duration decisionWait) {
+    Duration decisionWait,
+    boolean spared) {
   public TransactionHeader {
     liveSequences = List.copyOf(liveSequences);
     earlierReads = earlierReads == null ? null : List.copyOf(earlierReads);
@@ -63,7 +65,8 @@ public record TransactionHeader(
         earlierReads,
         needsSnapshot,
         false,
-        Duration.ZERO);
+        Duration.ZERO,
+        false);
   }
 
   public TransactionHeader(
@@ -107,10 +110,11 @@ public record TransactionHeader(
         earlierReads,
         needsSnapshot,
         mayWait,
-        decisionWait);
+        decisionWait,
+        spared);
   }
 
-  public TransactionHeader withDecisionWait(Duration limit) {
+  public TransactionHeader waiting(Duration forDecision, boolean isSpared) {
     return new TransactionHeader(
         id,
         anchor,
@@ -121,7 +125,8 @@ public record TransactionHeader(
         earlierReads,
         needsSnapshot,
         patient,
-        limit);
+        forDecision,
+        isSpared);
   }
 
   public boolean isBeginning() {
@@ -153,7 +158,8 @@ public record TransactionHeader(
         null,
         false,
         false,
-        decisionWait);
+        decisionWait,
+        spared);
   }
 
   public TransactionHeader withLiveSequences(List<Integer> ascending) {

@@ -92,6 +92,7 @@ final class PartsCodec {
             .setGateway(header.gateway().value())
             .setReadTimestamp(header.readTimestamp().value())
             .setPatient(header.patient())
+            .setSpared(header.spared())
             .setDecisionWaitMillis(Math.toIntExact(header.decisionWait().toMillis()))
             .addAllLiveSequences(header.liveSequences())
             .setNeedsSnapshot(header.needsSnapshot());
@@ -123,7 +124,8 @@ final class PartsCodec {
             : null,
         header.getNeedsSnapshot(),
         header.getPatient(),
-        Duration.ofMillis(header.getDecisionWaitMillis()));
+        Duration.ofMillis(header.getDecisionWaitMillis()),
+        header.getSpared());
   }
 
   static KvProto.Contention contention(Contention contention) {

@@ -169,7 +169,12 @@ final class BatchExecution {
               return all(refused);
             }
           }
-          case Round.GivesWay way -> giveWay(way);
+          case Round.GivesWay way -> {
+            if (!giveWay(way)) {
+              return all(
+                  new Answer.Refused(Answer.Reason.DEADLINE, "a row is locked speculatively"));
+            }
+          }
           case Round.Again again -> {
             if (deadline.hasPassed()) {
               return new BatchResult.Unavailable(
@@ -210,15 +215,19 @@ final class BatchExecution {
     scopedLocks.clear();
   }
 
-  /// Queues once like a speculative lock, and leaves time for a regular wait.
-  private void giveWay(Round.GivesWay way) throws InterruptedException {
+  /// Queues once like a speculative lock, and leaves time for a regular wait. Returns false if a
+  /// tentative batch has run out of time, which is no reason to fail the lock's holder.
+  private boolean giveWay(Round.GivesWay way) throws InterruptedException {
     gaveWay = true;
-    var _ =
-        await(
-            Obstacle.lock(way.key(), LockStrength.SPECULATIVE, way.scoped(), WaitPolicy.WAIT),
-            Deadline.in(
-                deadline.clock(),
-                deadline.remainingUpTo(GIVE_WAY_MAX.multipliedBy(2)).dividedBy(2)));
+    Duration limit = deadline.remainingUpTo(GIVE_WAY_MAX.multipliedBy(2)).dividedBy(2);
+    Deadline until = Deadline.in(deadline.clock(), limit);
+    Obstacle lock =
+        Obstacle.lock(way.key(), LockStrength.SPECULATIVE, way.scoped(), WaitPolicy.WAIT);
+    return await(lock, until) == null || !asSent().tentative() || !until.hasPassed();
+  }
+
+  private BatchRequest asSent() {
+    return packed == null ? batch : packed;
   }
 
   private Answer.@Nullable Refused await(Obstacle obstacle, Deadline until)
@@ -297,7 +306,7 @@ final class BatchExecution {
     mayHaveLostLocks =
         confirmsLocks
             && replica.services().statuses().mayHaveLostLocks(header().gateway(), header().id());
-    latches = LatchSpans.of(packed == null ? batch : packed, replica.intentIndex());
+    latches = LatchSpans.of(asSent(), replica.intentIndex());
     Guard guard = replica.concurrency().acquire(latches, deadline.remaining());
     if (guard == null) {
       return new Round.Finished(

@@ -364,7 +364,9 @@ final class ObstacleWait {
     // Edges to other waiters are not reported. Each retry queues anew, so waiters change places,
     // and edges of the old and the new order would form a false cycle.
     List<WaitsForSink.Edge> edges =
-        holders.stream().map(holder -> new WaitsForSink.Edge(header.id(), holder)).toList();
+        holders.stream()
+            .map(holder -> new WaitsForSink.Edge(header.id(), holder, header.spared()))
+            .toList();
     return services.waits().report(edges).contains(header.id())
         ? new Answer.Refused(Answer.Reason.DEADLOCK, "deadlock detected")
         : null;

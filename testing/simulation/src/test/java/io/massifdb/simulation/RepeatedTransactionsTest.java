@@ -3,6 +3,7 @@ package io.massifdb.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /// Repeats whose failure a run with faults could not tell from an ordinary conflict (R19).
@@ -21,6 +22,20 @@ class RepeatedTransactionsTest {
       s.b.run("UPDATE t SET v = 7 WHERE id = 1");
       s.a.run(INCREMENT, "COMMIT");
       assertThat(s.c.rows("TABLE log")).containsExactly(seen.getFirst() + "|7");
+    });
+  }
+
+  @Test
+  void aDeadlockEndsTheTransactionThatCanBeRepeated() {
+    String increment = "UPDATE t SET v = v + 1 WHERE id = ";
+    s.play(() -> {
+      s.a.run("UPDATE t SET v = 0", "BEGIN", increment + 1);
+      s.b.run("BEGIN", increment + 2);
+      Supplier<String> older = s.a.start(increment + 2);
+      s.b.run("SELECT v FROM t WHERE id = 1", increment + 1, "COMMIT");
+      assertThat(older.get()).isEqualTo("ok");
+      s.a.run("COMMIT");
+      assertThat(s.c.rows("SELECT v FROM t WHERE id <= 2")).containsExactly("2", "2");
     });
   }
 

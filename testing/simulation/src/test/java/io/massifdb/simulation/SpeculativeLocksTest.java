@@ -131,17 +131,50 @@ class SpeculativeLocksTest {
         assertThat(time(writer, write)).isLessThan(AT_ONCE);
         run(reader, "ROLLBACK");
 
-        run(failing, "BEGIN", "SELECT v FROM " + table + " WHERE id = 1");
-        run(writer, write);
-        assertThat(outcome(failing, write)).isEqualTo("40001");
-        run(failing, "ROLLBACK");
-        world.sleep(SOON);
-
+        makeFragile(table, failing, writer);
         run(reader, "BEGIN", claim.formatted(1));
         assertThat(time(other, "BEGIN", claim.formatted(2), "ROLLBACK")).isLessThan(AT_ONCE);
         assertThat(time(writer, write)).isBetween(AT_ONCE, SOON);
       }
     });
+  }
+
+  /// Like a scheduler, the reader locks one table and then counts the rows of another.
+  @Test
+  void aCountOfAFragileTableIsCurrentAndStaysSo() {
+    world.play(() -> {
+      try (SimulatedClient reader = connect(0);
+          SimulatedClient writer = connect(1)) {
+        String table = table(writer);
+        String pools = table(writer);
+        makeFragile(table, reader, writer);
+        int row = 10;
+        for (String count : List.of("count(*)", "count(*), sum(v)", "count(*), tag")) {
+          for (int run = 0; run < 6; run++) {
+            String query =
+                "SELECT %s FROM %s WHERE tag IN (0, -1) GROUP BY tag".formatted(count, table);
+            String move = "UPDATE " + table + " SET tag = %d WHERE id = %d";
+            run(writer, "UPDATE " + table + " SET tag = 0 WHERE id BETWEEN 10 AND 19");
+            run(reader, "BEGIN", "SELECT v FROM " + pools + " WHERE id = 1 FOR UPDATE NOWAIT");
+            run(writer, move.formatted(7, row));
+            assertThat(value(reader, query)).as("%s %d", count, run).isEqualTo(9);
+            assertThat(time(writer, move.formatted(7, row + 1)))
+                .as("%s %d", count, run)
+                .isGreaterThan(AT_ONCE);
+            run(reader, "ROLLBACK");
+          }
+        }
+      }
+    });
+  }
+
+  private void makeFragile(String table, SimulatedClient failing, SimulatedClient writer) {
+    String write = "UPDATE " + table + " SET v = v + 1 WHERE id = 1";
+    run(failing, "BEGIN", "SELECT v FROM " + table + " WHERE id = 1");
+    run(writer, write);
+    assertThat(outcome(failing, write)).isEqualTo("40001");
+    run(failing, "ROLLBACK");
+    world.sleep(SOON);
   }
 
   @Test

@@ -60,7 +60,14 @@ final class CommitDelegate implements RangeService {
     CommitForm.Stage stage = null;
     for (DelegatedCommit.Batch part : commit.parts()) {
       if (!part.requests().isEmpty()) {
-        parts.add(new BatchRequest(part.range(), part.epoch(), header, part.requests(), budget));
+        parts.add(
+            new BatchRequest(
+                part.range(),
+                part.epoch(),
+                header,
+                part.requests(),
+                budget,
+                /* tentative= */ true));
         if (part.requests().getLast() instanceof Request.EndTransaction end
             && end.form() instanceof CommitForm.Stage form) {
           stage = form;

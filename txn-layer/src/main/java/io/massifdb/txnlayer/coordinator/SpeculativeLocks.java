@@ -108,9 +108,14 @@ final class SpeculativeLocks {
     // A change of what it only reads fails no transaction but a serializable one that writes.
     return context.isolation == IsolationLevel.SERIALIZABLE
             && profile.table().isFragile(now)
-            && (profile.expectsWriter() || !writes.isEmpty() || !heldLocks.areOnlyKeyShared())
+            && (profile.expectsWriter() || isWriter())
         ? LockStrength.SPECULATIVE_SHARED
         : LockStrength.NONE;
+  }
+
+  /// Whether the transaction has written, or has locked rows in order to.
+  private boolean isWriter() {
+    return !writes.isEmpty() || !heldLocks.areOnlyKeyShared();
   }
 
   /// Tracks keys that are read without a lock, so that their profile still learns whether a write
@@ -300,6 +305,11 @@ final class SpeculativeLocks {
       } else {
         locks = false;
         gaveUp = true;
+        if (strength == LockStrength.SPECULATIVE) {
+          // The client is about to see a row that the holder changes. If the two then deadlock over
+          // it, only the holder's repeat can succeed.
+          context.askToBeSpared();
+        }
         if (reason == Reason.DEADLOCK || (descends && reason == Reason.LOCK_TIMEOUT)) {
           profile.metCycle(nanos());
         } else {
@@ -330,7 +340,7 @@ final class SpeculativeLocks {
       // An outdated row would fail the commit, and no repeat could show it to the client again.
       if (profile.table().isFragile(nanos())
           && context.isolation == IsolationLevel.SERIALIZABLE
-          && !writes.isEmpty()) {
+          && isWriter()) {
         throw mover.conflict();
       }
       return false;

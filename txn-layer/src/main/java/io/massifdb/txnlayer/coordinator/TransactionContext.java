@@ -44,6 +44,7 @@ final class TransactionContext {
 
   private volatile Duration lockTimeout = Duration.ZERO;
   private volatile boolean isPreparing;
+  private volatile boolean isSpared;
   private @Nullable Consumer<RequestCost> observer;
   private TransactionWatcher watcher = TransactionWatcher.NOBODY;
 
@@ -98,9 +99,16 @@ final class TransactionContext {
     isPreparing = true;
   }
 
+  /// Asks that a deadlock ends another transaction, because this one could not be repeated.
+  void askToBeSpared() {
+    isSpared = true;
+  }
+
   /// Returns the header for a round that may wait for other transactions.
   TransactionHeader forWaiting(TransactionHeader header) {
-    return isPreparing ? header.withDecisionWait(DECISION_WAIT) : header;
+    return isPreparing || isSpared
+        ? header.waiting(isPreparing ? DECISION_WAIT : Duration.ZERO, isSpared)
+        : header;
   }
 
   Deadline deadline() {

@@ -5,6 +5,7 @@ import io.massifdb.kvapi.port.WaitsForSink.Edge;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -18,8 +19,8 @@ import java.util.function.Predicate;
 ///
 /// A lock can be released while its holder keeps running, so a cycle counts only when each of its
 /// edges is reported again after the cycle closed. The member with the largest id, usually the
-/// youngest, then becomes the victim. It learns that from the next report of its wait. Does no I/O;
-/// not thread-safe.
+/// youngest, then becomes the victim, unless it asks to be spared and another does not. It learns
+/// that from the next report of its wait. Does no I/O; not thread-safe.
 final class DeadlockDetector {
   private static final int SWEEPS_PER_LIFETIME = 8;
 
@@ -35,7 +36,7 @@ final class DeadlockDetector {
   private record Suspect(TransactionId waiter, long report) {}
 
   /// The numbers of the first and the last report of an edge.
-  private record Seen(long first, long last, long endNanos) {}
+  private record Seen(long first, long last, long endNanos, boolean spared) {}
 
   DeadlockDetector(long edgeNanos) {
     this.edgeNanos = edgeNanos;
@@ -58,7 +59,11 @@ final class DeadlockDetector {
       Seen before = holders.get(edge.holder());
       holders.put(
           edge.holder(),
-          new Seen(before == null ? reports : before.first(), reports, nowNanos + edgeNanos));
+          new Seen(
+              before == null ? reports : before.first(),
+              reports,
+              nowNanos + edgeNanos,
+              edge.spared()));
       if (before == null) {
         suspects.add(new Suspect(edge.waiter(), reports));
       }
@@ -78,9 +83,17 @@ final class DeadlockDetector {
     for (List<TransactionId> cycle = cycleThrough(suspect.waiter(), confirmed);
         !cycle.isEmpty();
         cycle = cycleThrough(suspect.waiter(), confirmed)) {
-      victims.put(Collections.max(cycle), nowNanos + edgeNanos);
+      victims.put(victimOf(cycle), nowNanos + edgeNanos);
     }
     return cycleThrough(suspect.waiter(), known).isEmpty();
+  }
+
+  private TransactionId victimOf(List<TransactionId> cycle) {
+    Predicate<TransactionId> isSpared =
+        member -> waitsFor.getOrDefault(member, Map.of()).values().stream().anyMatch(Seen::spared);
+    return Collections.max(
+        cycle,
+        Comparator.comparing(isSpared.negate()::test).thenComparing(Comparator.naturalOrder()));
   }
 
   /// Returns the members of a cycle through `start` that contains no victim yet, or an empty list.

@@ -123,7 +123,8 @@ public final class MessageCodec {
       report.addEdges(
           TxnLayerProto.Edge.newBuilder()
               .setWaiter(edge.waiter().begin().value())
-              .setHolder(edge.holder().begin().value()));
+              .setHolder(edge.holder().begin().value())
+              .setSpared(edge.spared()));
     }
     return report.build().toByteArray();
   }
@@ -133,7 +134,8 @@ public final class MessageCodec {
       List<WaitsForSink.Edge> edges = new ArrayList<>();
       for (TxnLayerProto.Edge edge : TxnLayerProto.WaitsReport.parseFrom(bytes).getEdgesList()) {
         edges.add(
-            new WaitsForSink.Edge(transaction(edge.getWaiter()), transaction(edge.getHolder())));
+            new WaitsForSink.Edge(
+                transaction(edge.getWaiter()), transaction(edge.getHolder()), edge.getSpared()));
       }
       return edges;
     });

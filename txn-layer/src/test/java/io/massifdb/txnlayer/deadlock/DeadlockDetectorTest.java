@@ -28,6 +28,16 @@ class DeadlockDetectorTest {
   }
 
   @Test
+  void aSparedMemberIsTheVictimOnlyAmongItsLike() {
+    for (boolean both : List.of(false, true)) {
+      DeadlockDetector fresh = new DeadlockDetector(100);
+      List<Edge> cycle = List.of(new Edge(id(1), id(2), both), new Edge(id(2), id(1), true));
+      assertThat(fresh.report(cycle, 0)).isEmpty();
+      assertThat(fresh.report(cycle, 1)).containsExactly(id(both ? 2 : 1));
+    }
+  }
+
+  @Test
   void aWaitThatHasEndedClosesNoCycle() {
     assertThat(detector.report(List.of(edge(1, 2)), 0)).isEmpty();
     for (int now = 1; now < 200; now++) {
