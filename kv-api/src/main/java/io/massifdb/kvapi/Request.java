@@ -85,6 +85,8 @@ public sealed interface Request {
   /// @param rowKeys a program that derives keys from the output. The node may add the rows of those
   ///   keys to its answer, from any range that it leads
   /// @param followsRows newer versions of locked rows are answered with [Answer.Outdated]
+  /// @param locksGaps the scan also takes a speculative lock on the keys between its rows, unless
+  ///   its program leaves out a row. Inserts there then give way
   record Scan(
       KeySpans spans,
       boolean reverse,
@@ -95,7 +97,8 @@ public sealed interface Request {
       WaitPolicy waitPolicy,
       List<KeyValue> overlay,
       byte @Nullable [] rowKeys,
-      boolean followsRows)
+      boolean followsRows,
+      boolean locksGaps)
       implements Request {
     /// Table rows are added only to an answer with at most this many index entries.
     public static final int ROW_KEYS_MAX = 32;
@@ -113,7 +116,18 @@ public sealed interface Request {
         LockStrength lock,
         WaitPolicy waitPolicy,
         List<KeyValue> overlay) {
-      this(spans, reverse, program, rowLimit, byteLimit, lock, waitPolicy, overlay, null, false);
+      this(
+          spans,
+          reverse,
+          program,
+          rowLimit,
+          byteLimit,
+          lock,
+          waitPolicy,
+          overlay,
+          null,
+          false,
+          false);
     }
 
     public Scan(

@@ -16,11 +16,6 @@ interface Application {
   /// How many rounds each client makes at the scale 1.
   int rounds();
 
-  /// How many percent of the requests may fail without faults.
-  default double failedPercentMax() {
-    return 2;
-  }
-
   /// A query that counts the work which the application has yet to finish in the background.
   default Optional<String> backlog() {
     return Optional.empty();

@@ -33,10 +33,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Unmodified applications on three nodes behind `deploy/haproxy.cfg`, at the default settings.
 ///
-/// Each is installed and loaded on PostgreSQL 18 and then on MassifDB. There only a few percent of
-/// the requests may fail, and no process may exit. It is then loaded again while a node is killed.
-/// It must go on, and the database must have every write that it has acknowledged. Last come the
-/// test suites of Django and SQLAlchemy.
+/// Each is installed and loaded on PostgreSQL 18 and then on MassifDB. There at most 2 % of the
+/// requests may fail, and no process may exit. It is then loaded again while a node is killed. It
+/// must go on, and the database must have every write that it has acknowledged. Last come the test
+/// suites of Django and SQLAlchemy.
 ///
 /// | flag `-Dmassif.applications…` | does |
 /// |---|---|
@@ -58,6 +58,7 @@ class ApplicationsIT {
               "parse", ParseServer::new));
   private static final List<String> SUITES = List.of("django", "sqlalchemy");
   private static final Path SCRIPTS = Path.of("src/test/sh/tools").toAbsolutePath();
+  private static final double FAILED_PERCENT_MAX = 2;
   private static final Duration SUITE_PATIENCE = Duration.ofMinutes(45);
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -152,7 +153,7 @@ class ApplicationsIT {
         softly
             .assertThat(calm.load().percentFailed())
             .as("percent of requests that fail without faults")
-            .isLessThanOrEqualTo(application.get().failedPercentMax());
+            .isLessThanOrEqualTo(FAILED_PERCENT_MAX);
       });
     }
   }

@@ -99,13 +99,6 @@ final class Gitea implements Application {
     api.removed("repository WHERE name = '%s'", name);
   }
 
-  /// Opening and closing an issue lock its label and its repository in opposite orders, and each
-  /// such deadlock may fail a request. Without the speculative locks of busy holders, 12 % fail.
-  @Override
-  public double failedPercentMax() {
-    return 5;
-  }
-
   @Override
   public int rounds() {
     return 8;

@@ -305,6 +305,7 @@ final class RequestCodec {
             .setReverse(scan.reverse())
             .setRowLimit(scan.rowLimit())
             .setFollowsRows(scan.followsRows())
+            .setLocksGaps(scan.locksGaps())
             .setByteLimit(scan.byteLimit())
             .setLock(lock(scan.lock()))
             .setSpeculative(scan.lock() == LockStrength.SPECULATIVE)
@@ -360,7 +361,8 @@ final class RequestCodec {
         wait(scan.getWaitPolicy()),
         PartsCodec.pairs(scan.getOverlayList()),
         scan.hasRowKeys() ? scan.getRowKeys().toByteArray() : null,
-        scan.getFollowsRows());
+        scan.getFollowsRows(),
+        scan.getLocksGaps());
   }
 
   private static KvProto.ResolveIntent resolve(Request.ResolveIntent resolve) {

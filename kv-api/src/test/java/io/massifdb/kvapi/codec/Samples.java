@@ -144,6 +144,7 @@ final class Samples {
             wait,
             list(this::pair),
             maybeBytes(),
+            random.nextBoolean(),
             random.nextBoolean());
       }
       case 2 ->

@@ -261,6 +261,16 @@ public final class ConcurrencyControl {
     }
   }
 
+  /// Makes inserts into the spans give way to the transaction. It waits for nothing.
+  public void lockGaps(TransactionHeader header, List<KeySpan> spans) {
+    mutex.lock();
+    try {
+      locks.lockGaps(header.id(), header.gateway(), spans);
+    } finally {
+      mutex.unlock();
+    }
+  }
+
   /// Joins the queue of a key. A `scoped` lock is dropped by [#releaseScoped] when the request
   /// ends.
   public LockWait enqueue(

@@ -6,6 +6,7 @@ import io.massifdb.kvapi.ConfirmedLock;
 import io.massifdb.kvapi.Contention;
 import io.massifdb.kvapi.DepartedRow;
 import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
@@ -46,6 +47,9 @@ public final class BatchEvaluation {
 
   final BiPredicate<Key, LockStrength> lockedByOthers;
   public final List<WantedLock> wantedLocks = new ArrayList<>();
+
+  /// The spans whose gaps are to be locked together with the rows.
+  public final List<KeySpan> wantedGaps = new ArrayList<>();
 
   /// The prepared locks that the batch stores, and those that it removes.
   public final List<PreparedLock> preparedLocks = new ArrayList<>();

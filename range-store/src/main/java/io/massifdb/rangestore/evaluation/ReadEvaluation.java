@@ -198,6 +198,12 @@ public final class ReadEvaluation {
       if (answer instanceof Answer.Output page) {
         loadAroundMiss(evaluation, prepared.missed(), page.visited());
       }
+      // A program that leaves out rows would probably leave out a new one too.
+      if (scan.locksGaps()
+          && !(answer instanceof Answer.Output page
+              && page.visited() > output.matchedKeys().size())) {
+        requestGapLocks(evaluation, scan, outcome.resume());
+      }
       return outdated
           ? new Answer.Outdated(
               List.copyOf(output.matchedKeys()),
@@ -271,6 +277,17 @@ public final class ReadEvaluation {
               key, scan.lock(), scan.waitPolicy(), index, follows ? null : newer, false));
     }
     return follows && (changed || !departures.isEmpty());
+  }
+
+  private static void requestGapLocks(
+      BatchEvaluation evaluation, Request.Scan scan, @Nullable Key resume) {
+    KeySpan covered = covered(scan, resume);
+    for (KeySpan span : scan.spans().all()) {
+      KeySpan read = span.intersect(covered);
+      if (read != null && !read.isPoint()) {
+        evaluation.wantedGaps.add(read);
+      }
+    }
   }
 
   /// Whether the scan may read the whole range, so that writers should not wait for it.

@@ -611,6 +611,9 @@ final class BatchExecution {
                 Answer.Reason.NEWER_VERSION, "a locked row has a newer version: read again"));
       }
     }
+    if (!evaluation.wantedGaps.isEmpty()) {
+      replica.concurrency().lockGaps(header(), evaluation.wantedGaps);
+    }
     return null;
   }
 

@@ -404,7 +404,8 @@ final class RangeScanCursor implements ScanCursor {
         lock.isSpeculative() ? null : rowKeys,
         // A SKIP LOCKED worker that retested every row that others took from a queue might never
         // catch up.
-        lock != LockStrength.NONE && waitPolicy != WaitPolicy.SKIP_LOCKED && mayRetest());
+        lock != LockStrength.NONE && waitPolicy != WaitPolicy.SKIP_LOCKED && mayRetest(),
+        waitPolicy != WaitPolicy.SKIP_LOCKED && speculative.locksGaps(lock, part.all()));
   }
 
   private TransactionException lost(String message) {

@@ -89,6 +89,22 @@ final class SpeculativeLocks {
     return running != null;
   }
 
+  /// Whether a scan with this lock should keep new rows out of its span too, since they would fail
+  /// the commit. The usual read before an update has too few rows to be worth it. The spans are
+  /// then released at the end, even if they have no row.
+  boolean locksGaps(LockStrength lock, List<KeySpan> spans) {
+    boolean locks =
+        running != null
+            && context.isolation == IsolationLevel.SERIALIZABLE
+            && lock != LockStrength.NONE
+            && lock != LockStrength.SPECULATIVE
+            && held.size() + spans.size() <= HELD_MAX;
+    if (locks) {
+      held.addAll(spans);
+    }
+    return locks;
+  }
+
   boolean wouldLock(List<Key> keys) {
     Running now = running;
     Speculation.Target target =

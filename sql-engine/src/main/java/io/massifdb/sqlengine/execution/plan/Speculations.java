@@ -41,7 +41,7 @@ public final class Speculations {
   /// Returns null if no write can follow the statement's reads, or none would fail.
   public @Nullable Speculation of(PlannedStatement plan, BooleanSupplier mayRestart) {
     latest = plan.plainReads().indexes();
-    if (latest.isEmpty()
+    if ((latest.isEmpty() && !plan.plainReads().locksOthers())
         || !status.mayConflictLater()
         || !session.settings().get("speculative_locks").equals("on")) {
       return null;
