@@ -34,8 +34,10 @@ public final class StatementErrors {
   private StatementErrors() {}
 
   private static String conflictHint(String database) {
-    return "The transaction might succeed if retried. If the application cannot retry, run: ALTER"
-        + " DATABASE "
+    return "The transaction might succeed if retried, or if it read with FOR UPDATE. An application"
+        + " that cannot be changed can have PostgreSQL's default level, at which a read followed by"
+        + " a write may lose an update. For new sessions, the database's owner sets it by:"
+        + " ALTER DATABASE "
         + database
         + " SET default_transaction_isolation = 'read committed'";
   }

@@ -105,7 +105,7 @@ class ContentionTest {
   }
 
   private static String changedResult(String statement) {
-    return "\nIn a repeat of the transaction, this statement had another result: "
+    return "\nIn a repeat of the transaction, an earlier statement had another result: "
         + statement
         + ")";
   }

@@ -50,7 +50,7 @@ public final class ConflictDetail {
   public static SqlException addChangedResult(SqlException error, String statement) {
     return withLine(
         error,
-        "In a repeat of the transaction, this statement had another result: "
+        "In a repeat of the transaction, an earlier statement had another result: "
             + NormalizedText.of(statement).text());
   }
 
