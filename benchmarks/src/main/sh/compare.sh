@@ -46,12 +46,12 @@ properties='socketTimeout=120'
 servers=()
 
 # Sets 'build' to what runs, and 'cache' to whether it uses the start-up cache.
-start_nodes() { # URL-OPTION METRICS-OPTION
+start_nodes() { # URL-OPTION PIDS-OPTION METRICS-OPTION
   local host page pid
   massif_start 3
   for host in ${hosts//,/ }; do servers+=("$1" "jdbc:postgresql://$host/massif?$properties"); done
-  for pid in "${pids[@]}"; do servers+=("$1-pids" "$pid"); done
-  for page in "${pages[@]}"; do servers+=("$2" "http://$page/metrics"); done
+  for pid in "${pids[@]}"; do servers+=("$2" "$pid"); done
+  for page in "${pages[@]}"; do servers+=("$3" "http://$page/metrics"); done
   cache=$(cache_use "${pids[0]}")
   build="$(massif_version) $cache"
 }
@@ -67,13 +67,13 @@ if [ "$peer" = postgres ]; then
   servers+=(--postgres "jdbc:postgresql://127.0.0.1:$port/postgres?$properties" --postgres-pids "$(postgres_pids)")
   version="PostgreSQL $(postgres_query "$port" 'SHOW server_version' | cut -d' ' -f1)"
   note="PostgreSQL's settings: $(setting synchronous_standby_names), $(setting synchronous_commit), $(setting fsync), $(setting shared_buffers)."
-  start_nodes --massif --metrics
+  start_nodes --massif --massif-pids --metrics
 else
-  massif=$peer start_nodes --other --other-metrics
+  massif=$peer start_nodes --other --postgres-pids --other-metrics
   version="beside $build"
   note="Each build has three nodes, and the ratio is this build's rate divided by the other's."
   their_cache=$cache
-  start_nodes --massif --metrics
+  start_nodes --massif --massif-pids --metrics
   [ "$cache" = "$their_cache" ] || { echo "this build runs $cache, but the other $their_cache; run 'massif train'" >&2; exit 1; }
 fi
 
