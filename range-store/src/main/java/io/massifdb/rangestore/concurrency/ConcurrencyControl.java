@@ -261,11 +261,11 @@ public final class ConcurrencyControl {
     }
   }
 
-  /// Makes inserts into the spans give way to the transaction. It waits for nothing.
-  public void lockGaps(TransactionHeader header, List<KeySpan> spans) {
+  /// Makes inserts into the span give way to the transaction. It waits for nothing.
+  public void lockGaps(TransactionHeader header, KeySpan span) {
     mutex.lock();
     try {
-      locks.lockGaps(header.id(), header.gateway(), spans);
+      locks.lockGaps(header.id(), header.gateway(), span);
     } finally {
       mutex.unlock();
     }

@@ -306,9 +306,9 @@ final class LockTable {
         || queue.waiters.stream().anyMatch(it -> it.claim.strength().isSpeculative());
   }
 
-  void lockGaps(TransactionId transaction, NodeId gateway, List<KeySpan> scanned) {
+  void lockGaps(TransactionId transaction, NodeId gateway, KeySpan scanned) {
     if (!ended.contains(transaction)) {
-      scanned.forEach(span -> gaps.add(transaction, gateway, span));
+      gaps.add(transaction, gateway, scanned);
     }
   }
 

@@ -48,8 +48,7 @@ public final class BatchEvaluation {
   final BiPredicate<Key, LockStrength> lockedByOthers;
   public final List<WantedLock> wantedLocks = new ArrayList<>();
 
-  /// The spans whose gaps are to be locked together with the rows.
-  public final List<KeySpan> wantedGaps = new ArrayList<>();
+  public final List<WantedGaps> wantedGaps = new ArrayList<>();
 
   /// The prepared locks that the batch stores, and those that it removes.
   public final List<PreparedLock> preparedLocks = new ArrayList<>();
@@ -125,6 +124,11 @@ public final class BatchEvaluation {
       return new WantedLock(key, LockStrength.SHARED, waitPolicy, index, newerWriter, true);
     }
   }
+
+  /// A span whose gaps the request of this index locks together with its rows.
+  ///
+  /// @param changed whether the span has a version above the snapshot, such as a new row
+  public record WantedGaps(KeySpan span, int index, boolean changed) {}
 
   /// The foreign intents that block the evaluation.
   ///

@@ -202,7 +202,7 @@ public final class ReadEvaluation {
       if (scan.locksGaps()
           && !(answer instanceof Answer.Output page
               && page.visited() > output.matchedKeys().size())) {
-        requestGapLocks(evaluation, scan, outcome.resume());
+        requestGapLocks(evaluation, scan, index, outcome.resume());
       }
       return outdated
           ? new Answer.Outdated(
@@ -280,12 +280,18 @@ public final class ReadEvaluation {
   }
 
   private static void requestGapLocks(
-      BatchEvaluation evaluation, Request.Scan scan, @Nullable Key resume) {
+      BatchEvaluation evaluation, Request.Scan scan, int index, @Nullable Key resume) {
     KeySpan covered = covered(scan, resume);
+    Timestamp at = evaluation.readTimestamp();
     for (KeySpan span : scan.spans().all()) {
       KeySpan read = span.intersect(covered);
       if (read != null && !read.isPoint()) {
-        evaluation.wantedGaps.add(read);
+        // A plain read would be repeated for a new row, although its transaction may commit before
+        // it.
+        boolean changed =
+            !scan.lock().isSpeculative()
+                && evaluation.reader.hasForeignVersion(read, at, Timestamp.MAX, evaluation.own());
+        evaluation.wantedGaps.add(new BatchEvaluation.WantedGaps(read, index, changed));
       }
     }
   }

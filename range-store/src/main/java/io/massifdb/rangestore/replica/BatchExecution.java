@@ -51,6 +51,10 @@ import org.jspecify.annotations.Nullable;
 final class BatchExecution {
   private static final Backoff RETRY = Backoff.constant("batch-evaluation", Duration.ofMillis(2));
 
+  private static final Answer NEWER_VERSION =
+      new Answer.Refused(
+          Answer.Reason.NEWER_VERSION, "a locked row has a newer version: read again");
+
   /// Only a queue that keeps moving takes so long.
   private static final Duration GIVE_WAY_MAX = Duration.ofMillis(1500);
 
@@ -605,14 +609,14 @@ final class BatchExecution {
       }
       if (wanted.newerWriter() != null) {
         note(Contention.changed(wanted.key(), wanted.newerWriter()));
-        answers.set(
-            wanted.index(),
-            new Answer.Refused(
-                Answer.Reason.NEWER_VERSION, "a locked row has a newer version: read again"));
+        answers.set(wanted.index(), NEWER_VERSION);
       }
     }
-    if (!evaluation.wantedGaps.isEmpty()) {
-      replica.concurrency().lockGaps(header(), evaluation.wantedGaps);
+    for (BatchEvaluation.WantedGaps wanted : evaluation.wantedGaps) {
+      replica.concurrency().lockGaps(header(), wanted.span());
+      if (wanted.changed()) {
+        answers.set(wanted.index(), NEWER_VERSION);
+      }
     }
     return null;
   }

@@ -96,8 +96,7 @@ final class SpeculativeLocks {
     boolean locks =
         running != null
             && context.isolation == IsolationLevel.SERIALIZABLE
-            && lock != LockStrength.NONE
-            && lock != LockStrength.SPECULATIVE
+            && (lock == LockStrength.SPECULATIVE_SHARED || lock.compareTo(LockStrength.SHARED) >= 0)
             && held.size() + spans.size() <= HELD_MAX;
     if (locks) {
       held.addAll(spans);
