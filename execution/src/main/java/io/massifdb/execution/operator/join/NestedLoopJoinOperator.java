@@ -8,6 +8,7 @@ import io.massifdb.planner.plan.PhysicalPlan.NestedLoopJoin;
 
 /// Tries every pair of rows.
 public final class NestedLoopJoinOperator extends PairingOperator {
+  private final NestedLoopJoin plan;
   private int rightRows;
 
   public NestedLoopJoinOperator(
@@ -21,6 +22,13 @@ public final class NestedLoopJoinOperator extends PairingOperator {
         plan.condition(),
         context.isRowByRow(plan),
         context);
+    this.plan = plan;
+  }
+
+  /// A side without tables costs nothing, and may check the arguments of a TABLESAMPLE.
+  @Override
+  boolean mayDeferRight() {
+    return plan.right().usesTables();
   }
 
   @Override

@@ -62,6 +62,11 @@ abstract class PairingOperator implements Operator {
     this.context = context;
   }
 
+  /// Whether the right side may stay unread if the left has no row.
+  boolean mayDeferRight() {
+    return false;
+  }
+
   /// Called before the first left batch.
   abstract void prepareRight(RowStore rows);
 
@@ -81,7 +86,7 @@ abstract class PairingOperator implements Operator {
   public void open() {
     // All left rows are needed anyway, and without any the right side need not be read. That spares
     // a statement that finds no row its sub-queries, and the conflicts over their reads.
-    awaitsLeftRow = kind == JoinKind.LEFT || kind == JoinKind.ANTI;
+    awaitsLeftRow = (kind == JoinKind.LEFT || kind == JoinKind.ANTI) && mayDeferRight();
     if (awaitsLeftRow) {
       left.open();
     } else {
