@@ -29,6 +29,10 @@ final class SpeculativeLocks {
   private static final int ROWS_MAX = 32;
 
   private static final int SHARED_ROWS_MAX = 256;
+
+  /// A new read locks until its transaction ends, so a long one would lock all that it reads.
+  private static final int UNSHARED_READS_MAX = 64;
+
   private static final int READS_MAX = 256;
   private static final int HELD_MAX = 2_048;
   private static final int MOVES_MAX = 8;
@@ -117,7 +121,10 @@ final class SpeculativeLocks {
     if (spans > SHARED_ROWS_MAX || held.size() > HELD_MAX || profile.isPaused(now)) {
       return LockStrength.NONE;
     }
-    if (target.mayBeWritten() && spans <= ROWS_MAX && profile.expectsWrite(now)) {
+    if (target.mayBeWritten()
+        && spans <= ROWS_MAX
+        && reads.size() < UNSHARED_READS_MAX
+        && profile.expectsWrite(now)) {
       return LockStrength.SPECULATIVE;
     }
     // A change of what it only reads fails no transaction but a serializable one that writes.
