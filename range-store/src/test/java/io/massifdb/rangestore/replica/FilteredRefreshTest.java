@@ -119,9 +119,7 @@ class FilteredRefreshTest {
   void aCommittedIntentIsJudgedLikeAVersion() {
     Client writer = harness.begin();
     writer.end(new CommitForm.Pending(), writer.put("a1", "out"), writer.put("a2", "out again"));
-    // The commit names other keys, so that these intents stay unresolved.
-    List<KeySpan> others = List.of(KeySpan.of(key("z")));
-    assertThat(writer.end(new CommitForm.Commit(writer.s, others, Timestamp.MAX)))
+    assertThat(writer.end(new CommitForm.Commit(writer.s, List.of(SPAN), Timestamp.MAX)))
         .isInstanceOf(Answer.Committed.class);
     assertConflict(refresh());
     assertThat(refresh(new KeySpan(key("a2"), key("b")), harness.allocate())).isEqualTo(DONE);

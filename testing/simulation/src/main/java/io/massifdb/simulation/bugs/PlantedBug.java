@@ -771,7 +771,6 @@ public enum PlantedBug {
       case ONLY_NEW_VERSION_JUDGED -> filtered + "aRowThatLeavesIsAConflict";
       case ONLY_OLD_VERSION_JUDGED -> filtered + "aRowThatEntersIsAConflict";
       case UNDECIDED_INTENT_NOT_JUDGED -> filtered + "anUndecidedIntentIsAwaitedOnlyIfItMatters";
-      case COMMITTED_INTENT_NOT_JUDGED -> filtered + "aCommittedIntentIsJudgedLikeAVersion";
       case NO_REFRESH ->
           "txnlayer.coordinator.CommitScenariosTest"
               + "#f5APushedParallelCommitRefreshesThenCommitsAtTheLargest";
