@@ -44,6 +44,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Ordinals are positions in [TableLayout#columns].
 ///
+/// @param referable whether it is of the kind that a foreign key can refer to: unique, and with
+///   neither a predicate nor an expression. Only such an index makes a key for FOR KEY SHARE
 /// @param keyColumns columns that every key of this index has
 /// @param suffixColumns primary key columns that follow in a unique entry with a NULL
 /// @param condition ordinal of the column that must be true for a row to have an entry; -1 when all
@@ -58,6 +60,7 @@ public record IndexLayout(
     String name,
     boolean primary,
     boolean unique,
+    boolean referable,
     SchemaState state,
     List<KeyColumn> keyColumns,
     List<Integer> keyOrdinals,
@@ -158,6 +161,7 @@ public record IndexLayout(
         table.shownName(index),
         primary,
         primary || index.unique(),
+        primary || isReferable(table, index),
         index.state(),
         keys,
         ordinals(table, keyIds),
@@ -172,6 +176,12 @@ public record IndexLayout(
         index.nullsNotDistinct(),
         method == null || method.isForVectors() ? null : InvertedLayout.of(table, index, method),
         method != null && method.isForVectors() ? VectorLayout.of(table, index, method) : null);
+  }
+
+  private static boolean isReferable(TableDescriptor table, IndexDescriptor index) {
+    return index.unique()
+        && index.conditionColumnId() == 0
+        && !Each.any(index.columns(), it -> table.column(it.columnId()).isExpression());
   }
 
   private static List<String> names(TableDescriptor table, List<Integer> ids) {

@@ -13,9 +13,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Any number of keys of one foreign key that had the same kind of change. A few are kept in a
@@ -49,6 +53,15 @@ public final class KeyEvents implements AutoCloseable {
   private final List<@Nullable Object[]> recent = new ArrayList<>();
   private @Nullable RowSpool spool;
   private boolean hasNulls;
+  private long size;
+
+  /// Counts the rows that [#truncate] has dropped too.
+  private long spoolSize;
+
+  /// Where [#truncate] has cut the spool: from the number of keys that stayed to the place in the
+  /// spool of the next key. The spool is rewritten only when it is read, so that a loop of
+  /// rollbacks does not copy it each time.
+  private final NavigableMap<Long, Long> cuts = new TreeMap<>();
 
   KeyEvents(long keyOid, Kind kind, List<SqlType> types, Workspace workspace) {
     this.keyOid = keyOid;
@@ -86,9 +99,28 @@ public final class KeyEvents implements AutoCloseable {
   public void add(@Nullable Object[] row) {
     hasNulls |= kind == Kind.CLAIMED && Arrays.asList(row).contains(null);
     recent.add(row);
+    size++;
     if (recent.size() > FEW_MAX) {
-      spooled();
+      spoolRecent();
     }
+  }
+
+  long size() {
+    return size;
+  }
+
+  /// Drops the keys that were added after the first `kept`.
+  void truncate(long kept) {
+    if (kept >= size) {
+      return;
+    }
+    long before = size - recent.size();
+    recent.subList((int) Math.max(0, kept - before), recent.size()).clear();
+    if (kept < before) {
+      cuts.tailMap(kept).clear();
+      cuts.put(kept, spoolSize);
+    }
+    size = kept;
   }
 
   /// Returns new events of the same foreign key and kind, with these rows.
@@ -101,9 +133,12 @@ public final class KeyEvents implements AutoCloseable {
   void addAll(KeyEvents other) {
     hasNulls |= other.hasNulls;
     if (other.spool != null) {
-      other.spool.forEach(spooled()::append);
+      spoolRecent();
+      other.spooled().forEach(this::addToSpool);
+      size += other.size;
+    } else {
+      other.recent.forEach(this::add);
     }
-    other.recent.forEach(this::add);
   }
 
   /// Returns the references that have no parent.
@@ -140,7 +175,7 @@ public final class KeyEvents implements AutoCloseable {
   }
 
   public boolean isEmpty() {
-    return spool == null && recent.isEmpty();
+    return size == 0;
   }
 
   private Batch recentRows() {
@@ -150,15 +185,60 @@ public final class KeyEvents implements AutoCloseable {
   }
 
   public RowSpool spooled() {
+    spoolRecent();
+    if (!cuts.isEmpty()) {
+      applyCuts();
+    }
+    return Objects.requireNonNull(spool);
+  }
+
+  private void spoolRecent() {
     if (spool == null) {
       spool = new RowSpool(types, workspace);
     }
     if (!recent.isEmpty()) {
       Batch rows = recentRows();
       recent.clear();
-      spool.append(rows);
+      addToSpool(rows);
     }
-    return spool;
+  }
+
+  private void addToSpool(Batch rows) {
+    Objects.requireNonNull(spool).append(rows);
+    spoolSize += rows.size();
+  }
+
+  /// A failure, such as a cancellation, leaves the keys as they were.
+  private void applyCuts() {
+    RowSpool whole = Objects.requireNonNull(spool);
+    RowSpool rest = new RowSpool(types, workspace);
+    long kept = 0;
+    try {
+      Supplier<@Nullable Batch> reader = whole.reader();
+      long place = 0;
+      for (Batch rows = reader.get(); rows != null; rows = reader.get()) {
+        workspace.evaluation().checkCancelled();
+        int[] chosen = new int[rows.size()];
+        int count = 0;
+        for (int i = 0; i < rows.size(); i++, place++) {
+          if (place >= cuts.getOrDefault(kept, 0L)) {
+            chosen[count++] = rows.row(i);
+            kept++;
+          }
+        }
+        if (count > 0) {
+          rest.append(rows.select(chosen, count));
+        }
+      }
+    } catch (RuntimeException | Error e) {
+      try (rest) {
+        throw e;
+      }
+    }
+    spool = rest;
+    spoolSize = kept;
+    cuts.clear();
+    whole.close();
   }
 
   @Override

@@ -11,7 +11,9 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.plan.WriteDuties;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -180,6 +182,23 @@ public final class ReferenceEvents implements AutoCloseable {
   /// Returns the groups, references before removed keys, without transferring ownership.
   public List<KeyEvents> groups() {
     return groups.isEmpty() ? List.of() : groups.stream().sorted(ORDER).toList();
+  }
+
+  /// Returns the action that drops the keys which are added from now on.
+  public Runnable restorer() {
+    Map<KeyEvents, Long> sizes = groups.isEmpty() ? Map.of() : new IdentityHashMap<>();
+    groups.forEach(group -> sizes.put(group, group.size()));
+    return () -> {
+      for (KeyEvents group : List.copyOf(groups)) {
+        Long size = sizes.get(group);
+        if (size == null) {
+          remove(group);
+          group.close();
+        } else {
+          group.truncate(size);
+        }
+      }
+    };
   }
 
   public void remove(KeyEvents events) {

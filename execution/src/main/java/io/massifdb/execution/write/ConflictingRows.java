@@ -72,8 +72,7 @@ public final class ConflictingRows {
             && Each.any(
                 plan.table().indexes(),
                 index ->
-                    index.unique()
-                        && index.condition() < 0
+                    index.referable()
                         && Each.any(index.keyOrdinals(), i -> isAssigned(plan.table(), action, i)));
     return assignsKey ? LockStrength.EXCLUSIVE : LockStrength.NO_KEY_EXCLUSIVE;
   }

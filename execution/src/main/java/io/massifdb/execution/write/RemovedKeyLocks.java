@@ -54,8 +54,7 @@ public final class RemovedKeyLocks {
   }
 
   static List<IndexLayout> referable(TableLayout table) {
-    return Each.filter(
-        table.indexes(), it -> it.unique() && it.state().isPublic() && it.condition() < 0);
+    return Each.filter(table.indexes(), it -> it.referable() && it.state().isPublic());
   }
 
   void updated(@Nullable Object[] oldRow, @Nullable Object[] newRow) {

@@ -272,14 +272,19 @@ public final class ConcurrencyControl {
   }
 
   /// Joins the queue of a key. A `scoped` lock is dropped by [#releaseScoped] when the request
-  /// ends.
+  /// ends. See [LockTable#enqueue] for `onlyLooks`.
   public LockWait enqueue(
-      TransactionId transaction, NodeId gateway, Key key, LockStrength strength, boolean scoped) {
+      TransactionId transaction,
+      NodeId gateway,
+      Key key,
+      LockStrength strength,
+      boolean scoped,
+      boolean onlyLooks) {
     LockTable.Claim claim =
         new LockTable.Claim(transaction, key, strength, new LockTable.Holding(gateway, scoped));
     mutex.lock();
     try {
-      LockTable.Waiter waiter = locks.enqueue(claim);
+      LockTable.Waiter waiter = locks.enqueue(claim, onlyLooks);
       CompletableFuture<Void> granted = new CompletableFuture<>();
       if (waiter.isGranted()) {
         granted.complete(null);

@@ -32,9 +32,9 @@ import org.jspecify.annotations.Nullable;
 /// them, and they may be lost at any time.
 ///
 /// A key is held by one EXCLUSIVE or several SHARED locks, or by an intent, which is as strong as
-/// EXCLUSIVE. Waiters are served first come first served: only a holder that upgrades its lock
-/// overtakes an earlier conflicting waiter. A waiter of strength NONE is a reader, which waits only
-/// for intents and holds nothing when it is woken.
+/// EXCLUSIVE. Waiters are served first come first served: only a holder that upgrades its lock and
+/// a check for a duplicate key overtake an earlier conflicting waiter. A waiter of strength NONE is
+/// a reader, which waits only for intents and holds nothing when it is woken.
 ///
 /// KEY_SHARED conflicts only with EXCLUSIVE and with an intent that deletes or is exclusive.
 /// NO_KEY_EXCLUSIVE conflicts with everything except KEY_SHARED. As in PostgreSQL, these two and
@@ -116,13 +116,15 @@ final class LockTable {
   /// A place in the queue of a key.
   static final class Waiter {
     final Claim claim;
+    private final boolean onlyLooks;
     private boolean granted;
 
     /// The wall-clock time at which the wait began, for display.
     long sinceMillis;
 
-    private Waiter(Claim claim) {
+    private Waiter(Claim claim, boolean onlyLooks) {
       this.claim = claim;
+      this.onlyLooks = onlyLooks;
     }
 
     boolean isGranted() {
@@ -197,14 +199,21 @@ final class LockTable {
   }
 
   /// Joins the queue. The waiter is granted at once if nothing blocks it.
-  Waiter enqueue(Claim claim) {
+  ///
+  /// @param onlyLooks whether the request only wants to see the row as the present holder leaves
+  ///   it. It then goes before the waiters that would keep the row for their transactions.
+  Waiter enqueue(Claim claim, boolean onlyLooks) {
     Queue queue = queues.computeIfAbsent(claim.key(), _ -> new Queue());
-    Waiter waiter = new Waiter(claim);
+    Waiter waiter = new Waiter(claim, onlyLooks);
     // Upgrades go first, except from KEY_SHARED: every transaction that inserts a child row and
     // then updates its parent holds that, so they must queue in order.
     Holder own = queue.locks.get(claim.transaction());
     boolean upgrades = own != null && own.strength() != LockStrength.KEY_SHARED;
-    queue.waiters.add(upgrades ? 0 : queue.waiters.size(), waiter);
+    int place = upgrades ? 0 : queue.waiters.size();
+    while (onlyLooks && place > 0 && !queue.waiters.get(place - 1).onlyLooks) {
+      place--;
+    }
+    queue.waiters.add(place, waiter);
     grant(queue, claim.key());
     return waiter;
   }

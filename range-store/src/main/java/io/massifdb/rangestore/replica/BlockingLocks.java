@@ -55,6 +55,10 @@ final class BlockingLocks {
       if (request instanceof Request.Get get && mustQueue(get)) {
         return Obstacle.lock(get.key(), get.lock(), isUndecided(get), get.waitPolicy());
       }
+      Obstacle writer = request instanceof Request.Get get ? awaitedWriterOfDuplicate(get) : null;
+      if (writer != null) {
+        return writer;
+      }
       if (request instanceof Request.Scan scan && scan.lock().isSpeculative()) {
         List<Key> points =
             scan.spans().all().stream().filter(KeySpan::isPoint).map(KeySpan::start).toList();
@@ -121,6 +125,18 @@ final class BlockingLocks {
               && !hasDeparted(reader, get.key());
       case IF_ABSENT -> reader.newest(get.key()) == null && announced(reader, get.key()) == null;
     };
+  }
+
+  /// The evaluation would make a check of a taken key queue for the row's intent like a writer, and
+  /// so behind the transactions that wait for that intent already.
+  private @Nullable Obstacle awaitedWriterOfDuplicate(Request.Get get) {
+    return get.condition() == LockCondition.IF_ABSENT
+            && get.waitPolicy() == WaitPolicy.WAIT
+            && duplicates.isIntentAwaited(get.key())
+            && announced(replica.reader(), get.key()) == null
+            && isPresent(replica.reader(), get.key(), header().readTimestamp())
+        ? duplicates.at(get.key(), WaitPolicy.WAIT)
+        : null;
   }
 
   /// Whether only evaluation shows which keys the request locks. A lock that it gets by waiting

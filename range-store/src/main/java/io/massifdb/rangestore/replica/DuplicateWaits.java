@@ -58,6 +58,12 @@ final class DuplicateWaits {
     return !mayChange(key);
   }
 
+  /// Whether requests are queued for another transaction's intent on the key.
+  boolean isIntentAwaited(Key key) {
+    Blocker holder = replica.concurrency().hasWaiters(key) ? holder(key) : null;
+    return holder != null && holder.intent() != null;
+  }
+
   /// Forgets the gateways' answers, because a holder may write while the batch waits for another.
   void forget() {
     onlyLocked.clear();

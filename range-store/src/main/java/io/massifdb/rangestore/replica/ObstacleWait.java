@@ -223,7 +223,12 @@ final class ObstacleWait {
   private Answer.@Nullable Refused waitInQueue() throws InterruptedException {
     LockWait wait =
         concurrency.enqueue(
-            header.id(), header.gateway(), obstacle.key(), obstacle.strength(), obstacle.scoped());
+            header.id(),
+            header.gateway(),
+            obstacle.key(),
+            obstacle.strength(),
+            obstacle.scoped(),
+            obstacle.access() == BatchEvaluation.AccessKind.DUPLICATE);
     try {
       Duration delay =
           obstacle.intents().isEmpty() ? settings.waitRound() : settings.firstPushDelay();

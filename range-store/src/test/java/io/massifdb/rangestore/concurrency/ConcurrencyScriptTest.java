@@ -97,7 +97,7 @@ class ConcurrencyScriptTest {
             key(directive),
             LockStrength.valueOf(directive.value("strength", "exclusive").toUpperCase(Locale.ROOT)),
             holding);
-    LockTable.Waiter waiter = locks.enqueue(claim);
+    LockTable.Waiter waiter = locks.enqueue(claim, false);
     if (waiter.isGranted()) {
       return "granted\n";
     }

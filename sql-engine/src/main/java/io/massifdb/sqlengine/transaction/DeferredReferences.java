@@ -10,8 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// A transaction's deferred constraints, with the keys to check and the triggers to fire. Keys from
-/// work rolled back to a savepoint are harmless, since the check looks only at the final rows.
+/// A transaction's deferred constraints, with the keys to check and the triggers to fire.
 public final class DeferredReferences {
   private final ReferenceEvents keys = new ReferenceEvents();
   private final ReferenceEvents unlocked = new ReferenceEvents();
@@ -77,14 +76,17 @@ public final class DeferredReferences {
     return triggers;
   }
 
-  /// Returns the action that restores the current state on a rollback to a savepoint.
+  /// Returns the action that restores the current state on a rollback to a savepoint. The keys of
+  /// undone work would pass their check, but it would take locks and could wait for them.
   public Runnable restorer() {
     Runnable calls = triggers.restorer();
+    Runnable checks = keys.restorer();
     Set<Long> wereDeferred = Set.copyOf(deferred);
     Set<Long> wereImmediate = Set.copyOf(immediate);
     Boolean wereAll = all;
     return () -> {
       calls.run();
+      checks.run();
       setAll(false);
       all = wereAll;
       deferred.addAll(wereDeferred);

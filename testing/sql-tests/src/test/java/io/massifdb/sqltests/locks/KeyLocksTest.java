@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The four modes of row locks conflict as in PostgreSQL, and foreign keys take the weakest.
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -214,6 +215,126 @@ class KeyLocksTest {
       awaitWaiter(late);
       run(one, "DELETE FROM " + name, "COMMIT");
       assertThat(late.get()).isEqualTo("23503");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          55P03; (id, v); UPDATE indexed SET v = 2
+          55P03; (id, v); INSERT INTO indexed VALUES (1) ON CONFLICT (id) DO UPDATE SET v = 2
+          ok; (id, (v + 1)); UPDATE indexed SET v = 2
+          ok; (v, (id + 1)); UPDATE indexed SET v = 2 WHERE id = 1
+          ok; (v, (id + 1)); INSERT INTO indexed VALUES (1) ON CONFLICT (id) DO UPDATE SET v = 2
+          ok; (v) WHERE id > 0; UPDATE indexed SET v = 2
+          """)
+  void onlyAnIndexOfPlainColumnsMakesAKey(String expected, String index, String change)
+      throws SQLException {
+    try (Connection one = CLUSTER.connect(0);
+        Connection two = CLUSTER.connect(1)) {
+      run(
+          one,
+          "DROP TABLE IF EXISTS indexed",
+          "CREATE TABLE indexed (id int PRIMARY KEY, v int)",
+          "CREATE UNIQUE INDEX ON indexed " + index,
+          "INSERT INTO indexed VALUES (1, 1)");
+      for (String isolation : List.of("READ COMMITTED", "SERIALIZABLE")) {
+        run(one, "BEGIN ISOLATION LEVEL " + isolation, change);
+        assertThat(state(two, "SELECT FROM indexed FOR KEY SHARE NOWAIT")).isEqualTo(expected);
+        run(one, "ROLLBACK");
+      }
+    }
+  }
+
+  /// A prepared writer holds its row by an intent, and a running one by a lock.
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          ok; ON CONFLICT DO NOTHING; SELECT; COMMIT
+          23505; ''; SELECT; COMMIT
+          ok; ON CONFLICT DO NOTHING; PREPARE TRANSACTION 'writer'; COMMIT PREPARED 'writer'
+          23505; ''; PREPARE TRANSACTION 'writer'; ROLLBACK PREPARED 'writer'
+          """)
+  void aDuplicateWaitsForTheWriterAndNotForALockerInTheQueue(
+      String expected, String clause, String pause, String end) throws Exception {
+    try (ExecutorService threads = Executors.newCachedThreadPool();
+        Connection writer = CLUSTER.connect(0);
+        Connection locker = CLUSTER.connect(1);
+        Connection inserter = CLUSTER.connect(2)) {
+      String begin = "BEGIN ISOLATION LEVEL READ COMMITTED";
+      run(writer, begin, "UPDATE lone SET balance = 7 WHERE id = 1", pause);
+      run(locker, begin);
+      Future<String> locked = threads.submit(() -> state(locker, "SELECT FROM lone FOR UPDATE"));
+      awaitWaiter(locked);
+      run(inserter, begin, "SET lock_timeout = '10s'");
+      Future<String> inserted =
+          threads.submit(() -> state(inserter, "INSERT INTO lone VALUES (1, 0) " + clause));
+      while (number(writer, "SELECT count(*) FROM pg_locks WHERE NOT granted") < 2) {
+        assertThat(inserted).isNotDone();
+      }
+      run(writer, end);
+      assertThat(locked.get()).isEqualTo("ok");
+      assertThat(inserted.get()).isEqualTo(expected);
+    }
+  }
+
+  @Test
+  void theCommitLocksNothingForDeferredChecksThatWereUndone() throws SQLException {
+    try (Connection one = CLUSTER.connect(0);
+        Connection two = CLUSTER.connect(1)) {
+      run(
+          one,
+          "CREATE TABLE undone (id int PRIMARY KEY)",
+          "CREATE TABLE undone_entry (id int REFERENCES undone DEFERRABLE INITIALLY DEFERRED)",
+          "INSERT INTO undone VALUES (1), (2)",
+          "SET lock_timeout = '5s'");
+      String begin = "BEGIN ISOLATION LEVEL READ COMMITTED";
+      run(one, begin, "SAVEPOINT s", "DELETE FROM undone WHERE id = 1", "ROLLBACK TO s");
+      run(two, "BEGIN", "LOCK TABLE undone_entry");
+      assertThat(state(one, "COMMIT")).isEqualTo("ok");
+      run(two, "ROLLBACK");
+
+      // Of the parents, only those of the rows that stay are locked.
+      run(one, begin, "INSERT INTO undone_entry VALUES (1)", "SAVEPOINT s");
+      run(one, "INSERT INTO undone_entry VALUES (2)", "ROLLBACK TO s");
+      run(two, "BEGIN", "SELECT FROM undone WHERE id = 2 FOR UPDATE");
+      assertThat(state(one, "COMMIT")).isEqualTo("ok");
+    }
+  }
+
+  /// The sizes put the keys in a list, in a spool, and in both. Each round keeps some references
+  /// and undoes others, whose parents another transaction has locked.
+  @ParameterizedTest
+  @ValueSource(ints = {3, 200, 600})
+  void rollbacksDropExactlyTheDeferredChecksOfUndoneRows(int size) throws SQLException {
+    try (Connection one = CLUSTER.connect(0);
+        Connection two = CLUSTER.connect(1)) {
+      run(
+          one,
+          "DROP TABLE IF EXISTS kept, kept_entry",
+          "CREATE TABLE kept (id int PRIMARY KEY)",
+          "CREATE TABLE kept_entry (id int REFERENCES kept DEFERRABLE INITIALLY DEFERRED)",
+          "INSERT INTO kept SELECT generate_series(-1, %d)".formatted(2 * size),
+          "SET lock_timeout = '5s'");
+      run(two, "BEGIN", "SELECT FROM kept WHERE id < 1 FOR UPDATE");
+      String insert = "INSERT INTO kept_entry SELECT generate_series(%d, %d)";
+      run(one, "BEGIN ISOLATION LEVEL READ COMMITTED");
+      for (int first : List.of(1, size + 1)) {
+        run(one, insert.formatted(first, first + size - 1), "SAVEPOINT outer_one");
+        run(one, insert.formatted(-1, size), "SAVEPOINT inner_one", insert.formatted(0, size));
+        run(one, "ROLLBACK TO inner_one", insert.formatted(-size, 0), "ROLLBACK TO outer_one");
+      }
+      run(one, "SAVEPOINT s");
+      assertThat(state(one, "SET CONSTRAINTS ALL IMMEDIATE")).isEqualTo("ok");
+      // A check locks its parent, so the free ones are those that no kept row refers to.
+      assertThat(TestCluster.rows(two, "SELECT id FROM kept ORDER BY id FOR UPDATE SKIP LOCKED"))
+          .containsExactly("-1", "0");
+      run(one, "ROLLBACK TO s", "INSERT INTO kept_entry VALUES (-5)");
+      assertThat(state(one, "COMMIT")).isEqualTo("23503");
     }
   }
 
