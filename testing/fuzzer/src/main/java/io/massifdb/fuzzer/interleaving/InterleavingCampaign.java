@@ -90,6 +90,9 @@ public final class InterleavingCampaign {
     if (tested.isComparable() && comparison.waitsOnlyBeforeRefusal()) {
       count.accept("cases in which only one server waits before it refuses a row");
     }
+    if (tested.isComparable() && comparison.waitForPreparedSearch().isPresent()) {
+      count.accept("cases in which a write waits for a prepared search for children");
+    }
     if (!differences.isEmpty() && comparison.upsertsHiddenRow() && postgres.upsertsHiddenRows()) {
       count.accept("cases not compared because this PostgreSQL upserts a row that a view hides");
       differences.clear();

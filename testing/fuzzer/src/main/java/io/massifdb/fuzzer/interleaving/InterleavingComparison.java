@@ -1,7 +1,9 @@
 package io.massifdb.fuzzer.interleaving;
 
 import io.massifdb.fuzzer.compare.CrossDifference;
+import io.massifdb.fuzzer.interleaving.Interleaving.Step;
 import io.massifdb.fuzzer.interleaving.InterleavingTrace.Event;
+import io.massifdb.fuzzer.interleaving.InterleavingTrace.Wait;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,14 +17,21 @@ record InterleavingComparison(
   /// does not hide them.
   List<CrossDifference> differences() {
     List<CrossDifference> found = new ArrayList<>();
+    Optional<Integer> delayed = waitForPreparedSearch();
     try {
-      CrossDifference.requireEqual(
-          "final rows", "PostgreSQL", expected.rows(), "MassifDB", actual.rows());
+      // A write that has waited for the decision may answer otherwise, and then leaves other rows.
+      if (delayed.isEmpty() || first(this::answer).isEmpty()) {
+        CrossDifference.requireEqual(
+            "final rows", "PostgreSQL", expected.rows(), "MassifDB", actual.rows());
+      }
     } catch (CrossDifference e) {
       found.add(e);
     }
     first(this::abort).ifPresent(found::add);
-    if (!waitsOnlyBeforeRefusal()) {
+    if (delayed.isPresent()) {
+      first(place -> endsBefore(place, delayed.get()) ? answer(place) : Optional.empty())
+          .ifPresent(found::add);
+    } else if (!waitsOnlyBeforeRefusal()) {
       first(this::waits)
           .or(() -> first(this::answer))
           .or(() -> first(this::hiddenWait))
@@ -42,6 +51,46 @@ record InterleavingComparison(
               || (ours.state().startsWith("23") && theirs.state().startsWith("23"));
         })
         .isPresent();
+  }
+
+  /// Returns the moment of the first wait that differs, if it is the listed one: a prepared
+  /// transaction has removed a key of `parent`, and a write of the referring table waits for it
+  /// alone. That table has no index for the search, so the prepared lock covers all of it.
+  Optional<Integer> waitForPreparedSearch() {
+    return first(moment -> loneWaiter(moment).map(_ -> moment))
+        .filter(moment -> {
+          Step waiter = loneWaiter(moment).orElseThrow().step();
+          Wait wait = actual.events().get(moment).waits().get(waiter.connection());
+          return wait != null
+              && wait.blockers().size() == 1
+              && writesReferringTable(waiter.sql())
+              && hasPreparedRemoval(wait.blockers().iterator().next(), moment);
+        });
+  }
+
+  private boolean writesReferringTable(String sql) {
+    String tables =
+        tested.mentions("ALTER TABLE loose ADD CONSTRAINT fk") ? "child|loose" : "child";
+    return sql.matches("(INSERT INTO|UPDATE|DELETE FROM|MERGE INTO) (" + tables + ") .*");
+  }
+
+  private boolean hasPreparedRemoval(int connection, int moment) {
+    List<Event> block =
+        actual.events().subList(0, moment + 1).reversed().stream()
+            .filter(it -> it.step().connection() == connection)
+            .takeWhile(it -> !it.step().sql().equals("BEGIN"))
+            .toList();
+    return !block.isEmpty()
+        && block.getFirst().step().sql().equals(InterleavingPrepared.PREPARE)
+        && block.stream()
+            .anyMatch(it ->
+                it.step().sql().matches("(DELETE FROM parent|UPDATE parent SET id =) .*")
+                    && it.state().isEmpty()
+                    && !it.answer().matches("ok|\\[]"));
+  }
+
+  private boolean endsBefore(int place, int moment) {
+    return actual.events().indexOf(actual.end(actual.at(place))) < moment;
   }
 
   /// Whether only MassifDB has refused to change a row that a view with a condition hides.
