@@ -22,6 +22,7 @@ public sealed interface Request {
       case Get _,
           Scan _,
           Refresh _,
+          LockPredicate _,
           HeartbeatTransaction _,
           ReleaseLocks _,
           MetaGet _,
@@ -85,8 +86,6 @@ public sealed interface Request {
   /// @param rowKeys a program that derives keys from the output. The node may add the rows of those
   ///   keys to its answer, from any range that it leads
   /// @param followsRows newer versions of locked rows are answered with [Answer.Outdated]
-  /// @param locksGaps the scan also takes a speculative lock on the keys between its rows, unless
-  ///   its program leaves out a row. Inserts there then give way
   record Scan(
       KeySpans spans,
       boolean reverse,
@@ -97,8 +96,7 @@ public sealed interface Request {
       WaitPolicy waitPolicy,
       List<KeyValue> overlay,
       byte @Nullable [] rowKeys,
-      boolean followsRows,
-      boolean locksGaps)
+      boolean followsRows)
       implements Request {
     /// Table rows are added only to an answer with at most this many index entries.
     public static final int ROW_KEYS_MAX = 32;
@@ -116,18 +114,7 @@ public sealed interface Request {
         LockStrength lock,
         WaitPolicy waitPolicy,
         List<KeyValue> overlay) {
-      this(
-          spans,
-          reverse,
-          program,
-          rowLimit,
-          byteLimit,
-          lock,
-          waitPolicy,
-          overlay,
-          null,
-          false,
-          false);
+      this(spans, reverse, program, rowLimit, byteLimit, lock, waitPolicy, overlay, null, false);
     }
 
     public Scan(
@@ -187,6 +174,18 @@ public sealed interface Request {
     @Override
     public @Nullable ConfirmedLock confirms() {
       return ofLock ? new ConfirmedLock(from, false) : null;
+    }
+  }
+
+  /// Makes the writes that would invalidate a read wait until the transaction releases its locks
+  /// (ADR 0179). It is refused like a [Refresh] if such a write has come since `from`. Nothing may
+  /// rely on the lock or on that check.
+  ///
+  /// @param filter if present, a write waits only if it alters what the filter takes from its row
+  record LockPredicate(KeySpan span, Timestamp from, @Nullable ScanFilter filter)
+      implements Request {
+    public LockPredicate over(KeySpan part) {
+      return new LockPredicate(part, from, filter);
     }
   }
 

@@ -129,9 +129,9 @@ public interface Transaction {
   /// Lets other statements run in the middle of the running one, until the result is closed.
   EnclosingStatement enclose();
 
-  /// Lets the running statement's plain reads take speculative locks; null stops that. They may
-  /// then throw [StatementRetryException] while the speculation allows it.
-  void speculate(@Nullable Speculation speculation);
+  /// Runs a statement whose reads take the locks that the speculation asks for. It may throw
+  /// [StatementRetryException] while that is possible.
+  <T> T speculating(Speculation speculation, Supplier<T> statement);
 
   // ---- reads
 

@@ -82,6 +82,7 @@ final class RequestCodec {
                   .setSpan(PartsCodec.span(trim.span()))
                   .setAbove(trim.above())
                   .setUpTo(trim.upTo()));
+      case Request.LockPredicate lock -> builder.setLockPredicate(predicate(lock));
       case Request.PrepareLock lock ->
           builder.setPrepareLock(
               KvProto.PrepareLock.newBuilder()
@@ -217,6 +218,15 @@ final class RequestCodec {
         yield new Request.RemoveRecord(
             PartsCodec.key(remove.getAnchor()), PartsCodec.transaction(remove.getTransaction()));
       }
+      case LOCK_PREDICATE -> {
+        KvProto.LockPredicate lock = request.getLockPredicate();
+        yield new Request.LockPredicate(
+            PartsCodec.span(lock.getSpan()),
+            new Timestamp(lock.getFrom()),
+            lock.hasProgram()
+                ? new ScanFilter(lock.getProgram().toByteArray(), lock.getWholeRows())
+                : null);
+      }
       case PREPARE_LOCK -> {
         KvProto.PrepareLock lock = request.getPrepareLock();
         yield new Request.PrepareLock(
@@ -305,7 +315,6 @@ final class RequestCodec {
             .setReverse(scan.reverse())
             .setRowLimit(scan.rowLimit())
             .setFollowsRows(scan.followsRows())
-            .setLocksGaps(scan.locksGaps())
             .setByteLimit(scan.byteLimit())
             .setLock(lock(scan.lock()))
             .setSpeculative(scan.lock() == LockStrength.SPECULATIVE)
@@ -350,6 +359,17 @@ final class RequestCodec {
         : builder.setProgram(PartsCodec.bytes(filter.program())).setWholeRows(filter.wholeRows());
   }
 
+  private static KvProto.LockPredicate.Builder predicate(Request.LockPredicate lock) {
+    KvProto.LockPredicate.Builder builder =
+        KvProto.LockPredicate.newBuilder()
+            .setSpan(PartsCodec.span(lock.span()))
+            .setFrom(lock.from().value());
+    ScanFilter filter = lock.filter();
+    return filter == null
+        ? builder
+        : builder.setProgram(PartsCodec.bytes(filter.program())).setWholeRows(filter.wholeRows());
+  }
+
   private static Request.Scan scan(KvProto.Scan scan) {
     return new Request.Scan(
         spans(scan),
@@ -361,8 +381,7 @@ final class RequestCodec {
         wait(scan.getWaitPolicy()),
         PartsCodec.pairs(scan.getOverlayList()),
         scan.hasRowKeys() ? scan.getRowKeys().toByteArray() : null,
-        scan.getFollowsRows(),
-        scan.getLocksGaps());
+        scan.getFollowsRows());
   }
 
   private static KvProto.ResolveIntent resolve(Request.ResolveIntent resolve) {

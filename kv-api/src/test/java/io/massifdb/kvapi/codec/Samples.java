@@ -124,7 +124,7 @@ final class Samples {
         new RangeEpoch(random.nextLong(99), random.nextLong(99)));
   }
 
-  static final int REQUEST_CASES = 35;
+  static final int REQUEST_CASES = 36;
 
   Request request(int which) {
     LockStrength lock = oneOf(List.of(LockStrength.values()));
@@ -144,7 +144,6 @@ final class Samples {
             wait,
             list(this::pair),
             maybeBytes(),
-            random.nextBoolean(),
             random.nextBoolean());
       }
       case 2 ->
@@ -267,6 +266,11 @@ final class Samples {
                       LockStrength.NO_KEY_EXCLUSIVE,
                       LockStrength.EXCLUSIVE)),
               random.nextBoolean());
+      case 35 ->
+          new Request.LockPredicate(
+              span(),
+              timestamp(),
+              sequence % 3 == 0 ? new ScanFilter(new byte[] {1, 2}, sequence % 4 < 2) : null);
       case 34 ->
           new Request.ReopenTransaction(
               key(),

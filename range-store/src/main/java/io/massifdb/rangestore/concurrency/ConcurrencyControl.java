@@ -32,6 +32,7 @@ public final class ConcurrencyControl {
   private final ReentrantLock mutex = new ReentrantLock();
   private final LatchTable latches = new LatchTable();
   private final LockTable locks;
+  private final PredicateTable predicates = new PredicateTable();
   private final Map<LatchTable.Latches, CompletableFuture<Void>> latchWaits = new HashMap<>();
   private final Map<LockTable.Waiter, CompletableFuture<Void>> lockWaits = new LinkedHashMap<>();
   private final Clock clock;
@@ -42,6 +43,10 @@ public final class ConcurrencyControl {
   public ConcurrencyControl(Clock clock, LockBudget budget) {
     this.clock = clock;
     locks = new LockTable(budget);
+  }
+
+  public PredicateTable predicates() {
+    return predicates;
   }
 
   /// Held latches, which must be released exactly once.
@@ -261,16 +266,6 @@ public final class ConcurrencyControl {
     }
   }
 
-  /// Makes inserts into the span give way to the transaction. It waits for nothing.
-  public void lockGaps(TransactionHeader header, KeySpan span) {
-    mutex.lock();
-    try {
-      locks.lockGaps(header.id(), header.gateway(), span);
-    } finally {
-      mutex.unlock();
-    }
-  }
-
   /// Joins the queue of a key. A `scoped` lock is dropped by [#releaseScoped] when the request
   /// ends. See [LockTable#enqueue] for `onlyLooks`.
   public LockWait enqueue(
@@ -316,6 +311,7 @@ public final class ConcurrencyControl {
   /// Drops the locks of the transaction, and wakes those who wait for its intents.
   public void committed(TransactionId transaction) {
     complete(() -> wakeWaiters(locks.committed(transaction)));
+    predicates.release(transaction);
   }
 
   /// Returns the keys in the span whose intents were registered by [#intentFound].
@@ -335,6 +331,7 @@ public final class ConcurrencyControl {
 
   public void release(TransactionId transaction, KeySpan span) {
     complete(() -> wakeWaiters(locks.release(transaction, span, false)));
+    predicates.release(transaction);
   }
 
   /// Drops or downgrades the locks of a transaction that continues and may take others.
@@ -354,6 +351,7 @@ public final class ConcurrencyControl {
   /// Forgets all locks and wakes all waiters, when the lease is lost.
   public void clearLocks() {
     complete(() -> wakeWaiters(locks.clear()));
+    predicates.clear();
   }
 
   /// Starts a lease: discards the locks of earlier leases, and takes on those that the previous
@@ -485,6 +483,7 @@ public final class ConcurrencyControl {
 
   /// Adds each lock wait, with its blockers.
   public void addWaiting(List<KeyLock> into) {
+    predicates.addWaiting(into);
     mutex.lock();
     try {
       for (LockTable.Waiter waiter : lockWaits.keySet()) {

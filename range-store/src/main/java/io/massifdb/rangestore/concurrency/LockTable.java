@@ -44,8 +44,6 @@ import org.jspecify.annotations.Nullable;
 /// Only other speculative claims wait for it. A SPECULATIVE_SHARED claim waits only for SPECULATIVE
 /// and the exclusive strengths.
 ///
-/// [GapLocks] block a SPECULATIVE claim for a key that their holders have not locked by itself.
-///
 /// Shared locks that exceed the [LockBudget] become [SpanLocks].
 ///
 /// [PreparedLocks] are never lost, and correctness does depend on them. They also block a
@@ -69,7 +67,6 @@ final class LockTable {
   private final Map<TransactionId, Integer> sharedGrants = new HashMap<>();
 
   private final SpanLocks spans = new SpanLocks();
-  private final GapLocks gaps = new GapLocks();
   final PreparedLocks prepared = new PreparedLocks();
 
   /// Transactions that have released their locks. Their requests still in flight take no new ones.
@@ -301,39 +298,19 @@ final class LockTable {
   /// Whether others hold or want a speculative lock, and the transaction has none on the value.
   boolean isSpeculatedOn(TransactionId transaction, Key key) {
     Queue queue = queues.get(key);
-    if (queue == null) {
-      return !gaps.before(transaction, key).isEmpty();
-    }
-    if (queue.locksValue(transaction)) {
+    if (queue == null || queue.locksValue(transaction)) {
       return false;
     }
-    return !gapBlockers(queue, transaction, key).isEmpty()
-        || queue.locks.values().stream()
+    return queue.locks.values().stream()
             .filter(it -> !it.transaction().equals(transaction))
             .anyMatch(it ->
                 it.strength().isSpeculative() || queue.speculating.containsKey(it.transaction()))
         || queue.waiters.stream().anyMatch(it -> it.claim.strength().isSpeculative());
   }
 
-  void lockGaps(TransactionId transaction, NodeId gateway, KeySpan scanned) {
-    if (!ended.contains(transaction)) {
-      gaps.add(transaction, gateway, scanned);
-    }
-  }
-
-  /// At a row of the scan, the row's own lock decides who waits.
-  private List<Holder> gapBlockers(Queue queue, TransactionId writer, Key key) {
-    return gaps.before(writer, key).stream()
-        .filter(it -> !queue.locks.containsKey(it.transaction()))
-        .toList();
-  }
-
-  /// Revokes the transaction's lock on the key if it is speculative, or else those on gaps.
+  /// Revokes the transaction's lock on the key if it is speculative.
   List<Waiter> dropSpeculative(TransactionId transaction, Key key) {
     Queue queue = queues.get(key);
-    if (queue != null && !queue.locks.containsKey(transaction) && gaps.drop(transaction)) {
-      return grantAll();
-    }
     if (queue != null && queue.speculating.remove(transaction) != null) {
       return grant(queue, key);
     }
@@ -418,8 +395,7 @@ final class LockTable {
   }
 
   private List<Waiter> dropSpans(TransactionId transaction, KeySpan span) {
-    boolean hadGaps = gaps.drop(transaction);
-    return spans.drop(transaction, span) || hadGaps ? grantAll() : new ArrayList<>();
+    return spans.drop(transaction, span) ? grantAll() : new ArrayList<>();
   }
 
   private List<Waiter> dropKeys(TransactionId transaction, KeySpan span, boolean scoped) {
@@ -468,7 +444,6 @@ final class LockTable {
     keysOf.clear();
     sharedGrants.clear();
     spans.clear();
-    gaps.clear();
     behindIntents.clear();
     return woken;
   }
@@ -652,9 +627,6 @@ final class LockTable {
       } else if (beside != null && conflict(beside, claim.strength())) {
         blockers.add(new Holder(holder.transaction(), beside, holder.holding(), null));
       }
-    }
-    if (claim.strength() == LockStrength.SPECULATIVE) {
-      blockers.addAll(gapBlockers(queue, claim.transaction(), claim.key()));
     }
     boolean holds = own != null;
     for (Holder holder : overKey) {

@@ -84,6 +84,7 @@ public final class BatchCheck {
           Request.Scan _,
           Request.Refresh _,
           Request.PrepareLock _,
+          Request.LockPredicate _,
           Request.Put _,
           Request.ConditionalPut _,
           Request.Delete _,

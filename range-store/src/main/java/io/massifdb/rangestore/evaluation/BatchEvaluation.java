@@ -6,7 +6,6 @@ import io.massifdb.kvapi.ConfirmedLock;
 import io.massifdb.kvapi.Contention;
 import io.massifdb.kvapi.DepartedRow;
 import io.massifdb.kvapi.Key;
-import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
@@ -15,6 +14,7 @@ import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.rangestore.concurrency.LatchSpan;
+import io.massifdb.rangestore.concurrency.PredicateTable;
 import io.massifdb.rangestore.concurrency.PreparedLock;
 import io.massifdb.rangestore.intents.Intent;
 import io.massifdb.rangestore.lease.LeaseState;
@@ -48,8 +48,6 @@ public final class BatchEvaluation {
   final BiPredicate<Key, LockStrength> lockedByOthers;
   public final List<WantedLock> wantedLocks = new ArrayList<>();
 
-  public final List<WantedGaps> wantedGaps = new ArrayList<>();
-
   /// The prepared locks that the batch stores, and those that it removes.
   public final List<PreparedLock> preparedLocks = new ArrayList<>();
 
@@ -60,6 +58,14 @@ public final class BatchEvaluation {
 
   /// Returns up to so many prepared locks of a transaction.
   public BiFunction<TransactionId, Integer, List<PreparedLock>> preparedOf = (_, _) -> List.of();
+
+  final PredicateTable predicates;
+
+  /// False once the batch has waited for predicate locks as long as it may.
+  public boolean heedsPredicates = true;
+
+  /// The write that stopped the evaluation because of a predicate lock.
+  public PredicateTable.@Nullable Wait predicateWait;
 
   /// The changed row that caused the batch's refusal.
   public @Nullable Contention changed;
@@ -84,11 +90,12 @@ public final class BatchEvaluation {
       FreshTimestamp fresh,
       BiPredicate<Key, LockStrength> lockedByOthers,
       BiPredicate<Key, Timestamp> lockedSince,
+      PredicateTable predicates,
       LongRead longRead,
       Timestamp closed,
       List<LatchSpan> latches) {
     this.latches = latches;
-
+    this.predicates = predicates;
     this.lockedSince = lockedSince;
     this.longRead = longRead;
     this.closed = closed;
@@ -124,11 +131,6 @@ public final class BatchEvaluation {
       return new WantedLock(key, LockStrength.SHARED, waitPolicy, index, newerWriter, true);
     }
   }
-
-  /// A span whose gaps the request of this index locks together with its rows.
-  ///
-  /// @param changed whether the span has a version above the snapshot, such as a new row
-  public record WantedGaps(KeySpan span, int index, boolean changed) {}
 
   /// The foreign intents that block the evaluation.
   ///

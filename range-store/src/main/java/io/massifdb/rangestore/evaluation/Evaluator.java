@@ -30,14 +30,17 @@ public final class Evaluator {
   private final ReadEvaluation reads;
   private final WriteEvaluation writes = new WriteEvaluation();
   private final PointWriteEvaluation pointWrites;
+  private final PredicateCheck predicates;
   private final RecordEvaluation records = new RecordEvaluation();
 
   public Evaluator(ScanEvaluator programs, RowCache cache, Clock clock) {
     reads = new ReadEvaluation(programs, cache, clock);
     pointWrites = new PointWriteEvaluation(programs);
+    predicates = new PredicateCheck(programs);
   }
 
-  /// Returns the answers, or null if the batch hit a [BatchEvaluation#conflict].
+  /// Returns the answers, or null if the batch hit a [BatchEvaluation#conflict] or a predicate
+  /// lock.
   public @Nullable List<Answer> evaluate(BatchEvaluation evaluation) {
     List<Request> requests = evaluation.batch.requests();
     KeySpan hull = requests.getFirst().span();
@@ -98,7 +101,13 @@ public final class Evaluator {
     }
     if (evaluation.isDiscarded()) {
       notDone(planned, answers, endIndex);
-    } else if (end != null) {
+      return List.copyOf(Arrays.asList(answers));
+    }
+    evaluation.predicateWait = predicates.firstWait(evaluation, planned);
+    if (evaluation.predicateWait != null) {
+      return null;
+    }
+    if (end != null) {
       Answer answer =
           new CommitEvaluation(evaluation, end.anchor(), planned, answers).end(end.form());
       if (answer == null) {
@@ -180,6 +189,7 @@ public final class Evaluator {
       case Request.Get get -> reads.get(evaluation, get, index);
       case Request.Scan scan -> reads.scan(evaluation, scan, index);
       case Request.Refresh refresh -> reads.refresh(evaluation, refresh);
+      case Request.LockPredicate lock -> reads.lockPredicate(evaluation, lock);
       case Request.QueryIntent query -> reads.queryIntent(evaluation, query);
       case Request.MetaGet get -> reads.metaGet(evaluation, get);
       case Request.MetaScan scan -> reads.metaScan(evaluation, scan);

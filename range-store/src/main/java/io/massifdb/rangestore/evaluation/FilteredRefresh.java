@@ -6,15 +6,12 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.admission.Work;
-import io.massifdb.kvapi.port.ScanEvaluator;
 import io.massifdb.rangestore.intents.Intent;
 import io.massifdb.rangestore.intents.IntentCursor;
 import io.massifdb.rangestore.versions.Version;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Validates a page of a scan by what the scan took from it (R5). A change counts only if the scan
@@ -29,20 +26,16 @@ final class FilteredRefresh {
   private final Timestamp to;
   private final boolean isUnwritten;
   private final int judgedMax;
-
-  /// Most refreshes meet no change, and then the program is not even decoded.
-  private final Supplier<ScanEvaluator.Selection> decode;
-
-  private ScanEvaluator.@Nullable Selection selection;
+  private final RowJudge judge;
   private KeySpan span;
 
-  FilteredRefresh(RefreshPage page, Timestamp to, Supplier<ScanEvaluator.Selection> decode) {
+  FilteredRefresh(RefreshPage page, Timestamp to, RowJudge judge) {
     this.evaluation = page.evaluation();
     this.span = page.span();
     this.from = page.from();
     this.isUnwritten = page.isUnwritten();
     this.to = to;
-    this.decode = decode;
+    this.judge = judge;
     this.judgedMax = Math.clamp(evaluation.reader.intents().limits().pageIntents(), 1, JUDGED_MAX);
   }
 
@@ -128,21 +121,7 @@ final class FilteredRefresh {
     Work.checkpoint();
     byte[] old = oldValue(row);
     evaluation.page.spend(length(old) + length(value));
-    try {
-      return !Arrays.equals(taken(row, old), taken(row, value));
-    } catch (ScanEvaluator.ProgramFailure _) {
-      return true; // The statement would have failed.
-    }
-  }
-
-  private byte @Nullable [] taken(Key row, byte @Nullable [] value) {
-    if (value == null) {
-      return null;
-    }
-    if (selection == null) {
-      selection = decode.get();
-    }
-    return selection.of(row.bytes(), value);
+    return judge.matters(row, old, value);
   }
 
   private byte @Nullable [] oldValue(Key row) {

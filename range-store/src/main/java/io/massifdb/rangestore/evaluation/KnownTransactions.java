@@ -35,6 +35,9 @@ public final class KnownTransactions {
 
   private final Map<TransactionId, Integer> passed = new LinkedHashMap<>();
 
+  /// Other transactions' writes above this timestamp have met the batch's predicate locks.
+  @Nullable Timestamp predicatesLockedAt;
+
   public KnownTransactions(StoreIntents store) {
     this.store = store;
   }

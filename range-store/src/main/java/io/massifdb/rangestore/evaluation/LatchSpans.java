@@ -51,6 +51,7 @@ public final class LatchSpans {
       case Request.Get _,
           Request.Refresh _,
           Request.PrepareLock _,
+          Request.LockPredicate _,
           Request.QueryIntent _,
           Request.MetaGet _,
           Request.MetaScan _ ->

@@ -198,12 +198,6 @@ public final class ReadEvaluation {
       if (answer instanceof Answer.Output page) {
         loadAroundMiss(evaluation, prepared.missed(), page.visited());
       }
-      // A program that leaves out rows would probably leave out a new one too.
-      if (scan.locksGaps()
-          && !(answer instanceof Answer.Output page
-              && page.visited() > output.matchedKeys().size())) {
-        requestGapLocks(evaluation, scan, index, outcome.resume());
-      }
       return outdated
           ? new Answer.Outdated(
               List.copyOf(output.matchedKeys()),
@@ -277,23 +271,6 @@ public final class ReadEvaluation {
               key, scan.lock(), scan.waitPolicy(), index, follows ? null : newer, false));
     }
     return follows && (changed || !departures.isEmpty());
-  }
-
-  private static void requestGapLocks(
-      BatchEvaluation evaluation, Request.Scan scan, int index, @Nullable Key resume) {
-    KeySpan covered = covered(scan, resume);
-    Timestamp at = evaluation.readTimestamp();
-    for (KeySpan span : scan.spans().all()) {
-      KeySpan read = span.intersect(covered);
-      if (read != null && !read.isPoint()) {
-        // A plain read would be repeated for a new row, although its transaction may commit before
-        // it.
-        boolean changed =
-            !scan.lock().isSpeculative()
-                && evaluation.reader.hasForeignVersion(read, at, Timestamp.MAX, evaluation.own());
-        evaluation.wantedGaps.add(new BatchEvaluation.WantedGaps(read, index, changed));
-      }
-    }
   }
 
   /// Whether the scan may read the whole range, so that writers should not wait for it.
@@ -489,6 +466,49 @@ public final class ReadEvaluation {
       return Objects.requireNonNullElse(evaluation.refuseLostLock(refresh), new Answer.Done());
     }
     KeySpan span = refresh.span();
+    Answer answer = validatePage(evaluation, refresh);
+    Key end =
+        answer instanceof Answer.Partial(Key resume)
+            ? resume
+            : answer instanceof Answer.Done ? span.end() : span.start();
+    if (!end.equals(span.start())) {
+      evaluation.lease.cache().add(new KeySpan(span.start(), end), refresh.to(), evaluation.own());
+    }
+    return answer;
+  }
+
+  /// Takes the lock even if the read is outdated, so that the next try succeeds.
+  @Nullable Answer lockPredicate(BatchEvaluation evaluation, Request.LockPredicate lock) {
+    return validatePage(
+        evaluation,
+        new Request.Refresh(
+            lock.span(),
+            lock.from(),
+            predicatesLockedAt(evaluation),
+            /* ofLock= */ false,
+            /* patient= */ false,
+            lock.filter()));
+  }
+
+  /// Takes all predicate locks of the batch, and draws a timestamp under the same latches. That
+  /// lies above every write which has not met them. It is drawn only once, or a writer that is
+  /// pushed above it would be below the next one again.
+  private static Timestamp predicatesLockedAt(BatchEvaluation evaluation) {
+    Timestamp at = evaluation.attempt.predicatesLockedAt;
+    if (at == null) {
+      for (Request request : evaluation.batch.requests()) {
+        if (request instanceof Request.LockPredicate lock) {
+          evaluation.predicates.lock(evaluation.header(), lock.span(), lock.filter());
+        }
+      }
+      at = evaluation.fresh.get();
+      evaluation.attempt.predicatesLockedAt = at;
+    }
+    return at;
+  }
+
+  private @Nullable Answer validatePage(BatchEvaluation evaluation, Request.Refresh refresh) {
+    KeySpan span = refresh.span();
     RefreshPage page = RefreshPage.leading(evaluation, span, refresh.from());
     if (page == null) {
       return new Answer.Partial(span.start());
@@ -497,7 +517,7 @@ public final class ReadEvaluation {
     FilteredRefresh filtered =
         filter == null
             ? null
-            : new FilteredRefresh(page, refresh.to(), () -> programs.selection(filter));
+            : new FilteredRefresh(page, refresh.to(), new RowJudge(programs, filter));
     Answer refused = filtered == null ? page.validate(refresh.to()) : filtered.validate();
     BatchEvaluation.Conflict met = evaluation.conflict();
     if (met != null && refresh.patient()) {
@@ -508,7 +528,6 @@ public final class ReadEvaluation {
       return refused;
     }
     KeySpan valid = filtered == null ? page.span() : filtered.span();
-    evaluation.lease.cache().add(valid, refresh.to(), evaluation.own());
     return valid.equals(span) ? new Answer.Done() : new Answer.Partial(valid.end());
   }
 

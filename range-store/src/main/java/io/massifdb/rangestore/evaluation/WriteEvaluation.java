@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// them.
 public final class WriteEvaluation {
   /// The sequence of a lock intent, which is below those of all values.
-  private static final int NO_VALUE = 0;
+  static final int NO_VALUE = 0;
 
   /// Plans one write. Returns null if a foreign intent blocks it.
   @Nullable PlannedWrite plan(BatchEvaluation evaluation, Request request, int index) {
@@ -38,6 +38,7 @@ public final class WriteEvaluation {
           Request.Scan _,
           Request.Refresh _,
           Request.PrepareLock _,
+          Request.LockPredicate _,
           Request.EndTransaction _,
           Request.PushTransaction _,
           Request.QueryIntent _,

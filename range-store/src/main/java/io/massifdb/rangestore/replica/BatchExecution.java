@@ -25,6 +25,7 @@ import io.massifdb.rangestore.concurrency.ConcurrencyControl.Blocker;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
 import io.massifdb.rangestore.concurrency.ContentionNotes;
 import io.massifdb.rangestore.concurrency.LatchSpan;
+import io.massifdb.rangestore.concurrency.PredicateTable;
 import io.massifdb.rangestore.evaluation.BatchEvaluation;
 import io.massifdb.rangestore.evaluation.FreshTimestamp;
 import io.massifdb.rangestore.evaluation.KnownTransactions;
@@ -51,11 +52,10 @@ import org.jspecify.annotations.Nullable;
 final class BatchExecution {
   private static final Backoff RETRY = Backoff.constant("batch-evaluation", Duration.ofMillis(2));
 
-  private static final Answer NEWER_VERSION =
-      new Answer.Refused(
-          Answer.Reason.NEWER_VERSION, "a locked row has a newer version: read again");
+  private static final Answer SPECULATED_ON =
+      new Answer.Refused(Answer.Reason.DEADLINE, "a row is locked speculatively");
 
-  /// Only a queue that keeps moving takes so long.
+  /// Only a queue that keeps moving, or a holder that keeps advancing, takes so long.
   private static final Duration GIVE_WAY_MAX = Duration.ofMillis(1500);
 
   /// A prepare gives up a lock once it has met so many obstacles, and waited for so long in all.
@@ -78,6 +78,9 @@ final class BatchExecution {
 
   /// The batch has waited once for speculative locks, and ignores them from now on.
   private boolean gaveWay;
+
+  /// Null until the batch meets a speculative lock or a predicate lock.
+  private @Nullable Deadline givesWayUntil;
 
   private boolean confirmsLocks;
 
@@ -145,6 +148,8 @@ final class BatchExecution {
     /// under speculative locks.
     record GivesWay(Key key, boolean scoped) implements Round {}
 
+    record MeetsPredicate(PredicateTable.Wait write) implements Round {}
+
     /// Evaluate again, after a pause when nothing else has changed.
     record Again(boolean pauses) implements Round {}
   }
@@ -175,8 +180,12 @@ final class BatchExecution {
           }
           case Round.GivesWay way -> {
             if (!giveWay(way)) {
-              return all(
-                  new Answer.Refused(Answer.Reason.DEADLINE, "a row is locked speculatively"));
+              return all(SPECULATED_ON);
+            }
+          }
+          case Round.MeetsPredicate(PredicateTable.Wait write) -> {
+            if (!giveWay(write)) {
+              return all(SPECULATED_ON);
             }
           }
           case Round.Again again -> {
@@ -219,15 +228,39 @@ final class BatchExecution {
     scopedLocks.clear();
   }
 
-  /// Queues once like a speculative lock, and leaves time for a regular wait. Returns false if a
-  /// tentative batch has run out of time, which is no reason to fail the lock's holder.
+  /// Returns the end of all waits that are only a courtesy. It leaves time for a regular wait.
+  private Deadline givesWayUntil() {
+    if (givesWayUntil == null) {
+      Duration limit = deadline.remainingUpTo(GIVE_WAY_MAX.multipliedBy(2)).dividedBy(2);
+      givesWayUntil = Deadline.in(deadline.clock(), limit);
+    }
+    return givesWayUntil;
+  }
+
+  /// Queues once like a speculative lock. Returns false if a tentative batch has run out of time,
+  /// which is no reason to fail the lock's holder.
   private boolean giveWay(Round.GivesWay way) throws InterruptedException {
     gaveWay = true;
-    Duration limit = deadline.remainingUpTo(GIVE_WAY_MAX.multipliedBy(2)).dividedBy(2);
-    Deadline until = Deadline.in(deadline.clock(), limit);
+    Deadline until = givesWayUntil();
     Obstacle lock =
         Obstacle.lock(way.key(), LockStrength.SPECULATIVE, way.scoped(), WaitPolicy.WAIT);
     return await(lock, until) == null || !asSent().tentative() || !until.hasPassed();
+  }
+
+  /// Like the other form, for a predicate lock.
+  private boolean giveWay(PredicateTable.Wait write) throws InterruptedException {
+    Deadline until = givesWayUntil();
+    releaseScopedLocks();
+    long since = nanos();
+    try (Span _ = Span.child("lock wait")) {
+      new PredicateWait(replica, header(), isPartialWrite(), until).await(write);
+    } finally {
+      long waited = nanos() - since;
+      lockNanos += waited;
+      TransactionId holder = write.holder().transaction();
+      note(new Contention(Contention.Kind.WAITED, write.key(), holder, true, false, waited));
+    }
+    return !asSent().tentative() || !until.hasPassed();
   }
 
   private BatchRequest asSent() {
@@ -397,6 +430,7 @@ final class BatchExecution {
     List<Answer> evaluated;
     try {
       evaluation.preparedOf = replica.concurrency()::preparedOf;
+      evaluation.heedsPredicates = givesWayUntil == null || !givesWayUntil.hasPassed();
       if (packed != null) {
         evaluation.beginRuns();
       }
@@ -540,6 +574,7 @@ final class BatchExecution {
         (key, strength) -> header != null && isSurelyLocked(key, strength),
         (key, since) ->
             !mayHaveLostLocks && replica.concurrency().isHeldSince(header().id(), key, since),
+        replica.concurrency().predicates(),
         new BatchEvaluation.LongRead() {
           @Override
           public Engine.Snapshot snapshot() {
@@ -562,6 +597,9 @@ final class BatchExecution {
   }
 
   private Round blocked(BatchEvaluation evaluation) {
+    if (evaluation.predicateWait != null) {
+      return new Round.MeetsPredicate(evaluation.predicateWait);
+    }
     BatchEvaluation.Conflict conflict = evaluation.conflict();
     if (conflict == null) {
       throw new AssertionError("evaluation without answers and without a conflict");
@@ -609,13 +647,10 @@ final class BatchExecution {
       }
       if (wanted.newerWriter() != null) {
         note(Contention.changed(wanted.key(), wanted.newerWriter()));
-        answers.set(wanted.index(), NEWER_VERSION);
-      }
-    }
-    for (BatchEvaluation.WantedGaps wanted : evaluation.wantedGaps) {
-      replica.concurrency().lockGaps(header(), wanted.span());
-      if (wanted.changed()) {
-        answers.set(wanted.index(), NEWER_VERSION);
+        answers.set(
+            wanted.index(),
+            new Answer.Refused(
+                Answer.Reason.NEWER_VERSION, "a locked row has a newer version: read again"));
       }
     }
     return null;
@@ -711,6 +746,7 @@ final class BatchExecution {
           Request.Scan _,
           Request.Refresh _,
           Request.PrepareLock _,
+          Request.LockPredicate _,
           Request.Put _,
           Request.ConditionalPut _,
           Request.Delete _,

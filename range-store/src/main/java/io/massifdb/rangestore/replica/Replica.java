@@ -335,6 +335,7 @@ public final class Replica {
             Request.Scan _,
             Request.Refresh _,
             Request.PrepareLock _,
+            Request.LockPredicate _,
             Request.Write _,
             Request.WriteRun _,
             Request.PointWrite _,

@@ -169,13 +169,7 @@ public final class PortalRunner {
     if (speculation == null) {
       return portal.fetch(cursor, maxRows, encoder);
     }
-    Transaction open = kv.open();
-    open.speculate(speculation);
-    try {
-      return portal.fetch(cursor, maxRows, encoder);
-    } finally {
-      open.speculate(null);
-    }
+    return kv.open().speculating(speculation, () -> portal.fetch(cursor, maxRows, encoder));
   }
 
   /// At READ COMMITTED, and in a first statement, a conflict causes a retry on a new snapshot.

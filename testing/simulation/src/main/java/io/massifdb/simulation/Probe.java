@@ -23,6 +23,7 @@ public enum Probe {
   ONE_PHASE_COMMIT("a transaction committed in one phase from another node"),
   RANGE_SNAPSHOT("a gateway far from the oracle let a range draw its snapshot"),
   HEARTBEAT("a coordinator sent a heartbeat"),
+  PREDICATE_LOCK("a transaction that had claimed work locked its reads"),
   PREPARED_LOCK("a transaction stored a lock in order to be prepared"),
   REOPENING("a staged commit that was waiting became pending again"),
   DECISION("a prepared transaction was committed or rolled back"),

@@ -110,6 +110,8 @@ final class Probes {
       count(Probe.QUERY_INTENT, 1);
     } else if (request instanceof Request.ReopenTransaction reopen) {
       count(Probe.REOPENING, reopen.lacksWrite() ? 1 : 0);
+    } else if (request instanceof Request.LockPredicate) {
+      count(Probe.PREDICATE_LOCK, 1);
     } else if (request instanceof Request.PrepareLock) {
       count(Probe.PREPARED_LOCK, 1);
     } else if (request instanceof Request.DecidePrepared decide) {

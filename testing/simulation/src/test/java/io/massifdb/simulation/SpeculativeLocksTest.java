@@ -168,58 +168,6 @@ class SpeculativeLocksTest {
     });
   }
 
-  @Test
-  void anInsertGivesWayToALockingScanThatWouldHaveReturnedItsRow() {
-    world.play(() -> {
-      try (SimulatedClient scanner = connect(0);
-          SimulatedClient writer = connect(1)) {
-        String table = table(writer);
-        String insert = "INSERT INTO " + table + " (id, v) VALUES (%d, 0)";
-        String tail = "SELECT v FROM " + table + " WHERE id > 90 %s FOR UPDATE NOWAIT";
-        run(scanner, "BEGIN", "SELECT tag FROM " + table + " WHERE id = 5");
-        run(writer, insert.formatted(200));
-        assertThat(scanner.query(tail.formatted("")).rows()).as("with the new row").hasSize(10);
-        assertThat(time(writer, insert.formatted(-1))).isLessThan(AT_ONCE);
-        world.spawn("writer", () -> run(writer, insert.formatted(100), "TABLE " + table));
-        keepBusy(scanner, SOON);
-        run(scanner, "UPDATE " + table + " SET v = 1 WHERE id = 1", "COMMIT");
-        world.sleep(AT_ONCE);
-
-        run(scanner, "BEGIN", tail.formatted(""));
-        assertThat(time(writer, insert.formatted(101)))
-            .as("an idle holder")
-            .isBetween(AT_ONCE, SOON);
-        assertThat(time(writer, insert.formatted(102))).isLessThan(AT_ONCE);
-        int id = 103;
-        for (String begin :
-            List.of(
-                "BEGIN; " + tail.formatted("AND name = 'n91'"),
-                "BEGIN; " + tail.formatted("AND id BETWEEN 104 AND 199") + "; COMMIT; BEGIN",
-                "BEGIN; " + tail.formatted("").replace("NOWAIT", "SKIP LOCKED"),
-                "BEGIN ISOLATION LEVEL REPEATABLE READ; " + tail.formatted(""),
-                "BEGIN; SET LOCAL speculative_locks = off; " + tail.formatted(""))) {
-          run(scanner, "ROLLBACK", begin);
-          assertThat(time(writer, insert.formatted(id++))).as(begin).isLessThan(AT_ONCE);
-        }
-      }
-    });
-  }
-
-  @Test
-  void aLockingScanKeepsItsSnapshotIfAnEarlierReadHasMissedTheNewRow() {
-    world.play(() -> {
-      try (SimulatedClient scanner = connect(0);
-          SimulatedClient writer = connect(1)) {
-        String table = table(writer);
-        String tail = "SELECT v FROM " + table + " WHERE id > 90";
-        run(scanner, "BEGIN", "SELECT count(*) FROM " + table);
-        run(writer, "INSERT INTO " + table + " (id, v) VALUES (200, 0)");
-        assertThat(scanner.query(tail + " FOR UPDATE").rows()).hasSize(9);
-        run(scanner, "COMMIT");
-      }
-    });
-  }
-
   private void makeFragile(String table, SimulatedClient failing, SimulatedClient writer) {
     String write = "UPDATE " + table + " SET v = v + 1 WHERE id = 1";
     run(failing, "BEGIN", "SELECT v FROM " + table + " WHERE id = 1");

@@ -79,6 +79,7 @@ final class BufferedTransaction implements Transaction {
   private final Committer committer;
   private final Supplier<Preparer> preparer;
 
+  private @Nullable PredicateLocks predicates;
   private @Nullable HeldWrites heldWrites;
   private boolean hasSetSavepoint;
   private boolean ended;
@@ -343,8 +344,29 @@ final class BufferedTransaction implements Transaction {
   }
 
   @Override
-  public void speculate(@Nullable Speculation speculation) {
+  public <T> T speculating(Speculation speculation, Supplier<T> statement) {
     speculative.allow(speculation);
+    try {
+      return speculation.locksPredicates() ? predicates().around(statement) : statement.get();
+    } finally {
+      speculative.allow(null);
+    }
+  }
+
+  private PredicateLocks predicates() {
+    if (predicates == null) {
+      predicates =
+          new PredicateLocks(
+              context,
+              statements,
+              timestamps,
+              writes,
+              reads,
+              locks,
+              speculative,
+              read -> copies.vouchFor(read, read.validAt()));
+    }
+    return predicates;
   }
 
   @Override

@@ -303,7 +303,7 @@ final class PointReads {
     List<KeySpan> spans = open.stream().map(i -> KeySpan.of(keys.get(i))).toList();
     SpeculativeLocks.Read read = speculative.begin(view, spans);
     while (read != null && read.locks()) {
-      read.mayHold(spans);
+      speculative.mayHold(spans);
       List<Answer> answers = askSpeculatively(view, spans, read);
       Answer refusal =
           answers.stream().filter(it -> !(it instanceof Answer.Value)).findFirst().orElse(null);

@@ -4,17 +4,22 @@ import io.massifdb.kvapi.seam.Clock;
 import java.time.Duration;
 
 /// Tells whether a transaction goes from one statement to the next, rather than waiting for its
-/// client or for a lock. Those who queue for a speculative lock give such a holder more time.
-/// Thread-safe.
+/// client or for a lock. Those who wait for a speculative lock or a predicate lock give such a
+/// holder more time. Thread-safe.
 final class Progress {
-  private static final long PAUSE_NANOS_MAX = Duration.ofMillis(250).toNanos();
+  private static final Limits USUAL = new Limits(Duration.ofMillis(250), Duration.ofSeconds(2));
 
-  /// Without this limit a long batch would hold up the writers of every row that it has read.
-  private static final long TURN_NANOS_MAX = Duration.ofSeconds(2).toNanos();
+  /// The longer pause also decides a cycle with a usual transaction for the holder of predicates.
+  private static final Limits WITH_PREDICATES =
+      new Limits(Duration.ofSeconds(1), Duration.ofSeconds(10));
 
   private final Clock clock;
+  private volatile Limits limits = USUAL;
   private volatile long turnBeganAt;
   private volatile long steppedAt;
+
+  /// @param turn without it, a long batch would hold up the writers of every row that it has read
+  private record Limits(Duration pause, Duration turn) {}
 
   Progress(Clock clock) {
     this.clock = clock;
@@ -27,13 +32,23 @@ final class Progress {
     turnBeganAt = steppedAt;
   }
 
+  void holdsPredicates() {
+    if (!limits.equals(WITH_PREDICATES)) {
+      limits = WITH_PREDICATES;
+      turnBegins();
+    }
+  }
+
   /// Records that a statement or the commit begins.
   void step() {
     steppedAt = clock.monotonicNanos();
   }
 
   boolean isAdvancing() {
-    long now = clock.monotonicNanos();
-    return now - steppedAt < PAUSE_NANOS_MAX && now - turnBeganAt < TURN_NANOS_MAX;
+    return clock.monotonicNanos() - steppedAt < limits.pause().toNanos() && isInTurn();
+  }
+
+  boolean isInTurn() {
+    return clock.monotonicNanos() - turnBeganAt < limits.turn().toNanos();
   }
 }

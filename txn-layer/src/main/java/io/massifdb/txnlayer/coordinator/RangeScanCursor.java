@@ -41,8 +41,6 @@ final class RangeScanCursor implements ScanCursor {
   /// How many buffered writes the first request carries if the scan wants few rows, as for `max`.
   private static final int SHORT_OVERLAY_MAX = 64;
 
-  private static final int GAP_MOVES_MAX = 3;
-
   private static final int FITTING_ROWS_FIRST = 16;
 
   /// Bounds a page that may be retested, since one changed or locked row makes the scan reread all
@@ -75,12 +73,6 @@ final class RangeScanCursor implements ScanCursor {
 
   /// A row limit for pages that may be retested or were too large for a message; 0 means none.
   private long fittingRows;
-
-  /// Whether the last request locked gaps, and whether no further one should.
-  private boolean locksGaps;
-
-  private boolean avoidsGaps;
-  private int gapMoves;
 
   private boolean closed;
 
@@ -173,10 +165,7 @@ final class RangeScanCursor implements ScanCursor {
 
   /// Handles a page whose rows are locked and of which one has a version above the snapshot.
   private void metNewerVersion() {
-    if (locksGaps) {
-      // A new row alone is no reason to fail, since the transaction may still commit before it.
-      avoidsGaps = ++gapMoves > GAP_MOVES_MAX || !mover.tryMove();
-    } else if (!mayRetest() || statements.view().mayRestart().getAsBoolean()) {
+    if (!mayRetest() || statements.view().mayRestart().getAsBoolean()) {
       mover.move();
     } else {
       atPresent = true;
@@ -368,7 +357,7 @@ final class RangeScanCursor implements ScanCursor {
       SpeculativeLocks.Read read, TransactionHeader header, KeySpans part, List<KeyValue> overlay) {
     long rows = pageRows == 0 ? read.rowsMax() : Math.min(pageRows, read.rowsMax());
     Request scan = request(part, rows, overlay, read.strength(), read.waitPolicy());
-    read.mayHold(part.all());
+    speculative.mayHold(part.all());
     SendOutcome outcome =
         draws.sendToOneRange(
             header,
@@ -403,12 +392,6 @@ final class RangeScanCursor implements ScanCursor {
       List<KeyValue> overlay,
       LockStrength lock,
       WaitPolicy waitPolicy) {
-    if (lock != LockStrength.NONE) {
-      locksGaps =
-          !avoidsGaps
-              && waitPolicy != WaitPolicy.SKIP_LOCKED
-              && speculative.locksGaps(lock, part.all());
-    }
     return new Request.Scan(
         part,
         spec.reverse(),
@@ -421,8 +404,7 @@ final class RangeScanCursor implements ScanCursor {
         lock.isSpeculative() ? null : rowKeys,
         // A SKIP LOCKED worker that retested every row that others took from a queue might never
         // catch up.
-        lock != LockStrength.NONE && waitPolicy != WaitPolicy.SKIP_LOCKED && mayRetest(),
-        lock != LockStrength.NONE && locksGaps);
+        lock != LockStrength.NONE && waitPolicy != WaitPolicy.SKIP_LOCKED && mayRetest());
   }
 
   private TransactionException lost(String message) {

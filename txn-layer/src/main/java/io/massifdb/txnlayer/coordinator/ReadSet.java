@@ -263,6 +263,11 @@ final class ReadSet {
         && spans.size() + ofStatement.size() + filtered.size() <= spansMax;
   }
 
+  /// Returns how many spans and rows were read, apart from guards and parents.
+  int size() {
+    return spans.size() + ofStatement.size() + filtered.size() + partialReads.all().size();
+  }
+
   /// Whether some span has a filter.
   boolean hasFilters() {
     return filtered.size() > 0;

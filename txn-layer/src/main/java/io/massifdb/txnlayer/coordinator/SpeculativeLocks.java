@@ -93,21 +93,6 @@ final class SpeculativeLocks {
     return running != null;
   }
 
-  /// Whether a scan with this lock should keep new rows out of its span too, since they would fail
-  /// the commit. The usual read before an update has too few rows to be worth it. The spans are
-  /// then released at the end, even if they have no row.
-  boolean locksGaps(LockStrength lock, List<KeySpan> spans) {
-    boolean locks =
-        running != null
-            && context.isolation == IsolationLevel.SERIALIZABLE
-            && (lock == LockStrength.SPECULATIVE_SHARED || lock.compareTo(LockStrength.SHARED) >= 0)
-            && held.size() + spans.size() <= HELD_MAX;
-    if (locks) {
-      held.addAll(spans);
-    }
-    return locks;
-  }
-
   boolean wouldLock(List<Key> keys) {
     Running now = running;
     Speculation.Target target =
@@ -176,15 +161,23 @@ final class SpeculativeLocks {
   /// matter, since the row's read is validated.
   void hold(Key key) {
     Request get = new Request.Get(key, LockStrength.SPECULATIVE, WaitPolicy.WAIT);
-    if (held.add(get.span())) {
-      context.watcher().speculates(get.span());
-    }
+    mayHold(List.of(get.span()));
     var _ =
         context
             .gateway
             .sender()
             .sendAcross(writes.header(), List.of(get), HOLD_WAIT, context.cancellation);
     context.failIfCancelled();
+  }
+
+  /// Has the spans released at the end. Must be called before a request for their locks is sent,
+  /// since its answer may be lost.
+  void mayHold(List<KeySpan> asked) {
+    for (KeySpan span : asked) {
+      if (held.add(span)) {
+        context.watcher().speculates(span);
+      }
+    }
   }
 
   /// Updates the profiles, and releases the speculative locks that the transaction's real locks do
@@ -290,15 +283,6 @@ final class SpeculativeLocks {
       return descends
           ? statement.waits().remainingUpTo(DESCENDING_WAIT)
           : statement.waits().remaining();
-    }
-
-    /// Must be called before the request is sent, since its answer may be lost.
-    void mayHold(List<KeySpan> asked) {
-      for (KeySpan span : asked) {
-        if (held.add(span)) {
-          context.watcher().speculates(span);
-        }
-      }
     }
 
     void found(long more) {

@@ -25,6 +25,7 @@ final class Pieces {
     return switch (request) {
       case Request.Refresh refresh -> refresh.over(part);
       case Request.PrepareLock lock -> lock.over(part);
+      case Request.LockPredicate lock -> lock.over(part);
       case Request.ResolveIntent resolve ->
           new Request.ResolveIntent(part, resolve.transaction(), resolve.committedAt());
       case Request.TrimIntents trim -> new Request.TrimIntents(part, trim.above(), trim.upTo());
@@ -98,6 +99,7 @@ final class Pieces {
           Request.Scan _,
           Request.Refresh _,
           Request.PrepareLock _,
+          Request.LockPredicate _,
           Request.Put _,
           Request.ConditionalPut _,
           Request.Delete _,
@@ -134,6 +136,7 @@ final class Pieces {
       case Request.Get _,
           Request.Refresh _,
           Request.PrepareLock _,
+          Request.LockPredicate _,
           Request.Delete _,
           Request.Lock _,
           Request.PushTransaction _,

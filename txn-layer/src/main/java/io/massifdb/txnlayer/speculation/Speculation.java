@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param waitMax how long the statement may wait for them in total
 /// @param mayRestart whether the statement can still be retried without the client noticing
-public record Speculation(List<Target> targets, Duration waitMax, BooleanSupplier mayRestart) {
+/// @param locksPredicates whether the statement ends by locking all that its transaction has read
+public record Speculation(
+    List<Target> targets, Duration waitMax, BooleanSupplier mayRestart, boolean locksPredicates) {
   /// The statement's reads of one index.
   ///
   /// @param gate a key that no row has, the same on all nodes. Transactions that lock the table's

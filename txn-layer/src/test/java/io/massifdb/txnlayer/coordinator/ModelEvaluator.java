@@ -156,6 +156,7 @@ final class ModelEvaluator {
       case Request.Get get -> get(header(header), get);
       case Request.PrepareLock _, Request.DecidePrepared _, Request.ReopenTransaction _ ->
           throw new AssertionError("the model has no prepared transactions");
+      case Request.LockPredicate _ -> new Answer.Done();
       case Request.Scan scan -> scan(header(header), scan);
       case Request.Refresh refresh -> refresh(header(header).id(), refresh);
       case Request.PushTransaction push -> push(push);

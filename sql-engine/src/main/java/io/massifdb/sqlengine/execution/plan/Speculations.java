@@ -30,18 +30,25 @@ public final class Speculations {
   /// The form of the transaction's latest plain read; 0 before the first.
   private long latestForm;
 
+  /// Whether the transaction has claimed work, and so takes predicate locks (ADR 0179).
+  private boolean hasClaimed;
+
   public Speculations(SessionContext session, PlanCache plans, Clock clock, BlockStatus status) {
     this.session = session;
     this.plans = plans;
     this.clock = clock;
     this.status = status;
-    status.onEnd(_ -> latestForm = 0);
+    status.onEnd(_ -> {
+      latestForm = 0;
+      hasClaimed = false;
+    });
   }
 
   /// Returns null if no write can follow the statement's reads, or none would fail.
   public @Nullable Speculation of(PlannedStatement plan, BooleanSupplier mayRestart) {
     latest = plan.plainReads().indexes();
-    if ((latest.isEmpty() && !plan.plainReads().locksOthers())
+    hasClaimed |= plan.plainReads().claims();
+    if ((latest.isEmpty() && !hasClaimed)
         || !status.mayConflictLater()
         || !session.settings().get("speculative_locks").equals("on")) {
       return null;
@@ -51,8 +58,10 @@ public final class Speculations {
         plans
             .readProfiles()
             .of(plan.plainReads(), latestForm, session.user().current(), clock.monotonicNanos());
-    latestForm = plan.plainReads().form();
-    return new Speculation(targets, Duration.ofMillis(waitMillis), mayRestart);
+    if (!latest.isEmpty()) {
+      latestForm = plan.plainReads().form();
+    }
+    return new Speculation(targets, Duration.ofMillis(waitMillis), mayRestart, hasClaimed);
   }
 
   /// Records that a client gets a conflict because the result of the latest statement has changed.

@@ -3,6 +3,7 @@ package io.massifdb.sqlengine.state.plancache;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.expression.program.ScanProgram.Source;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan;
 import java.util.ArrayList;
@@ -17,16 +18,15 @@ import java.util.Set;
 /// @param form a hash of the plan without its expressions, equal for statements that differ only in
 ///   constants, parameters or comments
 /// @param locksOthers whether the query locks rows of other tables
-public record PlainReads(long form, List<Index> indexes, boolean locksOthers) {
-  static final PlainReads NONE = new PlainReads(0, List.of(), false);
-
+/// @param claims whether the statement locks rows with SKIP LOCKED or NOWAIT
+public record PlainReads(long form, List<Index> indexes, boolean locksOthers, boolean claims) {
   public record Index(long tableId, int indexId, KeySpan span) {}
 
-  /// Returns none for a plan that writes.
-  static PlainReads of(PhysicalPlan plan) {
+  /// Returns no indexes for a plan that writes.
+  static PlainReads of(PhysicalPlan plan, boolean callsWritingFunction) {
     Walk walk = new Walk();
-    if (!walk.visit(plan)) {
-      return NONE;
+    if (callsWritingFunction || !walk.visit(plan)) {
+      return new PlainReads(0, List.of(), false, claims(plan));
     }
     // The search for the rows to lock must keep its own rules of waiting, such as NOWAIT.
     walk.read.removeIf(it -> walk.lockedTables.contains(it.tableId()));
@@ -38,7 +38,25 @@ public record PlainReads(long form, List<Index> indexes, boolean locksOthers) {
         indexes.put(index.span(), new Index(index.tableId(), index.indexId(), index.span()));
       }
     }
-    return new PlainReads(walk.form, List.copyOf(indexes.values()), !walk.lockedTables.isEmpty());
+    return new PlainReads(
+        walk.form, List.copyOf(indexes.values()), !walk.lockedTables.isEmpty(), claims(plan));
+  }
+
+  private static boolean claims(PhysicalPlan plan) {
+    boolean claims =
+        switch (plan) {
+          case PhysicalPlan.IndexScan scan -> claims(scan.locking());
+          case PhysicalPlan.PointGet get -> claims(get.locking());
+          case PhysicalPlan.KeyLookup lookup -> claims(lookup.locking());
+          case PhysicalPlan.LockRows rows ->
+              rows.locked().stream().anyMatch(it -> claims(it.locking()));
+          default -> false;
+        };
+    return claims || plan.children().stream().anyMatch(PlainReads::claims);
+  }
+
+  private static boolean claims(Locking locking) {
+    return locking.waitPolicy() != WaitPolicy.WAIT;
   }
 
   private static final class Walk {

@@ -193,7 +193,7 @@ public final class StatementPlanner {
         tables,
         PlanLocks.of(plan, bound.accesses(), tables, catalog),
         bound.accesses(),
-        bound.callsWritingFunction() ? PlainReads.NONE : PlainReads.of(plan),
+        PlainReads.of(plan, bound.callsWritingFunction()),
         order,
         new PlanParts(),
         isKeyed ? UsedStatistics.NONE : used.under(catalog),

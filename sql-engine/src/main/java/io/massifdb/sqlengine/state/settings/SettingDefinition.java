@@ -365,7 +365,7 @@ public record SettingDefinition(
         "on",
         false,
         null,
-        "Plain reads in a transaction lock rows that are likely to be changed next");
+        "Plain reads in a transaction take locks that make conflicts less likely");
     define(
         "repeat_transactions",
         Kind.BOOLEAN,

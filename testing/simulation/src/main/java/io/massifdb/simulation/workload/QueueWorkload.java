@@ -8,10 +8,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /// Jobs are added, and taken by workers who skip what others hold. None is taken twice, none is
-/// lost.
+/// lost. At SERIALIZABLE some workers also start their job if few others run, and never too many.
 final class QueueWorkload implements Workload {
   /// By the primary key, by an index, by sorting.
   private static final List<String> ORDERS = List.of("id", "due", "due + id");
+
+  private static final int RUNNING_MAX = 2;
 
   private final Isolation isolation;
   private final Set<Long> added = new TreeSet<>();
@@ -28,7 +30,8 @@ final class QueueWorkload implements Workload {
     return List.of(
         "CREATE TABLE IF NOT EXISTS jobs (id BIGINT PRIMARY KEY, due INT NOT NULL, done BOOL NOT"
             + " NULL)",
-        "CREATE INDEX IF NOT EXISTS jobs_due ON jobs (done, due)");
+        "CREATE INDEX IF NOT EXISTS jobs_due ON jobs (done, due)",
+        "CREATE TABLE IF NOT EXISTS runs (job BIGINT PRIMARY KEY, running BOOL NOT NULL)");
   }
 
   @Override
@@ -38,6 +41,11 @@ final class QueueWorkload implements Workload {
 
   @Override
   public void act(Actor actor) {
+    boolean schedules = isolation == Isolation.SERIALIZABLE && actor.random().chance(0.4);
+    if (schedules && actor.random().chance(0.3)) {
+      var _ = actor.alone(_ -> {}, "UPDATE runs SET running = false WHERE running");
+      return;
+    }
     if (actor.random().chance(0.6)) {
       long job = ++lastJob;
       var _ =
@@ -53,6 +61,9 @@ final class QueueWorkload implements Workload {
         isolation.begin(),
         () -> {
           mine.addAll(take(actor));
+          if (schedules && !mine.isEmpty()) {
+            startIfFewRun(actor, mine.getFirst());
+          }
           return true;
         })) {
       case COMMITTED -> mine.forEach(this::took);
@@ -73,6 +84,17 @@ final class QueueWorkload implements Workload {
     jobs.forEach(
         job -> actor.expectTag("UPDATE 1", "UPDATE jobs SET done = true WHERE id = $1", job));
     return jobs;
+  }
+
+  private static void startIfFewRun(Actor actor, long job) {
+    List<Long> running = actor.column("SELECT job FROM runs WHERE running");
+    if (running.size() > RUNNING_MAX) {
+      throw new InvariantViolation("too many jobs run at once: " + running);
+    }
+    if (running.size() < RUNNING_MAX) {
+      // If another worker has taken the job too, that shows at the commit.
+      var _ = actor.query("INSERT INTO runs VALUES ($1, true) ON CONFLICT DO NOTHING", job);
+    }
   }
 
   private void took(long job) {

@@ -67,7 +67,7 @@ class SlowStatementsTest {
     try (Connection holder = CLUSTER.connect(0);
         Connection waiter = CLUSTER.connect(0)) {
       run(holder, "CREATE TABLE t (k int PRIMARY KEY)", "INSERT INTO t VALUES (1)");
-      run(holder, "BEGIN", "SELECT * FROM t WHERE k = 1 FOR UPDATE");
+      run(holder, "BEGIN", "SELECT * FROM t FOR UPDATE");
       run(waiter, "SET " + SETTING + " = 0", "SET lock_timeout = 200");
       assertFails(waiter, "DELETE FROM t WHERE k = 1", "55P03");
       assertThat(log.getLast()).containsPattern("lock_ms=[1-9].* sqlstate=55P03 ");
