@@ -6,6 +6,7 @@ import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.spill.Workspace;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.Casts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.RecordValue;
@@ -58,7 +59,7 @@ public final class WriteTriggers {
         visible.add(i);
       }
     }
-    keepsRows = armed.stream().anyMatch(it -> it.site.trigger().hasTransitionTables());
+    keepsRows = Each.any(armed, it -> it.site.trigger().hasTransitionTables());
     types = armed.isEmpty() ? List.of() : Objects.requireNonNull(duties.rowType().row()).types();
   }
 

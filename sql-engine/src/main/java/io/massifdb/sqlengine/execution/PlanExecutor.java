@@ -41,7 +41,7 @@ import io.massifdb.sqlengine.state.authorization.AccessCheck;
 import io.massifdb.sqlengine.state.history.History;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
 import io.massifdb.sqlengine.state.plancache.StatementPlanner;
-import io.massifdb.sqlengine.state.settings.SessionSettings;
+import io.massifdb.sqlengine.state.settings.Derived;
 import io.massifdb.sqlengine.transaction.DeferredReferences;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
@@ -78,6 +78,8 @@ public final class PlanExecutor {
   private final SessionJournal journal;
   private final StatementRetries retries;
   private final RepeatGuard repeats;
+  private final Derived<Long> queryKibibytes;
+  private final Derived<Long> operatorKibibytes;
   private boolean followed;
 
   public PlanExecutor(
@@ -95,6 +97,8 @@ public final class PlanExecutor {
       BulkLoads bulk,
       StatementRetries retries) {
     this.retries = retries;
+    this.queryKibibytes = Derived.number(session.settings(), "query_memory_limit");
+    this.operatorKibibytes = Derived.number(session.settings(), "work_mem");
     this.session = session;
     this.catalogStore = catalogStore;
     this.planner = planner;
@@ -208,9 +212,8 @@ public final class PlanExecutor {
   }
 
   public MemoryBudget memoryBudget() {
-    SessionSettings settings = session.settings();
-    long query = Long.parseLong(settings.get("query_memory_limit")) << 10;
-    long operator = Long.parseLong(settings.get("work_mem")) << 10;
+    long query = queryKibibytes.get() << 10;
+    long operator = operatorKibibytes.get() << 10;
     // An operator must spill to disk before it, or a few like it, reach the query's limit.
     return new MemoryBudget(Math.min(operator, query / 4), query, memory);
   }

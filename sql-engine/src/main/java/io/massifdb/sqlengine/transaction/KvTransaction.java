@@ -4,6 +4,7 @@ import io.massifdb.expression.value.RowStamps;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.admission.StopSignal;
 import io.massifdb.kvapi.admission.Work;
+import io.massifdb.sqlengine.state.settings.Derived;
 import io.massifdb.sqlengine.state.settings.SessionSettings;
 import io.massifdb.sqlfrontend.tree.AsOf;
 import io.massifdb.txnlayer.ExportedSnapshot;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class KvTransaction {
   private final Function<@Nullable Transaction, Transaction> beginInPresent;
   private final TransactionWatcher watcher;
-  private final SessionSettings settings;
+  private final Derived<Long> lockTimeoutMillis;
   private final Nesting nesting;
   private final ShownId id;
   private volatile @Nullable Transaction own;
@@ -58,7 +59,7 @@ public final class KvTransaction {
     this.id = id;
     this.beginInPresent = beginInPresent;
     this.watcher = watcher;
-    this.settings = settings;
+    this.lockTimeoutMillis = Derived.number(settings, "lock_timeout");
     this.nesting = nesting;
   }
 
@@ -230,7 +231,7 @@ public final class KvTransaction {
   }
 
   Duration lockTimeout() {
-    return Duration.ofMillis(Long.parseLong(settings.get("lock_timeout")));
+    return Duration.ofMillis(lockTimeoutMillis.get());
   }
 
   /// Runs a wait of an auxiliary transaction under the session's lock timeout and cancellation.

@@ -3,6 +3,7 @@ package io.massifdb.sqlengine.transaction;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlengine.state.RepeatedCommits;
+import io.massifdb.sqlengine.state.settings.Derived;
 import io.massifdb.sqlengine.state.settings.SessionSettings;
 import io.massifdb.sqlengine.state.settings.SettingDefinition;
 import io.massifdb.txnlayer.TransactionToken;
@@ -16,6 +17,7 @@ import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 public final class TransactionTokens {
 
   private final SessionSettings settings;
+  private final Derived<Boolean> isReported;
   private final BlockStatus status;
   private final KvTransaction kv;
   private final Reporter reporter;
@@ -29,6 +31,7 @@ public final class TransactionTokens {
   public TransactionTokens(
       SessionSettings settings, BlockStatus status, KvTransaction kv, Reporter reporter) {
     this.settings = settings;
+    this.isReported = Derived.isOn(settings, SettingDefinition.REPORT_TRANSACTION_TOKEN);
     this.status = status;
     this.kv = kv;
     this.reporter = reporter;
@@ -43,7 +46,7 @@ public final class TransactionTokens {
 
   /// Reports the token if it has changed. Called after each statement.
   public void report() {
-    if (settings.get(SettingDefinition.REPORT_TRANSACTION_TOKEN).equals("on")) {
+    if (isReported.get()) {
       String present = status.inBlock() ? kv.token() : "";
       if (!present.equals(reported)) {
         reported = present;

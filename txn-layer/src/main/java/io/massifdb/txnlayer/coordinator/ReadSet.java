@@ -14,6 +14,7 @@ import io.massifdb.txnlayer.footprint.ParentKeyOverflow;
 import io.massifdb.txnlayer.footprint.PartialReads;
 import io.massifdb.txnlayer.footprint.ReadSpans;
 import io.massifdb.txnlayer.footprint.ReadSpans.ReadSpan;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -125,10 +126,7 @@ final class ReadSet {
   }
 
   void statementBegins() {
-    if (!ofStatement.isEmpty()) {
-      ofStatement.all().forEach(read -> spans.add(read.span(), read.validAt()));
-      ofStatement.clear();
-    }
+    ofStatement.moveTo(spans);
     earlierFiltered = filtered.size();
     earlierPartial = partialReads.all().size();
   }
@@ -227,8 +225,9 @@ final class ReadSet {
   /// Returns the spans in which a change is a conflict, unless a span's filter passes over it. It
   /// is always safe to ignore the filters.
   List<ReadSpan> validatedSpans() {
-    List<ReadSpan> all = spans.all();
-    all.addAll(ofStatement.all());
+    List<ReadSpan> all = new ArrayList<>(size());
+    spans.addTo(all);
+    ofStatement.addTo(all);
     guards.addTo(all);
     filtered.addTo(all);
     return all;

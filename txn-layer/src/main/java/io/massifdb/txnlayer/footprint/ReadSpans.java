@@ -140,6 +140,16 @@ public final class ReadSpans {
     return new ArrayList<>(byStart.values());
   }
 
+  public void addTo(List<ReadSpan> reads) {
+    byStart.forEach((_, read) -> reads.add(read));
+  }
+
+  /// Adds all spans to the other set, and empties this one.
+  public void moveTo(ReadSpans other) {
+    byStart.forEach((_, read) -> other.add(read.span(), read.validAt()));
+    byStart.clear();
+  }
+
   /// Records that all spans were validated at `at`.
   public void allValidAt(Timestamp at) {
     byStart.replaceAll(

@@ -5,6 +5,7 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.sqlengine.state.plancache.PlainReads;
 import io.massifdb.sqlengine.state.plancache.PlanCache;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
+import io.massifdb.sqlengine.state.settings.Derived;
 import io.massifdb.sqlengine.transaction.BlockStatus;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.systemcatalog.state.LockTarget;
@@ -24,6 +25,9 @@ public final class Speculations {
   private final Clock clock;
   private final BlockStatus status;
 
+  private final Derived<Boolean> isEnabled;
+  private final Derived<Duration> waitMax;
+
   /// What the session's latest statement has read without locks.
   private List<PlainReads.Index> latest = List.of();
 
@@ -38,6 +42,13 @@ public final class Speculations {
     this.plans = plans;
     this.clock = clock;
     this.status = status;
+    this.isEnabled = Derived.isOn(session.settings(), "speculative_locks");
+    this.waitMax =
+        new Derived<>(
+            session.settings(),
+            _ ->
+                Duration.ofMillis(
+                    Math.min(waitWithin("lock_timeout"), waitWithin("statement_timeout"))));
     status.onEnd(_ -> {
       latestForm = 0;
       hasClaimed = false;
@@ -48,12 +59,9 @@ public final class Speculations {
   public @Nullable Speculation of(PlannedStatement plan, BooleanSupplier mayRestart) {
     latest = plan.plainReads().indexes();
     hasClaimed |= plan.plainReads().claims();
-    if ((latest.isEmpty() && !hasClaimed)
-        || !status.mayConflictLater()
-        || !session.settings().get("speculative_locks").equals("on")) {
+    if ((latest.isEmpty() && !hasClaimed) || !status.mayConflictLater() || !isEnabled.get()) {
       return null;
     }
-    long waitMillis = Math.min(waitWithin("lock_timeout"), waitWithin("statement_timeout"));
     List<Speculation.Target> targets =
         plans
             .readProfiles()
@@ -61,7 +69,7 @@ public final class Speculations {
     if (!latest.isEmpty()) {
       latestForm = plan.plainReads().form();
     }
-    return new Speculation(targets, Duration.ofMillis(waitMillis), mayRestart, hasClaimed);
+    return new Speculation(targets, waitMax.get(), mayRestart, hasClaimed);
   }
 
   /// Records that a client gets a conflict because the result of the latest statement has changed.

@@ -7,6 +7,7 @@ import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.execution.plan.PreparedStatement;
 import io.massifdb.sqlengine.execution.portal.Portals;
 import io.massifdb.sqlengine.state.StatementErrors;
+import io.massifdb.sqlengine.state.settings.Derived;
 import io.massifdb.sqlengine.transaction.DrawnValues;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.tree.Ddl;
@@ -39,6 +40,7 @@ public final class TransactionRepeats {
   private final StatementUndo statements;
   private final SessionMemory memory;
   private final BooleanSupplier mayReplaceToken;
+  private final Derived<Boolean> isEnabled;
   private long keptBytes;
   private int repeats;
 
@@ -72,6 +74,7 @@ public final class TransactionRepeats {
     this.portals = portals;
     this.statements = new StatementUndo(statements);
     this.memory = memory;
+    this.isEnabled = Derived.isOn(transaction.settings(), "repeat_transactions");
     this.mayReplaceToken = mayReplaceToken;
     portals.onUseOfHeld(drawn::preventRepeat);
     transaction.status().onEnd(_ -> isFresh = true);
@@ -148,7 +151,7 @@ public final class TransactionRepeats {
 
   /// Called before each statement, also one that runs without being parsed.
   public void statementBegins() {
-    isWanted = transaction.settings().get("repeat_transactions").equals("on");
+    isWanted = isEnabled.get();
     drawn.statementBegins();
   }
 

@@ -14,7 +14,6 @@ import io.massifdb.expression.call.RoutinePort;
 import io.massifdb.expression.call.SequenceAccess;
 import io.massifdb.expression.call.SlotAccess;
 import io.massifdb.expression.call.TextStyle;
-import io.massifdb.expression.datetime.TimeZoneSetting;
 import io.massifdb.expression.ignored.IgnoredOptions;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.TypeKind;
@@ -55,8 +54,6 @@ public final class SessionEvaluation implements EvaluationContext {
   private final long statementMicros;
   private final int statement;
   private @Nullable CatalogFunctionImplementations catalogFunctions;
-  private String zoneName = "";
-  private @Nullable Zone zone;
   private long rowStamp = RowStamps.NONE;
 
   public SessionEvaluation(
@@ -92,17 +89,9 @@ public final class SessionEvaluation implements EvaluationContext {
     return session.settings().textStyle();
   }
 
-  /// Called for each value, so the zone is looked up again only when the setting has changed.
   @Override
   public Zone timeZone() {
-    String name = session.settings().get("TimeZone");
-    Zone known = zone;
-    if (known == null || !name.equals(zoneName)) {
-      known = TimeZoneSetting.parse(name).zone();
-      zone = known;
-      zoneName = name;
-    }
-    return known;
+    return session.settings().timeZone();
   }
 
   @Override

@@ -8,8 +8,10 @@ import io.massifdb.expression.call.TextStyle;
 import io.massifdb.expression.datatype.search.Configurations;
 import io.massifdb.expression.datetime.DateStyle;
 import io.massifdb.expression.datetime.IntervalStyle;
+import io.massifdb.expression.datetime.TimeZoneSetting;
 import io.massifdb.expression.ignored.PostgresSetting;
 import io.massifdb.expression.text.Quoting;
+import io.massifdb.expression.zone.Zone;
 import io.massifdb.kvapi.settings.ClusterSettings;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,8 +41,9 @@ public final class SessionSettings {
   private ClusterSettings cluster = new ClusterSettings(List.of());
   private long version;
   private long committedVersion;
-  private TextStyle textStyle = TextStyle.DEFAULT;
-  private long textStyleVersion;
+  private final Derived<TextStyle> textStyle = new Derived<>(this, SessionSettings::parseTextStyle);
+  private final Derived<Zone> timeZone =
+      new Derived<>(this, it -> TimeZoneSetting.parse(it.get("TimeZone")).zone());
 
   /// The values to restore at rollback, and those to restore at commit (SET LOCAL).
   private final Map<String, @Nullable String> onRollback = new LinkedHashMap<>();
@@ -390,18 +393,20 @@ public final class SessionSettings {
     return version;
   }
 
-  /// Called for each value, so it is rebuilt only when a setting has changed.
   public TextStyle textStyle() {
-    if (textStyleVersion != version) {
-      textStyleVersion = version;
-      textStyle =
-          new TextStyle(
-              Objects.requireNonNull(DateStyle.DEFAULT.with(get("DateStyle"))),
-              IntervalStyle.valueOf(get("IntervalStyle").toUpperCase(Locale.ROOT)),
-              get("bytea_output").equals("escape"),
-              Integer.parseInt(get("extra_float_digits")));
-    }
-    return textStyle;
+    return textStyle.get();
+  }
+
+  private TextStyle parseTextStyle() {
+    return new TextStyle(
+        Objects.requireNonNull(DateStyle.DEFAULT.with(get("DateStyle"))),
+        IntervalStyle.valueOf(get("IntervalStyle").toUpperCase(Locale.ROOT)),
+        get("bytea_output").equals("escape"),
+        Integer.parseInt(get("extra_float_digits")));
+  }
+
+  public Zone timeZone() {
+    return timeZone.get();
   }
 
   /// As in PostgreSQL, a name of the client's own stays known once it was set, with an empty value.

@@ -11,7 +11,10 @@ public final class Timeouts {
   /// other party of a deadlock. PostgreSQL takes as long to notice one.
   private static final Duration CATCHING_UP = Duration.ofSeconds(1);
 
-  private final SessionSettings settings;
+  private final Derived<Long> statementTimeout;
+  private final Derived<Long> transactionTimeout;
+  private final Derived<Long> idleTimeout;
+  private final Derived<Long> idleInTransactionTimeout;
   private long transactionNanos;
   private boolean inTransaction;
 
@@ -30,7 +33,10 @@ public final class Timeouts {
   public record Limit(Duration after, SqlException error, boolean ends) {}
 
   public Timeouts(SessionSettings settings) {
-    this.settings = settings;
+    statementTimeout = Derived.number(settings, "statement_timeout");
+    transactionTimeout = Derived.number(settings, "transaction_timeout");
+    idleTimeout = Derived.number(settings, "idle_session_timeout");
+    idleInTransactionTimeout = Derived.number(settings, "idle_in_transaction_session_timeout");
   }
 
   /// Called when a statement begins outside any transaction.
@@ -74,7 +80,7 @@ public final class Timeouts {
 
   /// Returns the limit for a statement that starts now, or null.
   public @Nullable Limit statement(long nowNanos) {
-    statementMillis = isRepeating ? statementMillis : millis("statement_timeout");
+    statementMillis = isRepeating ? statementMillis : statementTimeout.get();
     long statement = statementMillis;
     long used = isRepeating ? (nowNanos - statementNanos) / 1_000_000 : 0;
     Limit limit =
@@ -95,7 +101,7 @@ public final class Timeouts {
   /// Returns the limit on waiting for the client, or null.
   public @Nullable Limit idle(char transactionStatus, long nowNanos) {
     boolean open = transactionStatus != 'I';
-    long idle = millis(open ? "idle_in_transaction_session_timeout" : "idle_session_timeout");
+    long idle = (open ? idleInTransactionTimeout : idleTimeout).get();
     Limit limit = null;
     if (idle > 0) {
       limit =
@@ -115,7 +121,7 @@ public final class Timeouts {
   }
 
   private @Nullable Limit transaction(long nowNanos) {
-    long longest = millis("transaction_timeout");
+    long longest = transactionTimeout.get();
     if (longest == 0 || !inTransaction) {
       return null;
     }
@@ -136,9 +142,5 @@ public final class Timeouts {
       return left == null ? right : left;
     }
     return right.after().compareTo(left.after()) < 0 ? right : left;
-  }
-
-  private long millis(String setting) {
-    return Long.parseLong(settings.get(setting));
   }
 }

@@ -2,7 +2,7 @@ package io.massifdb.sqlengine.statement.telemetry;
 
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.sqlengine.state.activity.RunningStatement;
-import io.massifdb.sqlengine.state.settings.SessionSettings;
+import io.massifdb.sqlengine.state.settings.Derived;
 import io.massifdb.sqlengine.state.settings.SettingDefinition;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import java.math.BigDecimal;
@@ -19,22 +19,16 @@ public final class SlowStatements {
   private static final String REMAINDER = "slow end of statements: " + FIELDS;
 
   private final SessionNames names;
-  private final SessionSettings settings;
-  private long settingsVersion = -1;
-  private long slowNanos;
+  private final Derived<Long> slowMillis;
 
   public SlowStatements(CatalogStore catalog, SessionContext session, int processId) {
     this.names = new SessionNames(catalog, session, processId);
-    this.settings = session.settings();
+    this.slowMillis = Derived.number(session.settings(), SettingDefinition.SLOW_STATEMENTS);
   }
 
   public void ends(RunningStatement statement) {
-    if (settingsVersion != settings.version()) {
-      settingsVersion = settings.version();
-      long millis = Long.parseLong(settings.get(SettingDefinition.SLOW_STATEMENTS));
-      slowNanos = millis < 0 ? Long.MAX_VALUE : millis * 1_000_000;
-    }
-    if (statement.nanos() >= slowNanos) {
+    long millis = slowMillis.get();
+    if (millis >= 0 && statement.nanos() >= millis * 1_000_000) {
       log(statement);
     }
   }
