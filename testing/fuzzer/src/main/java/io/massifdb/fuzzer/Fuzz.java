@@ -122,8 +122,8 @@ public final class Fuzz implements Callable<Integer> {
   @Option(
       names = "--dml",
       description =
-          "Generate upserts, MERGE, data-modifying CTEs and cascades. Compare the tables and run"
-              + " CHECK TABLE after each. Needs --postgres-url.")
+          "Generate upserts, MERGE, COPY, data-modifying CTEs and cascades. Compare the tables and"
+              + " run CHECK TABLE after each. Needs --postgres-url.")
   private boolean dml;
 
   @Option(

@@ -1,5 +1,6 @@
 package io.massifdb.fuzzer.compare;
 
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -11,6 +12,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.PGConnection;
+import org.postgresql.copy.CopyIn;
 
 /// A connection to one of the two, opened again when it breaks. Confined to one thread.
 public final class Server implements AutoCloseable {
@@ -20,6 +23,9 @@ public final class Server implements AutoCloseable {
   static final int ROWS_MAX = 20_000;
 
   private static final String UNKNOWN_TYPE = "a type that pg_type lacks";
+
+  /// As in a script for psql, the data of a COPY follow its statement and end with this line.
+  public static final String END_OF_DATA = "\\.";
 
   private final String url;
   private final String searchPath;
@@ -83,6 +89,9 @@ public final class Server implements AutoCloseable {
   private Outcome run(String sql, boolean typed) {
     try {
       Statement open = open();
+      if (sql.startsWith("COPY ") && sql.endsWith("\n" + END_OF_DATA)) {
+        return copyIn(open.getConnection(), sql);
+      }
       if (open.execute(sql)) {
         try (ResultSet rows = open.getResultSet()) {
           return read(rows, typed);
@@ -100,6 +109,18 @@ public final class Server implements AutoCloseable {
       }
       return new Outcome.Failure(state, Objects.requireNonNullElse(e.getMessage(), ""));
     }
+  }
+
+  private static Outcome copyIn(Connection connection, String script) throws SQLException {
+    int end = script.indexOf(";\n");
+    byte[] data =
+        script
+            .substring(end + 2, script.length() - END_OF_DATA.length())
+            .getBytes(StandardCharsets.UTF_8);
+    CopyIn copy =
+        connection.unwrap(PGConnection.class).getCopyAPI().copyIn(script.substring(0, end));
+    copy.writeToCopy(data, 0, data.length);
+    return new Outcome.Count(Math.toIntExact(copy.endCopy()));
   }
 
   private static Outcome.Rows read(ResultSet rows, boolean typed) throws SQLException {

@@ -167,7 +167,7 @@ public final class DmlComparison {
   private void print(
       List<DmlTable> tables, DmlContents before, List<String> script, List<Difference> found) {
     tables.forEach(table -> out.print(before.script(table)));
-    script.forEach(sql -> out.println(sql + ";"));
+    script.forEach(sql -> out.println(sql.endsWith(Server.END_OF_DATA) ? sql : sql + ";"));
     for (Difference difference : found) {
       out.println("-- PostgreSQL: " + difference.expected().replace("\n", "\n--   "));
       out.println("-- MassifDB:   " + difference.actual().replace("\n", "\n--   "));

@@ -4,11 +4,13 @@ import static io.massifdb.fuzzer.dml.DmlTable.COLUMNS;
 import static io.massifdb.fuzzer.dml.DmlTable.KEYS;
 
 import io.massifdb.fuzzer.cases.Choices;
+import io.massifdb.fuzzer.compare.Server;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Generates one statement that changes rows. Its result does not depend on the order in which a
 /// server scans rows.
@@ -67,12 +69,13 @@ final class DmlGenerator {
     if (contents.of(main).size() > ROWS_MAX && choices.percent(50)) {
       return new Generated("DELETE", delete(main, ""));
     }
-    return switch (choices.below(12)) {
+    return switch (choices.below(13)) {
       case 0 -> new Generated("INSERT", returning(insert(main)));
       case 1, 2 -> new Generated("UPDATE", returning(update(main, "")));
       case 3 -> new Generated("DELETE", returning(delete(main, "")));
       case 4, 5 -> new Generated("upsert", returning(upsert(main)));
       case 6, 7 -> new Generated("MERGE", returning(merge(main)));
+      case 8 -> new Generated("COPY", copy(main));
       default -> new Generated("CTE", withCtes());
     };
   }
@@ -158,6 +161,38 @@ final class DmlGenerator {
 
   private static String insert(DmlTable table, int rows, UnaryOperator<String> value) {
     return "INSERT INTO " + table.name() + " AS t " + rows(rows, value);
+  }
+
+  /// The rows that WHERE leaves out may break any constraint. With these options, the constants of
+  /// SQL are fields of CSV.
+  private String copy(DmlTable table) {
+    String name = table.name();
+    List<String> columns =
+        Stream.concat(Stream.of("id"), values.some(COLUMNS, 12).stream()).distinct().toList();
+    String where =
+        switch (choices.below(6)) {
+          case 0 -> "";
+          case 1 -> " WHERE " + condition(table, name);
+          // PostgreSQL 18.6 fails with XX000 on the NOT of a comparison here.
+          case 2 -> " WHERE (" + condition(table, name) + ") IS NOT TRUE";
+          case 3 -> " WHERE flag OR " + condition(table, name);
+          default ->
+              " WHERE "
+                  + choices.any(
+                      "v < 12", "id >= 100", "ref = 1", "up IS NULL", "s LIKE 'k%'", "NULL");
+        };
+    StringBuilder copy =
+        new StringBuilder(
+            "COPY %s (%s) FROM STDIN (FORMAT csv, QUOTE '''', NULL 'NULL')%s;\n"
+                .formatted(name, String.join(", ", columns), where));
+    for (int left = choices.between(1, 6); left > 0; left--) {
+      boolean valid = choices.percent(60);
+      copy.append(
+          columns.stream()
+              .map(it -> valid ? values.valid(table, it) : values.constant(table, it))
+              .collect(Collectors.joining(",", "", "\n")));
+    }
+    return copy + Server.END_OF_DATA;
   }
 
   private static String rows(int count, UnaryOperator<String> value) {
