@@ -63,11 +63,19 @@ final class AdminChains {
     }
   }
 
-  /// Whether a membership depends on the role.
-  static boolean isGrantor(RoleDescriptor role, CatalogSnapshot catalog) {
-    return catalog.roles().stream()
-        .flatMap(it -> it.memberOf().stream())
-        .anyMatch(it -> grantorOf(it) == role.id() && !role.isBootstrap());
+  /// Describes the memberships that the role has granted.
+  static List<String> grantedBy(RoleDescriptor role, CatalogSnapshot catalog) {
+    List<String> granted = new ArrayList<>();
+    for (RoleDescriptor member : catalog.roles()) {
+      for (Membership it : member.memberOf()) {
+        if (grantorOf(it) == role.id() && !role.isBootstrap()) {
+          String group =
+              catalog.role(it.roleId()).map(RoleDescriptor::name).orElse("" + it.roleId());
+          granted.add("membership of role " + member.name() + " in role " + group);
+        }
+      }
+    }
+    return granted;
   }
 
   /// Removes the memberships that the role has granted, and those that depend on them.

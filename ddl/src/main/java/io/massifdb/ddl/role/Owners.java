@@ -198,7 +198,7 @@ public final class Owners {
     }
   }
 
-  static SqlException stillNeeded(RoleDescriptor role) {
+  public static SqlException stillNeeded(RoleDescriptor role) {
     return new SqlException(
         SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
         "role \"" + role.name() + "\" cannot be dropped because some objects depend on it");

@@ -134,9 +134,10 @@ public final class Roles {
         catalog = AdminChains.without(other, it -> it.roleId() == role.id(), catalog);
       }
     }
-    if (AdminChains.isGrantor(role, catalog)) {
+    List<String> granted = AdminChains.grantedBy(role, catalog);
+    if (!granted.isEmpty()) {
       throw Owners.stillNeeded(role)
-          .withDetail("It is the grantor of a membership in another role.");
+          .withDetail(String.join("\n", Each.map(granted, it -> "privileges for " + it)));
     }
     return SchemaChange.of(catalog);
   }

@@ -10,6 +10,9 @@ import io.massifdb.systemcatalog.table.ListedTable;
 import io.massifdb.systemcatalog.table.RowSet;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// `pg_catalog.pg_language`: the same languages in every database, with the privileges of this one.
@@ -17,10 +20,21 @@ public final class PgLanguage extends ListedTable {
   /// Its row is in `pg_language.txt`.
   static final long PLPGSQL = 13563;
 
-  private final FixedTable languages = new FixedTable("pg_language");
+  private static final FixedTable LANGUAGES = new FixedTable("pg_language");
 
   public PgLanguage() {
     super("pg_language");
+  }
+
+  /// Returns the names of the languages by their oids.
+  static Map<Long, String> names() {
+    Map<Long, String> names = new TreeMap<>();
+    for (List<@Nullable Object> row : LANGUAGES.content()) {
+      names.put(
+          (Long) Objects.requireNonNull(row.getFirst()),
+          String.valueOf(row.get(LANGUAGES.ordinal("lanname"))));
+    }
+    return names;
   }
 
   @Override
@@ -31,11 +45,11 @@ public final class PgLanguage extends ListedTable {
             .database(database.id())
             .map(DatabaseDescriptor::languages)
             .orElse(LanguagePrivileges.INITIAL);
-    for (List<@Nullable Object> language : languages.content()) {
+    for (List<@Nullable Object> language : LANGUAGES.content()) {
       List<@Nullable Object> row = new ArrayList<>(language);
-      List<Privilege> held = privileges.of(String.valueOf(row.get(languages.ordinal("lanname"))));
+      List<Privilege> held = privileges.of(String.valueOf(row.get(LANGUAGES.ordinal("lanname"))));
       row.set(
-          languages.ordinal("lanacl"),
+          LANGUAGES.ordinal("lanacl"),
           AclItems.of("l", LanguagePrivileges.owner(), held, Privilege.USAGE_FOR_ALL, database));
       rows.addAll(List.<List<@Nullable Object>>of(row));
     }

@@ -2,10 +2,13 @@ package io.massifdb.systemcatalog.pgcatalog;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.descriptor.BuiltInGrants;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.DefinedDictionary;
+import io.massifdb.catalog.descriptor.Installations;
 import io.massifdb.catalog.descriptor.InstalledExtension;
+import io.massifdb.catalog.descriptor.LanguagePrivileges;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
@@ -14,7 +17,12 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.grant.DefaultPrivileges;
 import io.massifdb.catalog.grant.Privilege;
 import io.massifdb.catalog.name.CatalogExtensions;
+import io.massifdb.expression.PostgresVersion;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.systemcatalog.builtin.FunctionCatalog;
+import io.massifdb.systemcatalog.builtin.TypeCatalog;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.extension.ExtensionCatalog;
 import io.massifdb.systemcatalog.listing.ListedRelations;
@@ -23,8 +31,10 @@ import io.massifdb.systemcatalog.state.SystemState;
 import io.massifdb.systemcatalog.table.ListedTable;
 import io.massifdb.systemcatalog.table.RowSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /// `pg_catalog.pg_shdepend`: the objects of all databases that a role owns, has privileges on or is
 /// named in a policy of. As in PostgreSQL, the roles that cannot be dropped have no rows.
@@ -39,7 +49,9 @@ public final class PgShdepend extends ListedTable {
       DatabaseView view = new DatabaseView(current.catalog(), database.id());
       new Dependents(rows, view, 0)
           .add("pg_database", database.id(), database.owner(), database.privileges());
-      fill(new Dependents(rows, view, database.id()), database, view);
+      Dependents found = new Dependents(rows, view, database.id());
+      fill(found, database, view);
+      addBuiltIns(found, database, current.postgresVersion());
     }
     for (SubscriptionStatus it : current.state().subscriptions()) {
       new Dependents(rows, current, 0).add("pg_subscription", it.id(), it.owner(), List.of());
@@ -87,6 +99,32 @@ public final class PgShdepend extends ListedTable {
     }
   }
 
+  private static void addBuiltIns(
+      Dependents found, DatabaseDescriptor database, PostgresVersion version) {
+    PgLanguage.names()
+        .forEach((oid, name) ->
+            found.addGrantees(
+                "pg_language", oid, LanguagePrivileges.owner(), database.languages().of(name)));
+    Installations installed = database.installations();
+    if (!installed.hasChangedPrivileges()) {
+      return;
+    }
+    for (FunctionCatalog.Entry entry : FunctionCatalog.of(version).functions()) {
+      Function function = entry.function();
+      if (function != null) {
+        found.addGrantees(
+            "pg_proc", entry.oid(), BuiltInGrants.OWNER, installed.privileges(function));
+      }
+    }
+    for (List<@Nullable Object> row : TypeCatalog.TYPES.content()) {
+      long oid = (Long) Objects.requireNonNull(row.getFirst());
+      SqlType type = TypeCatalog.holderOfPrivileges(oid);
+      if (type != null && type.oid() == oid) {
+        found.addGrantees("pg_type", oid, BuiltInGrants.OWNER, installed.privileges(type));
+      }
+    }
+  }
+
   private static void addTable(Dependents found, TableDescriptor table) {
     List<Privilege> held = table.properties().privileges();
     found.add("pg_class", table.id(), table.owner(), held);
@@ -106,6 +144,10 @@ public final class PgShdepend extends ListedTable {
   private record Dependents(RowSet rows, DatabaseView view, long databaseId) {
     void add(String catalog, long object, Owner owner, List<Privilege> held) {
       row(catalog, object, 0, view.roleOid(owner), "o");
+      addGrantees(catalog, object, owner, held);
+    }
+
+    void addGrantees(String catalog, long object, Owner owner, List<Privilege> held) {
       grantees(owner, held, 0).forEach(role -> row(catalog, object, 0, role, "a"));
     }
 

@@ -173,6 +173,8 @@ public final class DdlRunner {
       case Ddl.InvalidateConstraints update ->
           transaction.schema().runDdl(() -> invalidate(update, parsed.sql(), arguments));
       case Ddl.Alter alter when alter.splits() -> split(alter);
+      case Ddl.Drop drop when drop.kind() == Ddl.ObjectKind.ROLE ->
+          dropRoles(drop, parsed.sql(), events);
       case Ddl.CreateSchema create when !create.elements().isEmpty() ->
           createSchema(create, parsed.sql(), events);
       default -> {
@@ -191,6 +193,16 @@ public final class DdlRunner {
 
   private void step(Ddl statement, StatementEvents events, Runnable change) {
     transaction.schema().runDdl(() -> events.watch(statement, change));
+  }
+
+  private void dropRoles(Ddl.Drop drop, String sql, StatementEvents events) {
+    try {
+      step(drop, events, () -> changeCatalog(drop, false, sql, Arguments.NONE));
+    } catch (SqlException e) {
+      throw e.state().equals(SqlState.DEPENDENT_OBJECTS_STILL_EXIST)
+          ? RoleDependents.listedIn(e, drop, transaction.schema().catalog(), executor)
+          : e;
+    }
   }
 
   /// Each attempt selects the rows again, because other DDL can change the oid of a check.

@@ -13,7 +13,6 @@ import io.massifdb.ddl.grant.OwnerGrants;
 import io.massifdb.ddl.role.Owners;
 import io.massifdb.ddl.store.LargeObjectEntry;
 import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlengine.state.authorization.Authorizer;
@@ -146,13 +145,11 @@ public record LargeObjectOwners(History history, KvTransaction kv) {
       Collection<LargeObjectEntry> used =
           find(database.id(), isOwned.or(it -> Owners.mentions(it.privileges(), role))).values();
       if (!used.isEmpty()) {
-        throw new SqlException(
-                SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
-                "role \"" + role.name() + "\" cannot be dropped because some objects depend on it")
+        throw Owners.stillNeeded(role)
             .withDetail(
-                (used.stream().anyMatch(isOwned) ? "owner of" : "privileges for")
-                    + " large objects in database "
-                    + database.name());
+                "%d %s in database %s"
+                    .formatted(
+                        used.size(), used.size() == 1 ? "object" : "objects", database.name()));
       }
     }
   }
