@@ -91,7 +91,7 @@ public final class InterleavingCampaign {
       count.accept("cases in which only one server waits before it refuses a row");
     }
     if (tested.isComparable() && comparison.waitForPreparedSearch().isPresent()) {
-      count.accept("cases in which a write waits for a prepared search for children");
+      count.accept("cases in which a write waits for a prepared search for a constraint");
     }
     if (!differences.isEmpty() && comparison.upsertsHiddenRow() && postgres.upsertsHiddenRows()) {
       count.accept("cases not compared because this PostgreSQL upserts a row that a view hides");

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The two traces of an interleaving whose steps stand in the order in which PostgreSQL got them.
 record InterleavingComparison(
@@ -54,8 +55,9 @@ record InterleavingComparison(
   }
 
   /// Returns the moment of the first wait that differs, if it is the listed one: a prepared
-  /// transaction has removed a key of `parent`, and a write of the referring table waits for it
-  /// alone. That table has no index for the search, so the prepared lock covers all of it.
+  /// transaction has searched a table for a constraint, and a write of that table waits for it
+  /// alone. The search for the children of a removed key of `parent` has no index, and that for the
+  /// overlaps of a new row of `term` covers its whole room.
   Optional<Integer> waitForPreparedSearch() {
     return first(moment -> loneWaiter(moment).map(_ -> moment))
         .filter(moment -> {
@@ -63,30 +65,35 @@ record InterleavingComparison(
           Wait wait = actual.events().get(moment).waits().get(waiter.connection());
           return wait != null
               && wait.blockers().size() == 1
-              && writesReferringTable(waiter.sql())
-              && hasPreparedRemoval(wait.blockers().iterator().next(), moment);
+              && preparedChanges(wait.blockers().iterator().next(), moment)
+                  .anyMatch(change -> searchesTableOf(change, waiter.sql()));
         });
   }
 
-  private boolean writesReferringTable(String sql) {
-    String tables =
-        tested.mentions("ALTER TABLE loose ADD CONSTRAINT fk") ? "child|loose" : "child";
-    return sql.matches("(INSERT INTO|UPDATE|DELETE FROM|MERGE INTO) (" + tables + ") .*");
+  private boolean searchesTableOf(String change, String write) {
+    String writes = "(INSERT INTO|UPDATE|DELETE FROM|MERGE INTO) ";
+    if (change.matches("(DELETE FROM parent|UPDATE parent SET id =) .*")) {
+      return write.matches(writes + "child .*")
+          || (write.matches(writes + "loose .*")
+              && tested.mentions("ALTER TABLE loose ADD CONSTRAINT fk"));
+    }
+    return change.matches("(INSERT INTO term VALUES|UPDATE term SET during =) .*")
+        && write.matches(writes + "term .*");
   }
 
-  private boolean hasPreparedRemoval(int connection, int moment) {
+  /// Returns the statements that have changed rows in the connection's transaction, if that is
+  /// prepared at this moment.
+  private Stream<String> preparedChanges(int connection, int moment) {
     List<Event> block =
         actual.events().subList(0, moment + 1).reversed().stream()
             .filter(it -> it.step().connection() == connection)
             .takeWhile(it -> !it.step().sql().equals("BEGIN"))
             .toList();
-    return !block.isEmpty()
-        && block.getFirst().step().sql().equals(InterleavingPrepared.PREPARE)
-        && block.stream()
-            .anyMatch(it ->
-                it.step().sql().matches("(DELETE FROM parent|UPDATE parent SET id =) .*")
-                    && it.state().isEmpty()
-                    && !it.answer().matches("ok|\\[]"));
+    return block.isEmpty() || !block.getFirst().step().sql().equals(InterleavingPrepared.PREPARE)
+        ? Stream.empty()
+        : block.stream()
+            .filter(it -> it.state().isEmpty() && !it.answer().matches("ok|\\[]"))
+            .map(it -> it.step().sql());
   }
 
   private boolean endsBefore(int place, int moment) {

@@ -54,7 +54,7 @@ class InterleavingComparisonTest {
   }
 
   @Test
-  void onlyAWriteOfChildrenMayWaitForAPreparedRemovalOfAKey() {
+  void onlyAWriteOfASearchedTableMayWaitForAPreparedTransaction() {
     String removal = "UPDATE parent SET id = 3 WHERE id = 2";
     String prepare = InterleavingPrepared.PREPARE;
     String child = "INSERT INTO child VALUES (14, 15, 3)";
@@ -70,6 +70,11 @@ class InterleavingComparisonTest {
     assertThat(besidePrepared(removal, 1, 1, prepare, "INSERT INTO loose VALUES (4)"))
         .contains(waits);
     assertThat(besidePrepared(removal, 1, 2, prepare, child)).containsExactly("answer: UPDATE");
+
+    String term = "INSERT INTO term VALUES (11, 12, '[1,2)', '[4,6)')";
+    assertThat(besidePrepared(term, 1, 1, prepare, term)).isEmpty();
+    assertThat(besidePrepared(term, 1, 1, prepare, child)).contains(waits);
+    assertThat(besidePrepared("UPDATE term SET v = 3", 1, 1, prepare, term)).contains(waits);
   }
 
   /// Connection A changes so many rows on each server and pauses. PostgreSQL refuses the write of B
