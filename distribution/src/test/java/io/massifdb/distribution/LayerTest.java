@@ -11,8 +11,13 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaFieldAccess;
+import io.massifdb.execution.access.DataReads;
+import io.massifdb.execution.access.DataWrites;
 import io.massifdb.sqlengine.session.services.SqlServices;
+import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.RowChecks;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -20,6 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -171,6 +177,30 @@ class LayerTest {
         .forEach(dependency -> users.add(topLevel(dependency.getOriginClass()).getSimpleName()));
     users.remove(SqlServices.class.getSimpleName());
     assertThat(users).as("pass the services that a class needs").isSubsetOf(WIRING);
+  }
+
+  /// A default would let an access that wraps another drop a call in silence (ADR 0180).
+  @Test
+  void operatorsSeeFewMethodsOfATransactionAndNoDefaults() {
+    List<Method> methods =
+        Stream.of(DataReads.class, RowChecks.class, DataWrites.class)
+            .flatMap(part -> Stream.of(part.getMethods()))
+            .toList();
+    assertThat(methods).hasSizeLessThanOrEqualTo(20).noneMatch(Method::isDefault);
+    assertThat(DataWrites.Buffer.class.getMethods())
+        .hasSizeLessThanOrEqualTo(6)
+        .noneMatch(Method::isDefault);
+  }
+
+  @Test
+  void theCoordinatorAsksItsPolicyAndNotForTheIsolationLevel() {
+    assertThat(
+            ProductionClasses.all().get(IsolationLevel.class).getFieldAccessesToSelf().stream()
+                .map(access -> topLevel(access.getOriginOwner()))
+                .filter(type -> type.getPackageName().equals("io.massifdb.txnlayer.coordinator"))
+                .map(JavaClass::getSimpleName))
+        .as("the second only begins read-only transactions")
+        .containsOnly("IsolationPolicy", "BufferedTransaction");
   }
 
   /// The rules for a piece of a transaction's state stay in the class that owns it (ADRs 0145 and

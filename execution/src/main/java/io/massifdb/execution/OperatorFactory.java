@@ -249,7 +249,7 @@ public final class OperatorFactory implements OperatorBuilder {
 
   private boolean readsAhead(PhysicalPlan.Append plan) {
     return !plan.single()
-        && context.data().hasDistantRanges()
+        && context.data().reads().hasDistantRanges()
         && given.isEmpty()
         && !context.isRowByRow(plan)
         && plan.isReadOnly();

@@ -58,7 +58,7 @@ public final class ResultCursor implements AutoCloseable {
     Batch batch = pull();
     if (batch == null) {
       exhausted = true;
-      if (context.data() instanceof BulkLoad load) {
+      if (context.data().writes() instanceof BulkLoad load) {
         load.finish();
       }
     } else {
@@ -146,7 +146,7 @@ public final class ResultCursor implements AutoCloseable {
         root.close();
       }
     }
-    if (context.data() instanceof BulkLoad load) {
+    if (context.data().writes() instanceof BulkLoad load) {
       load.close();
     }
   }

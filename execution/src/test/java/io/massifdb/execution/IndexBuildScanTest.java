@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
-import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.DataReads;
 import io.massifdb.execution.bulk.BulkServices;
 import io.massifdb.execution.bulk.IndexBuild;
 import io.massifdb.execution.memory.MemoryBudget;
@@ -49,17 +49,17 @@ class IndexBuildScanTest implements IndexBuild.Listener {
             SpillSpace.open(new SimulatedDisk(), SpillSpace.DEFAULT_LIMIT_BYTES),
             EvaluationContext.NONE,
             () -> {});
-    DataAccess counted =
+    DataReads counted =
         proxy(
-            DataAccess.class,
+            DataReads.class,
             (_, scan, arguments) ->
-                counted((DataAccess.Chunks) scan.invoke(database.data(), arguments)));
+                counted((DataReads.Chunks) scan.invoke(database.data(), arguments)));
     database.data().beginStatement();
 
     try (IndexBuild build =
         new IndexBuild(
             TableLayout.of(table, "public"), table.indexes().getFirst().id(), services, this)) {
-      assertThat(build.scan(counted)).isTrue();
+      assertThat(build.scan(database.data().access().withReads(counted))).isTrue();
     }
 
     assertThat(rowsReported).isEqualTo(ROWS);
@@ -71,11 +71,11 @@ class IndexBuildScanTest implements IndexBuild.Listener {
     return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
   }
 
-  private DataAccess.Chunks counted(DataAccess.Chunks chunks) {
-    return new DataAccess.Chunks() {
+  private DataReads.Chunks counted(DataReads.Chunks chunks) {
+    return new DataReads.Chunks() {
       @Override
-      public DataAccess.Chunk next(long rowsMax) {
-        DataAccess.Chunk chunk = chunks.next(rowsMax);
+      public DataReads.Chunk next(long rowsMax) {
+        DataReads.Chunk chunk = chunks.next(rowsMax);
         if (chunk != null) {
           bytesSent += chunk.output() == null ? 0 : chunk.output().length;
           chunk.pairs().forEach(row -> bytesSent += row.key().length() + row.value().length);

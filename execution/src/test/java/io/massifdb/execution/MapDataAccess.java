@@ -3,25 +3,44 @@ package io.massifdb.execution;
 import com.google.common.collect.Iterators;
 import com.google.common.collect.Lists;
 import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.DataReads;
+import io.massifdb.execution.access.DataWrites;
+import io.massifdb.execution.access.Journal;
+import io.massifdb.execution.flow.FlowTargets;
+import io.massifdb.execution.usage.TableUsage;
+import io.massifdb.expression.SqlException;
 import io.massifdb.expression.codec.SqlFailures;
 import io.massifdb.expression.program.ScanProgramEvaluator;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.RowOutcome;
+import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.port.ScanEvaluator;
-import io.massifdb.planner.plan.Locking;
+import io.massifdb.planner.plan.Parents;
+import io.massifdb.txnlayer.Claims;
+import io.massifdb.txnlayer.FoundRows;
 import io.massifdb.txnlayer.HeldWrites;
+import io.massifdb.txnlayer.ReadSpec;
+import io.massifdb.txnlayer.RowChecks;
+import io.massifdb.txnlayer.ScanSpec;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// A sorted map as the store of one user. Reads see the state at the start of the statement.
-public final class MapDataAccess implements DataAccess {
+public final class MapDataAccess
+    implements DataReads, RowChecks, Claims, DataWrites, DataWrites.Buffer {
   private static final int CHUNK_ROWS = 700;
 
   private final TreeMap<Key, byte[]> map = new TreeMap<>();
@@ -32,6 +51,10 @@ public final class MapDataAccess implements DataAccess {
   private int requests;
   private int entriesRead;
   private int insertedWithCheck;
+
+  public DataAccess access() {
+    return new DataAccess(this, this, this, TableUsage.NONE, Journal.NONE, null);
+  }
 
   void beginStatement() {
     if (!written.isEmpty()) {
@@ -74,22 +97,43 @@ public final class MapDataAccess implements DataAccess {
   }
 
   @Override
-  public boolean checksAtCommit() {
+  public boolean checksLate() {
     return checksAtCommit;
   }
 
   @Override
-  public boolean isBuffered() {
-    return true;
+  public DataWrites checking(boolean late) {
+    return this;
   }
 
   @Override
-  public void holdWrites(@Nullable HeldWrites writes) {
+  public Buffer buffer() {
+    return this;
+  }
+
+  @Override
+  public long bytesMax() {
+    return Long.MAX_VALUE;
+  }
+
+  @Override
+  public boolean mayCheckLate(List<KeySpan> indexes, boolean readsThem) {
+    return false;
+  }
+
+  @Override
+  public void flush() {}
+
+  @Override
+  public void readAhead(List<Key> inserted, List<Key> parents) {}
+
+  @Override
+  public void hold(@Nullable HeldWrites writes) {
     held = writes;
   }
 
   @Override
-  public @Nullable HeldWrites heldWrites() {
+  public @Nullable HeldWrites held() {
     return held;
   }
 
@@ -98,39 +142,20 @@ public final class MapDataAccess implements DataAccess {
   }
 
   @Override
-  public byte @Nullable [] get(Key key, Locking locking) {
+  public FoundRows read(List<Key> keys, ReadSpec spec) {
     requests++;
-    return statementStart.get(key);
+    return new FoundRows(
+        keys, keys.stream().map((spec.isCheck() ? map : statementStart)::get).toList());
   }
 
   @Override
-  public List<byte @Nullable []> getAll(List<Key> keys, Locking locking) {
+  public Chunks scan(ScanSpec spec) {
     requests++;
-    List<byte @Nullable []> values = new ArrayList<>();
-    keys.forEach(key -> values.add(statementStart.get(key)));
-    return values;
-  }
-
-  @Override
-  public List<byte @Nullable []> check(List<Key> keys, Locking locking) {
-    requests++;
-    List<byte @Nullable []> values = new ArrayList<>();
-    keys.forEach(key -> values.add(map.get(key)));
-    return values;
-  }
-
-  @Override
-  public List<Boolean> arePresent(List<Key> keys) {
-    requests++;
-    return keys.stream().map(map::containsKey).toList();
-  }
-
-  @Override
-  public Chunks scan(
-      KeySpans spans, boolean reverse, byte @Nullable [] program, long rowLimit, Locking locking) {
-    requests++;
+    boolean reverse = spec.reverse();
+    byte[] program = spec.program();
+    long rowLimit = spec.rowLimit();
     List<Iterator<Map.Entry<Key, byte[]>>> ofSpans = new ArrayList<>();
-    for (KeySpan span : spans.all()) {
+    for (KeySpan span : spec.spans().all()) {
       NavigableMap<Key, byte[]> rows = statementStart.subMap(span.start(), true, span.end(), false);
       ofSpans.add((reverse ? rows.descendingMap() : rows).entrySet().iterator());
     }
@@ -171,7 +196,7 @@ public final class MapDataAccess implements DataAccess {
   }
 
   private Page firstEntry(PageRead read) {
-    Chunks chunks = scan(read.spans(), read.reverse(), read.program(), 1, Locking.NONE);
+    Chunks chunks = scan(read.spec());
     long visited = 1;
     Chunk chunk = chunks.next(1);
     for (; chunk != null && chunk.rows() == 0; visited++) {
@@ -201,27 +226,95 @@ public final class MapDataAccess implements DataAccess {
   }
 
   @Override
-  public void put(Key key, byte[] value) {
+  public void write(Kind kind, Key key, byte @Nullable [] value) {
     written.add(key);
-    map.put(key, value);
+    map.compute(key, (_, _) -> value);
   }
 
   @Override
-  public @Nullable Key insert(List<KeyValue> entries) {
+  public void insert(List<KeyValue> entries, Function<Key, SqlException> taken) {
     insertedWithCheck += entries.size();
     for (KeyValue entry : entries) {
       written.add(entry.key());
-      byte[] value = entry.value();
-      if (value == null || map.putIfAbsent(entry.key(), value) != null) {
-        return entry.key();
+      if (map.putIfAbsent(entry.key(), entry.value()) != null) {
+        throw taken.apply(entry.key());
       }
     }
+  }
+
+  @Override
+  public void requirePresent(Parents parents, IntConsumer missing) {
+    FoundRows found = read(parents.keys(), ReadSpec.PRESENCE);
+    for (int i = 0; i < found.keys().size(); i++) {
+      if (!found.isPresent(i)) {
+        missing.accept(i);
+      }
+    }
+  }
+
+  @Override
+  public void withChecks(Runnable work) {
+    work.run();
+  }
+
+  // ---- what only matters beside other nodes and transactions
+
+  @Override
+  public FlowTargets flows(KeySpans spans) {
     return null;
   }
 
   @Override
-  public void delete(Key key) {
-    written.add(key);
-    map.remove(key);
+  public <T> T readInPlaceOf(KeySpan witness, Supplier<T> reads) {
+    return reads.get();
+  }
+
+  @Override
+  public Timestamp snapshot() {
+    return Timestamp.ZERO;
+  }
+
+  @Override
+  public boolean isReadCommitted() {
+    return false;
+  }
+
+  @Override
+  public boolean hasDistantRanges() {
+    return false;
+  }
+
+  @Override
+  public void moved(Key from, RowOutcome outcome) {}
+
+  @Override
+  public boolean awaitDeparture(Key row, Predicate<byte[]> isInTheWay) {
+    return false;
+  }
+
+  @Override
+  public void guardRepeatably(Runnable check, int rows, Runnable again) {
+    check.run();
+  }
+
+  @Override
+  public Claims claims() {
+    return this;
+  }
+
+  @Override
+  public boolean haveMoved() {
+    return false;
+  }
+
+  @Override
+  public void giveBackAll() {}
+
+  @Override
+  public void giveBackUnwritten(List<Key> keys) {}
+
+  @Override
+  public boolean upgrade(List<Key> rows, Set<Key> leaving) {
+    return true;
   }
 }

@@ -220,7 +220,7 @@ public final class QueryHarness {
         };
     SystemTables tables = SystemTables.standard();
     return new ExecutionContext(
-        data,
+        data.access(),
         evaluation,
         memory,
         spill,
@@ -349,7 +349,10 @@ public final class QueryHarness {
             null);
     data.beginStatement();
     IndexBackfill.runAll(
-        data, TableLayout.of(table.withIndex(index), ""), index.id(), EvaluationContext.NONE);
+        data.access(),
+        TableLayout.of(table.withIndex(index), ""),
+        index.id(),
+        EvaluationContext.NONE);
     catalog = catalog.with(table.withIndex(index).withVersion(table.version() + 1));
     return new Answer("CREATE INDEX", List.of(), List.of());
   }

@@ -3,7 +3,7 @@ package io.massifdb.txnlayer;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.LockStrength;
 
-/// An upcoming point read, for [Transaction#readAhead].
+/// An upcoming point read, for [TransactionReads#readAhead].
 ///
 /// @param presenceOnly whether it is a foreign key check, which needs no value
 public record KeyRead(Key key, LockStrength lock, boolean presenceOnly) {

@@ -145,6 +145,12 @@ public record ScanSpec(
         spans, reverse, program, rowLimit, chunkBytes, lock, waitPolicy, true, true);
   }
 
+  /// Returns this scan as a guard. That reads its rows anew, so none are sent along.
+  public ScanSpec asGuard() {
+    return new ScanSpec(
+        spans, reverse, program, rowLimit, chunkBytes, lock, waitPolicy, seesOwnStatement, true);
+  }
+
   /// Returns this scan restricted to the keys, which must be ascending.
   public ScanSpec ofRows(List<Key> keys) {
     return new ScanSpec(

@@ -124,7 +124,7 @@ final class Publishing {
 
   private CatalogCommit write(Transaction writer, JobRun run) {
     CatalogStore catalog = services.catalog();
-    writer.beginStatement();
+    writer.statements().begin();
     keptDatabases().forEach(database -> moveLargeObjects(writer, database, run));
     catalog.catchUp(writer);
     CatalogDraft draft = catalog.draft(catalog.latest());
@@ -165,21 +165,23 @@ final class Publishing {
         pair -> {
           run.check();
           byte[] key = pair.key().bytes();
-          writer.put(
-              Keys.append(place, Arrays.copyOfRange(key, staged.length, key.length)),
-              requireNonNull(pair.value()),
-              null);
+          writer
+              .writes()
+              .put(
+                  Keys.append(place, Arrays.copyOfRange(key, staged.length, key.length)),
+                  requireNonNull(pair.value()),
+                  null);
         });
     drop(services, writer, ids.storageId(database.id()));
   }
 
   /// Schedules the data under a storage id for removal as dropped data.
   static void drop(BackupServices services, Transaction writer, StorageId storageId) {
-    writer.put(DroppedKeys.of(KeyCodec.tablePrefix(storageId)), new byte[0], null);
+    writer.writes().put(DroppedKeys.of(KeyCodec.tablePrefix(storageId)), new byte[0], null);
   }
 
   static void forEach(Transaction transaction, ScanSpec spec, Consumer<KeyValue> action) {
-    try (ScanCursor cursor = transaction.scan(spec)) {
+    try (ScanCursor cursor = transaction.reads().scan(spec)) {
       for (ScanChunk chunk = cursor.next(); chunk != null; chunk = cursor.next()) {
         if (chunk instanceof ScanChunk.Pairs(var pairs)) {
           pairs.forEach(action);

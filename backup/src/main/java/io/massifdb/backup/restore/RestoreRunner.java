@@ -236,7 +236,7 @@ public final class RestoreRunner implements JobRunner {
     IdMap ids = leftovers.ids();
     Transaction writer = services.transactions().begin(IsolationLevel.SERIALIZABLE, false);
     try {
-      writer.beginStatement();
+      writer.statements().begin();
       run.fence(writer);
       leftovers.storageIds().forEach(id -> Publishing.drop(services, writer, id));
       writer.commit();

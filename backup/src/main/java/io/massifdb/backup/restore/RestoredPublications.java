@@ -120,7 +120,7 @@ record RestoredPublications(Selection selection, IdMap ids) {
   void record(CatalogSnapshot catalog, Collection<Long> refilled, Transaction writer) {
     // Step 0 precedes the steps of the session, which hold the rows of the refilled tables.
     JournalStep step =
-        new JournalStep((key, value) -> writer.put(key, value, null), writer.id(), 0);
+        new JournalStep((key, value) -> writer.writes().put(key, value, null), writer.id(), 0);
     Set<Long> created = new TreeSet<>(Each.map(tables(), it -> ids.id(it.id())));
     for (long id : Stream.concat(created.stream(), refilled.stream()).toList()) {
       TableDescriptor table = catalog.table(id).orElseThrow();

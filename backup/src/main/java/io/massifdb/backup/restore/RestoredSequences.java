@@ -206,7 +206,7 @@ final class RestoredSequences {
         moment == null
             ? services.transactions().begin(IsolationLevel.REPEATABLE_READ, true)
             : services.history().readAt(moment);
-    try (ScanCursor cursor = reader.scan(backwards ? all.reversed() : all)) {
+    try (ScanCursor cursor = reader.reads().scan(backwards ? all.reversed() : all)) {
       for (ScanChunk chunk = cursor.next(); chunk != null; chunk = cursor.next()) {
         cancelled.run();
         for (KeyValue pair : ((ScanChunk.Pairs) chunk).pairs()) {

@@ -10,7 +10,8 @@ import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.seam.Clock;
-import io.massifdb.txnlayer.NewestValue;
+import io.massifdb.txnlayer.FoundRows;
+import io.massifdb.txnlayer.ReadSpec;
 import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
@@ -51,7 +52,7 @@ public final class ScheduleStore {
 
     /// Must be called within [ScheduleStore#update], so that no entry outlives its schedule.
     public void add(Transaction transaction, long schedule, String folder) {
-      transaction.put(key(schedule, folder), PRESENT, null);
+      transaction.writes().put(key(schedule, folder), PRESENT, null);
     }
   }
 
@@ -72,17 +73,19 @@ public final class ScheduleStore {
 
   /// Returns a role's schedules, read in the caller's transaction.
   public static List<Schedule> ownedBy(String role, Transaction transaction) {
-    transaction.beginStatement();
+    transaction.statements().begin();
     return all(transaction).stream().filter(it -> it.owner().equals(role)).toList();
   }
 
   /// Gives one role's schedules to another, in the caller's transaction.
   public static void reassign(String from, String to, Transaction transaction) {
     for (Schedule schedule : ownedBy(from, transaction)) {
-      transaction.put(
-          key(schedule.id()),
-          ScheduleCodec.encode(schedule.withOwner(to)),
-          transaction.readTimestamp());
+      transaction
+          .writes()
+          .put(
+              key(schedule.id()),
+              ScheduleCodec.encode(schedule.withOwner(to)),
+              transaction.readTimestamp());
     }
   }
 
@@ -94,7 +97,7 @@ public final class ScheduleStore {
           return other.id() == schedule.id();
         }
       }
-      transaction.put(key(schedule.id()), ScheduleCodec.encode(schedule), null);
+      transaction.writes().put(key(schedule.id()), ScheduleCodec.encode(schedule), null);
       return true;
     });
   }
@@ -106,13 +109,14 @@ public final class ScheduleStore {
   public Optional<Schedule> update(
       long id, BiFunction<Transaction, ScheduleState, ScheduleState> change) {
     return transactions.write(transaction -> {
-      NewestValue stored = transaction.getNewest(key(id), LockStrength.EXCLUSIVE);
+      FoundRows stored =
+          transaction.reads().read(List.of(key(id)), ReadSpec.newest(LockStrength.EXCLUSIVE));
       if (stored.value() == null) {
         return Optional.empty();
       }
       Schedule before = ScheduleCodec.decode(stored.value());
       Schedule after = before.with(change.apply(transaction, before.state()));
-      transaction.put(key(id), ScheduleCodec.encode(after), stored.readAt());
+      transaction.writes().put(key(id), ScheduleCodec.encode(after), stored.readAt());
       return Optional.of(after);
     });
   }
@@ -120,12 +124,13 @@ public final class ScheduleStore {
   /// Does nothing if the schedule does not exist.
   public void drop(long id) {
     transactions.change(transaction -> {
-      NewestValue stored = transaction.getNewest(key(id), LockStrength.EXCLUSIVE);
-      transaction.delete(key(id), stored.readAt());
+      FoundRows stored =
+          transaction.reads().read(List.of(key(id)), ReadSpec.newest(LockStrength.EXCLUSIVE));
+      transaction.writes().delete(key(id), stored.readAt());
       for (Folders kind : Folders.values()) {
         ScanSpec entries = ScanSpec.all(KeySpan.prefix(kind.prefix(id)));
         JobTransactions.scan(transaction, entries)
-            .forEach(entry -> transaction.delete(entry.key(), null));
+            .forEach(entry -> transaction.writes().delete(entry.key(), null));
       }
     });
   }
@@ -142,7 +147,7 @@ public final class ScheduleStore {
   }
 
   public void forget(long id, Folders kind, String folder) {
-    transactions.change(transaction -> transaction.delete(kind.key(id, folder), null));
+    transactions.change(transaction -> transaction.writes().delete(kind.key(id, folder), null));
   }
 
   private static Key key(long id) {

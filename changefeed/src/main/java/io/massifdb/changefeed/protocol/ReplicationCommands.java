@@ -132,7 +132,7 @@ public final class ReplicationCommands implements ChangeStreams.Commands {
             create.twoPhase(),
             () -> {
               exporter = services.transactions().begin(IsolationLevel.REPEATABLE_READ, true);
-              ExportedSnapshot snapshot = exporter.exportSnapshot();
+              ExportedSnapshot snapshot = exporter.reads().exportSnapshot();
               String text = new SnapshotIdentifier(session.databaseId(), snapshot).text();
               if (wanted == Command.Snapshot.USE) {
                 snapshots.importSnapshot(text);

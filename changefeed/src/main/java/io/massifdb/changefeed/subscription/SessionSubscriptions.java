@@ -124,7 +124,7 @@ final class SessionSubscriptions implements SubscriptionStatements.OfSession {
           "cannot execute " + change.tag() + " in a read-only transaction");
     }
     boolean alone = !status.inBlock() && schema.isUntouched();
-    kv.open().beginStatement();
+    kv.open().statements().begin();
     hasChanges = true;
     status.markDefinitionChange();
     Subscription found = store().lock(session.databaseId(), change.name());
@@ -144,7 +144,7 @@ final class SessionSubscriptions implements SubscriptionStatements.OfSession {
     }
     if (!left.isEmpty()) {
       // Only a later statement sees what this one has written.
-      kv.open().beginStatement();
+      kv.open().statements().begin();
       left.removeAll(Set.copyOf(tableIds(found)));
     }
     return left;

@@ -7,7 +7,8 @@ import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.seam.Clock;
-import io.massifdb.txnlayer.NewestValue;
+import io.massifdb.txnlayer.FoundRows;
+import io.massifdb.txnlayer.ReadSpec;
 import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
@@ -62,8 +63,8 @@ final class JobStore {
   void create(Transaction transaction, Job job, byte[] details) {
     long id = job.id();
     if (find(transaction, id).isEmpty()) {
-      transaction.put(key(ACTIVE, id), JobCodec.encode(job), null);
-      transaction.put(entry(id, 0, 0), details, null);
+      transaction.writes().put(key(ACTIVE, id), JobCodec.encode(job), null);
+      transaction.writes().put(entry(id, 0, 0), details, null);
     }
   }
 
@@ -72,7 +73,11 @@ final class JobStore {
   }
 
   private static Optional<Job> find(Transaction transaction, long id) {
-    return transaction.get(List.of(key(ACTIVE, id), key(FINISHED, id))).stream()
+    return transaction
+        .reads()
+        .read(List.of(key(ACTIVE, id), key(FINISHED, id)), ReadSpec.PLAIN)
+        .values()
+        .stream()
         .filter(Objects::nonNull)
         .findFirst()
         .map(stored -> JobCodec.decode(Objects.requireNonNull(stored)));
@@ -95,19 +100,19 @@ final class JobStore {
     return records.read(reader ->
         jobs(reader, ACTIVE).stream()
             .filter(job -> job.kind() == kind)
-            .flatMap(job -> Stream.ofNullable(reader.get(entry(job.id(), 0, 0))))
+            .flatMap(job -> Stream.ofNullable(reader.reads().get(entry(job.id(), 0, 0))))
             .toList());
   }
 
   Optional<Long> lastSuccessMillis(JobKind kind) {
     return records
-        .read(reader -> Optional.ofNullable(reader.get(success(kind))))
+        .read(reader -> Optional.ofNullable(reader.reads().get(success(kind))))
         .map(stored -> ByteBuffer.wrap(stored).getLong());
   }
 
   byte[] details(long id) {
     return records
-        .read(reader -> Optional.ofNullable(reader.get(entry(id, 0, 0))))
+        .read(reader -> Optional.ofNullable(reader.reads().get(entry(id, 0, 0))))
         .orElseThrow(() -> new JobStoppedException(id));
   }
 
@@ -121,8 +126,10 @@ final class JobStore {
   /// Returns false if an earlier attempt, whose outcome was unknown, has stored the checkpoint.
   boolean addCheckpoint(Transaction transaction, Job job, long number, byte[] content) {
     Key key = entry(job.id(), job.claim().epoch(), number);
-    boolean isNew = transaction.getNewest(key, LockStrength.EXCLUSIVE).value() == null;
-    transaction.put(key, content, null);
+    boolean isNew =
+        transaction.reads().read(List.of(key), ReadSpec.newest(LockStrength.EXCLUSIVE)).value()
+            == null;
+    transaction.writes().put(key, content, null);
     return isNew;
   }
 
@@ -134,22 +141,23 @@ final class JobStore {
   /// Changes an unfinished job. The transaction commits only if no other has changed the record
   /// meanwhile.
   Optional<Job> update(Transaction transaction, long id, UnaryOperator<Job> change) {
-    NewestValue stored = transaction.getNewest(key(ACTIVE, id), LockStrength.EXCLUSIVE);
+    FoundRows stored =
+        transaction.reads().read(List.of(key(ACTIVE, id)), ReadSpec.newest(LockStrength.EXCLUSIVE));
     if (stored.value() == null) {
       return legacy.update(id, change);
     }
     Job job = change.apply(JobCodec.decode(stored.value()));
     if (!job.status().isFinished()) {
-      transaction.put(key(ACTIVE, id), JobCodec.encode(job), stored.readAt());
+      transaction.writes().put(key(ACTIVE, id), JobCodec.encode(job), stored.readAt());
       return Optional.of(job);
     }
-    transaction.delete(key(ACTIVE, id), stored.readAt());
-    transaction.put(key(FINISHED, id), JobCodec.encode(job), null);
+    transaction.writes().delete(key(ACTIVE, id), stored.readAt());
+    transaction.writes().put(key(FINISHED, id), JobCodec.encode(job), null);
     if (job.status() == JobStatus.SUCCEEDED) {
-      transaction.put(success(job.kind()), longBytes(job.finishedMillis()), null);
+      transaction.writes().put(success(job.kind()), longBytes(job.finishedMillis()), null);
     }
     for (KeyValue entry : scan(transaction, KeySpan.prefix(key(ENTRIES, id)))) {
-      transaction.delete(entry.key(), null);
+      transaction.writes().delete(entry.key(), null);
     }
     return Optional.of(job);
   }
@@ -182,7 +190,8 @@ final class JobStore {
       }
     }
     if (!old.isEmpty()) {
-      change(transaction -> old.forEach(job -> transaction.delete(key(FINISHED, job.id()), null)));
+      change(transaction ->
+          old.forEach(job -> transaction.writes().delete(key(FINISHED, job.id()), null)));
     }
   }
 

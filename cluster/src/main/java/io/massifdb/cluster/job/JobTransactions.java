@@ -52,7 +52,7 @@ public final class JobTransactions {
     for (int attempt = 1; ; attempt++) {
       Transaction transaction = transactions.begin(IsolationLevel.SERIALIZABLE, readOnly);
       try {
-        transaction.beginStatement();
+        transaction.statements().begin();
         T result = work.apply(transaction);
         if (!readOnly) {
           transaction.commit();
@@ -72,7 +72,7 @@ public final class JobTransactions {
 
   public static List<KeyValue> scan(Transaction transaction, ScanSpec spec) {
     List<KeyValue> found = new ArrayList<>();
-    try (ScanCursor cursor = transaction.scan(spec)) {
+    try (ScanCursor cursor = transaction.reads().scan(spec)) {
       for (ScanChunk chunk = cursor.next(); chunk != null; chunk = cursor.next()) {
         if (chunk instanceof ScanChunk.Pairs(var pairs)) {
           found.addAll(pairs);

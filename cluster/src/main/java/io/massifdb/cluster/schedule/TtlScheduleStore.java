@@ -6,10 +6,12 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.LockStrength;
-import io.massifdb.txnlayer.NewestValue;
+import io.massifdb.txnlayer.FoundRows;
+import io.massifdb.txnlayer.ReadSpec;
 import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.txnlayer.Transaction;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -38,26 +40,28 @@ public record TtlScheduleStore(Transaction transaction) {
 
   /// Changes the newest schedule of a table under a lock, and returns the result.
   public TtlSchedule update(long tableId, UnaryOperator<TtlSchedule> change) {
-    NewestValue stored = transaction.getNewest(key(tableId), LockStrength.EXCLUSIVE);
+    FoundRows stored =
+        transaction.reads().read(List.of(key(tableId)), ReadSpec.newest(LockStrength.EXCLUSIVE));
     byte[] bytes = stored.value();
     TtlSchedule before = bytes == null ? TtlSchedule.idle(tableId) : TtlCodec.schedule(bytes);
     TtlSchedule after = change.apply(before);
     if (!after.equals(before)) {
-      transaction.put(key(tableId), TtlCodec.encode(after), stored.readAt());
+      transaction.writes().put(key(tableId), TtlCodec.encode(after), stored.readAt());
     }
     return after;
   }
 
   public void remove(long tableId) {
-    transaction.delete(key(tableId), null);
+    transaction.writes().delete(key(tableId), null);
   }
 
   /// May be called once in a transaction.
   public long newJobId() {
-    NewestValue stored = transaction.getNewest(LAST_JOB_ID, LockStrength.EXCLUSIVE);
+    FoundRows stored =
+        transaction.reads().read(List.of(LAST_JOB_ID), ReadSpec.newest(LockStrength.EXCLUSIVE));
     byte[] last = stored.value();
     long id = (last == null ? JOB_IDS_ABOVE : ByteBuffer.wrap(last).getLong()) + 1;
-    transaction.put(LAST_JOB_ID, bytes(id), stored.readAt());
+    transaction.writes().put(LAST_JOB_ID, bytes(id), stored.readAt());
     return id;
   }
 

@@ -122,7 +122,8 @@ public final class DroppedData implements AutoCloseable {
         continue;
       }
       if (value.length == 0) {
-        change(writer -> writer.put(entry.key(), CatalogKeys.longBytes(now.value()), null));
+        change(
+            writer -> writer.writes().put(entry.key(), CatalogKeys.longBytes(now.value()), null));
         continue;
       }
       Timestamp gone = afterAllLeases(new Timestamp(CatalogKeys.longValue(value)));
@@ -149,7 +150,7 @@ public final class DroppedData implements AutoCloseable {
         sender.sendAcross(null, List.of(clear), BUDGET, null).stream()
             .allMatch(answer -> answer.answer() instanceof Answer.Done);
     if (done) {
-      change(writer -> writer.delete(entry, null));
+      change(writer -> writer.writes().delete(entry, null));
       LOG.info(
           "reclaimed the space of dropped data: table_id={}",
           KeyCodec.tableId(span.start().bytes()));
@@ -169,7 +170,7 @@ public final class DroppedData implements AutoCloseable {
   private void change(Consumer<Transaction> change) {
     Transaction writer = transactions.begin(IsolationLevel.SERIALIZABLE, false);
     try {
-      writer.beginStatement();
+      writer.statements().begin();
       change.accept(writer);
       writer.commit();
     } finally {

@@ -12,6 +12,7 @@ import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.ReadSpec;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.nio.ByteBuffer;
@@ -33,7 +34,13 @@ public final class PendingLoads {
   /// Must be called before the first entry is ingested.
   public void begin(Transaction loader, StorageId table, int indexId) {
     // If a sweep considers the loader dead and drops the index, this read makes its commit fail.
-    var _ = loader.check(List.of(dropped(table, indexId)), LockStrength.NONE, WaitPolicy.WAIT);
+    var _ =
+        loader
+            .reads()
+            .read(
+                List.of(dropped(table, indexId)),
+                ReadSpec.check(LockStrength.NONE, WaitPolicy.WAIT))
+            .values();
     byte[] ids = ByteBuffer.allocate(12).putLong(table.value()).putInt(indexId).array();
     entries.put(
         Keys.append(CatalogKeys.LOADS, ids), CatalogKeys.longBytes(loader.id().begin().value()));
@@ -67,13 +74,13 @@ public final class PendingLoads {
     int indexId = ids.getInt();
     Transaction sweeper = transactions.begin(IsolationLevel.SERIALIZABLE, false);
     try {
-      sweeper.beginStatement();
+      sweeper.statements().begin();
       boolean committed =
           CatalogReader.table(sweeper, table.tableId())
               .flatMap(it -> it.findIndex(indexId))
               .isPresent();
       if (!committed) {
-        sweeper.put(dropped(table, indexId), new byte[0], null);
+        sweeper.writes().put(dropped(table, indexId), new byte[0], null);
       }
       sweeper.commit();
     } finally {

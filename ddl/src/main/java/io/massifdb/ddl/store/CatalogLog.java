@@ -3,6 +3,7 @@ package io.massifdb.ddl.store;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Keys;
+import io.massifdb.txnlayer.ReadSpec;
 import io.massifdb.txnlayer.Transaction;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +41,12 @@ final class CatalogLog {
     }
     List<Entry> entries = new ArrayList<>();
     for (byte[] value :
-        reader.get(LongStream.rangeClosed(after + 1, upTo).mapToObj(CatalogLog::key).toList())) {
+        reader
+            .reads()
+            .read(
+                LongStream.rangeClosed(after + 1, upTo).mapToObj(CatalogLog::key).toList(),
+                ReadSpec.PLAIN)
+            .values()) {
       Entry entry = value == null ? null : CatalogLogCodec.decode(value);
       if (entry == null || entry.version() != after + 1 + entries.size()) {
         return Optional.empty();

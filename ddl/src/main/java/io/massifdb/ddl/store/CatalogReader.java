@@ -6,6 +6,7 @@ import io.massifdb.catalog.codec.DescriptorCodec;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
+import io.massifdb.txnlayer.ReadSpec;
 import io.massifdb.txnlayer.ScanChunk;
 import io.massifdb.txnlayer.ScanCursor;
 import io.massifdb.txnlayer.ScanSpec;
@@ -20,7 +21,7 @@ public final class CatalogReader {
 
   /// Returns 0 if no catalog exists yet.
   public static long version(Transaction transaction) {
-    return version(transaction.get(CatalogKeys.VERSION));
+    return version(transaction.reads().get(CatalogKeys.VERSION));
   }
 
   static long version(byte @Nullable [] stored) {
@@ -28,7 +29,7 @@ public final class CatalogReader {
   }
 
   public static Optional<TableDescriptor> table(Transaction transaction, long id) {
-    byte[] stored = transaction.get(CatalogKeys.object(CatalogKeys.RELATIONS, id));
+    byte[] stored = transaction.reads().get(CatalogKeys.object(CatalogKeys.RELATIONS, id));
     return stored != null && DescriptorCodec.decode(stored) instanceof TableDescriptor table
         ? Optional.of(table)
         : Optional.empty();
@@ -37,7 +38,7 @@ public final class CatalogReader {
   /// Reads every descriptor.
   static CatalogSnapshot all(Transaction transaction) {
     CatalogSnapshot catalog = CatalogSnapshot.empty();
-    try (ScanCursor cursor = transaction.scan(ScanSpec.all(CatalogKeys.OBJECTS))) {
+    try (ScanCursor cursor = transaction.reads().scan(ScanSpec.all(CatalogKeys.OBJECTS))) {
       for (ScanChunk chunk = cursor.next(); chunk != null; chunk = cursor.next()) {
         if (chunk instanceof ScanChunk.Pairs(var pairs)) {
           for (KeyValue pair : pairs) {
@@ -51,7 +52,7 @@ public final class CatalogReader {
 
   /// Rereads the descriptors at these keys into the snapshot.
   static CatalogSnapshot refreshed(Transaction transaction, CatalogSnapshot old, List<Key> keys) {
-    List<byte @Nullable []> values = transaction.get(keys);
+    List<byte @Nullable []> values = transaction.reads().read(keys, ReadSpec.PLAIN).values();
     CatalogSnapshot catalog = old;
     for (int i = 0; i < keys.size(); i++) {
       catalog = with(catalog, keys.get(i), values.get(i));

@@ -22,7 +22,8 @@ import io.massifdb.kvapi.port.KvSender;
 import io.massifdb.kvapi.port.WaitsForSink;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
-import io.massifdb.txnlayer.NewestValue;
+import io.massifdb.txnlayer.FoundRows;
+import io.massifdb.txnlayer.ReadSpec;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import io.massifdb.txnlayer.oracle.EvictionService;
@@ -210,7 +211,10 @@ public final class CatalogStore implements AutoCloseable {
     var _ =
         cache.atLeast(
             CatalogReader.version(
-                transaction.getNewest(CatalogKeys.VERSION, LockStrength.NONE).value()));
+                transaction
+                    .reads()
+                    .read(List.of(CatalogKeys.VERSION), ReadSpec.newest(LockStrength.NONE))
+                    .value()));
   }
 
   // ---- leases
@@ -235,10 +239,10 @@ public final class CatalogStore implements AutoCloseable {
 
   public void change(Transaction transaction, CatalogDraft draft, CatalogSnapshot after) {
     FormatCheck.require(draft.catalog(), after, formats.get());
-    if (!transaction.hasWrites()) {
+    if (!transaction.writes().exist()) {
       // Only a transaction with a write has a token, with which a client can look up its outcome.
       byte[] id = CatalogKeys.longBytes(transaction.id().begin().value());
-      transaction.delete(Keys.append(CatalogKeys.ANCHORS, id), null);
+      transaction.writes().delete(Keys.append(CatalogKeys.ANCHORS, id), null);
     }
     CatalogWriter.noteDropped(transaction, draft.catalog(), after);
     draft.change(after);
@@ -249,7 +253,7 @@ public final class CatalogStore implements AutoCloseable {
   ///
   /// @throws StaleCatalogException if the draft conflicts with a commit since its base
   public CatalogCommit write(Transaction transaction, CatalogDraft draft) {
-    NewestValue locked = lockVersion(transaction);
+    FoundRows locked = lockVersion(transaction);
     CatalogSnapshot newest = catalogAt(locked);
     StaleCatalogException conflict = draft.conflictWith(newest).orElse(null);
     if (conflict != null) {
@@ -263,7 +267,7 @@ public final class CatalogStore implements AutoCloseable {
   /// cannot conflict. Empty if the function returns its argument.
   public Optional<CatalogCommit> write(
       Transaction transaction, UnaryOperator<CatalogSnapshot> change) {
-    NewestValue locked = lockVersion(transaction);
+    FoundRows locked = lockVersion(transaction);
     CatalogSnapshot newest = catalogAt(locked);
     CatalogSnapshot after = change.apply(newest);
     if (after == newest) {
@@ -277,13 +281,16 @@ public final class CatalogStore implements AutoCloseable {
   /// Locks the version key and advances the snapshot. A commit from an older snapshot would be
   /// pushed above this read, and with reads in another range it would then need intents and a
   /// record.
-  private static NewestValue lockVersion(Transaction transaction) {
-    NewestValue locked = transaction.getNewest(CatalogKeys.VERSION, LockStrength.EXCLUSIVE);
-    transaction.catchUp();
+  private static FoundRows lockVersion(Transaction transaction) {
+    FoundRows locked =
+        transaction
+            .reads()
+            .read(List.of(CatalogKeys.VERSION), ReadSpec.newest(LockStrength.EXCLUSIVE));
+    transaction.reads().catchUp();
     return locked;
   }
 
-  private CatalogSnapshot catalogAt(NewestValue locked) {
+  private CatalogSnapshot catalogAt(FoundRows locked) {
     long version = CatalogReader.version(locked.value());
     CatalogSnapshot newest = cache.atLeast(version);
     if (newest.version() != version) {

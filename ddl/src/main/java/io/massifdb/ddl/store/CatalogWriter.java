@@ -26,7 +26,7 @@ final class CatalogWriter {
   /// Queues for removal the data that the change leaves without a descriptor.
   static void noteDropped(Transaction transaction, CatalogSnapshot before, CatalogSnapshot after) {
     for (byte[] prefix : DroppedKeys.prefixesBetween(before, after)) {
-      transaction.put(DroppedKeys.of(prefix), new byte[0], null);
+      transaction.writes().put(DroppedKeys.of(prefix), new byte[0], null);
     }
   }
 
@@ -46,7 +46,7 @@ final class CatalogWriter {
         withOwnerIds(
             before,
             versioned(before, usesPredefinedRole ? changed.withPredefinedRoles(read) : changed));
-    transaction.put(CatalogKeys.VERSION, CatalogKeys.longBytes(after.version()), lockedAt);
+    transaction.writes().put(CatalogKeys.VERSION, CatalogKeys.longBytes(after.version()), lockedAt);
     List<KeyValue> writes = new ArrayList<>();
     SortedSet<Long> onlyRead = new TreeSet<>(read);
     for (DescriptorChange change : after.changesSince(before)) {
@@ -65,9 +65,9 @@ final class CatalogWriter {
     for (KeyValue write : writes) {
       byte[] value = write.value();
       if (value == null) {
-        transaction.delete(write.key(), null);
+        transaction.writes().delete(write.key(), null);
       } else {
-        transaction.put(write.key(), value, null);
+        transaction.writes().put(write.key(), value, null);
       }
     }
     return new CatalogCommit(before, after, writes);

@@ -2,9 +2,10 @@ package io.massifdb.execution.bulk;
 
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
-import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.DataWrites;
 import io.massifdb.execution.spill.EntrySorter;
 import io.massifdb.execution.write.row.DuplicateKeys;
+import io.massifdb.expression.SqlException;
 import io.massifdb.kvapi.JournalKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
@@ -14,12 +15,12 @@ import io.massifdb.txnlayer.ingest.Ingester;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
 
 /// Ingests the first rows of a table that only this transaction can see. Entries that arrive in key
 /// order are sent at once; the others are sorted and sent by [#finish]. A small load becomes
 /// ordinary writes. Reads go to the transaction and must not touch the table.
-public final class BulkLoad extends LoadAccess implements AutoCloseable {
+public final class BulkLoad extends LoadSink implements AutoCloseable {
   private final TableLayout table;
   private final PrivateSpans spans;
   private final BulkServices services;
@@ -33,7 +34,7 @@ public final class BulkLoad extends LoadAccess implements AutoCloseable {
   private final List<IndexLoad> indexes = new ArrayList<>();
 
   public BulkLoad(
-      DataAccess transaction, TableLayout table, PrivateSpans spans, BulkServices services) {
+      DataWrites transaction, TableLayout table, PrivateSpans spans, BulkServices services) {
     super(transaction);
     this.table = table;
     this.spans = spans;
@@ -41,19 +42,23 @@ public final class BulkLoad extends LoadAccess implements AutoCloseable {
   }
 
   @Override
-  public void put(Key key, byte[] value) {
+  void put(Kind kind, Key key, byte[] value) {
     if (JournalKeys.contains(key)) {
-      transaction.put(key, value); // change streams find journal entries by their commit timestamp
+      // Change streams find journal entries by their commit timestamp.
+      transaction.write(Kind.ROW, key, value);
     } else {
       add(new KeyValue(key, value), puts);
     }
   }
 
-  /// Reports a duplicate key by throwing, here or in [#finish].
+  /// Reports a duplicate key with the error of the load's table, here or in [#finish].
   @Override
-  public @Nullable Key insert(List<KeyValue> entries) {
-    entries.forEach(entry -> add(entry, inserts));
-    return null;
+  public void insert(List<KeyValue> entries, Function<Key, SqlException> taken) {
+    entries.forEach(this::insert);
+  }
+
+  void insert(KeyValue entry) {
+    add(entry, inserts);
   }
 
   private void add(KeyValue entry, List<KeyValue> small) {
@@ -100,15 +105,18 @@ public final class BulkLoad extends LoadAccess implements AutoCloseable {
       spans.endIngestion();
       return;
     }
-    puts.forEach(entry -> transaction.put(entry.key(), valueOf(entry)));
-    Key taken = inserts.isEmpty() ? null : transaction.insert(inserts);
-    if (taken != null) {
-      duplicate(taken);
+    puts.forEach(entry -> transaction.write(Kind.ROW, entry.key(), valueOf(entry)));
+    if (!inserts.isEmpty()) {
+      transaction.insert(inserts, this::errorFor);
     }
   }
 
+  private SqlException errorFor(Key duplicate) {
+    return DuplicateKeys.error(table, duplicate, services.evaluation());
+  }
+
   private void duplicate(Key key) {
-    throw DuplicateKeys.error(table, key, services.evaluation());
+    throw errorFor(key);
   }
 
   @Override

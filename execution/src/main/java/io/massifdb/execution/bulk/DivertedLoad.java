@@ -5,18 +5,22 @@ import static java.util.Objects.requireNonNull;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.DataReads;
+import io.massifdb.execution.access.DataWrites;
+import io.massifdb.execution.access.Specs;
+import io.massifdb.expression.SqlException;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.admission.Work;
-import io.massifdb.planner.plan.Locking;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// A load that begins as ordinary writes and can be diverted to spare indexes, which no catalog has
@@ -41,28 +45,22 @@ public final class DivertedLoad implements AutoCloseable {
     return writtenBytes;
   }
 
-  public DataAccess over(DataAccess data) {
-    return new LoadAccess(data) {
+  public DataWrites over(DataWrites writes) {
+    return new LoadSink(writes) {
       @Override
-      public void put(Key key, byte[] value) {
+      void put(Kind kind, Key key, byte[] value) {
         add(new KeyValue(key, value));
         if (load == null) {
-          data.put(key, value);
+          transaction.write(kind, key, value);
         }
       }
 
       @Override
-      public void writeEntry(Key key, byte @Nullable [] value) {
-        add(new KeyValue(key, value));
-        if (load == null) {
-          data.writeEntry(key, value);
-        }
-      }
-
-      @Override
-      public @Nullable Key insert(List<KeyValue> entries) {
+      public void insert(List<KeyValue> entries, Function<Key, SqlException> taken) {
         entries.forEach(DivertedLoad.this::add);
-        return load == null ? data.insert(entries) : null;
+        if (load == null) {
+          transaction.insert(entries, taken);
+        }
       }
     };
   }
@@ -76,7 +74,7 @@ public final class DivertedLoad implements AutoCloseable {
     }
     for (Route route : routes) {
       if (route.own.contains(entry.key())) {
-        load.put(moved(entry.key(), route.own, route.spare), value);
+        load.put(DataWrites.Kind.ROW, moved(entry.key(), route.own, route.spare), value);
         return;
       }
     }
@@ -107,14 +105,14 @@ public final class DivertedLoad implements AutoCloseable {
     requireNonNull(load).finish();
   }
 
-  /// Copies the entries of the finished spare indexes to the table's own. Returns a duplicate key,
-  /// or null.
-  public @Nullable Key writeBack(DataAccess data) {
+  /// Copies the entries of the finished spare indexes to the table's own.
+  ///
+  /// @param taken gives the error for a duplicate key
+  public void writeBack(DataAccess data, Function<Key, SqlException> taken) {
     Set<Key> present = new HashSet<>(Each.map(written, KeyValue::key));
     for (Route route : routes) {
-      try (DataAccess.Chunks chunks =
-          data.scan(KeySpans.of(route.spare), false, null, 0, Locking.NONE)) {
-        for (DataAccess.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
+      try (DataReads.Chunks chunks = data.reads().scan(Specs.scan(KeySpans.of(route.spare)))) {
+        for (DataReads.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
           Work.checkpoint();
           List<KeyValue> entries =
               chunk.pairs().stream()
@@ -122,17 +120,13 @@ public final class DivertedLoad implements AutoCloseable {
                   .filter(it -> !present.contains(it.key()))
                   .toList();
           if (!route.unique) {
-            entries.forEach(it -> data.writeEntry(it.key(), it.value()));
+            entries.forEach(it -> data.writes().write(DataWrites.Kind.ENTRY, it.key(), it.value()));
             continue;
           }
-          Key taken = data.insert(entries);
-          if (taken != null) {
-            return taken;
-          }
+          data.writes().insert(entries, taken);
         }
       }
     }
-    return null;
   }
 
   @Override

@@ -6,6 +6,9 @@ import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.layout.VectorLayout;
 import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.DataReads;
+import io.massifdb.execution.access.DataWrites;
+import io.massifdb.execution.access.Specs;
 import io.massifdb.execution.write.row.DuplicateKeys;
 import io.massifdb.execution.write.row.ExclusionCheck;
 import io.massifdb.execution.write.row.IndexValues;
@@ -19,6 +22,7 @@ import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.planner.plan.Locking;
+import io.massifdb.txnlayer.Claims;
 import io.massifdb.txnlayer.LockNotAvailableException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -63,9 +67,9 @@ public final class IndexBackfill {
         target.excludes() ? new ExclusionCheck(layout, target, data, context) : null;
     long rows = 0;
     Key last = null;
-    try (DataAccess.Chunks chunks =
-        data.scan(KeySpans.of(span), false, null, STEP_ROWS, Locking.NONE)) {
-      for (DataAccess.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
+    try (DataReads.Chunks chunks =
+        data.reads().scan(Specs.scan(KeySpans.of(span), false, null, STEP_ROWS, Locking.NONE))) {
+      for (DataReads.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
         for (KeyValue pair : chunk.pairs()) {
           byte[] value = pair.value();
           if (value == null) {
@@ -79,7 +83,9 @@ public final class IndexBackfill {
           } else if (target.vectors() != null) {
             addPending(data, target, pair.key(), row);
           } else {
-            layout.keys(target, row).forEach(key -> data.put(key, target.value(row)));
+            layout
+                .keys(target, row)
+                .forEach(key -> data.writes().write(DataWrites.Kind.ROW, key, target.value(row)));
           }
           if (exclusion != null) {
             ExclusionCheck.requirePeriod(layout, target, row);
@@ -104,7 +110,7 @@ public final class IndexBackfill {
     KeyValue entry =
         index.includes(row) ? vectors.added(rowKey, row[vectors.ordinal()], RowStamps.NONE) : null;
     if (entry != null) {
-      data.writeEntry(entry.key(), entry.value());
+      data.writes().write(DataWrites.Kind.ENTRY, entry.key(), entry.value());
     }
   }
 
@@ -128,24 +134,24 @@ public final class IndexBackfill {
         throw DuplicateKeys.ofNewIndex(table, index, entries.get(i).key(), context);
       }
     }
-    Key taken = missing.isEmpty() ? null : data.insert(missing);
-    if (taken != null) {
-      throw DuplicateKeys.ofNewIndex(table, index, taken, context);
+    if (!missing.isEmpty()) {
+      data.writes()
+          .insert(missing, taken -> DuplicateKeys.ofNewIndex(table, index, taken, context));
     }
   }
 
   /// Never waits while holding some of the locks, because a user's writer could become the victim
   /// of that deadlock.
   private static List<byte @Nullable []> lockAll(DataAccess data, List<Key> keys) {
-    DataAccess.Claims claims = data.claims();
+    Claims claims = data.checks().claims();
     while (true) {
       try {
-        return data.check(keys, WITHOUT_WAITING);
+        return data.reads().read(keys, Specs.check(WITHOUT_WAITING)).values();
       } catch (LockNotAvailableException _) {
         claims.giveBackAll();
       }
       for (Key key : keys) {
-        var _ = data.check(List.of(key), Locking.EXCLUSIVE);
+        var _ = data.reads().read(List.of(key), Specs.check(Locking.EXCLUSIVE)).values();
         claims.giveBackAll();
       }
     }

@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.DataReads;
+import io.massifdb.execution.access.Specs;
 import io.massifdb.execution.write.row.DuplicateKeys;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -12,8 +14,6 @@ import io.massifdb.expression.value.RowStamps;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.admission.Work;
-import io.massifdb.planner.plan.Locking;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Copies the stored rows of a table to a new primary index. It evaluates nothing, so no trigger,
@@ -43,7 +43,7 @@ public final class RowMove {
   /// Returns the number of rows. As in PostgreSQL, a duplicate is reported rather than a NULL.
   public long run(DataAccess data, PrivateSpans spans, BulkServices services) {
     long rows;
-    try (BulkLoad load = new BulkLoad(data, target, spans, services)) {
+    try (BulkLoad load = new BulkLoad(data.writes(), target, spans, services)) {
       rows = copy(data, load, services.cancelled());
       listener.loadingBegins(rows);
       load.finish();
@@ -67,9 +67,9 @@ public final class RowMove {
   private long copy(DataAccess data, BulkLoad load, Runnable cancelled) {
     long rows = 0;
     RowReader stamps = new RowReader(source.primary().valueLayout(), new int[0]);
-    try (DataAccess.Chunks chunks =
-        data.scan(KeySpans.of(source.primary().span()), false, null, 0, Locking.NONE)) {
-      for (DataAccess.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
+    try (DataReads.Chunks chunks =
+        data.reads().scan(Specs.scan(KeySpans.of(source.primary().span())))) {
+      for (DataReads.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
         for (KeyValue pair : chunk.pairs()) {
           Work.checkpoint();
           @Nullable Object[] row = decode(pair);
@@ -77,7 +77,7 @@ public final class RowMove {
             // Under its old stamp, the row could get the ctid that another had under the old key.
             long stamp = RowStamps.after(stamps.stamp(requireNonNull(pair.value())), 0);
             byte[] value = RowStamps.stamped(target.primary().value(row), stamp);
-            var _ = load.insert(List.of(new KeyValue(target.primary().key(row), value)));
+            load.insert(new KeyValue(target.primary().key(row), value));
           }
         }
         rows += chunk.pairs().size();

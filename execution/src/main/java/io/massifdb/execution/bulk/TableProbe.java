@@ -3,7 +3,8 @@ package io.massifdb.execution.bulk;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.access.DataAccess;
-import io.massifdb.execution.access.TransactionAccess;
+import io.massifdb.execution.access.DataReads;
+import io.massifdb.execution.access.Specs;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.planner.plan.Locking;
@@ -23,9 +24,9 @@ public final class TableProbe {
     long rows = 0;
     long bytes = 0;
     KeySpans all = KeySpans.of(table.primary().span());
-    try (DataAccess.Chunks chunks = data.scan(all, false, null, 0, Locking.NONE)) {
+    try (DataReads.Chunks chunks = data.reads().scan(Specs.scan(all))) {
       while (bytes < bytesMin) {
-        DataAccess.Chunk chunk = chunks.next(PAGE_ROWS);
+        DataReads.Chunk chunk = chunks.next(PAGE_ROWS);
         if (chunk == null) {
           return OptionalLong.of(rows);
         }
@@ -40,17 +41,19 @@ public final class TableProbe {
 
   /// Counts up to the limit. The transaction's commit validates the read.
   public static int count(TableDescriptor table, Transaction transaction, int limit) {
-    transaction.beginStatement();
+    transaction.statements().begin();
     int rows = 0;
-    try (DataAccess.Chunks chunks =
-        new TransactionAccess(transaction, false, true, null)
+    try (DataReads.Chunks chunks =
+        DataAccess.guarding(transaction)
+            .reads()
             .scan(
-                KeySpans.of(TableLayout.of(table, "").primary().span()),
-                false,
-                null,
-                limit,
-                Locking.NONE)) {
-      for (DataAccess.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
+                Specs.scan(
+                    KeySpans.of(TableLayout.of(table, "").primary().span()),
+                    false,
+                    null,
+                    limit,
+                    Locking.NONE))) {
+      for (DataReads.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
         rows += chunk.pairs().size();
       }
     }

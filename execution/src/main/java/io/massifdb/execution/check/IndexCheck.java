@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.DataReads;
+import io.massifdb.execution.access.Specs;
 import io.massifdb.execution.bulk.BulkServices;
 import io.massifdb.execution.check.Problem.Kind;
 import io.massifdb.execution.spill.EntrySorter;
@@ -17,7 +19,6 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.admission.Work;
-import io.massifdb.planner.plan.Locking;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HexFormat;
@@ -246,12 +247,12 @@ public final class IndexCheck {
 
   /// The stored entries of one index in key order, read a chunk at a time.
   static final class Entries implements AutoCloseable {
-    private final DataAccess.Chunks chunks;
+    private final DataReads.Chunks chunks;
     private final Runnable cancelled;
     private Iterator<KeyValue> chunk = Collections.emptyIterator();
 
     Entries(DataAccess data, IndexLayout index, Runnable cancelled) {
-      this.chunks = data.scan(KeySpans.of(index.span()), false, null, 0, Locking.NONE);
+      this.chunks = data.reads().scan(Specs.scan(KeySpans.of(index.span())));
       this.cancelled = cancelled;
     }
 
@@ -260,7 +261,7 @@ public final class IndexCheck {
       Work.checkpoint();
       while (!chunk.hasNext()) {
         cancelled.run();
-        DataAccess.Chunk next = chunks.next();
+        DataReads.Chunk next = chunks.next();
         if (next == null) {
           return null;
         }

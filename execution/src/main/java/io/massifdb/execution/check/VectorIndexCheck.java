@@ -7,6 +7,8 @@ import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.layout.VectorKeys;
 import io.massifdb.catalog.layout.VectorLayout;
 import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.DataReads;
+import io.massifdb.execution.access.Specs;
 import io.massifdb.execution.bulk.BulkServices;
 import io.massifdb.execution.check.Problem.Kind;
 import io.massifdb.execution.spill.EntrySorter;
@@ -24,6 +26,7 @@ import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.planner.plan.Locking;
+import io.massifdb.txnlayer.ReadSpec;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -143,7 +146,9 @@ final class VectorIndexCheck {
   }
 
   private void checkSize(VectorKeys.Tree keys, long cell, long size) {
-    if (!Arrays.equals(data.get(keys.size(cell), Locking.NONE), TreeHead.stored(size))) {
+    if (!Arrays.equals(
+        data.reads().read(List.of(keys.size(cell)), ReadSpec.PLAIN).value(),
+        TreeHead.stored(size))) {
       reportTree("Cell %d has %d members, but another size.".formatted(cell, size));
     }
   }
@@ -231,12 +236,12 @@ final class VectorIndexCheck {
   }
 
   private List<byte @Nullable []> getAll(List<Key> keys) {
-    return keys.isEmpty() ? List.of() : data.getAll(keys, Locking.NONE);
+    return keys.isEmpty() ? List.of() : data.reads().read(keys, ReadSpec.PLAIN).values();
   }
 
   private void forEachGroup(KeySpan span, Consumer<List<KeyValue>> groups) {
-    try (DataAccess.Chunks chunks = data.scan(KeySpans.of(span), false, null, 0, Locking.NONE)) {
-      for (DataAccess.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
+    try (DataReads.Chunks chunks = data.reads().scan(Specs.scan(KeySpans.of(span)))) {
+      for (DataReads.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
         List<KeyValue> pairs = chunk.pairs();
         for (int from = 0; from < pairs.size(); from += LOOKUPS) {
           services.cancelled().run();

@@ -1,18 +1,18 @@
 package io.massifdb.execution.profile;
 
-import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.DataReads;
 import io.massifdb.planner.plan.PhysicalPlan;
 import org.jspecify.annotations.Nullable;
 
 /// Counts and times a scan whose rows are aggregated at the ranges.
-final class MeasuredChunks implements DataAccess.Chunks {
-  private final DataAccess.Chunks chunks;
+final class MeasuredChunks implements DataReads.Chunks {
+  private final DataReads.Chunks chunks;
   private final NodeMeasure measure;
   private final PhysicalPlan node;
   private final PlanProfile profile;
   private boolean first = true;
 
-  MeasuredChunks(DataAccess.Chunks chunks, PhysicalPlan node, PlanProfile profile) {
+  MeasuredChunks(DataReads.Chunks chunks, PhysicalPlan node, PlanProfile profile) {
     this.chunks = chunks;
     this.measure = profile.measure(node);
     this.node = node;
@@ -21,9 +21,9 @@ final class MeasuredChunks implements DataAccess.Chunks {
   }
 
   @Override
-  public DataAccess.@Nullable Chunk next(long rowsMax) {
+  public DataReads.@Nullable Chunk next(long rowsMax) {
     long started = profile.enter(node);
-    DataAccess.Chunk chunk = chunks.next(rowsMax);
+    DataReads.Chunk chunk = chunks.next(rowsMax);
     long spent = profile.leave() - started;
     measure.nanos += spent;
     if (first) {

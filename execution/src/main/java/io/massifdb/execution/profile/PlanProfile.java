@@ -1,6 +1,6 @@
 package io.massifdb.execution.profile;
 
-import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.DataReads;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.planner.explain.NodeRun;
@@ -48,7 +48,7 @@ public final class PlanProfile {
   }
 
   /// Wraps one run of a scan that has no operator of its own, to measure it.
-  public DataAccess.Chunks measured(PhysicalPlan scan, DataAccess.Chunks chunks) {
+  public DataReads.Chunks measured(PhysicalPlan scan, DataReads.Chunks chunks) {
     return new MeasuredChunks(chunks, scan, this);
   }
 

@@ -2,6 +2,7 @@ package io.massifdb.execution.vectorindex;
 
 import io.massifdb.catalog.layout.VectorLayout;
 import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.Specs;
 import io.massifdb.expression.bytes.ByteReader;
 import io.massifdb.expression.bytes.ByteWriter;
 import io.massifdb.planner.plan.Locking;
@@ -23,7 +24,7 @@ public record TreeHead(
 
   /// Returns null if the index has no tree yet.
   public static @Nullable TreeHead read(DataAccess data, VectorLayout layout, Locking locking) {
-    byte[] stored = data.get(layout.keys().head(), locking);
+    byte[] stored = data.reads().read(List.of(layout.keys().head()), Specs.read(locking)).value();
     if (stored == null) {
       return null;
     }

@@ -3,6 +3,8 @@ package io.massifdb.execution.vectorindex;
 import io.massifdb.catalog.layout.VectorKeys;
 import io.massifdb.catalog.layout.VectorLayout;
 import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.DataReads;
+import io.massifdb.execution.access.Specs;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.nearest.Candidates;
@@ -73,9 +75,10 @@ public final class TreeSearch {
   public static @Nullable TreeSearch begin(
       VectorLayout layout, float[] query, DataAccess data, EvaluationContext session) {
     Optional<TreeHead> head =
-        data.readInPlaceOf(
-            layout.keys().allChanged(),
-            () -> Optional.ofNullable(TreeHead.read(data, layout, Locking.NONE)));
+        data.reads()
+            .readInPlaceOf(
+                layout.keys().allChanged(),
+                () -> Optional.ofNullable(TreeHead.read(data, layout, Locking.NONE)));
     return head.filter(it -> it.rows() > layout.rootSizeMax())
         .map(it -> new TreeSearch(layout, it, query, data, session))
         .filter(it -> it.shareMin < 1)
@@ -102,7 +105,7 @@ public final class TreeSearch {
   /// @param effort multiplies the part of the tree that is read
   public List<Candidate> best(int count, double effort) {
     // The upkeep changes the tree and the pending entries all the time, but never the answer.
-    return data.readInPlaceOf(layout.keys().allChanged(), () -> descend(count, effort));
+    return data.reads().readInPlaceOf(layout.keys().allChanged(), () -> descend(count, effort));
   }
 
   private List<Candidate> descend(int count, double effort) {
@@ -143,9 +146,9 @@ public final class TreeSearch {
   private List<Candidate> scan(List<KeySpan> spans, int count, List<Candidate> leaves) {
     Candidates best = new Candidates(count);
     byte[] program = new NearestProgram(layout.nearness(), query, count, leaves).encode();
-    try (DataAccess.Chunks chunks =
-        data.scan(KeySpans.union(spans), false, program, 0, Locking.NONE)) {
-      for (DataAccess.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
+    try (DataReads.Chunks chunks =
+        data.reads().scan(Specs.scan(KeySpans.union(spans), false, program, 0, Locking.NONE))) {
+      for (DataReads.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
         byte[] output = chunk.output();
         if (output != null) {
           best.addOutput(output);

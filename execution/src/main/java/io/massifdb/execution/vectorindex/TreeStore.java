@@ -3,11 +3,15 @@ package io.massifdb.execution.vectorindex;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.DataReads;
+import io.massifdb.execution.access.DataWrites;
+import io.massifdb.execution.access.Specs;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.planner.plan.Locking;
+import io.massifdb.txnlayer.ReadSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -35,7 +39,8 @@ final class TreeStore {
 
   List<byte @Nullable []> getAll(List<Key> keys) {
     List<Key> stored = Each.filter(keys, key -> !changes.containsKey(key));
-    List<byte @Nullable []> read = stored.isEmpty() ? List.of() : data.getAll(stored, Locking.NONE);
+    List<byte @Nullable []> read =
+        stored.isEmpty() ? List.of() : data.reads().read(stored, ReadSpec.PLAIN).values();
     List<byte @Nullable []> values = new ArrayList<>(keys.size());
     int next = 0;
     for (Key key : keys) {
@@ -55,8 +60,9 @@ final class TreeStore {
   /// @param limit 0 for all entries
   static SortedMap<Key, byte[]> read(DataAccess data, KeySpans spans, int limit) {
     SortedMap<Key, byte[]> entries = new TreeMap<>();
-    try (DataAccess.Chunks chunks = data.scan(spans, false, null, limit, Locking.NONE)) {
-      for (DataAccess.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
+    try (DataReads.Chunks chunks =
+        data.reads().scan(Specs.scan(spans, false, null, limit, Locking.NONE))) {
+      for (DataReads.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
         chunk.pairs().forEach(it -> entries.put(it.key(), requireNonNull(it.value())));
       }
     }
@@ -65,7 +71,7 @@ final class TreeStore {
 
   /// The lock on the head stands for all these keys, so they need no validation.
   void flush() {
-    changes.forEach(data::writeEntry);
+    changes.forEach((key, value) -> data.writes().write(DataWrites.Kind.ENTRY, key, value));
     changes.clear();
   }
 }

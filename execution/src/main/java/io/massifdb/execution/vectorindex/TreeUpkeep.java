@@ -6,7 +6,7 @@ import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.layout.VectorLayout;
 import io.massifdb.execution.access.DataAccess;
-import io.massifdb.execution.access.TransactionAccess;
+import io.massifdb.execution.access.DataWrites;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
@@ -53,7 +53,7 @@ public final class TreeUpkeep {
       IndexLayout index,
       WaitPolicy waitPolicy,
       EvaluationContext evaluation) {
-    DataAccess data = new TransactionAccess(transaction, false);
+    DataAccess data = DataAccess.of(transaction);
     VectorLayout layout = requireNonNull(index.vectors());
     int batch = Math.min(BATCH_MAX, BATCH_BYTES_MAX / (layout.dimensions() * Float.BYTES));
     KeySpans rest = layout.keys().allPending().within(new KeySpan(position, Key.MAX));
@@ -80,9 +80,9 @@ public final class TreeUpkeep {
             rows -> points.of(data, rows));
     TreeHead next =
         update.file(pending.stream().map(layout.keys()::rowOf).distinct().sorted().toList());
-    data.put(layout.keys().head(), next.encode());
+    data.writes().write(DataWrites.Kind.ROW, layout.keys().head(), next.encode());
     store.flush();
-    pending.forEach(data::delete);
+    pending.forEach(key -> data.writes().write(DataWrites.Kind.ROW, key, null));
     transaction.commit();
     committed = next;
     // A short batch has reached the end. Entries that writers have added since need another pass.
@@ -103,7 +103,7 @@ public final class TreeUpkeep {
     }
     Set<Key> left =
         TreeStore.read(data, layout.keys().tree(head.generation()).others(), BATCH_MAX).keySet();
-    left.forEach(key -> data.writeEntry(key, null));
+    left.forEach(key -> data.writes().write(DataWrites.Kind.ENTRY, key, null));
     return !left.isEmpty();
   }
 }

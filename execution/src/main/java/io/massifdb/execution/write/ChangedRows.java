@@ -90,7 +90,7 @@ public final class ChangedRows implements AutoCloseable {
   /// Like [#add], and also remembers the version of the row that the statement has stored.
   void addVersion(TableLayout table, @Nullable Object[] row) {
     add(table, row);
-    if (keys != null && tracks(table) && context.data().isReadCommitted()) {
+    if (keys != null && tracks(table) && context.data().reads().isReadCommitted()) {
       keys.add(version(table, row));
     }
   }

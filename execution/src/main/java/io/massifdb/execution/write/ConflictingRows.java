@@ -3,6 +3,7 @@ package io.massifdb.execution.write;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.Specs;
 import io.massifdb.expression.codec.RowReader;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
@@ -12,7 +13,9 @@ import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.planner.plan.Conflict;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.txnlayer.Claims;
 import io.massifdb.txnlayer.LockNotAvailableException;
+import io.massifdb.txnlayer.ReadSpec;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -44,7 +47,7 @@ public final class ConflictingRows {
   /// The stamps of the stored rows among the holders; null if the statement does not read them.
   private final @Nullable IdentityHashMap<@Nullable Object[], Long> stamps;
 
-  private DataAccess.Claims claims;
+  private Claims claims;
 
   ConflictingRows(
       TableLayout table,
@@ -59,7 +62,7 @@ public final class ConflictingRows {
     this.updates = updates;
     this.stamps = readsStamps ? new IdentityHashMap<>() : null;
     this.data = data;
-    this.claims = data.claims();
+    this.claims = data.checks().claims();
   }
 
   /// DO UPDATE locks before it knows the new row, so any assignment to a unique key counts as its
@@ -85,7 +88,7 @@ public final class ConflictingRows {
 
   /// Returns false, with nothing locked, if one of several rows has to wait.
   boolean find(List<@Nullable Object[]> rows) {
-    claims = data.claims();
+    claims = data.checks().claims();
     if (stamps != null) {
       stamps.clear();
     }
@@ -112,7 +115,7 @@ public final class ConflictingRows {
   /// Above READ COMMITTED, the keys that DO UPDATE has read must not change, so no lock is released
   /// early.
   private boolean locksAllKeys() {
-    return updates && !data.isReadCommitted();
+    return updates && !data.reads().isReadCommitted();
   }
 
   /// Waits for each key of the one row in turn. Returns false if all were free.
@@ -145,8 +148,8 @@ public final class ConflictingRows {
       // deadlock.
       List<byte @Nullable []> entries =
           locksAllKeys() || (updates && index.primary())
-              ? data.check(keys, locking)
-              : claims.claim(keys, policy);
+              ? data.reads().read(keys, Specs.check(locking)).values()
+              : data.reads().read(keys, ReadSpec.claim(policy)).values();
       Map<Key, @Nullable Object[]> byPrimaryKey = new TreeMap<>();
       for (int i = 0; i < keys.size(); i++) {
         Key key = keys.get(i);
@@ -173,9 +176,10 @@ public final class ConflictingRows {
   /// Returns false if the rows were read later than their entries, which may have changed.
   private boolean lockAndFill(
       IndexLayout index, Map<Key, @Nullable Object[]> rows, Locking locking) {
-    DataAccess.Claims sinceEntries = data.claims();
-    Iterator<byte @Nullable []> stored = data.check(List.copyOf(rows.keySet()), locking).iterator();
-    if (data.isReadCommitted() && sinceEntries.haveMoved()) {
+    Claims sinceEntries = data.checks().claims();
+    Iterator<byte @Nullable []> stored =
+        data.reads().read(List.copyOf(rows.keySet()), Specs.check(locking)).values().iterator();
+    if (data.reads().isReadCommitted() && sinceEntries.haveMoved()) {
       return false;
     }
     rows.forEach((key, holder) -> {

@@ -1,5 +1,6 @@
 package io.massifdb.execution.write;
 
+import io.massifdb.execution.access.DataWrites;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.spill.RowSpool;
@@ -57,9 +58,10 @@ public final class InputRows implements AutoCloseable {
     long bytes = spool.heldBytes() + batch.memoryBytes();
     // The spool's vectors grow by doubling, and it must stay in memory until then.
     long bytesMax = RowSpool.bytesMax(context.memory()) / 4;
+    DataWrites.Buffer buffer = context.data().writes().buffer();
     return rows > 1
-        && context.data().isBuffered()
-        && (rows > SMALL_ROWS_MAX || bytes > Math.min(bytesMax, context.data().bufferBytesMax()));
+        && buffer != null
+        && (rows > SMALL_ROWS_MAX || bytes > Math.min(bytesMax, buffer.bytesMax()));
   }
 
   void add(Batch row) {

@@ -2,6 +2,7 @@ package io.massifdb.execution.write;
 
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.layout.TableColumn;
+import io.massifdb.execution.access.DataWrites;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Expressions;
@@ -158,12 +159,11 @@ public final class InsertOperator extends WritingOperator {
       @Nullable ConflictResolver resolver,
       Consumer<Batch> done) {
     BatchBuilder written = new BatchBuilder(resolver == null ? tableTypes() : pairTypes());
+    DataWrites.Buffer buffer = context.data().writes().buffer();
     for (int i = 0; i < rows.size(); i++) {
-      if (i % Batch.CAPACITY == 0) {
+      if (buffer != null && i % Batch.CAPACITY == 0) {
         // Triggers seldom change keys, so the checks of these rows can share a round trip.
-        context
-            .data()
-            .readAhead(uniqueKeys(rows, i, Math.min(rows.size(), i + Batch.CAPACITY)), List.of());
+        buffer.readAhead(uniqueKeys(rows, i, Math.min(rows.size(), i + Batch.CAPACITY)), List.of());
       }
       rowsBegun++;
       @Nullable Object[] row = triggers.before(Trigger.Event.INSERT, null, rows.datums(i));

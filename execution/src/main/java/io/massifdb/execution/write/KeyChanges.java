@@ -1,13 +1,13 @@
 package io.massifdb.execution.write;
 
 import io.massifdb.catalog.layout.TableLayout;
-import io.massifdb.execution.access.DataAccess;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.value.Datums;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.Key;
 import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.txnlayer.Claims;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -91,7 +91,7 @@ public final class KeyChanges {
   }
 
   /// Returns false if a row has changed during a wait, so that the input must be read again.
-  boolean lock(DataAccess.Claims sinceInput) {
+  boolean lock(Claims sinceInput) {
     return leaving.isEmpty()
         || sinceInput.upgrade(rows.values().stream().distinct().toList(), leaving);
   }

@@ -3,6 +3,7 @@ package io.massifdb.execution.write;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.DataWrites;
 import io.massifdb.execution.write.row.WaitingEntries.UniqueKeys;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
@@ -128,28 +129,31 @@ public final class LargeWrites {
         Each.all(writers, it -> it.duties().triggers().isEmpty())
             && switch (statement(plan)) {
               case Insert _ ->
-                  (data.checksAtCommit() || (mayFlush && mayCheckLate(plan, data)))
+                  (data.writes().checksLate() || (mayFlush && mayCheckLate(plan, data)))
                       && Each.all(writers, it -> readsNoRows((Insert) it, writers));
               case Update _ ->
                   !(plan instanceof PartitionedWrite routed && routed.moves()) && keepsKeys(plan);
               // READ COMMITTED locks these entries, and only their deletions free the locks.
-              case Delete _ -> !data.isReadCommitted();
+              case Delete _ -> !data.reads().isReadCommitted();
               case PartitionedWrite _ -> throw new AssertionError("routed twice");
             };
     if (!waits) {
       return UniqueKeys.AT_ONCE;
     }
-    return statement(plan) instanceof Insert && !data.checksAtCommit()
+    return statement(plan) instanceof Insert && !data.writes().checksLate()
         ? UniqueKeys.WAIT_WITH_CHECKS
         : UniqueKeys.WAIT;
   }
 
   private static boolean mayCheckLate(Mutation plan, DataAccess data) {
     List<TableLayout> tables = Each.map(writers(plan), Mutation::table);
-    return data.mayCheckLate(
-        tables.stream().flatMap(it -> it.indexes().stream()).map(IndexLayout::span).toList(),
-        Each.any(
-            plan.input().tables(), read -> Each.any(tables, it -> it.tableId() == read.tableId())));
+    DataWrites.Buffer buffer = data.writes().buffer();
+    return buffer != null
+        && buffer.mayCheckLate(
+            tables.stream().flatMap(it -> it.indexes().stream()).map(IndexLayout::span).toList(),
+            Each.any(
+                plan.input().tables(),
+                read -> Each.any(tables, it -> it.tableId() == read.tableId())));
   }
 
   /// Whether no check of the INSERT looks for the rows of these writers.

@@ -3,6 +3,7 @@ package io.massifdb.execution.write;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.Specs;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.value.Datums;
 import io.massifdb.kvapi.Key;
@@ -41,7 +42,7 @@ public final class RemovedKeyLocks {
     this.data = data;
     this.references = references;
     this.awaited =
-        data.isReadCommitted()
+        data.reads().isReadCommitted()
             ? Each.filter(table.secondaries(), it -> it.unique() && it.state().isPublic())
             : List.of();
     this.unique = referable(table);
@@ -88,13 +89,13 @@ public final class RemovedKeyLocks {
   /// Records, for transactions that wait for the row or one of its keys, that it moved to another
   /// partition.
   public void noteMoved(@Nullable Object[] row) {
-    data.moved(primary.key(row), RowOutcome.Gone.TO_OTHER_PARTITION);
+    data.writes().moved(primary.key(row), RowOutcome.Gone.TO_OTHER_PARTITION);
     for (IndexLayout index : referenced) {
       if (index.mayConflict(row)) {
         // A move starts as a deletion, which is recorded automatically for rows but not for index
         // entries.
-        data.moved(index.key(row), RowOutcome.Gone.DELETED);
-        data.moved(index.key(row), RowOutcome.Gone.TO_OTHER_PARTITION);
+        data.writes().moved(index.key(row), RowOutcome.Gone.DELETED);
+        data.writes().moved(index.key(row), RowOutcome.Gone.TO_OTHER_PARTITION);
       }
     }
   }
@@ -114,7 +115,7 @@ public final class RemovedKeyLocks {
   /// Locks the keys collected since the last call, in one round trip.
   public void lock() {
     if (!keys.isEmpty()) {
-      var _ = data.check(List.copyOf(keys), Locking.EXCLUSIVE);
+      var _ = data.reads().read(List.copyOf(keys), Specs.check(Locking.EXCLUSIVE)).values();
       keys.clear();
     }
   }

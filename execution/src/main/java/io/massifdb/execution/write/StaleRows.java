@@ -1,12 +1,14 @@
 package io.massifdb.execution.write;
 
 import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.execution.access.Specs;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.Key;
 import io.massifdb.planner.plan.Locking;
+import io.massifdb.txnlayer.ReadSpec;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -50,7 +52,8 @@ final class StaleRows {
       return;
     }
     List<Key> keys = rows.stream().map(table.primary()::key).toList();
-    List<byte @Nullable []> values = context.data().check(keys, Locking.TO_WRITE);
+    List<byte @Nullable []> values =
+        context.data().reads().read(keys, Specs.check(Locking.TO_WRITE)).values();
     for (int i = 0; i < keys.size(); i++) {
       byte[] value = values.get(i);
       if (value == null || !isSame(rows.get(i), keys.get(i), value)) {
@@ -62,18 +65,24 @@ final class StaleRows {
   /// A row that the statement has changed already is skipped. But if another transaction updated it
   /// first, PostgreSQL follows it to its newest version, and refuses one that a function wrote.
   void requireSkippable(@Nullable Object[] row, ChangedRows changed, String verb) {
-    if (!context.data().isReadCommitted() || !mayBeStale()) {
+    if (!context.data().reads().isReadCommitted() || !mayBeStale()) {
       return;
     }
     Key key = table.primary().key(row);
-    byte[] value = context.data().check(List.of(key), Locking.TO_WRITE).getFirst();
+    byte[] value =
+        context
+            .data()
+            .reads()
+            .read(List.of(key), Specs.check(Locking.TO_WRITE))
+            .values()
+            .getFirst();
     if (value == null || isSame(row, key, value)) {
       return;
     }
     @Nullable Object[] newest = new @Nullable Object[row.length];
     table.primary().decode(key.bytes(), value, newest);
     if (!changed.containsVersion(table, newest)) {
-      byte[] seen = context.data().get(key, Locking.NONE);
+      byte[] seen = context.data().reads().read(List.of(key), ReadSpec.PLAIN).value();
       if (seen == null || !isSame(row, key, seen)) {
         throw modified(verb);
       }

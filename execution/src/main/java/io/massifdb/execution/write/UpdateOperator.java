@@ -64,7 +64,7 @@ public final class UpdateOperator extends WritingOperator {
     this.generated = new GeneratedColumns(plan.generated(), context.evaluation());
     this.references =
         new ForeignKeyChecker(table, plan.references(), plan.referenced(), plan.duties(), context);
-    boolean readCommitted = context.data().isReadCommitted();
+    boolean readCommitted = context.data().reads().isReadCommitted();
     this.findsKeyChanges =
         readCommitted && KeyChanges.assignsKey(plan) && KeyChanges.ownsLocks(plan.input());
     if (readCommitted && rowByRow && input instanceof PointGetOperator byKey) {

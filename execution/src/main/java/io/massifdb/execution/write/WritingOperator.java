@@ -23,6 +23,7 @@ import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.ReferenceCheck;
 import io.massifdb.planner.plan.RowCheck;
 import io.massifdb.sqlfrontend.bind.result.CheckKind;
+import io.massifdb.txnlayer.Claims;
 import io.massifdb.txnlayer.ConditionFailedException;
 import java.util.List;
 import java.util.function.Supplier;
@@ -65,7 +66,8 @@ public abstract class WritingOperator implements MutationOperator {
     this.context =
         plan.duties().triggers().isEmpty() && !rowByRow
             ? context
-            : context.withData(context.data().checkingAtOnce());
+            : context.withData(
+                context.data().withWrites(context.data().writes().checking(/* late= */ false)));
     this.triggers = context.references().armTriggers(table, plan.duties(), context.workspace());
   }
 
@@ -196,7 +198,7 @@ public abstract class WritingOperator implements MutationOperator {
   private void writeAll() {
     done = true;
     triggers.begin();
-    DataAccess.Claims sinceInput = findsKeyChanges() ? context.data().claims() : null;
+    Claims sinceInput = findsKeyChanges() ? context.data().checks().claims() : null;
     for (boolean current = false; !current; ) {
       try (InputRows rows = new InputRows(inputTypes, context)) {
         rows.read(input, () -> LargeWrites.mayStream(plan));

@@ -6,6 +6,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.ddl.Names;
+import io.massifdb.execution.access.Specs;
 import io.massifdb.execution.reference.KeyEvents;
 import io.massifdb.execution.write.row.DuplicateKeys;
 import io.massifdb.execution.write.row.ExclusionCheck;
@@ -92,13 +93,15 @@ record DeferrableKeys(InternalExecutor statements, CatalogSnapshot catalog) {
       var _ =
           statements
               .guardedData()
-              .check(
+              .reads()
+              .read(
                   values.stream()
                       .map(it -> index.keyOf(Arrays.asList(it)))
                       .distinct()
                       .sorted()
                       .toList(),
-                  Locking.EXCLUSIVE);
+                  Specs.check(Locking.EXCLUSIVE))
+              .values();
     }
   }
 
@@ -122,7 +125,10 @@ record DeferrableKeys(InternalExecutor statements, CatalogSnapshot catalog) {
             values.add(batch.datums(i));
           }
           // The caller arranges for the whole check to be repeated.
-          statements.guardedData().guardRepeatably(() -> exclusion.checkHolders(values), 0, null);
+          statements
+              .guardedData()
+              .checks()
+              .guardRepeatably(() -> exclusion.checkHolders(values), 0, null);
         });
   }
 

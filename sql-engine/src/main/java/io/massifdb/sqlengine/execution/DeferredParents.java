@@ -4,7 +4,6 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.execution.access.DataAccess;
-import io.massifdb.execution.access.TransactionAccess;
 import io.massifdb.execution.reference.KeyEvents;
 import io.massifdb.execution.reference.ParentKeys;
 import io.massifdb.execution.write.row.ForeignKeyChecker;
@@ -84,15 +83,15 @@ public record DeferredParents(
     String schema = catalog.schema(child.schemaId()).orElseThrow().name();
     Supplier<SqlException> gone = ForeignKeyChecker.parentGone(schema, child.name(), check);
     Transaction open = kv.open();
-    DataAccess data = new TransactionAccess(open, false);
+    DataAccess data = DataAccess.of(open);
     boolean[] isUnlocked = {false};
     try (KeyEvents orphans =
         keys.withoutParent(
             check,
             evaluation,
             (parents, missing) -> {
-              data.requirePresent(parents, missing);
-              isUnlocked[0] |= open.failIfGone(parents.keys(), gone);
+              data.writes().requirePresent(parents, missing);
+              isUnlocked[0] |= open.checks().failIfGone(parents.keys(), gone);
             })) {
       if (isUnlocked[0]) {
         deferredReferences.unlocked().addCopy(keys);
@@ -115,7 +114,7 @@ public record DeferredParents(
             check,
             evaluation,
             (parents, missing) -> {
-              List<Boolean> present = kv.open().forgetGone(parents.keys());
+              List<Boolean> present = kv.open().checks().forgetGone(parents.keys());
               IntStream.range(0, present.size()).filter(i -> !present.get(i)).forEach(missing);
             })) {
       if (!orphans.isEmpty()) {

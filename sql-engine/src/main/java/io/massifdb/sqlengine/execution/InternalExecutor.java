@@ -8,7 +8,7 @@ import io.massifdb.ddl.lease.StaleCatalogException;
 import io.massifdb.execution.Executor;
 import io.massifdb.execution.ResultCursor;
 import io.massifdb.execution.access.DataAccess;
-import io.massifdb.execution.access.TransactionAccess;
+import io.massifdb.execution.access.DirectReads;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.ScopedEvaluation;
 import io.massifdb.execution.reference.ReferenceEvents;
@@ -92,7 +92,7 @@ public final class InternalExecutor {
   /// The transaction's rows, for a check that is validated at the commit.
   public DataAccess guardedData() {
     status.ensure();
-    return new TransactionAccess(kv.open(), false, true, null);
+    return DataAccess.guarding(kv.open());
   }
 
   /// Runs a statement for DDL under the intermediate catalog of a schema change in progress.
@@ -255,8 +255,9 @@ public final class InternalExecutor {
 
   private ExecutionContext beginGuarding(PlannedStatement plan, KeyMatch match) {
     ExecutionContext context = executor.beginGuarding(plan, match.parameters());
-    return context.data() instanceof TransactionAccess data && data.isReadCommitted()
-        ? context.withData(data.withoutGuards())
+    DataAccess data = context.data();
+    return data.reads().isReadCommitted()
+        ? context.withData(data.withReads(new DirectReads(kv.open(), /* guards= */ false, null)))
         : context;
   }
 

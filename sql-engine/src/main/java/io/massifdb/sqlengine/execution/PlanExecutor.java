@@ -6,7 +6,9 @@ import io.massifdb.catalog.publication.ReplicaIdentity;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.execution.Executor;
 import io.massifdb.execution.ResultCursor;
-import io.massifdb.execution.access.TransactionAccess;
+import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.DirectReads;
+import io.massifdb.execution.access.DirectWrites;
 import io.massifdb.execution.bulk.BulkLoad;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.context.PartitionAccess;
@@ -312,7 +314,7 @@ public final class PlanExecutor {
       Map<String, RowSpool> rows,
       boolean ownView) {
     // A stable routine sees the earlier batches of a COPY, and must find their index entries.
-    transaction.kv().open().releaseHeldWrites();
+    transaction.kv().open().writes().releaseHeld();
     if (ownView || transaction.schema().areNewerThanStatement(plan.tables())) {
       beginStatement(plan);
     } else {
@@ -333,10 +335,10 @@ public final class PlanExecutor {
   /// Records the writes and checks of one INSERT that combines many runs of the plan.
   public void recordTogether(
       PlannedStatement plan, PhysicalPlan.Insert all, PostponedWrites writes) {
+    DataAccess data = DataAccess.onlyWriting(writes, TableUsage.NONE, journal);
     try (ResultCursor cursor =
         Executor.execute(
-            all,
-            context(plan, evaluation(List.of()), null, false).withData(writes).withoutParts())) {
+            all, context(plan, evaluation(List.of()), null, false).withData(data).withoutParts())) {
       cursor.drain();
     }
   }
@@ -351,7 +353,10 @@ public final class PlanExecutor {
       @Nullable ResultCursor previous) {
     return previous != null
         ? previous.again(evaluation)
-        : Executor.execute(plan.plan(), context(plan, evaluation, null, false).withData(writes));
+        : Executor.execute(
+            plan.plan(),
+            context(plan, evaluation, null, false)
+                .withData(DataAccess.onlyWriting(writes, usage(), journal)));
   }
 
   /// Runs a statement. If other statements follow it, it does not defer its checks to the commit.
@@ -403,10 +408,10 @@ public final class PlanExecutor {
     transaction.locks().require(plan);
     requireReplicaIdentities(plan);
     Transaction open = transaction.kv().open();
-    open.beginStatement();
+    open.statements().begin();
     if (!(plan.plan() instanceof PhysicalPlan.Mutation
         || plan.plan() instanceof PhysicalPlan.WithSteps)) {
-      open.locksExplicitly();
+      open.statements().locksExplicitly();
     }
     transaction.kv().applyLockTimeout();
     return open;
@@ -419,12 +424,12 @@ public final class PlanExecutor {
       boolean guards) {
     boolean alone =
         transaction.status().isImplicit() && !followed && !transaction.status().isNested();
+    Transaction open = transaction.kv().open();
     return new ExecutionContext(
-        new TransactionAccess(
-            transaction.kv().open(),
-            alone,
-            guards,
-            flows,
+        new DataAccess(
+            new DirectReads(open, guards, flows),
+            open.checks(),
+            new DirectWrites(open, alone),
             usage(),
             journal,
             transaction.deferred().rowMoves()),

@@ -169,7 +169,9 @@ public final class PortalRunner {
     if (speculation == null) {
       return portal.fetch(cursor, maxRows, encoder);
     }
-    return kv.open().speculating(speculation, () -> portal.fetch(cursor, maxRows, encoder));
+    return kv.open()
+        .statements()
+        .speculating(speculation, () -> portal.fetch(cursor, maxRows, encoder));
   }
 
   /// At READ COMMITTED, and in a first statement, a conflict causes a retry on a new snapshot.
@@ -205,7 +207,7 @@ public final class PortalRunner {
       portal.suspend(kv.open(), plan);
     }
     executor.runKeyActionsAndTriggers(Objects.requireNonNull(portal.cursor()).references());
-    kv.open().statementEnded();
+    kv.open().statements().end();
     return more;
   }
 }

@@ -105,7 +105,7 @@ public final class ReferentialActions {
     if (Work.waits().hasWaitedForRow()
         && (events.has(KeyEvents.Kind.DELETED) || events.has(KeyEvents.Kind.UPDATED))) {
       // The lock holder may have added a child row: better 23503 now than 40001 at commit.
-      kv.open().catchUp();
+      kv.open().reads().catchUp();
     }
     queue.addAll(events.takeParts());
     hasParts = !queue.isEmpty();
@@ -292,7 +292,7 @@ public final class ReferentialActions {
     CheckedKeys checked =
         deferredReferences.checked(
             () -> new CheckedKeys(new ReferenceEvents(), it -> verify(it, false)));
-    open.checkRepeatably(work, checked);
+    open.checks().checkRepeatably(work, checked);
     checked.keys().addCopy(keys);
   }
 
@@ -347,7 +347,7 @@ public final class ReferentialActions {
     lockRows(reference.parent(), sql, match);
     if (Work.waits().hasWaitedForRow()) {
       // The lock holder may have removed a period, or replaced it by others.
-      kv.open().catchUp();
+      kv.open().reads().catchUp();
       lockRows(reference.parent(), sql, match);
     }
   }

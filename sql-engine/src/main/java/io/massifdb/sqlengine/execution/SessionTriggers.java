@@ -96,7 +96,7 @@ public final class SessionTriggers implements TriggerSession {
 
   @Override
   public boolean failIfGone(List<Key> parents, Supplier<SqlException> violation) {
-    return kv.open().failIfGone(parents, violation);
+    return kv.open().checks().failIfGone(parents, violation);
   }
 
   @Override

@@ -137,7 +137,7 @@ public final class TableLoad implements AutoCloseable {
     if (rows == 0 && !inserter.plan().duties().triggers().isEmpty()) {
       add(new Batch(0, new Vector[0])); // for the statement triggers
     }
-    if (ingesting != null && ingesting.data() instanceof BulkLoad load) {
+    if (ingesting != null && ingesting.data().writes() instanceof BulkLoad load) {
       load.finish();
     }
     if (waiting != null) {
@@ -163,7 +163,7 @@ public final class TableLoad implements AutoCloseable {
       existing.close();
     }
     unchecked.close();
-    if (ingesting != null && ingesting.data() instanceof BulkLoad load) {
+    if (ingesting != null && ingesting.data().writes() instanceof BulkLoad load) {
       load.close();
     }
   }

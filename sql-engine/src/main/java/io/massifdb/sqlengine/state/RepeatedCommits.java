@@ -8,8 +8,9 @@ import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.txnlayer.FoundRows;
 import io.massifdb.txnlayer.IsolationLevel;
-import io.massifdb.txnlayer.NewestValue;
+import io.massifdb.txnlayer.ReadSpec;
 import io.massifdb.txnlayer.ScanChunk;
 import io.massifdb.txnlayer.ScanCursor;
 import io.massifdb.txnlayer.ScanSpec;
@@ -56,7 +57,7 @@ public final class RepeatedCommits {
   public void standFor(TransactionToken token, Transaction attempt) {
     sweepSometimes(token);
     Key key = keyOf(token);
-    NewestValue entry = attempt.getNewest(key, LockStrength.EXCLUSIVE);
+    FoundRows entry = attempt.reads().read(List.of(key), ReadSpec.newest(LockStrength.EXCLUSIVE));
     if (entry.value() != null || mayBeDeleted(key, attempt)) {
       throw new SqlException(
           SqlState.SERIALIZATION_FAILURE,
@@ -64,7 +65,7 @@ public final class RepeatedCommits {
           "The transaction was aborted by a question about its token.",
           "The transaction might succeed if retried.");
     }
-    attempt.put(key, new byte[] {COMMITTED}, entry.readAt());
+    attempt.writes().put(key, new byte[] {COMMITTED}, entry.readAt());
   }
 
   /// Returns `committed`, `aborted` or `unknown`. Asking aborts a transaction that is still open.
@@ -81,7 +82,7 @@ public final class RepeatedCommits {
     Key key = keyOf(token);
     try {
       return transact(asker -> {
-        NewestValue entry = asker.getNewest(key, LockStrength.EXCLUSIVE);
+        FoundRows entry = asker.reads().read(List.of(key), ReadSpec.newest(LockStrength.EXCLUSIVE));
         byte[] value = entry.value();
         if (value != null) {
           return value[0] == COMMITTED ? "committed" : "aborted";
@@ -91,7 +92,7 @@ public final class RepeatedCommits {
         }
         // This does not wait for the format version, of which the repeating node may learn first.
         // Older nodes never read the key.
-        asker.put(key, new byte[] {ABORTED}, entry.readAt());
+        asker.writes().put(key, new byte[] {ABORTED}, entry.readAt());
         return "aborted";
       });
     } catch (TransactionException e) {
@@ -102,7 +103,8 @@ public final class RepeatedCommits {
 
   /// Call it after the entry was found absent, so that no sweep can slip between the two reads.
   private static boolean mayBeDeleted(Key entry, Transaction reader) {
-    byte[] last = reader.getNewest(LAST_DELETED, LockStrength.NONE).value();
+    byte[] last =
+        reader.reads().read(List.of(LAST_DELETED), ReadSpec.newest(LockStrength.NONE)).value();
     return last != null && entry.compareTo(new Key(last)) <= 0;
   }
 
@@ -121,15 +123,15 @@ public final class RepeatedCommits {
     KeySpan old = new KeySpan(ENTRIES, keyOf(Timestamp.ofMillis(beforeMillis)));
     return transact(sweeper -> {
       List<KeyValue> entries;
-      try (ScanCursor scan = sweeper.scan(ScanSpec.all(old))) {
+      try (ScanCursor scan = sweeper.reads().scan(ScanSpec.all(old))) {
         entries =
             scan.next(2 * SWEEP_EVERY) instanceof ScanChunk.Pairs page ? page.pairs() : List.of();
       }
       if (!entries.isEmpty()) {
-        entries.forEach(entry -> sweeper.delete(entry.key(), null));
+        entries.forEach(entry -> sweeper.writes().delete(entry.key(), null));
         Key last = entries.getLast().key();
         if (!mayBeDeleted(last, sweeper)) {
-          sweeper.put(LAST_DELETED, last.bytes(), sweeper.readTimestamp());
+          sweeper.writes().put(LAST_DELETED, last.bytes(), sweeper.readTimestamp());
         }
       }
       return entries.size();
@@ -140,7 +142,7 @@ public final class RepeatedCommits {
     Transaction own = transactions.begin(IsolationLevel.SERIALIZABLE, false);
     try {
       own.setLockTimeout(WAIT);
-      own.beginStatement();
+      own.statements().begin();
       T result = work.apply(own);
       own.commit();
       return result;

@@ -53,7 +53,7 @@ final class CarriedAttempt {
   void lockLostRows(Transaction attempt) {
     if (mustLock && !attempt.isReadOnly()) {
       mustLock = false;
-      attempt.lockFirst(List.copyOf(lostRows), losses <= SPECULATIVE_REPEATS);
+      attempt.statements().lockFirst(List.copyOf(lostRows), losses <= SPECULATIVE_REPEATS);
     }
   }
 
@@ -78,7 +78,7 @@ final class CarriedAttempt {
     boolean differs =
         isTokenFixed
             && attempt != null
-            && attempt.hasWrites()
+            && attempt.writes().exist()
             && attempt.token().filter(own -> own.equals(shown)).isEmpty();
     return differs ? shown : null;
   }

@@ -73,10 +73,13 @@ record CatalogAdditions(CatalogSnapshot used, CatalogSnapshot newest, long datab
   }
 
   private static boolean isEmpty(Transaction transaction, IndexLayout index) {
-    return transaction.withoutValidation(() -> {
-      try (ScanCursor cursor = transaction.scan(ScanSpec.all(index.span()).withLimit(1))) {
-        return cursor.next(1) == null;
-      }
-    });
+    return transaction
+        .reads()
+        .withoutValidation(() -> {
+          try (ScanCursor cursor =
+              transaction.reads().scan(ScanSpec.all(index.span()).withLimit(1))) {
+            return cursor.next(1) == null;
+          }
+        });
   }
 }

@@ -96,7 +96,7 @@ public final class KvTransaction {
 
   public boolean hasWritten() {
     Transaction open = current();
-    return open != null && open.hasWrites();
+    return open != null && open.writes().exist();
   }
 
   // ---- identity
@@ -197,7 +197,7 @@ public final class KvTransaction {
   /// and catalog.
   ExportedSnapshot exportSnapshot() {
     exported = true;
-    return open().exportSnapshot();
+    return open().reads().exportSnapshot();
   }
 
   public boolean isExported() {
@@ -212,13 +212,13 @@ public final class KvTransaction {
   /// Advances the snapshot, and returns whether it has moved.
   boolean moveSnapshot() {
     Timestamp before = open().readTimestamp();
-    open().moveSnapshot();
+    open().reads().moveSnapshot();
     return open().readTimestamp().isAfter(before);
   }
 
   /// Discards the rows read ahead, which are too old for a statement that has waited.
   void endReadAhead() {
-    ifBegun(Transaction::endReadAhead);
+    ifBegun(open -> open.reads().endReadAhead());
   }
 
   // ---- waits
@@ -262,7 +262,7 @@ public final class KvTransaction {
   // ---- savepoints and the end
 
   Savepoints.Mark mark() {
-    Savepoint at = open().savepoint();
+    Savepoint at = open().statements().savepoint();
     // As in PostgreSQL, what is written after a savepoint has an xmin of its own.
     long outerXmin = xmin;
     xmin = RowStamps.NONE;
@@ -270,19 +270,19 @@ public final class KvTransaction {
       @Override
       public void rollBack() {
         open().clearCancel();
-        open().rollbackTo(at);
+        open().statements().rollbackTo(at);
         xmin = RowStamps.NONE;
       }
 
       @Override
       public void release() {
-        open().release(at);
+        open().statements().release(at);
         xmin = outerXmin;
       }
 
       @Override
       public void unlock() {
-        open().unlockSince(at.step());
+        open().statements().unlockSince(at);
       }
     };
   }
@@ -314,7 +314,7 @@ public final class KvTransaction {
     if (open == null || !canRestart()) {
       return false;
     }
-    open.restart();
+    open.statements().restartAll();
     carried.keepRestarted(open);
     own = null;
     return true;
@@ -322,7 +322,7 @@ public final class KvTransaction {
 
   boolean canRestart() {
     Transaction open = own;
-    return open != null && past == null && open.canRestart();
+    return open != null && past == null && open.statements().canRestartAll();
   }
 
   /// Whether the next attempt begins with row locks.
@@ -332,7 +332,7 @@ public final class KvTransaction {
 
   boolean hasExplicitLocks() {
     Transaction open = own;
-    return open != null && open.hasExplicitLocks();
+    return open != null && open.statements().hasExplicitLocks();
   }
 
   /// The next attempt begins anew, in the past if this one did.

@@ -23,7 +23,7 @@ final class MissedChildren {
             .filter(key -> key.oid() == keys.keyOid() && acts(key, keys.kind()))
             .flatMap(key -> catalog.table(key.referencedTableId()).stream())
             .flatMap(parent -> PartitionTree.leaves(catalog, parent).stream())
-            .anyMatch(leaf -> transaction.mayHaveReusedCopiedKey(leaf.id()));
+            .anyMatch(leaf -> transaction.copies().mayHaveReusedKey(leaf.id()));
     if (undecided) {
       throw new TransactionRetryException(
           "could not serialize access due to concurrent update", Origin.CHANGE);

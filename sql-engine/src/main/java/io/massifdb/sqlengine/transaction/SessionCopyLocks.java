@@ -48,7 +48,9 @@ final class SessionCopyLocks implements CopyLocks {
           && old.readsLocally()
           && change.after() instanceof TableDescriptor table
           && !table.readsLocally()) {
-        kv.open().retireCopies(new CopiedIndex(old.id(), old.storageId().span(old.primary().id())));
+        kv.open()
+            .copies()
+            .retire(new CopiedIndex(old.id(), old.storageId().span(old.primary().id())));
       }
     }
   }

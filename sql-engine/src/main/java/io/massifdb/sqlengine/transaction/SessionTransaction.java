@@ -111,7 +111,7 @@ public final class SessionTransaction {
     if (status.isExplicit()) {
       begun.beginPatiently();
     }
-    begun.useCopies(copyLocks);
+    begun.copies().lockWith(copyLocks);
     return begun;
   }
 

@@ -20,7 +20,6 @@ import io.massifdb.sqlengine.state.plancache.PlanLocks;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.StatementRetryException;
-import io.massifdb.txnlayer.Transaction;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -111,7 +110,7 @@ public final class TransactionLocks {
     int mark = owner.mark();
     require(locks);
     schema.lockedForDdl(owner.since(mark));
-    kv.ifBegun(Transaction::replaceChecksByGuards);
+    kv.ifBegun(open -> open.checks().replaceChecksByGuards());
   }
 
   /// Takes locks without waiting or checking the catalog. Returns false if one is not free.
@@ -352,7 +351,7 @@ public final class TransactionLocks {
         && !schema.isChanged()) {
       // This puts the commit timestamp above the snapshots of the statements that wait for its
       // locks.
-      kv.open().catchUp();
+      kv.open().reads().catchUp();
     }
   }
 

@@ -289,7 +289,7 @@ public final class TransactionSchema implements CatalogView {
   /// keeping the locks.
   public void runDdl(Runnable statement) {
     if (inDdl) {
-      kv.open().beginStatement();
+      kv.open().statements().begin();
       statement.run();
       return;
     }
@@ -311,11 +311,11 @@ public final class TransactionSchema implements CatalogView {
     Transaction open = kv.open();
     boolean isFirstChange = draft == null;
     Position position = position();
-    Savepoint start = open.savepoint();
+    Savepoint start = open.statements().savepoint();
     Runnable undo = deferred.restorer();
     long effects = nesting.nestedEffects();
     draft().reads().beginAttempt();
-    open.beginStatement();
+    open.statements().begin();
     inDdl = true;
     try {
       statement.run();
@@ -324,7 +324,7 @@ public final class TransactionSchema implements CatalogView {
       if (effects != nesting.nestedEffects()) {
         throw e;
       }
-      open.rollbackTo(start);
+      open.statements().rollbackTo(start);
       rollBackTo(position);
       undo.run();
       draft().reads().undoAttempt();
@@ -337,7 +337,7 @@ public final class TransactionSchema implements CatalogView {
       return false;
     } finally {
       inDdl = false;
-      open.release(start);
+      open.statements().release(start);
     }
   }
 
@@ -357,8 +357,8 @@ public final class TransactionSchema implements CatalogView {
             it.name().hasFastPath()
                 && it.mode().isStrong()
                 && draft().base().table(it.name().id()).isPresent())) {
-      kv.open().moveSnapshot(); // to see what the table's last writers committed
-      kv.open().beginStatement();
+      kv.open().reads().moveSnapshot(); // to see what the table's last writers committed
+      kv.open().statements().begin();
     }
   }
 

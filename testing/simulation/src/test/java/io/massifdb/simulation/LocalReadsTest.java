@@ -240,7 +240,7 @@ class LocalReadsTest {
 
       Transaction job = node(0).transactions().begin(IsolationLevel.SERIALIZABLE, false);
       KeySpan span = itemSpan();
-      assertThatThrownBy(() -> job.delete(span.start(), null))
+      assertThatThrownBy(() -> job.writes().delete(span.start(), null))
           .hasMessageContaining("cannot revoke copies");
       job.rollback();
     });

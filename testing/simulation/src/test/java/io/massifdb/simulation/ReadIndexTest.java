@@ -25,7 +25,8 @@ class ReadIndexTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void r7AReadWaitsForAQuorum(boolean readIndex) {
-    assertThat(isAnsweredAlone(readIndex, (_, begun) -> begun.get(KEY))).isEqualTo(!readIndex);
+    assertThat(isAnsweredAlone(readIndex, (_, begun) -> begun.reads().get(KEY)))
+        .isEqualTo(!readIndex);
   }
 
   @ParameterizedTest
@@ -47,7 +48,7 @@ class ReadIndexTest {
               .services()
               .transactions();
       Transaction begun = transactions.begin(IsolationLevel.SERIALIZABLE, true);
-      begun.get(KEY);
+      begun.reads().get(KEY);
       world.cluster().network().isolate(holder.id());
       world.spawn(
           "asker",

@@ -2,12 +2,13 @@ package io.massifdb.txnlayer.coordinator;
 
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.port.ScanEvaluator;
-import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.KeyRead;
 import io.massifdb.txnlayer.PartOfRow;
+import io.massifdb.txnlayer.TableCopies;
 import io.massifdb.txnlayer.copy.CopiedIndex;
 import io.massifdb.txnlayer.copy.CopyLocks;
 import io.massifdb.txnlayer.copy.IndexCopy;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// A read from a copy is recorded like any other. So a transaction whose copy is revoked needs no
 /// notice: it validates the read at the range, as if it had read there. Confined to the
 /// transaction's thread.
-final class CopyReads {
+final class CopyReads implements TableCopies {
   private final TransactionContext context;
   private final Timestamps timestamps;
   private final WriteSet writes;
@@ -64,13 +65,15 @@ final class CopyReads {
     this.copies = copies;
   }
 
-  void lockWith(CopyLocks newLocks) {
+  @Override
+  public void lockWith(CopyLocks newLocks) {
     locks = newLocks;
   }
 
   // ---- reads
 
-  void bypass(Runnable reads) {
+  @Override
+  public void bypass(Runnable reads) {
     boolean before = isBypassed;
     isBypassed = true;
     try {
@@ -121,6 +124,12 @@ final class CopyReads {
     if (!hasWritten(index)) {
       Objects.requireNonNull(copies).noteRead(index, answered);
     }
+  }
+
+  @Override
+  public boolean willAnswer(KeySpans spans) {
+    CopiedIndex index = indexOf(spans.hull());
+    return index != null && willAnswer(index);
   }
 
   /// Whether a copy would answer a read now. If not, the caller reads elsewhere, which counts.
@@ -180,8 +189,7 @@ final class CopyReads {
   /// Clients at READ COMMITTED do not retry. So they get no conflict, but the error that their
   /// check would have given after the parent's deletion.
   boolean failIfGone(List<Key> parents, Supplier<? extends RuntimeException> violation) {
-    CopiedIndex index =
-        context.isolation == IsolationLevel.READ_COMMITTED ? indexOfAll(parents) : null;
+    CopiedIndex index = context.isolation.avoidsRetries() ? indexOfAll(parents) : null;
     if (index == null) {
       return false;
     }
@@ -248,7 +256,8 @@ final class CopyReads {
     }
   }
 
-  boolean mayHaveReusedKey(long tableId) {
+  @Override
+  public boolean mayHaveReusedKey(long tableId) {
     return refilledTables.contains(tableId);
   }
 
@@ -256,8 +265,8 @@ final class CopyReads {
     return !writtenTables.isEmpty();
   }
 
-  /// See [io.massifdb.txnlayer.Transaction#retireCopies].
-  void retire(CopiedIndex primary) {
+  @Override
+  public void retire(CopiedIndex primary) {
     writtenTables.add(primary.tableId());
     retired.add(primary.span());
   }

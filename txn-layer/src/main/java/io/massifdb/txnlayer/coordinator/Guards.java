@@ -3,7 +3,6 @@ package io.massifdb.txnlayer.coordinator;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
-import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.footprint.ReadSpans;
 import io.massifdb.txnlayer.footprint.ReadSpans.ReadSpan;
 import java.util.LinkedHashMap;
@@ -17,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// step number, so that undoing work also drops its guards. When there are too many, they are
 /// merged into [ReadSpans]. Confined to the transaction's thread.
 final class Guards {
-  private final IsolationLevel isolation;
+  private final IsolationPolicy isolation;
   private final Steps steps;
   private final WriteSet writes;
 
@@ -31,7 +30,7 @@ final class Guards {
 
   private record Guard(Timestamp validAt, long step) {}
 
-  Guards(IsolationLevel isolation, Steps steps, WriteSet writes, ReadSpans spans) {
+  Guards(IsolationPolicy isolation, Steps steps, WriteSet writes, ReadSpans spans) {
     this.isolation = isolation;
     this.steps = steps;
     this.writes = writes;
@@ -82,7 +81,7 @@ final class Guards {
       return;
     }
     guards.remove(KeySpan.of(key));
-    if (isolation == IsolationLevel.READ_COMMITTED) {
+    if (isolation.followsRows()) {
       replacedUpTo = Timestamp.max(replacedUpTo, readAt);
     }
   }

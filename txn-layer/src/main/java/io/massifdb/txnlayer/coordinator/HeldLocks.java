@@ -9,7 +9,6 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.port.ReclaimedLock;
-import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.TransactionLimits;
 import io.massifdb.txnlayer.footprint.LockedSpans;
 import io.massifdb.txnlayer.footprint.WriteBuffer;
@@ -121,7 +120,7 @@ final class HeldLocks implements WriteThrough.Locks {
     return spans.all();
   }
 
-  /// See [io.massifdb.txnlayer.Transaction#hasExplicitLocks].
+  /// See [io.massifdb.txnlayer.TransactionStatements#hasExplicitLocks].
   boolean areAnyExplicit() {
     return areAnyExplicit;
   }
@@ -141,10 +140,7 @@ final class HeldLocks implements WriteThrough.Locks {
   /// Returns the lock that a foreign key check of this many parents takes. READ COMMITTED locks
   /// more of them, because its clients do not expect to retry.
   LockStrength presenceLock(long parents) {
-    int most =
-        context.isolation == IsolationLevel.READ_COMMITTED
-            ? ReadSet.EXACT_ROWS_MAX
-            : KEY_SHARES_MAX;
+    int most = context.isolation.avoidsRetries() ? ReadSet.EXACT_ROWS_MAX : KEY_SHARES_MAX;
     return spans.keyShares() + parents <= most ? LockStrength.KEY_SHARED : LockStrength.NONE;
   }
 
@@ -205,8 +201,7 @@ final class HeldLocks implements WriteThrough.Locks {
     }
     if (forWrite && (first || unwritten.contains(key))) {
       changes(key);
-      if (context.isolation == IsolationLevel.READ_COMMITTED
-          && toWrite.size() < ReadSet.EXACT_ROWS_MAX) {
+      if (context.isolation.followsRows() && toWrite.size() < ReadSet.EXACT_ROWS_MAX) {
         toWrite.add(key);
       }
     } else if (first && !writes.isBuffered(key)) {
@@ -261,8 +256,7 @@ final class HeldLocks implements WriteThrough.Locks {
   private boolean listsBeyondLimit(Key key, LockStrength strength) {
     TransactionLimits limits = context.gateway.limits();
     return strength.isExclusive()
-        && (statements.view().locksExplicitly()
-            || context.isolation == IsolationLevel.READ_COMMITTED)
+        && (statements.view().locksExplicitly() || context.isolation.avoidsRetries())
         && ReadSet.isOfTable(key)
         && granted.size() < limits.listedLocksMax() + 2 * limits.locksInMemoryMax();
   }
@@ -316,7 +310,7 @@ final class HeldLocks implements WriteThrough.Locks {
   }
 
   private boolean isGuardedAtPresent(Key key) {
-    return context.isolation == IsolationLevel.READ_COMMITTED && guards.has(key);
+    return context.isolation.followsRows() && guards.has(key);
   }
 
   /// Returns the requests that confirm the locks on unwritten rows. A write confirms its own lock.

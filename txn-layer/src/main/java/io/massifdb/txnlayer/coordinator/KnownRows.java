@@ -5,7 +5,6 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Timestamp;
-import io.massifdb.txnlayer.IsolationLevel;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -155,7 +154,7 @@ final class KnownRows {
 
   /// At SERIALIZABLE every move of the timestamp validates these reads.
   private boolean areFoundCurrent() {
-    return context.isolation == IsolationLevel.SERIALIZABLE
+    return context.isolation.validatesReads()
         || (!timestamps.isRangeDrawDue() && found.readAt.equals(timestamps.read()));
   }
 

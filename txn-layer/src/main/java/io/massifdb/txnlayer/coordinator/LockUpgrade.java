@@ -5,22 +5,27 @@ import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.txnlayer.LockNotAvailableException;
-import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.ReadSpec;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Implements [Transaction#upgradeLocks]. It must run inside [Transaction#atPresent], on the
-/// transaction's thread.
+/// Implements [io.massifdb.txnlayer.Claims#upgrade]. It must run inside [Timestamps#atPresent], on
+/// the transaction's thread.
 record LockUpgrade(
-    Transaction transaction, Timestamps timestamps, HeldLocks locks, Set<Key> leaving, long step) {
+    MergedReads reader,
+    StatementControl control,
+    Timestamps timestamps,
+    HeldLocks locks,
+    Set<Key> leaving,
+    long step) {
   boolean run(List<Key> rows) {
     List<Key> rest = rows.subList(upgradeWhileFree(rows), rows.size());
     while (!rest.isEmpty()) {
       timestamps.advancePresent();
-      List<byte @Nullable []> before = transaction.get(rest);
+      List<byte @Nullable []> before = reader.read(rest, ReadSpec.PLAIN).values();
       locks.withdraw(rest, step);
       List<@Nullable KeyValue> after =
           new ArrayList<>(lock(rest.subList(0, 1), LockStrength.EXCLUSIVE));
@@ -40,7 +45,9 @@ record LockUpgrade(
   }
 
   private List<@Nullable KeyValue> lock(List<Key> keys, LockStrength strength) {
-    return transaction.followRows(keys, strength, WaitPolicy.WAIT, /* searched= */ false);
+    return reader
+        .read(keys, ReadSpec.following(strength, WaitPolicy.WAIT, /* searched= */ false))
+        .pairs();
   }
 
   /// Upgrades locks until one would have to wait, and returns the number of rows before that one.
@@ -48,13 +55,12 @@ record LockUpgrade(
     long begun = locks.step();
     try {
       var _ =
-          transaction.check(
+          reader.read(
               rows.stream().filter(leaving::contains).toList(),
-              LockStrength.EXCLUSIVE,
-              WaitPolicy.NO_WAIT);
+              ReadSpec.check(LockStrength.EXCLUSIVE, WaitPolicy.NO_WAIT));
       return rows.size();
     } catch (LockNotAvailableException _) {
-      transaction.unlockSince(begun);
+      control.unlockSince(begun);
     }
     int half = rows.size() / 2;
     if (half == 0) {

@@ -6,7 +6,6 @@ import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.WaitPolicy;
-import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.footprint.ReclaimHistory;
 import io.massifdb.txnlayer.routing.RoutedAnswer;
 import java.util.ArrayList;
@@ -39,7 +38,7 @@ final class LockingGets {
         || first.waitPolicy() != WaitPolicy.WAIT) {
       return sendTogether(header, gets);
     }
-    if (context.isolation != IsolationLevel.READ_COMMITTED) {
+    if (!context.isolation.followsRows()) {
       try (var _ = locks.askingForSeveral()) {
         return sendTogether(header, gets);
       }

@@ -5,7 +5,6 @@ import io.massifdb.kvapi.Answer.Reason;
 import io.massifdb.kvapi.DepartedRow;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
-import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.LockCondition;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Request;
@@ -14,11 +13,10 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.WaitPolicy;
-import io.massifdb.txnlayer.IsolationLevel;
-import io.massifdb.txnlayer.NewestValue;
+import io.massifdb.txnlayer.FoundRows;
 import io.massifdb.txnlayer.PartOfRow;
+import io.massifdb.txnlayer.ReadSpec;
 import io.massifdb.txnlayer.RowMovedException;
-import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionUnavailableException;
 import io.massifdb.txnlayer.footprint.ReclaimHistory;
 import io.massifdb.txnlayer.footprint.WriteBuffer;
@@ -26,16 +24,18 @@ import io.massifdb.txnlayer.routing.RoutedAnswer;
 import io.massifdb.txnlayer.routing.SendOutcome;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Reads single keys, all in one round, and merges the result with the write buffer.
 final class PointReads {
-  private static final byte[] PRESENT = {};
+  /// Stands for the value of a row of which only the existence is known.
+  @SuppressWarnings("MutablePublicArray") // it is empty
+  static final byte[] PRESENT = {};
 
   private final TransactionContext context;
   private final Timestamps timestamps;
@@ -54,7 +54,7 @@ final class PointReads {
   private final Map<Key, DepartedRow> departures = new HashMap<>();
 
   /// The new version that a range has sent to [#lockNewest] together with the lock.
-  private @Nullable NewestValue brought;
+  private @Nullable FoundRows brought;
 
   PointReads(
       TransactionContext context,
@@ -83,15 +83,25 @@ final class PointReads {
     this.speculative = speculative;
   }
 
-  List<byte @Nullable []> get(
-      ReadView view, List<Key> keys, LockStrength lock, WaitPolicy waitPolicy) {
-    return get(view, keys, new Spec(lock, waitPolicy, false, false));
+  /// Reads values or checks keys, at the timestamp at which reads run now.
+  List<byte @Nullable []> get(ReadView view, List<Key> keys, ReadSpec read) {
+    Spec spec =
+        new Spec(
+            read.lock(),
+            read.waitPolicy(),
+            read.isCheck(),
+            false,
+            read.part(),
+            LockCondition.ALWAYS);
+    return read.lock() == LockStrength.NONE && !read.isCheck() && read.part() == null
+        ? lookUp(view, keys, spec)
+        : get(view, keys, spec);
   }
 
   /// Reads without locks, and first takes the rows that came with the last page of an index scan.
-  List<byte @Nullable []> lookUp(ReadView view, List<Key> keys, WaitPolicy waitPolicy) {
+  private List<byte @Nullable []> lookUp(ReadView view, List<Key> keys, Spec spec) {
     if (!known.hasRowsBehindIndex() || speculative.wouldLock(keys)) {
-      return get(view, keys, LockStrength.NONE, waitPolicy);
+      return get(view, keys, spec);
     }
     speculative.watch(view, keys);
     Map<Key, byte[]> rows = known.takeBehindIndex();
@@ -107,27 +117,13 @@ final class PointReads {
       }
     }
     if (!missing.isEmpty()) {
-      Iterator<byte @Nullable []> rest =
-          get(view, missing, LockStrength.NONE, waitPolicy).iterator();
+      Iterator<byte @Nullable []> rest = get(view, missing, spec).iterator();
       values.replaceAll(value -> value == null ? rest.next() : value);
     }
     return values;
   }
 
-  List<byte @Nullable []> getPart(ReadView view, List<Key> keys, PartOfRow part) {
-    return get(
-        view,
-        keys,
-        new Spec(LockStrength.NONE, WaitPolicy.WAIT, false, false, part, LockCondition.ALWAYS));
-  }
-
-  /// See [Transaction#check].
-  List<byte @Nullable []> check(
-      ReadView view, List<Key> keys, LockStrength lock, WaitPolicy waitPolicy) {
-    return get(view, keys, new Spec(lock, waitPolicy, true, false));
-  }
-
-  List<Boolean> arePresent(ReadView view, List<Key> keys) {
+  List<byte @Nullable []> findPresent(ReadView view, List<Key> keys) {
     LockStrength lock = locks.presenceLock(keys.size());
     Spec spec = new Spec(lock, WaitPolicy.WAIT, true, true);
     boolean drawnByRead = timestamps.isRangeDrawDue();
@@ -143,7 +139,7 @@ final class PointReads {
       timestamps.advancePresent(); // the parent may be newer than the statement
       values = get(view, keys, spec);
     }
-    return values.stream().map(Objects::nonNull).toList();
+    return values;
   }
 
   /// A parent that moved to another partition during the check is a conflict, not a violation.
@@ -170,9 +166,10 @@ final class PointReads {
     return new Spec(lock, waitPolicy, check, false, null, condition);
   }
 
-  /// See [Transaction#followRows].
-  List<@Nullable KeyValue> lockNewest(
-      ReadView view, List<Key> keys, LockStrength lock, WaitPolicy waitPolicy, boolean searched) {
+  /// Reads for [ReadSpec.Purpose#FOLLOW] where the isolation level follows rows.
+  FoundRows lockNewest(ReadView view, List<Key> keys, ReadSpec read) {
+    LockStrength lock = read.lock();
+    WaitPolicy waitPolicy = read.waitPolicy();
     Spec spec = conditional(lock, waitPolicy, false, LockCondition.IF_SAME_ROW);
     boolean opensSnapshot = opensSnapshot(keys);
     byte[] @Nullable [] values = new byte[keys.size()] @Nullable [];
@@ -184,8 +181,9 @@ final class PointReads {
             ? open
             : round(keys, open, values, view.position(), spec, true, opensSnapshot);
     if (outdated.isEmpty()) {
-      return KeyValue.ofPresent(keys, Arrays.asList(values));
+      return new FoundRows(keys, Arrays.asList(values));
     }
+    boolean searched = read.purpose() == ReadSpec.Purpose.FOLLOW_SEARCHED;
     RowFollower follower = followers.of(spec.lock(), waitPolicy, searched);
     List<Key> present = new ArrayList<>(keys);
     List<Integer> changed = new ArrayList<>();
@@ -196,7 +194,7 @@ final class PointReads {
         changed.add(i);
       }
     }
-    NewestValue sent = brought;
+    FoundRows sent = brought;
     follower.finish(sent == null ? null : sent.readAt());
     if (sent != null) {
       // The read at the present timestamp then needs no request.
@@ -215,7 +213,7 @@ final class PointReads {
         values[changed.get(i)] = newest.get(i);
       }
     }
-    return KeyValue.ofPresent(present, Arrays.asList(values));
+    return new FoundRows(present, Arrays.asList(values));
   }
 
   /// Checks the keys under exclusive locks. It reads above the snapshot where a newer version
@@ -253,13 +251,13 @@ final class PointReads {
               values,
               position,
               spec,
-              context.isolation == IsolationLevel.SERIALIZABLE,
+              context.isolation.validatesReads(),
               opensSnapshot);
       opensSnapshot = false;
       if (!open.isEmpty()) {
         mover.move(spec.keepsValues() ? open.stream().map(keys::get).toList() : List.of(), lock);
         open =
-            context.isolation == IsolationLevel.SERIALIZABLE
+            context.isolation.validatesReads()
                 ? stillUnknown(keys, open, values, position, spec)
                 : remaining(keys, position, spec);
       }
@@ -377,7 +375,7 @@ final class PointReads {
     if (!known.exists(key) || !locks.sufficeForParent(key)) {
       return false;
     }
-    if (context.isolation != IsolationLevel.SERIALIZABLE) {
+    if (!context.isolation.validatesReads()) {
       reads.notePresent(key); // the original read may not be validated
     }
     return true;
@@ -438,7 +436,7 @@ final class PointReads {
     return value[0];
   }
 
-  NewestValue getNewest(Key key, LockStrength lock) {
+  FoundRows getNewest(Key key, LockStrength lock) {
     Spec spec = new Spec(lock, WaitPolicy.WAIT, false, false);
     Request get = new Request.Get(key, lock, WaitPolicy.WAIT);
     writes.awaitFlush();
@@ -457,10 +455,15 @@ final class PointReads {
               .getFirst()
               .answer();
       if (answer instanceof Answer.Value found) {
-        return new NewestValue(found.value(), at);
+        return newest(key, found, at);
       }
       var _ = mustMove(answer, spec); // the lock is kept for the retry
     }
+  }
+
+  private static FoundRows newest(Key key, Answer.Value found, Timestamp at) {
+    return new FoundRows(
+        List.of(key), Collections.<byte @Nullable []>singletonList(found.value()), at);
   }
 
   private record Spec(
@@ -545,7 +548,7 @@ final class PointReads {
           && spec.keepsSameRow()
           && movedTo.isAfter(timestamps.read())
           && routed.answer() instanceof Answer.Value newer) {
-        brought = new NewestValue(newer.value(), movedTo);
+        brought = newest(keys.get(at), newer, movedTo);
         again.add(at);
       } else if (routed.answer() instanceof Answer.Value value) {
         if (!own) {
@@ -583,7 +586,7 @@ final class PointReads {
       return;
     }
     boolean isTaken = spec.condition() == LockCondition.IF_ABSENT;
-    if (spec.presenceOnly() || (isTaken && context.isolation == IsolationLevel.SERIALIZABLE)) {
+    if (spec.presenceOnly() || (isTaken && context.isolation.validatesReads())) {
       reads.notePresent(key);
     } else if (spec.part() != null) {
       reads.noteRow(key, value, spec.part());
@@ -625,8 +628,7 @@ final class PointReads {
     Key key = get.getFirst().span().start();
     TransactionHeader offer =
         spec.keepsValues() || opensSnapshot ? mover.offerMove(header, key, opensSnapshot) : header;
-    boolean refreshes =
-        context.isolation == IsolationLevel.SERIALIZABLE && !timestamps.isOverridden();
+    boolean refreshes = context.isolation.validatesReads() && !timestamps.isOverridden();
     boolean onlyDraws = (refreshes || spec.keepsSameRow()) && mover.mayDrawAtRange(offer, key);
     List<RoutedAnswer> answers =
         gets.send(onlyDraws ? offer.withEarlierReads(List.of()) : offer, get);

@@ -8,7 +8,6 @@ import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.txnlayer.CommitAmbiguousException;
-import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.PointWriteResult;
 import io.massifdb.txnlayer.RowMovedException;
 import io.massifdb.txnlayer.TransactionAbortedException;
@@ -65,8 +64,7 @@ final class PointWriter {
             offered != null ? offered.readTimestamp() : timestamps.read());
     this.requests =
         List.of(
-            new Request.PointWrite(
-                key, program, 1, context.isolation == IsolationLevel.READ_COMMITTED),
+            new Request.PointWrite(key, program, 1, context.isolation.followsRows()),
             new Request.EndTransaction(
                 key, new CommitForm.OnePhase(List.of(), false, timestamps.limit())));
     this.record = new OwnRecord(context.gateway, header, key, List.of(KeySpan.of(key)));

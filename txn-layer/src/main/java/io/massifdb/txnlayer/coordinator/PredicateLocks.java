@@ -4,7 +4,6 @@ import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.ScanFilter;
-import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.StatementRetryException;
 import io.massifdb.txnlayer.footprint.ReadSpans.ReadSpan;
 import java.time.Duration;
@@ -93,7 +92,7 @@ final class PredicateLocks {
 
   private boolean apply() {
     return speculative.areAllowed()
-        && context.isolation == IsolationLevel.SERIALIZABLE
+        && context.isolation.validatesReads()
         && context.gateway.filtersRefreshes().getAsBoolean()
         && !isOutdated
         && reads.size() < READS_MAX

@@ -13,7 +13,6 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.kvapi.task.Deadline;
-import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.ProgramFailedException;
 import io.massifdb.txnlayer.ScanChunk;
 import io.massifdb.txnlayer.ScanCursor;
@@ -174,7 +173,7 @@ final class RangeScanCursor implements ScanCursor {
   }
 
   private boolean mayRetest() {
-    return context.isolation == IsolationLevel.READ_COMMITTED
+    return context.isolation.followsRows()
         && !timestamps.readsPresent()
         && spec.program() != null
         && !spec.guard();
@@ -542,8 +541,7 @@ final class RangeScanCursor implements ScanCursor {
   /// Locked rows are guarded one by one (R12), unless their span is.
   private void noteRow(Key key) {
     boolean spanIsGuarded =
-        context.isolation == IsolationLevel.SERIALIZABLE
-            && spec.waitPolicy() != WaitPolicy.SKIP_LOCKED;
+        context.isolation.validatesReads() && spec.waitPolicy() != WaitPolicy.SKIP_LOCKED;
     if (spec.lock() == LockStrength.KEY_SHARED && !spanIsGuarded) {
       reads.noteLockedRow(key, spec.lock());
     } else if (spec.lock() != LockStrength.NONE && !spanIsGuarded && !context.readOnly) {

@@ -6,9 +6,7 @@ import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.ScanFilter;
 import io.massifdb.kvapi.Timestamp;
-import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.PartOfRow;
-import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.footprint.FilteredReads;
 import io.massifdb.txnlayer.footprint.ParentKeyOverflow;
 import io.massifdb.txnlayer.footprint.PartialReads;
@@ -82,7 +80,7 @@ final class ReadSet {
     this.guards = new Guards(context.isolation, steps, writes, spans);
     this.checks = new RepeatableChecks(context.isolation, timestamps, steps, spansMax);
     this.manyParents = new ParentKeyOverflow(spansMax);
-    this.validatesPlainReads = context.isolation == IsolationLevel.SERIALIZABLE;
+    this.validatesPlainReads = context.isolation.validatesReads();
   }
 
   /// Reads and locks outside of tables, as in the catalog, survive a rollback to a savepoint.
@@ -108,9 +106,7 @@ final class ReadSet {
     }
     if (checks.takesGuards()) {
       checks.noteRead(span);
-    } else if (guard
-        && context.isolation != IsolationLevel.SERIALIZABLE
-        && isOfTable(span.start())) {
+    } else if (guard && !context.isolation.validatesReads() && isOfTable(span.start())) {
       guards.add(span, timestamps.read());
     } else if (guard || validatesPlainReads) {
       addSpan(span, timestamps.read());
@@ -165,7 +161,7 @@ final class ReadSet {
   /// Records that a row exists and must still exist at the commit, with any value.
   void notePresent(Key key) {
     // READ COMMITTED tracks more parents individually, because its clients do not expect to retry.
-    boolean readCommitted = context.isolation == IsolationLevel.READ_COMMITTED;
+    boolean readCommitted = context.isolation.avoidsRetries();
     int parentsMax = readCommitted ? EXACT_ROWS_MAX : context.gateway.limits().readSpansMax();
     // The row may be this transaction's flushed intent, which validation would not see.
     if (context.readOnly || parents.size() >= parentsMax || writes.mayHaveFlushed(key)) {
@@ -209,7 +205,7 @@ final class ReadSet {
     violations.remove(parent);
   }
 
-  /// See [Transaction#withoutValidation].
+  /// See [io.massifdb.txnlayer.TransactionReads#withoutValidation].
   <T> T withoutValidation(Supplier<T> reads) {
     boolean before = validatesPlainReads;
     validatesPlainReads = false;
@@ -291,7 +287,7 @@ final class ReadSet {
   /// Drops the guards of work that was undone. SERIALIZABLE keeps them, because the client has seen
   /// those reads.
   void forgetGuardsSince(long undone) {
-    if (context.isolation != IsolationLevel.SERIALIZABLE) {
+    if (!context.isolation.validatesReads()) {
       long since = steps.undoableTo(undone);
       guards.forgetSince(since);
       filtered.forgetSince(since);

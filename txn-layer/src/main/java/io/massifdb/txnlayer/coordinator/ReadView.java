@@ -1,7 +1,6 @@
 package io.massifdb.txnlayer.coordinator;
 
 import io.massifdb.kvapi.Timestamp;
-import io.massifdb.txnlayer.Transaction;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// @param position the reads see the transaction's writes up to this position of the write buffer
 /// @param snapshot the snapshot that the statement keeps although the transaction's timestamp has
 ///   moved on, or null if it reads at that timestamp. [Timestamps#read] decides whether it applies
-/// @param locksExplicitly see [Transaction#locksExplicitly]
+/// @param locksExplicitly see [io.massifdb.txnlayer.TransactionStatements#locksExplicitly]
 /// @param mayRestart whether the statement can be run again
 record ReadView(
     int position,

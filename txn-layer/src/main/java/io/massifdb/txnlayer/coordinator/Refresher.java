@@ -8,7 +8,6 @@ import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.admission.Work;
-import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.TransactionUnavailableException;
 import io.massifdb.txnlayer.cleanup.SpanSweep;
 import io.massifdb.txnlayer.footprint.ParentKeyOverflow;
@@ -128,7 +127,7 @@ final class Refresher {
   /// Clients at READ COMMITTED do not retry, so a refresh waits for intents and does not report a
   /// timeout as a conflict.
   boolean isPatient() {
-    return context.isolation == IsolationLevel.READ_COMMITTED;
+    return context.isolation.avoidsRetries();
   }
 
   private boolean mayHaveChanged(ReadSpan read, Timestamp to) {

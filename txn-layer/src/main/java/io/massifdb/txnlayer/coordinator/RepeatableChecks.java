@@ -5,7 +5,6 @@ import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.WaitPolicy;
-import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.footprint.ReadSpans;
 import io.massifdb.txnlayer.footprint.ReadSpans.ReadSpan;
 import java.util.LinkedHashSet;
@@ -26,7 +25,7 @@ final class RepeatableChecks {
   /// checks.
   private static final int TURNS_MAX = 16;
 
-  private final IsolationLevel isolation;
+  private final IsolationPolicy isolation;
   private final Timestamps timestamps;
   private final ReadSpans reads;
   private final Steps steps;
@@ -43,7 +42,7 @@ final class RepeatableChecks {
   private boolean takesGuards;
   private long keptRows;
 
-  RepeatableChecks(IsolationLevel isolation, Timestamps timestamps, Steps steps, int spansMax) {
+  RepeatableChecks(IsolationPolicy isolation, Timestamps timestamps, Steps steps, int spansMax) {
     this.steps = steps;
     this.isolation = isolation;
     this.timestamps = timestamps;
@@ -65,9 +64,7 @@ final class RepeatableChecks {
   /// Like [#run], for work whose reads would otherwise be guards. They stay guards if too many rows
   /// are kept.
   void runGuarding(Runnable work, int rows, @Nullable Runnable again) {
-    if (takesGuards
-        || isolation != IsolationLevel.READ_COMMITTED
-        || keptRows + rows > ReadSet.EXACT_ROWS_MAX) {
+    if (takesGuards || !isolation.avoidsRetries() || keptRows + rows > ReadSet.EXACT_ROWS_MAX) {
       work.run();
       return;
     }

@@ -6,7 +6,6 @@ import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.txnlayer.DeadlockException;
-import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.StatementRetryException;
 import io.massifdb.txnlayer.TransactionException;
 import io.massifdb.txnlayer.TransactionException.Origin;
@@ -65,39 +64,37 @@ final class SnapshotMover {
 
   /// Like [#move()]. It may also fetch the given keys, which are locked, into [KnownRows].
   void move(List<Key> locked, LockStrength lock) {
-    switch (context.isolation) {
-      case SERIALIZABLE -> {
-        if (timestamps.isExported()) {
-          throw conflict();
-        }
-        Timestamp fresh = timestamps.allocate();
-        List<Key> wanted = writes.hasFlushed() || locked.size() > BROUGHT_MAX ? List.of() : locked;
-        Map<Key, byte @Nullable []> rows = new TreeMap<>();
-        if (!refresher.refreshAndRead(fresh, wanted, rows)) {
-          throw conflict();
-        }
-        moveValidated(fresh);
-        wanted.stream()
-            .filter(rows::containsKey)
-            .forEach(key -> known.keepLocked(key, rows.get(key), lock, fresh));
+    if (context.isolation.validatesReads()) {
+      refreshAndMove(locked, lock);
+    } else if (context.isolation.keepsSnapshot()) {
+      // The first committer wins, unless nothing has been read yet.
+      if (statements.anyHasRead()) {
+        throw conflict();
       }
-      // The snapshot is fixed and the first committer wins, unless nothing has been read yet.
-      case REPEATABLE_READ -> {
-        if (statements.anyHasRead()) {
-          throw conflict();
-        }
-        timestamps.moveTo(timestamps.allocate());
-      }
-      case READ_COMMITTED -> {
-        if (timestamps.readsPresent()) {
-          timestamps.advancePresent();
-        } else if (statements.runningHasRead() || timestamps.isKept()) {
-          throw conflict();
-        } else {
-          timestamps.moveTo(timestamps.allocate());
-        }
-      }
+      timestamps.moveTo(timestamps.allocate());
+    } else if (timestamps.readsPresent()) {
+      timestamps.advancePresent();
+    } else if (statements.runningHasRead() || timestamps.isKept()) {
+      throw conflict();
+    } else {
+      timestamps.moveTo(timestamps.allocate());
     }
+  }
+
+  private void refreshAndMove(List<Key> locked, LockStrength lock) {
+    if (timestamps.isExported()) {
+      throw conflict();
+    }
+    Timestamp fresh = timestamps.allocate();
+    List<Key> wanted = writes.hasFlushed() || locked.size() > BROUGHT_MAX ? List.of() : locked;
+    Map<Key, byte @Nullable []> rows = new TreeMap<>();
+    if (!refresher.refreshAndRead(fresh, wanted, rows)) {
+      throw conflict();
+    }
+    moveValidated(fresh);
+    wanted.stream()
+        .filter(rows::containsKey)
+        .forEach(key -> known.keepLocked(key, rows.get(key), lock, fresh));
   }
 
   /// Like [#move()] at SERIALIZABLE, after the running statement's reads were forgotten.
@@ -140,15 +137,15 @@ final class SnapshotMover {
   /// after the wait, as if it had begun then. The guards of earlier statements keep their
   /// timestamps.
   private boolean mayBeginLater(Key key) {
-    return (context.isolation == IsolationLevel.READ_COMMITTED
-            || (context.isolation == IsolationLevel.REPEATABLE_READ && !statements.anyHasRead()))
+    return (context.isolation.renewsSnapshot()
+            || (context.isolation.keepsSnapshot() && !statements.anyHasRead()))
         && !timestamps.readsPresent()
         && !writes.hasFlushed()
         && context.gateway.sender().leaseholderDistanceNanos(key) >= RangeSender.DISTANT_NANOS;
   }
 
   private boolean hasFewReadSpans() {
-    return context.isolation == IsolationLevel.SERIALIZABLE
+    return context.isolation.validatesReads()
         && !context.readOnly
         && !timestamps.isExported()
         && !timestamps.isOverridden()
@@ -158,7 +155,7 @@ final class SnapshotMover {
 
   /// Adopts the timestamp at which the range has validated the reads of [#offerMove].
   void movedByRange(Timestamp fresh) {
-    if (context.isolation == IsolationLevel.SERIALIZABLE) {
+    if (context.isolation.validatesReads()) {
       reads.allValidAt(fresh);
       known.validatedAt(fresh);
     }
@@ -192,7 +189,7 @@ final class SnapshotMover {
   /// it must stay.
   boolean tryMove() {
     if (timestamps.isExported()
-        || (context.isolation != IsolationLevel.SERIALIZABLE && statements.anyHasRead())) {
+        || (!context.isolation.validatesReads() && statements.anyHasRead())) {
       return false;
     }
     Timestamp fresh = timestamps.allocate();
@@ -217,8 +214,8 @@ final class SnapshotMover {
   /// this one's reads.
   TransactionException conflict() {
     return statements.isFirst()
-            || context.isolation == IsolationLevel.READ_COMMITTED
-            || (context.isolation == IsolationLevel.SERIALIZABLE
+            || context.isolation.renewsSnapshot()
+            || (context.isolation.validatesReads()
                 && statements.runningHasRead()
                 && !timestamps.isExported()
                 && statements.mayRestartAlone())

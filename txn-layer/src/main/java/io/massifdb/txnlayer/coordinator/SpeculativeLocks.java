@@ -8,7 +8,6 @@ import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.kvapi.task.Deadline;
-import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.StatementRetryException;
 import io.massifdb.txnlayer.speculation.ReadProfile;
 import io.massifdb.txnlayer.speculation.Speculation;
@@ -80,7 +79,7 @@ final class SpeculativeLocks {
     // Speculation can move the snapshot, which a suspended statement must keep.
     boolean fits =
         !context.readOnly
-            && context.isolation != IsolationLevel.READ_COMMITTED
+            && !context.isolation.followsRows()
             && !statements.areAnySuspended()
             && !ahead.isActive();
     running =
@@ -113,7 +112,7 @@ final class SpeculativeLocks {
       return LockStrength.SPECULATIVE;
     }
     // A change of what it only reads fails no transaction but a serializable one that writes.
-    return context.isolation == IsolationLevel.SERIALIZABLE
+    return context.isolation.validatesReads()
             && profile.table().isFragile(now)
             && (profile.expectsWriter() || isWriter())
         ? LockStrength.SPECULATIVE_SHARED
@@ -344,9 +343,7 @@ final class SpeculativeLocks {
         throw new StatementRetryException("could not serialize access due to concurrent update");
       }
       // An outdated row would fail the commit, and no repeat could show it to the client again.
-      if (profile.table().isFragile(nanos())
-          && context.isolation == IsolationLevel.SERIALIZABLE
-          && isWriter()) {
+      if (profile.table().isFragile(nanos()) && context.isolation.validatesReads() && isWriter()) {
         throw mover.conflict();
       }
       return false;

@@ -36,7 +36,7 @@ final class SuspendedStatement implements StatementView {
     if (newest != null || writes.flushes() == flushes) {
       return newest != null && newest.sequence() > view.position();
     }
-    Supplier<byte @Nullable []> value = () -> transaction.get(key);
+    Supplier<byte @Nullable []> value = () -> transaction.reads().get(key);
     return !Arrays.equals(
         statements.<byte @Nullable []>peek(view, value),
         statements.<byte @Nullable []>peek(view.at(now), value));

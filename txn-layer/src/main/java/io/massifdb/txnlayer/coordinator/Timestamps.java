@@ -10,7 +10,6 @@ import io.massifdb.kvapi.admission.WaitEvent;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.txnlayer.ExportedSnapshot;
-import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.RequestCost;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionException;
@@ -155,9 +154,7 @@ final class Timestamps {
   /// Returns the snapshot that the running statement must keep while others run, or null if it may
   /// move along with them.
   @Nullable Timestamp snapshotToKeep() {
-    return context.isolation == IsolationLevel.READ_COMMITTED
-        ? read()
-        : statements.view().snapshot();
+    return context.isolation.renewsSnapshot() ? read() : statements.view().snapshot();
   }
 
   /// Returns whether [#read] would allocate a timestamp for the running statement.
@@ -192,10 +189,10 @@ final class Timestamps {
     return readsPresent;
   }
 
-  /// See [Transaction#atPresent].
+  /// Runs reads at the [present timestamp][io.massifdb.txnlayer.ReadSpec.Visibility#PRESENT].
   <T extends @Nullable Object> T atPresent(Supplier<T> work) {
     boolean before = readsPresent;
-    readsPresent = context.isolation == IsolationLevel.READ_COMMITTED;
+    readsPresent = context.isolation.followsRows();
     try {
       return work.get();
     } finally {
@@ -246,7 +243,8 @@ final class Timestamps {
     adopt(to);
   }
 
-  /// See [Transaction#moves].
+  /// Counts the changes of the read timestamp. Two checks read at the same timestamp if the count
+  /// stayed the same.
   long moves() {
     return moves;
   }
@@ -269,7 +267,7 @@ final class Timestamps {
 
   /// At READ COMMITTED, makes the next read draw a new snapshot.
   void endSnapshot() {
-    isStale |= context.isolation == IsolationLevel.READ_COMMITTED;
+    isStale |= context.isolation.renewsSnapshot();
   }
 
   /// Makes the next read draw a new snapshot at any level. Nothing may rely on the old one.

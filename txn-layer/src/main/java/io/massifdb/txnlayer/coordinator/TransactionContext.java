@@ -37,7 +37,7 @@ final class TransactionContext {
   /// The gateway that knows whether the transaction is alive.
   final NodeId home;
 
-  final IsolationLevel isolation;
+  final IsolationPolicy isolation;
   final boolean readOnly;
   final Cancellation cancellation = new Cancellation();
   final Progress progress;
@@ -45,13 +45,14 @@ final class TransactionContext {
   private volatile Duration lockTimeout = Duration.ZERO;
   private volatile boolean isPreparing;
   private volatile boolean isSpared;
+  private boolean hasEnded;
   private @Nullable Consumer<RequestCost> observer;
   private TransactionWatcher watcher = TransactionWatcher.NOBODY;
 
   TransactionContext(Gateway gateway, NodeId home, IsolationLevel isolation, boolean readOnly) {
     this.gateway = gateway;
     this.home = home;
-    this.isolation = isolation;
+    this.isolation = IsolationPolicy.of(isolation);
     this.readOnly = readOnly;
     this.progress = new Progress(gateway.clock());
   }
@@ -92,6 +93,15 @@ final class TransactionContext {
   /// Zero means that the transaction waits for ever.
   Duration lockTimeout() {
     return lockTimeout;
+  }
+
+  /// Called when the commit, the preparation or the rollback begins.
+  void end() {
+    hasEnded = true;
+  }
+
+  boolean hasEnded() {
+    return hasEnded;
   }
 
   /// From now on the transaction waits only briefly for prepared ones (R15).

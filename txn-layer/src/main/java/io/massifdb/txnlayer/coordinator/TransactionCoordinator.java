@@ -53,7 +53,8 @@ public interface TransactionCoordinator {
   @Nullable RecentTime recentTime();
 
   /// Returns a handle that reads for a transaction of any gateway, at its snapshot. That
-  /// transaction must have no writes, and must record the spans itself ([Transaction#addReads]).
-  /// The handle is neither committed nor rolled back.
+  /// transaction must have no writes, and must record the spans itself
+  /// ([io.massifdb.txnlayer.TransactionReads#addReads]). The handle is neither committed nor rolled
+  /// back.
   Transaction borrow(TransactionHeader lent);
 }

@@ -15,7 +15,9 @@
 /// | [KnownRows] | the rows that can be read without a request |
 /// | [HeldLocks] | the row locks |
 ///
-/// The other classes read, lock, refresh and commit through the owners that they are given.
+/// The other classes read, lock, refresh and commit through the owners that they are given. Five of
+/// them are the transaction's face (ADR 0180): [MergedReads], [ConstraintChecks], [BufferedWrites],
+/// [StatementControl] and [Ending]. [IsolationPolicy] tells all of them what the level decides.
 @NullMarked
 package io.massifdb.txnlayer.coordinator;
 

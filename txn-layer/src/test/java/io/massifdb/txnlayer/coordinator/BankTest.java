@@ -131,11 +131,11 @@ class BankTest {
       String from = "account" + run.random().nextInt(ACCOUNTS);
       String to = "account" + run.random().nextInt(ACCOUNTS);
       int amount = run.random().nextInt(10);
-      transaction.beginStatement();
+      transaction.statements().begin();
       add(run, transaction, from, -amount);
-      transaction.beginStatement();
+      transaction.statements().begin();
       add(run, transaction, to, amount);
-      transaction.insert(key(name), bytes("done"));
+      transaction.writes().insert(key(name), bytes("done"));
       run.world().clock.sleep(Duration.ofMillis(run.random().nextInt(5)));
       if (run.random().chance(0.3)) {
         var _ =
@@ -158,11 +158,13 @@ class BankTest {
   }
 
   private static void add(Run run, Transaction transaction, String account, int amount) {
-    int balance = Integer.parseInt(String.valueOf(text(transaction.get(key(account)))));
-    transaction.put(
-        key(account),
-        bytes(String.valueOf(balance + amount)),
-        run.random().chance(0.5) ? transaction.readTimestamp() : null);
+    int balance = Integer.parseInt(String.valueOf(text(transaction.reads().get(key(account)))));
+    transaction
+        .writes()
+        .put(
+            key(account),
+            bytes(String.valueOf(balance + amount)),
+            run.random().chance(0.5) ? transaction.readTimestamp() : null);
   }
 
   private static void audit(Run run) {
@@ -186,13 +188,13 @@ class BankTest {
     int sum = 0;
     Transaction transaction = run.world().begin();
     for (int i = 0; i < ACCOUNTS; i++) {
-      sum += Integer.parseInt(String.valueOf(text(transaction.get(key("account" + i)))));
+      sum += Integer.parseInt(String.valueOf(text(transaction.reads().get(key("account" + i)))));
     }
     for (String name : run.sure()) {
-      assertThat(text(transaction.get(key(name)))).as(name).isEqualTo("done");
+      assertThat(text(transaction.reads().get(key(name)))).as(name).isEqualTo("done");
     }
     for (String name : run.never()) {
-      assertThat(text(transaction.get(key(name)))).as(name).isNull();
+      assertThat(text(transaction.reads().get(key(name)))).as(name).isNull();
     }
     transaction.rollback();
     assertThat(sum).isEqualTo(ACCOUNTS * START);

@@ -12,6 +12,7 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.ReadSpec;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionRetryException;
 import io.massifdb.txnlayer.routing.RangeCache;
@@ -55,11 +56,11 @@ class BeginAtRangeTest implements InWorld.Inhabited {
   void laterReadsSeeTheSameSnapshot() {
     known("a", "b");
     Transaction reader = reader();
-    assertThat(text(reader.get(key("a")))).isEqualTo("1");
+    assertThat(text(reader.reads().get(key("a")))).isEqualTo("1");
     Timestamp begin = reader.readTimestamp();
     assertThat(reader.id().begin()).isEqualTo(begin);
     world.write("b", "2");
-    assertThat(text(reader.get(key("b")))).isEqualTo("1");
+    assertThat(text(reader.reads().get(key("b")))).isEqualTo("1");
     assertThat(reader.readTimestamp()).isEqualTo(begin);
   }
 
@@ -67,7 +68,7 @@ class BeginAtRangeTest implements InWorld.Inhabited {
   void itIsRegisteredUntilItsEnd() {
     known("a");
     Transaction reader = reader();
-    reader.get(key("a"));
+    reader.reads().get(key("a"));
     assertThat(world.registry.oldestNeeded()).contains(reader.readTimestamp());
     reader.commit();
     assertThat(world.registry.size()).isZero();
@@ -79,7 +80,7 @@ class BeginAtRangeTest implements InWorld.Inhabited {
     for (int i = 0; i < 20; i++) {
       world.write("a", "v" + i);
       Transaction reader = reader();
-      assertThat(text(reader.get(key("a")))).isEqualTo("v" + i);
+      assertThat(text(reader.reads().get(key("a")))).isEqualTo("v" + i);
       reader.commit();
     }
   }
@@ -90,7 +91,7 @@ class BeginAtRangeTest implements InWorld.Inhabited {
     int[] faults = {3};
     world.ranges.faults =
         _ -> faults[0]-- > 0 ? ModelRanges.Fault.LOSE_REPLY : ModelRanges.Fault.NONE;
-    assertThat(text(reader().get(key("a")))).isEqualTo("1");
+    assertThat(text(reader().reads().get(key("a")))).isEqualTo("1");
     assertThat(beginnings()).containsExactly(true, true, true, true);
   }
 
@@ -98,8 +99,8 @@ class BeginAtRangeTest implements InWorld.Inhabited {
   void onlyTheFirstReadBegins() {
     known("a", "b");
     Transaction reader = reader();
-    reader.get(key("a"));
-    reader.get(key("b"));
+    reader.reads().get(key("a"));
+    reader.reads().get(key("b"));
     assertThat(beginnings()).containsExactly(true, false);
   }
 
@@ -108,23 +109,29 @@ class BeginAtRangeTest implements InWorld.Inhabited {
     known("a");
     RangeCache cache = world.sender.cache();
     cache.noteLeaseholder(cache.system().descriptor(), ModelRanges.NODE);
-    reader().get(key("a"));
+    reader().reads().get(key("a"));
     assertThat(beginnings()).containsExactly(false);
   }
 
   private void lock(Transaction transaction, WaitPolicy waitPolicy) {
-    assertThat(text(transaction.get(key("a"), LockStrength.EXCLUSIVE, waitPolicy))).isEqualTo("1");
+    assertThat(
+            text(
+                transaction
+                    .reads()
+                    .read(List.of(key("a")), ReadSpec.locking(LockStrength.EXCLUSIVE, waitPolicy))
+                    .value()))
+        .isEqualTo("1");
   }
 
   @Test
   void whoWritesLaterValidatesWhatItReadThere() {
     known("a", "b");
     Transaction transaction = world.begin();
-    transaction.get(key("a"));
+    transaction.reads().get(key("a"));
     assertThat(beginnings()).containsExactly(true);
     world.write("a", "2");
     world.read("b"); // the write of b is pushed above it: a must be valid there
-    transaction.put(key("b"), bytes("2"), null);
+    transaction.writes().put(key("b"), bytes("2"), null);
     assertThatThrownBy(transaction::commit).isInstanceOf(TransactionRetryException.class);
   }
 

@@ -17,6 +17,7 @@ import io.massifdb.txnlayer.CommitAmbiguousException;
 import io.massifdb.txnlayer.CommitResult;
 import io.massifdb.txnlayer.ConditionFailedException;
 import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.ReadSpec;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionCancelledException;
 import io.massifdb.txnlayer.TransactionLimits;
@@ -24,6 +25,7 @@ import io.massifdb.txnlayer.TransactionRetryException;
 import io.massifdb.txnlayer.TransactionToken;
 import io.massifdb.txnlayer.coordinator.ModelRanges.Fault;
 import java.time.Duration;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
@@ -71,8 +73,8 @@ class CommitScenariosTest implements InWorld.Inhabited {
     world.write("n", "50");
     once(Fault.LOSE_REPLY, batch -> ends(batch, CommitForm.OnePhase.class));
     Transaction transaction = world.begin();
-    int n = Integer.parseInt(String.valueOf(text(transaction.get(key("n")))));
-    transaction.put(key("n"), bytes(String.valueOf(n - 10)), transaction.readTimestamp());
+    int n = Integer.parseInt(String.valueOf(text(transaction.reads().get(key("n")))));
+    transaction.writes().put(key("n"), bytes(String.valueOf(n - 10)), transaction.readTimestamp());
     assertThat(transaction.commit()).isInstanceOf(CommitResult.Committed.class);
     assertThat(world.read("n")).isEqualTo("40");
     assertThat(versions("n")).isEqualTo(2);
@@ -83,7 +85,7 @@ class CommitScenariosTest implements InWorld.Inhabited {
     AtomicInteger sends = new AtomicInteger();
     once(Fault.LOSE_REPLY, batch -> ends(batch, CommitForm.OnePhase.class));
     Transaction transaction = world.begin();
-    transaction.put(key("n"), bytes("mine"), null);
+    transaction.writes().put(key("n"), bytes("mine"), null);
     world.ranges.before =
         batch ->
             ends(batch, CommitForm.OnePhase.class) && sends.incrementAndGet() == 2
@@ -98,8 +100,8 @@ class CommitScenariosTest implements InWorld.Inhabited {
   void f3CancelAfterStagingIsDecidedByRecoveryWhenAllIsInPlace() {
     twoRanges();
     Transaction transaction = world.begin();
-    transaction.put(key("a"), bytes("1"), null);
-    transaction.put(key("z"), bytes("1"), null);
+    transaction.writes().put(key("a"), bytes("1"), null);
+    transaction.writes().put(key("z"), bytes("1"), null);
     world.ranges.faults =
         batch -> {
           if (ends(batch, CommitForm.Stage.class)) {
@@ -129,8 +131,8 @@ class CommitScenariosTest implements InWorld.Inhabited {
   void f3CancelAfterStagingIsAbortedByRecoveryWhenOneIsMissing() {
     twoRanges();
     Transaction transaction = world.begin();
-    transaction.put(key("a"), bytes("1"), null);
-    transaction.put(key("z"), bytes("1"), null);
+    transaction.writes().put(key("a"), bytes("1"), null);
+    transaction.writes().put(key("z"), bytes("1"), null);
     world.ranges.faults =
         batch -> {
           if (writes(batch, "z")) {
@@ -152,8 +154,8 @@ class CommitScenariosTest implements InWorld.Inhabited {
     twoRanges();
     world.ranges.evaluator().recoverEagerly = true;
     Transaction transaction = world.begin();
-    transaction.put(key("a"), bytes("1"), null);
-    transaction.put(key("z"), bytes("1"), null);
+    transaction.writes().put(key("a"), bytes("1"), null);
+    transaction.writes().put(key("z"), bytes("1"), null);
     AtomicInteger reads = new AtomicInteger();
     world.ranges.faults =
         batch -> {
@@ -182,8 +184,8 @@ class CommitScenariosTest implements InWorld.Inhabited {
     twoRanges();
     world.ranges.evaluator().recoverEagerly = true;
     Transaction transaction = world.begin();
-    transaction.put(key("a"), bytes("mine"), null);
-    transaction.put(key("z"), bytes("mine"), null);
+    transaction.writes().put(key("a"), bytes("mine"), null);
+    transaction.writes().put(key("z"), bytes("mine"), null);
     AtomicInteger sends = new AtomicInteger();
     world.ranges.faults =
         batch ->
@@ -213,13 +215,16 @@ class CommitScenariosTest implements InWorld.Inhabited {
     twoRanges();
     world.write("guard", "1");
     Transaction transaction = world.begin(IsolationLevel.READ_COMMITTED);
-    transaction.beginStatement();
-    transaction.get(key("guard"), LockStrength.EXCLUSIVE, WaitPolicy.WAIT);
+    transaction.statements().begin();
+    transaction
+        .reads()
+        .read(List.of(key("guard")), ReadSpec.locking(LockStrength.EXCLUSIVE, WaitPolicy.WAIT))
+        .value();
     world.write("guard", "2"); // its in-memory lock was lost
-    transaction.beginStatement();
-    transaction.get(key("other"));
-    transaction.put(key("a"), bytes("1"), null);
-    transaction.put(key("z"), bytes("1"), null);
+    transaction.statements().begin();
+    transaction.reads().get(key("other"));
+    transaction.writes().put(key("a"), bytes("1"), null);
+    transaction.writes().put(key("z"), bytes("1"), null);
     assertThatThrownBy(transaction::commit).isInstanceOf(TransactionRetryException.class);
     assertThat(world.ranges.log).noneMatch(batch -> ends(batch, CommitForm.Stage.class));
     assertThat(world.ranges.store.intents).isEmpty();
@@ -228,8 +233,8 @@ class CommitScenariosTest implements InWorld.Inhabited {
   @Test
   void f11ALostOnePhaseCommitThatMetASplitIsDecidedAtTheAnchor() {
     Transaction transaction = world.begin();
-    transaction.put(key("a"), bytes("1"), null);
-    transaction.put(key("z"), bytes("1"), null);
+    transaction.writes().put(key("a"), bytes("1"), null);
+    transaction.writes().put(key("z"), bytes("1"), null);
     AtomicInteger sends = new AtomicInteger();
     world.ranges.faults =
         batch -> {
@@ -251,8 +256,8 @@ class CommitScenariosTest implements InWorld.Inhabited {
   @Test
   void f11ALostOnePhaseCommitThatHappenedIsReportedAsCommitted() {
     Transaction transaction = world.begin();
-    transaction.put(key("a"), bytes("1"), null);
-    transaction.put(key("z"), bytes("1"), null);
+    transaction.writes().put(key("a"), bytes("1"), null);
+    transaction.writes().put(key("z"), bytes("1"), null);
     once(Fault.LOSE_REPLY, batch -> ends(batch, CommitForm.OnePhase.class));
     AtomicInteger sends = new AtomicInteger();
     world.ranges.before =
@@ -271,8 +276,8 @@ class CommitScenariosTest implements InWorld.Inhabited {
     world.read("a"); // fills the cache
     world.ranges.split(key("m"));
     Transaction transaction = world.begin();
-    transaction.put(key("a"), bytes("1"), null);
-    transaction.put(key("z"), bytes("1"), null);
+    transaction.writes().put(key("a"), bytes("1"), null);
+    transaction.writes().put(key("z"), bytes("1"), null);
     transaction.commit();
     world.settle();
     assertThat(world.read("a")).isEqualTo("1");
@@ -283,13 +288,13 @@ class CommitScenariosTest implements InWorld.Inhabited {
   /// Reads one key, then a later reader of the written keys pushes the writer above its S.
   private Transaction pushedWriter(String read, String... written) {
     Transaction transaction = world.begin();
-    transaction.get(key(read));
+    transaction.reads().get(key(read));
     for (String name : written) {
-      transaction.put(key(name), bytes("1"), null);
+      transaction.writes().put(key(name), bytes("1"), null);
     }
     Transaction reader = world.begin();
     for (String name : written) {
-      reader.get(key(name));
+      reader.reads().get(key(name));
     }
     reader.rollback();
     return transaction;
@@ -337,8 +342,8 @@ class CommitScenariosTest implements InWorld.Inhabited {
     twoRanges();
     world.write("z", "old");
     Transaction transaction = world.begin();
-    transaction.put(key("a"), bytes("1"), null);
-    transaction.insert(key("z"), bytes("1"));
+    transaction.writes().put(key("a"), bytes("1"), null);
+    transaction.writes().insert(key("z"), bytes("1"));
     assertThatThrownBy(transaction::commit)
         .isInstanceOfSatisfying(
             ConditionFailedException.class,
@@ -356,8 +361,8 @@ class CommitScenariosTest implements InWorld.Inhabited {
   void f12AnOutcomeThatCannotBeLearntIsReportedWithItsToken() {
     twoRanges();
     Transaction transaction = world.begin();
-    transaction.put(key("a"), bytes("1"), null);
-    transaction.put(key("z"), bytes("1"), null);
+    transaction.writes().put(key("a"), bytes("1"), null);
+    transaction.writes().put(key("z"), bytes("1"), null);
     TransactionToken token = transaction.token().orElse(null);
     world.ranges.faults =
         batch ->
@@ -380,10 +385,10 @@ class CommitScenariosTest implements InWorld.Inhabited {
     world.write("y", "0");
     Transaction one = world.begin();
     Transaction two = world.begin();
-    one.get(key("x"));
-    two.get(key("y"));
-    one.put(key("y"), bytes("1"), null);
-    two.put(key("x"), bytes("1"), null);
+    one.reads().get(key("x"));
+    two.reads().get(key("y"));
+    one.writes().put(key("y"), bytes("1"), null);
+    two.writes().put(key("x"), bytes("1"), null);
     assertThat(one.id()).isNotEqualTo(two.id());
     int committed = 0;
     for (Transaction each : new Transaction[] {one, two}) {
@@ -401,11 +406,11 @@ class CommitScenariosTest implements InWorld.Inhabited {
   private Transaction tooLargeToStage() {
     twoRanges();
     Transaction transaction = world.begin();
-    transaction.put(key("a"), bytes("new"), null);
+    transaction.writes().put(key("a"), bytes("new"), null);
     for (int i = 0; i < TransactionLimits.DEFAULT.stagedKeysMax(); i++) {
-      transaction.put(key("b" + i), bytes("new"), null);
+      transaction.writes().put(key("b" + i), bytes("new"), null);
     }
-    transaction.insert(key("z"), bytes("new"));
+    transaction.writes().insert(key("z"), bytes("new"));
     return transaction;
   }
 

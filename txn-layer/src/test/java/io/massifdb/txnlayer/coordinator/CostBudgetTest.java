@@ -8,6 +8,7 @@ import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.ReadSpec;
 import io.massifdb.txnlayer.Transaction;
 import java.util.List;
 import java.util.Objects;
@@ -52,7 +53,7 @@ class CostBudgetTest implements InWorld.Inhabited {
 
   @Test
   void pointRead() {
-    assertThat(cost(() -> world.begin().get(key("a")))).isEqualTo(new Cost(1, 1, 0));
+    assertThat(cost(() -> world.begin().reads().get(key("a")))).isEqualTo(new Cost(1, 1, 0));
   }
 
   /// The one that allocates is the leaseholder: there is no round to the oracle before.
@@ -61,7 +62,7 @@ class CostBudgetTest implements InWorld.Inhabited {
     Runnable read =
         () -> {
           world.forgetWhereTheOracleIs();
-          world.transactions.begin(IsolationLevel.SERIALIZABLE, true).get(key("a"));
+          world.transactions.begin(IsolationLevel.SERIALIZABLE, true).reads().get(key("a"));
         };
     assertThat(cost(read)).isEqualTo(new Cost(1, 1, 0));
     assertThat(world.ranges.log)
@@ -79,11 +80,14 @@ class CostBudgetTest implements InWorld.Inhabited {
           world.askedOracle = 0;
           Transaction transaction = world.begin();
           for (String each : List.of("a", "b", "a", "b")) {
-            transaction.beginStatement();
-            transaction.get(key(each), LockStrength.EXCLUSIVE, WaitPolicy.WAIT);
+            transaction.statements().begin();
+            transaction
+                .reads()
+                .read(List.of(key(each)), ReadSpec.locking(LockStrength.EXCLUSIVE, WaitPolicy.WAIT))
+                .value();
           }
-          transaction.put(key("a"), bytes("0"), transaction.readTimestamp());
-          transaction.put(key("b"), bytes("2"), transaction.readTimestamp());
+          transaction.writes().put(key("a"), bytes("0"), transaction.readTimestamp());
+          transaction.writes().put(key("b"), bytes("2"), transaction.readTimestamp());
           transaction.commit();
         };
     assertThat(cost(transfer)).isEqualTo(new Cost(1, 3, 1));
@@ -95,7 +99,7 @@ class CostBudgetTest implements InWorld.Inhabited {
     Runnable insert =
         () -> {
           Transaction transaction = world.begin();
-          transaction.insert(key("c"), bytes("1"));
+          transaction.writes().insert(key("c"), bytes("1"));
           transaction.commit();
         };
     assertThat(cost(insert)).isEqualTo(new Cost(1, 1, 1));
@@ -117,9 +121,14 @@ class CostBudgetTest implements InWorld.Inhabited {
     Runnable update =
         () -> {
           Transaction transaction = world.begin();
-          transaction.get(List.of(key("a"), key("b")), LockStrength.EXCLUSIVE, WaitPolicy.WAIT);
-          transaction.put(key("a"), bytes("2"), transaction.readTimestamp());
-          transaction.put(key("b"), bytes("2"), transaction.readTimestamp());
+          transaction
+              .reads()
+              .read(
+                  List.of(key("a"), key("b")),
+                  ReadSpec.locking(LockStrength.EXCLUSIVE, WaitPolicy.WAIT))
+              .values();
+          transaction.writes().put(key("a"), bytes("2"), transaction.readTimestamp());
+          transaction.writes().put(key("b"), bytes("2"), transaction.readTimestamp());
           transaction.commit();
         };
     assertThat(cost(update)).isEqualTo(new Cost(1, 2, 1));
@@ -130,12 +139,12 @@ class CostBudgetTest implements InWorld.Inhabited {
     Transaction transaction = world.begin(IsolationLevel.READ_COMMITTED);
     Runnable second =
         () -> {
-          transaction.beginStatement();
-          transaction.get(key("a"));
+          transaction.statements().begin();
+          transaction.reads().get(key("a"));
         };
-    transaction.beginStatement();
+    transaction.statements().begin();
     assertThat(transaction.id()).isNotNull();
-    transaction.beginStatement();
+    transaction.statements().begin();
     assertThat(cost(second)).isEqualTo(new Cost(1, 1, 0));
   }
 
@@ -144,9 +153,14 @@ class CostBudgetTest implements InWorld.Inhabited {
     Runnable update =
         () -> {
           Transaction transaction = world.begin();
-          transaction.get(List.of(key("a"), key("x")), LockStrength.EXCLUSIVE, WaitPolicy.WAIT);
-          transaction.put(key("a"), bytes("2"), transaction.readTimestamp());
-          transaction.put(key("x"), bytes("2"), transaction.readTimestamp());
+          transaction
+              .reads()
+              .read(
+                  List.of(key("a"), key("x")),
+                  ReadSpec.locking(LockStrength.EXCLUSIVE, WaitPolicy.WAIT))
+              .values();
+          transaction.writes().put(key("a"), bytes("2"), transaction.readTimestamp());
+          transaction.writes().put(key("x"), bytes("2"), transaction.readTimestamp());
           transaction.commit();
         };
     Cost cost = cost(update);
@@ -163,8 +177,8 @@ class CostBudgetTest implements InWorld.Inhabited {
     assertThat(world.read("a")).isNull();
     world.ranges.log.clear();
     Transaction transaction = world.begin();
-    transaction.put(key("a"), bytes("2"), null);
-    transaction.put(key("x"), bytes("2"), null);
+    transaction.writes().put(key("a"), bytes("2"), null);
+    transaction.writes().put(key("x"), bytes("2"), null);
     transaction.commit();
     world.settle();
     assertThat(world.ranges.log.stream().filter(batch -> !batch.isReadOnly())).hasSize(1 + 3);
@@ -176,11 +190,14 @@ class CostBudgetTest implements InWorld.Inhabited {
         () -> {
           Transaction transaction = world.begin();
           for (String each : List.of("a", "b", "c")) {
-            transaction.beginStatement();
-            transaction.get(key(each), LockStrength.EXCLUSIVE, WaitPolicy.WAIT);
+            transaction.statements().begin();
+            transaction
+                .reads()
+                .read(List.of(key(each)), ReadSpec.locking(LockStrength.EXCLUSIVE, WaitPolicy.WAIT))
+                .value();
           }
-          transaction.put(key("a"), bytes("2"), transaction.readTimestamp());
-          transaction.put(key("b"), bytes("2"), transaction.readTimestamp());
+          transaction.writes().put(key("a"), bytes("2"), transaction.readTimestamp());
+          transaction.writes().put(key("b"), bytes("2"), transaction.readTimestamp());
           transaction.commit();
         };
     assertThat(cost(body)).isEqualTo(new Cost(1, 4, 1));
@@ -193,7 +210,9 @@ class CostBudgetTest implements InWorld.Inhabited {
             world
                 .transactions
                 .begin(IsolationLevel.SERIALIZABLE, true)
-                .get(List.of(key("a"), key("x")));
+                .reads()
+                .read(List.of(key("a"), key("x")), ReadSpec.PLAIN)
+                .values();
     Cost cost = cost(read);
     assertThat(cost.allocations()).isEqualTo(1);
     assertThat(cost.rounds()).isEqualTo(1);

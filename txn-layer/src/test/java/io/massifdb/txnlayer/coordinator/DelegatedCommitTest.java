@@ -18,6 +18,7 @@ import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.kvapi.port.RangeService;
 import io.massifdb.txnlayer.CommitResult;
 import io.massifdb.txnlayer.ConditionFailedException;
+import io.massifdb.txnlayer.ReadSpec;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionRetryException;
 import io.massifdb.txnlayer.TransactionUnavailableException;
@@ -54,8 +55,8 @@ class DelegatedCommitTest implements InWorld.Inhabited {
     world.ranges.service = world.transactions.withDelegatedCommits(batch -> at(store, batch));
 
     Transaction transaction = world.begin();
-    transaction.put(key("a"), bytes("1"), transaction.readTimestamp());
-    transaction.insert(key("z"), bytes("1"));
+    transaction.writes().put(key("a"), bytes("1"), transaction.readTimestamp());
+    transaction.writes().insert(key("z"), bytes("1"));
     return transaction;
   }
 
@@ -110,7 +111,11 @@ class DelegatedCommitTest implements InWorld.Inhabited {
   @Test
   void oneRequestCommitsAndAnnouncesAlsoWhereOnlyLocksAre() {
     Transaction transaction = writer();
-    var _ = transaction.get(key("n"), LockStrength.EXCLUSIVE, WaitPolicy.WAIT);
+    var _ =
+        transaction
+            .reads()
+            .read(List.of(key("n")), ReadSpec.locking(LockStrength.EXCLUSIVE, WaitPolicy.WAIT))
+            .value();
     assertCommitsOnce(transaction);
     assertThat(world.ranges.sent(DelegatedCommit.class)).hasSize(1);
     assertThat(world.ranges.sent(Request.Write.class)).isEmpty();

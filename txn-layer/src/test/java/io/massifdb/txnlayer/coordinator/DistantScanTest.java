@@ -53,7 +53,7 @@ class DistantScanTest implements InWorld.Inhabited {
   private void fill(int... rows) {
     Transaction transaction = world.begin();
     for (int each : rows) {
-      transaction.put(row(each), bytes("old"), null);
+      transaction.writes().put(row(each), bytes("old"), null);
       committed.put(row(each), "old");
     }
     transaction.commit();
@@ -68,7 +68,7 @@ class DistantScanTest implements InWorld.Inhabited {
 
   private static List<String> read(Transaction transaction, ScanSpec spec) {
     List<String> found = new ArrayList<>();
-    try (ScanCursor cursor = transaction.scan(spec)) {
+    try (ScanCursor cursor = transaction.reads().scan(spec)) {
       for (ScanChunk chunk = cursor.next(); chunk != null; chunk = cursor.next()) {
         found.addAll(rows(chunk));
       }
@@ -113,9 +113,9 @@ class DistantScanTest implements InWorld.Inhabited {
   void aCheckSeesWhatItsStatementWritesMeanwhile() {
     fill(1);
     Transaction transaction = world.begin();
-    try (ScanCursor cursor = transaction.scan(ALL.asCheck())) {
+    try (ScanCursor cursor = transaction.reads().scan(ALL.asCheck())) {
       assertThat(cursor.next()).isNotNull();
-      transaction.put(row(900), bytes("new"), null);
+      transaction.writes().put(row(900), bytes("new"), null);
       assertThat(cursor.next())
           .satisfies(it -> assertThat(rows(it)).containsExactly(row(900) + "=new"));
     }
@@ -128,10 +128,10 @@ class DistantScanTest implements InWorld.Inhabited {
     TreeMap<Key, String> visible = new TreeMap<>(committed);
     for (int i = 0; i < OverlaidSpans.WRITES_MAX + 50; i++) {
       Key key = key("t2001-" + i);
-      transaction.put(key, bytes("new"), null);
+      transaction.writes().put(key, bytes("new"), null);
       visible.put(key, "new");
     }
-    transaction.beginStatement();
+    transaction.statements().begin();
     for (ScanSpec spec : List.of(ALL, ALL.reversed())) {
       assertThat(read(transaction, spec)).isEqualTo(expected(visible, spec));
     }
@@ -148,10 +148,10 @@ class DistantScanTest implements InWorld.Inhabited {
       Transaction transaction = world.begin();
       TreeMap<Key, String> visible = new TreeMap<>(committed);
       write(transaction, visible);
-      Savepoint before = transaction.savepoint();
+      Savepoint before = transaction.statements().savepoint();
       write(transaction, new TreeMap<>());
-      transaction.rollbackTo(before);
-      transaction.beginStatement();
+      transaction.statements().rollbackTo(before);
+      transaction.statements().begin();
       ScanSpec spec = anySpec();
       assertThat(readAmidChanges(transaction, spec))
           .as("round %d", round)
@@ -166,15 +166,15 @@ class DistantScanTest implements InWorld.Inhabited {
       Key key = row(random.nextInt(KEYS));
       Key present = committed.ceilingKey(key);
       if (present != null && random.nextInt(3) == 0) {
-        transaction.delete(present, null);
+        transaction.writes().delete(present, null);
         visible.remove(present);
       } else {
         Key written = present != null && random.nextInt(2) == 0 ? present : key;
         visible.put(written, "v" + ++version);
-        transaction.put(written, bytes("v" + version), null);
+        transaction.writes().put(written, bytes("v" + version), null);
       }
       if (random.nextInt(8) == 0) {
-        transaction.flush();
+        transaction.writes().flush();
       }
     }
   }
@@ -200,7 +200,7 @@ class DistantScanTest implements InWorld.Inhabited {
   /// Between the pages, ranges split, and later statements write and are undone.
   private List<String> readAmidChanges(Transaction transaction, ScanSpec spec) {
     List<String> found = new ArrayList<>();
-    try (ScanCursor cursor = transaction.scan(spec)) {
+    try (ScanCursor cursor = transaction.reads().scan(spec)) {
       while (true) {
         int rowsMax = random.nextInt(2) == 0 ? 0 : 1 + random.nextInt(4);
         ScanChunk chunk = cursor.next(rowsMax);
@@ -213,11 +213,11 @@ class DistantScanTest implements InWorld.Inhabited {
           world.ranges.split(row(random.nextInt(KEYS)));
         }
         if (random.nextInt(4) == 0) {
-          transaction.beginStatement();
-          Savepoint before = transaction.savepoint();
+          transaction.statements().begin();
+          Savepoint before = transaction.statements().savepoint();
           write(transaction, new TreeMap<>());
           if (random.nextInt(2) == 0) {
-            transaction.rollbackTo(before);
+            transaction.statements().rollbackTo(before);
           }
         }
       }

@@ -25,13 +25,13 @@ class ExportedSnapshotTest implements InWorld.Inhabited {
   void anImporterProtectsTheSnapshotUntilItEnds() {
     world.write("a", "1");
     Transaction exporter = world.begin();
-    ExportedSnapshot snapshot = exporter.exportSnapshot();
+    ExportedSnapshot snapshot = exporter.reads().exportSnapshot();
     world.write("a", "2");
     Transaction importer = world.transactions.beginImported(snapshot).orElseThrow();
     assertThat(world.reported).isEqualTo(snapshot.timestamp());
     exporter.rollback();
     assertThat(world.registry.oldestNeeded()).contains(snapshot.timestamp());
-    assertThat(text(importer.get(key("a")))).isEqualTo("1");
+    assertThat(text(importer.reads().get(key("a")))).isEqualTo("1");
     importer.rollback();
     assertThat(world.registry.oldestNeeded()).isEmpty();
   }
@@ -39,7 +39,7 @@ class ExportedSnapshotTest implements InWorld.Inhabited {
   @Test
   void aRefusedImportProtectsNothing() {
     Transaction exporter = world.begin();
-    ExportedSnapshot real = exporter.exportSnapshot();
+    ExportedSnapshot real = exporter.reads().exportSnapshot();
     for (Timestamp madeUp : List.of(Timestamp.ZERO, Timestamp.MAX)) {
       var snapshot = new ExportedSnapshot(real.gateway(), real.exporter(), madeUp);
       assertThat(world.transactions.beginImported(snapshot)).isEmpty();

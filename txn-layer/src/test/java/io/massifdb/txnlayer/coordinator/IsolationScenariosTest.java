@@ -11,8 +11,9 @@ import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.txnlayer.CommitResult;
+import io.massifdb.txnlayer.FoundRows;
 import io.massifdb.txnlayer.IsolationLevel;
-import io.massifdb.txnlayer.NewestValue;
+import io.massifdb.txnlayer.ReadSpec;
 import io.massifdb.txnlayer.Savepoint;
 import io.massifdb.txnlayer.ScanCursor;
 import io.massifdb.txnlayer.ScanSpec;
@@ -44,11 +45,14 @@ class IsolationScenariosTest implements InWorld.Inhabited {
   void f31ARowReadUnderALostLockIsNotOverwrittenAtReadCommitted() {
     world.write("n", "5");
     Transaction transaction = world.begin(IsolationLevel.READ_COMMITTED);
-    transaction.beginStatement();
-    transaction.get(key("n"), LockStrength.EXCLUSIVE, WaitPolicy.WAIT);
+    transaction.statements().begin();
+    transaction
+        .reads()
+        .read(List.of(key("n")), ReadSpec.locking(LockStrength.EXCLUSIVE, WaitPolicy.WAIT))
+        .value();
     world.write("n", "6");
-    transaction.beginStatement();
-    transaction.put(key("other"), bytes("5+1"), null);
+    transaction.statements().begin();
+    transaction.writes().put(key("other"), bytes("5+1"), null);
     assertThatThrownBy(transaction::commit).isInstanceOf(TransactionRetryException.class);
     assertThat(world.read("other")).isNull();
   }
@@ -59,12 +63,13 @@ class IsolationScenariosTest implements InWorld.Inhabited {
       for (boolean lost : List.of(false, true)) {
         world.write("n", "5");
         Transaction transaction = world.begin(level);
-        transaction.beginStatement();
-        transaction.get(key("other"));
+        transaction.statements().begin();
+        transaction.reads().get(key("other"));
         world.write("n", "6");
-        NewestValue newest = transaction.getNewest(key("n"), LockStrength.EXCLUSIVE);
+        FoundRows newest =
+            transaction.reads().read(List.of(key("n")), ReadSpec.newest(LockStrength.EXCLUSIVE));
         assertThat(World.text(newest.value())).isEqualTo("6");
-        transaction.put(key("n"), bytes("6+1"), newest.readAt());
+        transaction.writes().put(key("n"), bytes("6+1"), newest.readAt());
         if (lost) {
           world.write("n", "7");
           assertThatThrownBy(transaction::commit).isInstanceOf(TransactionRetryException.class);
@@ -87,8 +92,8 @@ class IsolationScenariosTest implements InWorld.Inhabited {
         lockByScan(transaction, waiting);
         world.write("n", "taken");
         assertThat(world.read("other")).isNull(); // so the commit lies above the change
-        transaction.beginStatement();
-        transaction.put(key("other"), bytes("mine"), null);
+        transaction.statements().begin();
+        transaction.writes().put(key("other"), bytes("mine"), null);
         assertThatThrownBy(transaction::commit, "%s %s", level, waiting)
             .isInstanceOf(TransactionRetryException.class);
         world.settle();
@@ -101,17 +106,18 @@ class IsolationScenariosTest implements InWorld.Inhabited {
     world.write("n", "5");
     Transaction transaction = world.begin(IsolationLevel.READ_COMMITTED);
     lockByScan(transaction, WaitPolicy.WAIT);
-    transaction.put(key("n"), bytes("5+1"), transaction.readTimestamp());
+    transaction.writes().put(key("n"), bytes("5+1"), transaction.readTimestamp());
     world.write("n", "6");
     lockByScan(transaction, WaitPolicy.WAIT);
-    transaction.put(key("n"), bytes("5+2"), transaction.readTimestamp());
+    transaction.writes().put(key("n"), bytes("5+2"), transaction.readTimestamp());
     assertThatThrownBy(transaction::commit).isInstanceOf(TransactionRetryException.class);
   }
 
   private static void lockByScan(Transaction transaction, WaitPolicy waiting) {
-    transaction.beginStatement();
+    transaction.statements().begin();
     ScanSpec scan = ScanSpec.program(new KeySpan(key("n"), key("o")), new byte[] {10});
-    try (ScanCursor rows = transaction.scan(scan.withLock(LockStrength.EXCLUSIVE, waiting))) {
+    try (ScanCursor rows =
+        transaction.reads().scan(scan.withLock(LockStrength.EXCLUSIVE, waiting))) {
       assertThat(rows.next(0)).isNotNull();
     }
   }
@@ -121,14 +127,21 @@ class IsolationScenariosTest implements InWorld.Inhabited {
     for (IsolationLevel level : IsolationLevel.values()) {
       world.write("parent", "here");
       Transaction child = world.begin(level);
-      child.beginStatement();
-      child.check(List.of(key("parent")), LockStrength.SHARED, WaitPolicy.WAIT);
-      child.insert(key("child"), bytes("of parent"));
+      child.statements().begin();
+      child
+          .reads()
+          .read(List.of(key("parent")), ReadSpec.check(LockStrength.SHARED, WaitPolicy.WAIT))
+          .values();
+      child.writes().insert(key("child"), bytes("of parent"));
       // Who deletes a parent looks for children, as well under a lock that does not hold.
       Transaction other = world.begin();
-      assertThat(other.check(List.of(key("child")), LockStrength.NONE, WaitPolicy.WAIT))
+      assertThat(
+              other
+                  .reads()
+                  .read(List.of(key("child")), ReadSpec.check(LockStrength.NONE, WaitPolicy.WAIT))
+                  .values())
           .containsExactly((byte[]) null);
-      other.delete(key("parent"), null);
+      other.writes().delete(key("parent"), null);
       other.commit();
       assertThatThrownBy(child::commit)
           .as(level.name())
@@ -142,10 +155,10 @@ class IsolationScenariosTest implements InWorld.Inhabited {
   void f32TheFirstCommitterWinsAtRepeatableRead() {
     world.write("n", "5");
     Transaction transaction = world.begin(IsolationLevel.REPEATABLE_READ);
-    transaction.beginStatement();
-    assertThat(text(transaction.get(key("n")))).isEqualTo("5");
+    transaction.statements().begin();
+    assertThat(text(transaction.reads().get(key("n")))).isEqualTo("5");
     world.write("n", "6");
-    transaction.put(key("n"), bytes("mine"), transaction.readTimestamp());
+    transaction.writes().put(key("n"), bytes("mine"), transaction.readTimestamp());
     assertThatThrownBy(transaction::commit).isInstanceOf(TransactionRetryException.class);
     assertThat(world.read("n")).isEqualTo("6");
   }
@@ -154,12 +167,19 @@ class IsolationScenariosTest implements InWorld.Inhabited {
   void repeatableReadTakesItsSnapshotAnewWhenALockComesBeforeAnyRead() {
     world.write("n", "5");
     Transaction transaction = world.begin(IsolationLevel.REPEATABLE_READ);
-    transaction.beginStatement();
+    transaction.statements().begin();
     var _ = transaction.readTimestamp();
     world.write("n", "6");
-    assertThat(text(transaction.get(key("n"), LockStrength.EXCLUSIVE, WaitPolicy.WAIT)))
+    assertThat(
+            text(
+                transaction
+                    .reads()
+                    .read(
+                        List.of(key("n")),
+                        ReadSpec.locking(LockStrength.EXCLUSIVE, WaitPolicy.WAIT))
+                    .value()))
         .isEqualTo("6");
-    transaction.put(key("n"), bytes("7"), transaction.readTimestamp());
+    transaction.writes().put(key("n"), bytes("7"), transaction.readTimestamp());
     assertThat(transaction.commit()).isInstanceOf(CommitResult.Committed.class);
     assertThat(world.read("n")).isEqualTo("7");
   }
@@ -168,12 +188,12 @@ class IsolationScenariosTest implements InWorld.Inhabited {
   void repeatableReadKeepsOneSnapshotAndValidatesNoPlainRead() {
     world.write("n", "5");
     Transaction transaction = world.begin(IsolationLevel.REPEATABLE_READ);
-    transaction.beginStatement();
-    assertThat(text(transaction.get(key("n")))).isEqualTo("5");
+    transaction.statements().begin();
+    assertThat(text(transaction.reads().get(key("n")))).isEqualTo("5");
     world.write("n", "6");
-    transaction.beginStatement();
-    assertThat(text(transaction.get(key("n")))).isEqualTo("5");
-    transaction.put(key("m"), bytes("1"), null);
+    transaction.statements().begin();
+    assertThat(text(transaction.reads().get(key("n")))).isEqualTo("5");
+    transaction.writes().put(key("m"), bytes("1"), null);
     assertThat(transaction.commit()).isInstanceOf(CommitResult.Committed.class);
   }
 
@@ -182,18 +202,39 @@ class IsolationScenariosTest implements InWorld.Inhabited {
     world.write("a", "1");
     world.write("b", "1");
     Transaction transaction = world.begin(IsolationLevel.READ_COMMITTED);
-    transaction.beginStatement();
-    transaction.put(key("earlier"), bytes("kept"), null);
-    transaction.beginStatement();
-    transaction.get(key("a"), LockStrength.EXCLUSIVE, WaitPolicy.WAIT);
-    transaction.put(key("a"), bytes("half"), transaction.readTimestamp());
+    transaction.statements().begin();
+    transaction.writes().put(key("earlier"), bytes("kept"), null);
+    transaction.statements().begin();
+    transaction
+        .reads()
+        .read(List.of(key("a")), ReadSpec.locking(LockStrength.EXCLUSIVE, WaitPolicy.WAIT))
+        .value();
+    transaction.writes().put(key("a"), bytes("half"), transaction.readTimestamp());
     world.write("b", "2");
-    assertThatThrownBy(() -> transaction.get(key("b"), LockStrength.EXCLUSIVE, WaitPolicy.WAIT))
+    assertThatThrownBy(() ->
+            transaction
+                .reads()
+                .read(List.of(key("b")), ReadSpec.locking(LockStrength.EXCLUSIVE, WaitPolicy.WAIT))
+                .value())
         .isInstanceOf(StatementRetryException.class);
-    transaction.restartStatement();
-    assertThat(text(transaction.get(key("a"), LockStrength.EXCLUSIVE, WaitPolicy.WAIT)))
+    transaction.statements().restart();
+    assertThat(
+            text(
+                transaction
+                    .reads()
+                    .read(
+                        List.of(key("a")),
+                        ReadSpec.locking(LockStrength.EXCLUSIVE, WaitPolicy.WAIT))
+                    .value()))
         .isEqualTo("1");
-    assertThat(text(transaction.get(key("b"), LockStrength.EXCLUSIVE, WaitPolicy.WAIT)))
+    assertThat(
+            text(
+                transaction
+                    .reads()
+                    .read(
+                        List.of(key("b")),
+                        ReadSpec.locking(LockStrength.EXCLUSIVE, WaitPolicy.WAIT))
+                    .value()))
         .isEqualTo("2");
     transaction.commit();
     assertThat(world.read("earlier")).isEqualTo("kept");
@@ -227,16 +268,16 @@ class IsolationScenariosTest implements InWorld.Inhabited {
     for (int i = 0; i < 12; i++) {
       Transaction transaction = world.begin(LEVELS.get(i % 3));
       try {
-        transaction.beginStatement();
-        Savepoint savepoint = transaction.savepoint();
+        transaction.statements().begin();
+        Savepoint savepoint = transaction.statements().savepoint();
         int rows = i % 4 == 0 ? 60 : 3;
         for (int k = 0; k < rows; k++) {
           // Keys of its own: these ranges have no deadlock detector.
           String key = String.format("k%02d-%d", (7 * k) % 90 + 10, worker);
-          transaction.put(key(key), bytes("v"), null);
+          transaction.writes().put(key(key), bytes("v"), null);
         }
         if (i % 5 == 1) {
-          transaction.rollbackTo(savepoint);
+          transaction.statements().rollbackTo(savepoint);
         }
         if (i % 3 == 2) {
           transaction.rollback();

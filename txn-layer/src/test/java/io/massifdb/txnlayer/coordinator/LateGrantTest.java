@@ -8,6 +8,7 @@ import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.txnlayer.KeyRead;
+import io.massifdb.txnlayer.ReadSpec;
 import io.massifdb.txnlayer.ScanCursor;
 import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.txnlayer.Transaction;
@@ -46,7 +47,7 @@ class LateGrantTest implements InWorld.Inhabited {
             requests(
                 ROW,
                 it -> {
-                  var _ = it.readAhead(List.of(KeyRead.ofRow(ROW, LockStrength.EXCLUSIVE)));
+                  var _ = it.reads().readAhead(List.of(KeyRead.ofRow(ROW, LockStrength.EXCLUSIVE)));
                   lock(it);
                 }))
         .isEqualTo(2);
@@ -59,9 +60,10 @@ class LateGrantTest implements InWorld.Inhabited {
                 ROW,
                 it -> {
                   try (ScanCursor cursor =
-                      it.scan(
-                          ScanSpec.all(KeySpan.of(ROW))
-                              .withLock(LockStrength.EXCLUSIVE, WaitPolicy.WAIT))) {
+                      it.reads()
+                          .scan(
+                              ScanSpec.all(KeySpan.of(ROW))
+                                  .withLock(LockStrength.EXCLUSIVE, WaitPolicy.WAIT))) {
                     assertThat(cursor.next()).isNotNull();
                   }
                 }))
@@ -74,7 +76,12 @@ class LateGrantTest implements InWorld.Inhabited {
   }
 
   private static void lock(Transaction transaction) {
-    assertThat(transaction.get(ROW, LockStrength.EXCLUSIVE, WaitPolicy.WAIT)).isNotNull();
+    assertThat(
+            transaction
+                .reads()
+                .read(List.of(ROW), ReadSpec.locking(LockStrength.EXCLUSIVE, WaitPolicy.WAIT))
+                .value())
+        .isNotNull();
   }
 
   /// Counts the reads of the row, if the key is reclaimed while the first is on its way.

@@ -42,7 +42,7 @@ class LeaseLimitTest implements InWorld.Inhabited {
     world.write("a", "1");
     end.set(world.allocate());
     Transaction reader = begin(IsolationLevel.SERIALIZABLE, false);
-    assertEnded(() -> reader.get(key("a")));
+    assertEnded(() -> reader.reads().get(key("a")));
   }
 
   @Test
@@ -52,7 +52,7 @@ class LeaseLimitTest implements InWorld.Inhabited {
     world.forgetWhereTheOracleIs();
     end.set(world.allocate());
     Transaction reader = begin(IsolationLevel.SERIALIZABLE, true);
-    assertEnded(() -> reader.get(key("a")));
+    assertEnded(() -> reader.reads().get(key("a")));
     reader.rollback();
     assertThat(world.registry.size()).isZero();
   }
@@ -62,7 +62,7 @@ class LeaseLimitTest implements InWorld.Inhabited {
   void aWriterWhoseBufferIsFullAfterTheEndIsRefusedAndRollsBack() {
     end.set(world.allocate());
     Transaction writer = begin(IsolationLevel.SERIALIZABLE, false);
-    assertEnded(() -> writer.put(key("a"), new byte[200], null));
+    assertEnded(() -> writer.writes().put(key("a"), new byte[200], null));
     writer.rollback();
     assertThat(world.registry.size()).isZero();
   }
@@ -72,20 +72,20 @@ class LeaseLimitTest implements InWorld.Inhabited {
     world.write("a", "1");
     world.write("b", "1");
     Transaction reader = begin(IsolationLevel.SERIALIZABLE, true);
-    assertThat(text(reader.get(key("a")))).isEqualTo("1");
+    assertThat(text(reader.reads().get(key("a")))).isEqualTo("1");
     end.set(world.allocate());
     world.write("b", "2");
-    assertThat(text(reader.get(key("b")))).isEqualTo("1");
+    assertThat(text(reader.reads().get(key("b")))).isEqualTo("1");
   }
 
   @Test
   void aStatementThatNeedsANewSnapshotAfterTheEndIsRefused() {
     world.write("a", "1");
     Transaction reader = begin(IsolationLevel.READ_COMMITTED, true);
-    reader.beginStatement();
-    assertThat(text(reader.get(key("a")))).isEqualTo("1");
+    reader.statements().begin();
+    assertThat(text(reader.reads().get(key("a")))).isEqualTo("1");
     end.set(world.allocate());
-    reader.beginStatement();
-    assertEnded(() -> reader.get(key("a")));
+    reader.statements().begin();
+    assertEnded(() -> reader.reads().get(key("a")));
   }
 }

@@ -11,6 +11,7 @@ import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.txnlayer.ConditionFailedException;
 import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.ReadSpec;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionRetryException;
 import java.util.List;
@@ -36,7 +37,12 @@ class LockedRowsTest implements InWorld.Inhabited {
   }
 
   private static String read(Transaction transaction, String key, LockStrength lock) {
-    return String.valueOf(text(transaction.get(key(key), lock, WaitPolicy.WAIT)));
+    return String.valueOf(
+        text(
+            transaction
+                .reads()
+                .read(List.of(key(key)), ReadSpec.locking(lock, WaitPolicy.WAIT))
+                .value()));
   }
 
   /// The rounds that it takes.
@@ -50,12 +56,12 @@ class LockedRowsTest implements InWorld.Inhabited {
   void aLockedRowIsNotAskedForAgain() {
     Transaction transaction = world.begin();
     assertThat(read(transaction, "a", LockStrength.EXCLUSIVE)).isEqualTo("1");
-    transaction.beginStatement();
+    transaction.statements().begin();
     assertThat(
             rounds(() -> assertThat(read(transaction, "a", LockStrength.EXCLUSIVE)).isEqualTo("1")))
         .isZero();
-    transaction.put(key("a"), bytes("2"), transaction.readTimestamp());
-    transaction.beginStatement();
+    transaction.writes().put(key("a"), bytes("2"), transaction.readTimestamp());
+    transaction.statements().begin();
     assertThat(
             rounds(() -> assertThat(read(transaction, "a", LockStrength.EXCLUSIVE)).isEqualTo("2")))
         .isZero();
@@ -103,13 +109,13 @@ class LockedRowsTest implements InWorld.Inhabited {
 
   private void statementsAroundALostLock(boolean writes) {
     Transaction transaction = world.begin(IsolationLevel.READ_COMMITTED);
-    transaction.beginStatement();
+    transaction.statements().begin();
     assertThat(read(transaction, "a", LockStrength.EXCLUSIVE)).isEqualTo("1");
     world.write("a", "2");
-    transaction.beginStatement();
+    transaction.statements().begin();
     assertThat(read(transaction, "a", LockStrength.EXCLUSIVE)).isEqualTo("2");
     if (writes) {
-      transaction.put(key("a"), bytes("2"), transaction.readTimestamp());
+      transaction.writes().put(key("a"), bytes("2"), transaction.readTimestamp());
     }
     assertThatThrownBy(transaction::commit).isInstanceOf(TransactionRetryException.class);
   }
@@ -120,9 +126,9 @@ class LockedRowsTest implements InWorld.Inhabited {
     Transaction transaction = world.begin();
     read(transaction, "a", LockStrength.EXCLUSIVE);
     world.write("a", "9");
-    transaction.beginStatement();
+    transaction.statements().begin();
     assertThat(read(transaction, "a", LockStrength.EXCLUSIVE)).isEqualTo("1");
-    transaction.put(key("a"), bytes("2"), transaction.readTimestamp());
+    transaction.writes().put(key("a"), bytes("2"), transaction.readTimestamp());
     assertThatThrownBy(transaction::commit).isInstanceOf(TransactionRetryException.class);
     assertThat(world.read("a")).isEqualTo("9");
   }
@@ -132,9 +138,9 @@ class LockedRowsTest implements InWorld.Inhabited {
   void aRowThatCameUnderALostLockIsAConflictAndNoDuplicate() {
     for (IsolationLevel level : IsolationLevel.values()) {
       Transaction transaction = world.begin(level);
-      transaction.beginStatement();
+      transaction.statements().begin();
       assertThat(read(transaction, "c" + level, LockStrength.EXCLUSIVE)).isEqualTo("null");
-      transaction.insert(key("c" + level), bytes("2"));
+      transaction.writes().insert(key("c" + level), bytes("2"));
       world.write("c" + level, "9");
       assertThatThrownBy(transaction::commit).isInstanceOf(TransactionRetryException.class);
       assertThat(world.read("c" + level)).isEqualTo("9");
@@ -148,11 +154,15 @@ class LockedRowsTest implements InWorld.Inhabited {
     assertThat(
             rounds(() ->
                 assertThat(
-                        transaction.check(
-                            List.of(key("c")), LockStrength.EXCLUSIVE, WaitPolicy.WAIT))
+                        transaction
+                            .reads()
+                            .read(
+                                List.of(key("c")),
+                                ReadSpec.check(LockStrength.EXCLUSIVE, WaitPolicy.WAIT))
+                            .values())
                     .containsExactly((byte[]) null)))
         .isZero();
-    transaction.insert(key("c"), bytes("2"));
+    transaction.writes().insert(key("c"), bytes("2"));
     assertThat(read(transaction, "c", LockStrength.EXCLUSIVE)).isEqualTo("null");
     transaction.commit();
     assertThat(world.read("c")).isEqualTo("2");
@@ -167,7 +177,7 @@ class LockedRowsTest implements InWorld.Inhabited {
     assertThat(
             rounds(() -> assertThat(read(transaction, "a", LockStrength.EXCLUSIVE)).isEqualTo("1")))
         .isZero();
-    transaction.put(key("a"), bytes("3"), transaction.readTimestamp());
+    transaction.writes().put(key("a"), bytes("3"), transaction.readTimestamp());
     transaction.commit();
     assertThat(world.read("a")).isEqualTo("3");
   }
@@ -175,10 +185,10 @@ class LockedRowsTest implements InWorld.Inhabited {
   @Test
   void atReadCommittedEachStatementReadsAnew() {
     Transaction transaction = world.begin(IsolationLevel.READ_COMMITTED);
-    transaction.beginStatement();
+    transaction.statements().begin();
     read(transaction, "a", LockStrength.EXCLUSIVE);
     world.write("a", "9");
-    transaction.beginStatement();
+    transaction.statements().begin();
     assertThat(read(transaction, "a", LockStrength.EXCLUSIVE)).isEqualTo("9");
     transaction.rollback();
   }
@@ -187,21 +197,26 @@ class LockedRowsTest implements InWorld.Inhabited {
   @Test
   void aRestartedStatementDoesNotTakeTheRowsOfItsFirstAttempt() {
     Transaction transaction = world.begin();
-    transaction.beginStatement();
+    transaction.statements().begin();
     assertThat(read(transaction, "a", LockStrength.NO_KEY_EXCLUSIVE)).isEqualTo("1");
     world.write("a", "2");
-    transaction.restartStatement();
-    transaction.moveSnapshot();
+    transaction.statements().restart();
+    transaction.reads().moveSnapshot();
     assertThat(read(transaction, "a", LockStrength.NO_KEY_EXCLUSIVE)).isEqualTo("2");
   }
 
   @Test
   void aKeyThatWasLockedWhileAbsentIsTakenByAFlushedInsert() {
     Transaction transaction = world.begin();
-    assertThat(transaction.get(key("c"), LockStrength.EXCLUSIVE, WaitPolicy.WAIT)).isNull();
-    transaction.insert(key("c"), bytes("1"));
-    transaction.flush();
-    transaction.insert(key("c"), bytes("2"));
+    assertThat(
+            transaction
+                .reads()
+                .read(List.of(key("c")), ReadSpec.locking(LockStrength.EXCLUSIVE, WaitPolicy.WAIT))
+                .value())
+        .isNull();
+    transaction.writes().insert(key("c"), bytes("1"));
+    transaction.writes().flush();
+    transaction.writes().insert(key("c"), bytes("2"));
     assertThatThrownBy(transaction::commit).isInstanceOf(ConditionFailedException.class);
   }
 }

@@ -48,7 +48,7 @@ class PagePrefetcherTest implements InWorld.Inhabited {
   private void fill(List<Key> keys) {
     Transaction transaction = world.begin();
     for (Key each : keys) {
-      transaction.put(each, new byte[ROW_BYTES], null);
+      transaction.writes().put(each, new byte[ROW_BYTES], null);
       rows.add(each);
     }
     transaction.commit();
@@ -65,17 +65,19 @@ class PagePrefetcherTest implements InWorld.Inhabited {
 
   private ScanCursor scan(Transaction transaction) {
     ScanSpec spec = ScanSpec.all(TABLE);
-    return transaction.scan(
-        new ScanSpec(
-            spec.spans(),
-            false,
-            null,
-            0,
-            (long) ROW_BYTES * ROWS_IN_PAGE,
-            LockStrength.NONE,
-            WaitPolicy.WAIT,
-            false,
-            false));
+    return transaction
+        .reads()
+        .scan(
+            new ScanSpec(
+                spec.spans(),
+                false,
+                null,
+                0,
+                (long) ROW_BYTES * ROWS_IN_PAGE,
+                LockStrength.NONE,
+                WaitPolicy.WAIT,
+                false,
+                false));
   }
 
   private static void take(ScanCursor cursor, List<Key> found, int pagesMax) {
@@ -102,7 +104,7 @@ class PagePrefetcherTest implements InWorld.Inhabited {
     try (ScanCursor cursor = scan(transaction)) {
       take(cursor, found, 4);
       Transaction other = world.begin();
-      other.delete(DELETED, other.readTimestamp());
+      other.writes().delete(DELETED, other.readTimestamp());
       other.commit();
       afterwards.run();
       take(cursor, found, Integer.MAX_VALUE);
@@ -129,12 +131,12 @@ class PagePrefetcherTest implements InWorld.Inhabited {
     for (int i = 0; i < 400; i += 3) {
       Key old = row(1_000_000L + 7L * i);
       Key moved = row(1_000_003L + 7L * i);
-      transaction.delete(old, null);
-      transaction.put(moved, new byte[ROW_BYTES], null);
+      transaction.writes().delete(old, null);
+      transaction.writes().put(moved, new byte[ROW_BYTES], null);
       rows.remove(old);
       rows.add(moved);
     }
-    transaction.beginStatement();
+    transaction.statements().begin();
     world.ranges.log.clear();
     world.ranges.hops = 10;
     long begun = world.clock.monotonicNanos();
@@ -181,7 +183,7 @@ class PagePrefetcherTest implements InWorld.Inhabited {
     Transaction transaction = world.begin();
     assertThat(scannedAroundADelete(transaction, () -> {})).containsExactlyElementsOf(rows);
     assertThat(world.read("z")).isNull(); // so the write cannot go below that
-    transaction.put(key("z"), new byte[1], null);
+    transaction.writes().put(key("z"), new byte[1], null);
     assertThatThrownBy(transaction::commit).isInstanceOf(TransactionRetryException.class);
   }
 
@@ -190,8 +192,8 @@ class PagePrefetcherTest implements InWorld.Inhabited {
   void pagesAheadOfAnOlderSnapshotAreReadAgain() {
     fillEvenly(200);
     Transaction transaction = world.begin(IsolationLevel.READ_COMMITTED);
-    transaction.beginStatement();
-    List<Key> found = scannedAroundADelete(transaction, transaction::beginStatement);
+    transaction.statements().begin();
+    List<Key> found = scannedAroundADelete(transaction, transaction.statements()::begin);
     rows.remove(DELETED);
     assertThat(found).containsExactlyElementsOf(rows);
   }

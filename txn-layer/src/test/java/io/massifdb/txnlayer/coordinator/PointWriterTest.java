@@ -93,8 +93,8 @@ class PointWriterTest implements InWorld.Inhabited {
     world.write("a", "1");
     Transaction transaction = world.begin();
     assertThat(rewrite(transaction, "a", "!")).isInstanceOf(PointWriteResult.Declined.class);
-    assertThat(World.text(transaction.get(key("a")))).isEqualTo("1");
-    transaction.put(key("a"), bytes("3"), transaction.readTimestamp());
+    assertThat(World.text(transaction.reads().get(key("a")))).isEqualTo("1");
+    transaction.writes().put(key("a"), bytes("3"), transaction.readTimestamp());
     transaction.commit();
     assertThat(world.read("a")).isEqualTo("3");
   }
@@ -142,10 +142,10 @@ class PointWriterTest implements InWorld.Inhabited {
                 ? Fault.DELAY
                 : Fault.NONE;
     Transaction transaction = world.begin();
-    transaction.insert(key("a"), bytes("2"));
+    transaction.writes().insert(key("a"), bytes("2"));
     assertThatThrownBy(transaction::commit).isInstanceOf(ConditionFailedException.class);
     Transaction deletes = world.begin();
-    deletes.delete(key("a"), null);
+    deletes.writes().delete(key("a"), null);
     deletes.commit();
     world.ranges.deliverLate();
     assertThat(world.read("a")).isNull();
@@ -154,9 +154,9 @@ class PointWriterTest implements InWorld.Inhabited {
   @Test
   void nothingButTheProgramMayBeInTheTransaction() {
     Transaction transaction = world.begin();
-    transaction.put(key("b"), bytes("1"), null);
+    transaction.writes().put(key("b"), bytes("1"), null);
     assertThatThrownBy(() -> rewrite(transaction, "a", "+2")).isInstanceOf(AssertionError.class);
-    assertThat(List.of(transaction.hasWrites())).containsExactly(true);
+    assertThat(List.of(transaction.writes().exist())).containsExactly(true);
   }
 
   @Test

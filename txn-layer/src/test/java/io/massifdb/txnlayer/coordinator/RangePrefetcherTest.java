@@ -36,7 +36,7 @@ class RangePrefetcherTest implements InWorld.Inhabited {
   private void fill(int from, int end) {
     Transaction transaction = world.begin();
     for (int i = from; i < end; i++) {
-      transaction.put(row(i), new byte[1], null);
+      transaction.writes().put(row(i), new byte[1], null);
     }
     transaction.commit();
     world.settle();
@@ -53,7 +53,7 @@ class RangePrefetcherTest implements InWorld.Inhabited {
   }
 
   private static ScanCursor counting(Transaction transaction) {
-    return transaction.scan(ScanSpec.program(TABLE, new byte[] {ROWS_IN_PAGE}));
+    return transaction.reads().scan(ScanSpec.program(TABLE, new byte[] {ROWS_IN_PAGE}));
   }
 
   private static int count(ScanCursor cursor, int chunksMax) {
@@ -97,11 +97,11 @@ class RangePrefetcherTest implements InWorld.Inhabited {
   void whatWasReadAtAnOlderSnapshotIsReadAgain() {
     fillRanges(4);
     Transaction transaction = world.begin(IsolationLevel.READ_COMMITTED);
-    transaction.beginStatement();
+    transaction.statements().begin();
     try (ScanCursor cursor = counting(transaction)) {
       int first = count(cursor, 5);
       fill(200, 230);
-      transaction.beginStatement();
+      transaction.statements().begin();
       assertThat(first + count(cursor, Integer.MAX_VALUE)).isEqualTo(230);
     }
   }
@@ -111,14 +111,14 @@ class RangePrefetcherTest implements InWorld.Inhabited {
     fillRanges(7);
     Transaction transaction = world.begin();
     for (int i = 5; i < 350; i += 10) {
-      transaction.delete(row(i), null);
+      transaction.writes().delete(row(i), null);
     }
-    transaction.beginStatement();
+    transaction.statements().begin();
     world.ranges.hops = 10;
     ScanSpec spec = ScanSpec.program(TABLE, new byte[] {ROWS_IN_PAGE});
     for (ScanSpec each : List.of(spec, spec.reversed())) {
       long begun = world.clock.monotonicNanos();
-      assertThat(count(transaction.scan(each), Integer.MAX_VALUE)).isEqualTo(315);
+      assertThat(count(transaction.reads().scan(each), Integer.MAX_VALUE)).isEqualTo(315);
       assertThat((world.clock.monotonicNanos() - begun) / 10_000_000).isLessThan(20);
     }
   }
@@ -127,10 +127,10 @@ class RangePrefetcherTest implements InWorld.Inhabited {
   void ownWritesAreCounted() {
     fillRanges(4);
     Transaction transaction = world.begin();
-    transaction.put(row(1_000), new byte[1], null);
-    transaction.delete(row(70), null);
-    transaction.delete(row(71), null);
-    transaction.beginStatement();
+    transaction.writes().put(row(1_000), new byte[1], null);
+    transaction.writes().delete(row(70), null);
+    transaction.writes().delete(row(71), null);
+    transaction.statements().begin();
     assertThat(count(counting(transaction), Integer.MAX_VALUE)).isEqualTo(199);
   }
 }

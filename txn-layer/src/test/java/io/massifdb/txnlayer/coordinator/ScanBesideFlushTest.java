@@ -38,21 +38,21 @@ class ScanBesideFlushTest implements InWorld.Inhabited {
   private Transaction withStuckFlush() {
     world.write("n", "old");
     Transaction transaction = world.begin();
-    transaction.beginStatement();
-    transaction.put(key("a"), new byte[200], null);
-    assertThat(transaction.get(key("c"))).isNull();
+    transaction.statements().begin();
+    transaction.writes().put(key("a"), new byte[200], null);
+    assertThat(transaction.reads().get(key("c"))).isNull();
     world.ranges.faults =
         batch ->
             batch.requests().getFirst().span().start().equals(key("b"))
                 ? Fault.LOSE_REPLY
                 : Fault.NONE;
-    transaction.put(key("b"), new byte[200], null);
+    transaction.writes().put(key("b"), new byte[200], null);
     return transaction;
   }
 
   private static int count(Transaction transaction, ScanSpec spec) {
     int rows = 0;
-    try (ScanCursor cursor = transaction.scan(spec)) {
+    try (ScanCursor cursor = transaction.reads().scan(spec)) {
       for (ScanChunk chunk = cursor.next(); chunk != null; chunk = cursor.next()) {
         rows += ((ScanChunk.Pairs) chunk).pairs().size();
       }
@@ -81,7 +81,7 @@ class ScanBesideFlushTest implements InWorld.Inhabited {
   @Test
   void theNextStatementWaits() {
     Transaction transaction = withStuckFlush();
-    transaction.beginStatement();
+    transaction.statements().begin();
     assertWaits(transaction, ScanSpec.all(BEHIND));
   }
 
@@ -98,11 +98,11 @@ class ScanBesideFlushTest implements InWorld.Inhabited {
   @Test
   void heldWritesComeBeforeASavepointAndGoWithAnEarlierOne() {
     Transaction transaction = world.begin();
-    transaction.beginStatement();
-    transaction.holdWrites(writing(transaction, "kept"));
-    Savepoint savepoint = transaction.savepoint();
-    transaction.holdWrites(writing(transaction, "undone"));
-    transaction.rollbackTo(savepoint);
+    transaction.statements().begin();
+    transaction.writes().hold(writing(transaction, "kept"));
+    Savepoint savepoint = transaction.statements().savepoint();
+    transaction.writes().hold(writing(transaction, "undone"));
+    transaction.statements().rollbackTo(savepoint);
     transaction.commit();
     world.settle();
     assertThat(world.read("kept")).isEqualTo("1");
@@ -110,6 +110,6 @@ class ScanBesideFlushTest implements InWorld.Inhabited {
   }
 
   private static HeldWrites writing(Transaction transaction, String key) {
-    return () -> transaction.put(key(key), bytes("1"), null);
+    return () -> transaction.writes().put(key(key), bytes("1"), null);
   }
 }

@@ -15,6 +15,7 @@ import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.txnlayer.CommitResult;
 import io.massifdb.txnlayer.ConditionFailedException;
 import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.ReadSpec;
 import io.massifdb.txnlayer.Savepoint;
 import io.massifdb.txnlayer.ScanChunk;
 import io.massifdb.txnlayer.ScanCursor;
@@ -43,17 +44,19 @@ class TransactionTest implements InWorld.Inhabited {
   @Test
   void readsItsOwnWritesButNotThoseOfTheRunningStatement() {
     Transaction transaction = world.begin();
-    transaction.beginStatement();
-    transaction.put(key("a"), bytes("1"), null);
-    assertThat(transaction.get(key("a"))).isNull();
+    transaction.statements().begin();
+    transaction.writes().put(key("a"), bytes("1"), null);
+    assertThat(transaction.reads().get(key("a"))).isNull();
     assertThat(
             text(
                 transaction
-                    .check(List.of(key("a")), LockStrength.NONE, WaitPolicy.WAIT)
+                    .reads()
+                    .read(List.of(key("a")), ReadSpec.check(LockStrength.NONE, WaitPolicy.WAIT))
+                    .values()
                     .getFirst()))
         .isEqualTo("1");
-    transaction.beginStatement();
-    assertThat(text(transaction.get(key("a")))).isEqualTo("1");
+    transaction.statements().begin();
+    assertThat(text(transaction.reads().get(key("a")))).isEqualTo("1");
     assertThat(transaction.commit()).isInstanceOf(CommitResult.Committed.class);
     assertThat(world.read("a")).isEqualTo("1");
     assertThat(world.registry.size()).isZero();
@@ -62,8 +65,8 @@ class TransactionTest implements InWorld.Inhabited {
   @Test
   void oneRangeIsOneRequestWithoutIntentOrRecord() {
     Transaction transaction = world.begin();
-    transaction.put(key("a"), bytes("1"), null);
-    transaction.put(key("b"), bytes("2"), null);
+    transaction.writes().put(key("a"), bytes("1"), null);
+    transaction.writes().put(key("b"), bytes("2"), null);
     int before = world.ranges.log.size();
     transaction.commit();
     assertThat(world.ranges.sent(Request.EndTransaction.class)).hasSize(1);
@@ -76,8 +79,8 @@ class TransactionTest implements InWorld.Inhabited {
   void twoRangesCommitInOneRoundAndAreCleanedUpAfterwards() {
     world.ranges.split(key("m"));
     Transaction transaction = world.begin();
-    transaction.put(key("a"), bytes("1"), null);
-    transaction.put(key("z"), bytes("2"), null);
+    transaction.writes().put(key("a"), bytes("1"), null);
+    transaction.writes().put(key("z"), bytes("2"), null);
     transaction.commit();
     world.settle();
     assertThat(world.ranges.store.intents).isEmpty();
@@ -91,7 +94,7 @@ class TransactionTest implements InWorld.Inhabited {
     world.ranges.split(key("k0500"));
     Transaction transaction = world.begin();
     for (int i = 0; i < 1_500; i++) {
-      transaction.put(key(String.format("k%04d", i)), bytes("v" + i), null);
+      transaction.writes().put(key(String.format("k%04d", i)), bytes("v" + i), null);
     }
     transaction.commit();
     world.settle();
@@ -104,7 +107,7 @@ class TransactionTest implements InWorld.Inhabited {
   void aLargeTransactionTravelsInSeveralCommands() {
     Transaction transaction = world.begin();
     for (int i = 0; i < 9; i++) {
-      transaction.put(key("big" + i), new byte[1 << 20], null);
+      transaction.writes().put(key("big" + i), new byte[1 << 20], null);
     }
     transaction.commit();
     world.settle();
@@ -120,11 +123,11 @@ class TransactionTest implements InWorld.Inhabited {
     }
     world.ranges.split(key("d"));
     Transaction transaction = world.begin();
-    transaction.beginStatement();
-    transaction.put(key("b"), bytes("b1"), null);
-    transaction.put(key("e"), bytes("e1"), null);
-    transaction.delete(key("a"), null);
-    transaction.beginStatement();
+    transaction.statements().begin();
+    transaction.writes().put(key("b"), bytes("b1"), null);
+    transaction.writes().put(key("e"), bytes("e1"), null);
+    transaction.writes().delete(key("a"), null);
+    transaction.statements().begin();
     ScanSpec all = ScanSpec.all(KeySpan.prefix(Keys.TABLES_START));
     assertThat(values(transaction, all)).containsExactly("b1", "c0", "e1", "g0");
     assertThat(values(transaction, all.reversed())).containsExactly("g0", "e1", "c0", "b1");
@@ -137,9 +140,9 @@ class TransactionTest implements InWorld.Inhabited {
   void aScanWithManyOwnWritesIsCutIntoPages() {
     Transaction transaction = world.begin();
     for (int i = 0; i < 4_500; i++) {
-      transaction.put(key(String.format("k%04d", i)), bytes("v"), null);
+      transaction.writes().put(key(String.format("k%04d", i)), bytes("v"), null);
     }
-    transaction.beginStatement();
+    transaction.statements().begin();
     ScanSpec all = ScanSpec.all(KeySpan.prefix(Keys.TABLES_START));
     assertThat(values(transaction, all)).hasSize(4_500);
     assertThat(values(transaction, all.reversed())).hasSize(4_500);
@@ -147,7 +150,7 @@ class TransactionTest implements InWorld.Inhabited {
 
   static List<String> values(Transaction transaction, ScanSpec spec) {
     List<String> values = new ArrayList<>();
-    try (ScanCursor cursor = transaction.scan(spec)) {
+    try (ScanCursor cursor = transaction.reads().scan(spec)) {
       ScanChunk chunk = cursor.next();
       while (chunk != null) {
         for (KeyValue pair : ((ScanChunk.Pairs) chunk).pairs()) {
@@ -163,10 +166,10 @@ class TransactionTest implements InWorld.Inhabited {
   void insertMeetsExistingRowsAtOnceInTheBufferAndAtCommitInTheRanges() {
     world.write("a", "old");
     Transaction transaction = world.begin();
-    transaction.insert(key("b"), bytes("1"));
-    assertThatThrownBy(() -> transaction.insert(key("b"), bytes("2")))
+    transaction.writes().insert(key("b"), bytes("1"));
+    assertThatThrownBy(() -> transaction.writes().insert(key("b"), bytes("2")))
         .isInstanceOf(ConditionFailedException.class);
-    transaction.insert(key("a"), bytes("new"));
+    transaction.writes().insert(key("a"), bytes("new"));
     assertThatThrownBy(transaction::commit)
         .isInstanceOfSatisfying(
             ConditionFailedException.class, e -> assertThat(e.key()).isEqualTo(key("a")));
@@ -178,14 +181,14 @@ class TransactionTest implements InWorld.Inhabited {
   void deletingAnInsertedRowChecksItsCondition() {
     world.write("a", "old");
     Transaction transaction = world.begin();
-    transaction.insert(key("a"), bytes("new"));
-    assertThatThrownBy(() -> transaction.delete(key("a"), null))
+    transaction.writes().insert(key("a"), bytes("new"));
+    assertThatThrownBy(() -> transaction.writes().delete(key("a"), null))
         .isInstanceOf(ConditionFailedException.class);
     transaction.rollback();
     Transaction other = world.begin();
-    other.insert(key("b"), bytes("new"));
-    other.delete(key("b"), null);
-    other.insert(key("b"), bytes("newer"));
+    other.writes().insert(key("b"), bytes("new"));
+    other.writes().delete(key("b"), null);
+    other.writes().insert(key("b"), bytes("newer"));
     other.commit();
     assertThat(world.read("b")).isEqualTo("newer");
   }
@@ -193,15 +196,15 @@ class TransactionTest implements InWorld.Inhabited {
   @Test
   void f30SavepointsTruncateTheBuffer() {
     Transaction transaction = world.begin();
-    transaction.put(key("a"), bytes("1"), null);
-    Savepoint savepoint = transaction.savepoint();
-    transaction.put(key("a"), bytes("2"), null);
-    transaction.put(key("b"), bytes("2"), null);
-    transaction.rollbackTo(savepoint);
-    transaction.put(key("c"), bytes("3"), null);
-    transaction.rollbackTo(savepoint);
-    transaction.put(key("d"), bytes("4"), null);
-    transaction.release(savepoint);
+    transaction.writes().put(key("a"), bytes("1"), null);
+    Savepoint savepoint = transaction.statements().savepoint();
+    transaction.writes().put(key("a"), bytes("2"), null);
+    transaction.writes().put(key("b"), bytes("2"), null);
+    transaction.statements().rollbackTo(savepoint);
+    transaction.writes().put(key("c"), bytes("3"), null);
+    transaction.statements().rollbackTo(savepoint);
+    transaction.writes().put(key("d"), bytes("4"), null);
+    transaction.statements().release(savepoint);
     transaction.commit();
     assertThat(world.read("a")).isEqualTo("1");
     assertThat(world.read("b")).isNull();
@@ -213,7 +216,7 @@ class TransactionTest implements InWorld.Inhabited {
   void f15BeginIsAllocatedAtTheFirstAccess() {
     Transaction late = world.begin();
     world.write("a", "1");
-    assertThat(text(late.get(key("a")))).isEqualTo("1");
+    assertThat(text(late.reads().get(key("a")))).isEqualTo("1");
   }
 
   @Test
@@ -224,7 +227,7 @@ class TransactionTest implements InWorld.Inhabited {
     world.write("a", "new");
     Transaction past = world.transactions.beginAsOf(millis);
     assertThat(past.readTimestamp().counter()).isEqualTo((1 << 18) - 1);
-    assertThat(text(past.get(key("a")))).isEqualTo("old");
+    assertThat(text(past.reads().get(key("a")))).isEqualTo("old");
     past.commit();
     assertThatThrownBy(() -> world.transactions.beginAsOf(millis + 1_000_000))
         .isInstanceOf(IllegalArgumentException.class);
@@ -234,13 +237,13 @@ class TransactionTest implements InWorld.Inhabited {
   void readCommittedTakesAFreshSnapshotPerStatement() {
     world.write("a", "1");
     Transaction transaction = world.begin(IsolationLevel.READ_COMMITTED);
-    transaction.beginStatement();
-    assertThat(text(transaction.get(key("a")))).isEqualTo("1");
+    transaction.statements().begin();
+    assertThat(text(transaction.reads().get(key("a")))).isEqualTo("1");
     world.write("a", "2");
-    assertThat(text(transaction.get(key("a")))).isEqualTo("1");
-    transaction.beginStatement();
-    assertThat(text(transaction.get(key("a")))).isEqualTo("2");
-    transaction.put(key("b"), bytes("x"), null);
+    assertThat(text(transaction.reads().get(key("a")))).isEqualTo("1");
+    transaction.statements().begin();
+    assertThat(text(transaction.reads().get(key("a")))).isEqualTo("2");
+    transaction.writes().put(key("b"), bytes("x"), null);
     transaction.commit();
   }
 
@@ -249,30 +252,52 @@ class TransactionTest implements InWorld.Inhabited {
     world.write("a", "1");
     world.write("b", "1");
     Transaction transaction = world.begin();
-    assertThat(text(transaction.get(key("b")))).isEqualTo("1");
+    assertThat(text(transaction.reads().get(key("b")))).isEqualTo("1");
     world.write("a", "2");
-    assertThat(text(transaction.get(key("a"), LockStrength.EXCLUSIVE, WaitPolicy.WAIT)))
+    assertThat(
+            text(
+                transaction
+                    .reads()
+                    .read(
+                        List.of(key("a")),
+                        ReadSpec.locking(LockStrength.EXCLUSIVE, WaitPolicy.WAIT))
+                    .value()))
         .isEqualTo("2");
-    transaction.put(key("a"), bytes("3"), transaction.readTimestamp());
+    transaction.writes().put(key("a"), bytes("3"), transaction.readTimestamp());
     transaction.commit();
     assertThat(world.read("a")).isEqualTo("3");
 
     Transaction stale = world.begin();
-    stale.get(key("b"));
+    stale.reads().get(key("b"));
     world.write("b", "9");
     world.write("a", "4");
-    assertThatThrownBy(() -> stale.get(key("a"), LockStrength.EXCLUSIVE, WaitPolicy.WAIT))
+    assertThatThrownBy(() ->
+            stale
+                .reads()
+                .read(List.of(key("a")), ReadSpec.locking(LockStrength.EXCLUSIVE, WaitPolicy.WAIT))
+                .value())
         .isInstanceOf(TransactionRetryException.class);
     stale.rollback();
 
     Transaction committed = world.begin(IsolationLevel.READ_COMMITTED);
-    committed.beginStatement();
-    committed.get(key("b"));
+    committed.statements().begin();
+    committed.reads().get(key("b"));
     world.write("a", "5");
-    assertThatThrownBy(() -> committed.get(key("a"), LockStrength.EXCLUSIVE, WaitPolicy.WAIT))
+    assertThatThrownBy(() ->
+            committed
+                .reads()
+                .read(List.of(key("a")), ReadSpec.locking(LockStrength.EXCLUSIVE, WaitPolicy.WAIT))
+                .value())
         .isInstanceOf(StatementRetryException.class);
-    committed.restartStatement();
-    assertThat(text(committed.get(key("a"), LockStrength.EXCLUSIVE, WaitPolicy.WAIT)))
+    committed.statements().restart();
+    assertThat(
+            text(
+                committed
+                    .reads()
+                    .read(
+                        List.of(key("a")),
+                        ReadSpec.locking(LockStrength.EXCLUSIVE, WaitPolicy.WAIT))
+                    .value()))
         .isEqualTo("5");
     committed.rollback();
   }
@@ -281,10 +306,10 @@ class TransactionTest implements InWorld.Inhabited {
   void cancelEndsTheNextCall() {
     Transaction transaction = world.begin();
     transaction.cancel();
-    assertThatThrownBy(() -> transaction.get(key("a")))
+    assertThatThrownBy(() -> transaction.reads().get(key("a")))
         .isInstanceOf(TransactionCancelledException.class);
     transaction.clearCancel();
-    assertThat(transaction.get(key("a"))).isNull();
+    assertThat(transaction.reads().get(key("a"))).isNull();
   }
 
   @Test
@@ -294,15 +319,15 @@ class TransactionTest implements InWorld.Inhabited {
     world.write("c", "1");
     for (boolean rowChanges : new boolean[] {false, true}) {
       Transaction transaction = world.begin(IsolationLevel.READ_COMMITTED);
-      transaction.beginStatement();
+      transaction.statements().begin();
       ScanSpec rows =
           ScanSpec.all(new KeySpan(key("a"), key("d")))
               .withLock(LockStrength.EXCLUSIVE, WaitPolicy.WAIT);
       values(transaction, rows);
       world.write(rowChanges ? "c" : "b", "2"); // the model has no lock table
-      transaction.beginStatement();
-      transaction.get(key("x"));
-      transaction.put(key("x"), bytes("1"), null);
+      transaction.statements().begin();
+      transaction.reads().get(key("x"));
+      transaction.writes().put(key("x"), bytes("1"), null);
       if (rowChanges) {
         assertThatThrownBy(transaction::commit).isInstanceOf(TransactionRetryException.class);
       } else {
@@ -315,7 +340,7 @@ class TransactionTest implements InWorld.Inhabited {
   @Test
   void theOutcomeOfATokenIsMadeDefinite() {
     Transaction committed = world.begin();
-    committed.put(key("a"), bytes("1"), null);
+    committed.writes().put(key("a"), bytes("1"), null);
     committed.id();
     TransactionToken token = committed.token().orElseThrow();
     CommitResult.Committed result = (CommitResult.Committed) committed.commit();
@@ -323,7 +348,7 @@ class TransactionTest implements InWorld.Inhabited {
         .isEqualTo(new TransactionOutcome.Committed(result.at()));
 
     Transaction lost = world.begin();
-    lost.put(key("b"), bytes("1"), null);
+    lost.writes().put(key("b"), bytes("1"), null);
     lost.id();
     assertThat(world.transactions.outcome(lost.token().orElseThrow()))
         .isEqualTo(new TransactionOutcome.Aborted());

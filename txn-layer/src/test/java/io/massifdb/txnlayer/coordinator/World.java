@@ -150,14 +150,14 @@ final class World {
 
   void write(String key, String value) {
     Transaction transaction = begin();
-    transaction.put(key(key), bytes(value), null);
+    transaction.writes().put(key(key), bytes(value), null);
     transaction.commit();
     settle();
   }
 
   @Nullable String read(String key) {
     Transaction transaction = begin();
-    String value = text(transaction.get(key(key)));
+    String value = text(transaction.reads().get(key(key)));
     transaction.rollback();
     return value;
   }

@@ -14,6 +14,7 @@ import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.Request;
 import io.massifdb.txnlayer.CommitResult;
 import io.massifdb.txnlayer.ConditionFailedException;
+import io.massifdb.txnlayer.ReadSpec;
 import io.massifdb.txnlayer.Savepoint;
 import io.massifdb.txnlayer.ScanChunk;
 import io.massifdb.txnlayer.ScanCursor;
@@ -52,15 +53,15 @@ class WriteThroughTest implements InWorld.Inhabited {
   }
 
   private static void fill(Transaction transaction, String prefix, int rows) {
-    transaction.beginStatement();
+    transaction.statements().begin();
     for (int i = 0; i < rows; i++) {
-      transaction.put(key(String.format("%s%03d", prefix, i)), bytes(prefix + i), null);
+      transaction.writes().put(key(String.format("%s%03d", prefix, i)), bytes(prefix + i), null);
     }
   }
 
   private static List<String> scan(Transaction transaction, KeySpan span) {
     List<String> rows = new ArrayList<>();
-    try (ScanCursor cursor = transaction.scan(ScanSpec.all(span))) {
+    try (ScanCursor cursor = transaction.reads().scan(ScanSpec.all(span))) {
       for (ScanChunk chunk = cursor.next(); chunk != null; chunk = cursor.next()) {
         if (chunk instanceof ScanChunk.Pairs(List<KeyValue> pairs)) {
           pairs.forEach(pair -> rows.add(String.valueOf(text(pair.value()))));
@@ -77,9 +78,9 @@ class WriteThroughTest implements InWorld.Inhabited {
         "test",
         () -> {
           Transaction transaction = own.begin();
-          transaction.beginStatement();
+          transaction.statements().begin();
           for (int i = 0; i < 120; i++) {
-            transaction.put(key(String.format("k%03d", i)), new byte[100 << 10], null);
+            transaction.writes().put(key(String.format("k%03d", i)), new byte[100 << 10], null);
           }
           transaction.commit();
         });
@@ -137,10 +138,11 @@ class WriteThroughTest implements InWorld.Inhabited {
   void aForeignKeyToAnOwnFlushedRowHoldsWhenTheCommitMoves() {
     Transaction transaction = world.begin();
     fill(transaction, "k", 100);
-    assertThat(transaction.arePresent(List.of(key("k000")))).containsExactly(true);
+    assertThat(transaction.reads().read(List.of(key("k000")), ReadSpec.PRESENCE).isPresent(0))
+        .isTrue();
     assertThat(world.read("k000")).isNull();
     assertThat(world.read("z")).isNull();
-    transaction.put(key("z"), bytes("child"), null);
+    transaction.writes().put(key("z"), bytes("child"), null);
     assertThat(transaction.commit()).isInstanceOf(CommitResult.Committed.class);
   }
 
@@ -148,12 +150,13 @@ class WriteThroughTest implements InWorld.Inhabited {
   void aForeignKeyToARowThatHasGoneFailsWhenTheCommitMoves() {
     world.write("parent", "row");
     Transaction transaction = world.begin();
-    assertThat(transaction.arePresent(List.of(key("parent")))).containsExactly(true);
+    assertThat(transaction.reads().read(List.of(key("parent")), ReadSpec.PRESENCE).isPresent(0))
+        .isTrue();
     Transaction remover = world.begin();
-    remover.delete(key("parent"), null);
+    remover.writes().delete(key("parent"), null);
     assertThat(remover.commit()).isInstanceOf(CommitResult.Committed.class);
     assertThat(world.read("z")).isNull();
-    transaction.put(key("z"), bytes("child"), null);
+    transaction.writes().put(key("z"), bytes("child"), null);
     assertThatThrownBy(transaction::commit).isInstanceOf(TransactionException.class);
     world.settle();
     assertThat(world.read("z")).isNull();
@@ -163,20 +166,20 @@ class WriteThroughTest implements InWorld.Inhabited {
   void theTransactionReadsItsFlushedWritesButNotThoseOfTheRunningStatement() {
     Transaction transaction = world.begin();
     fill(transaction, "a", 60);
-    transaction.beginStatement();
+    transaction.statements().begin();
     assertThat(scan(transaction, ALL)).hasSize(60);
     for (int i = 0; i < 60; i++) {
-      transaction.put(key(String.format("a%03d", i)), bytes("new"), null);
-      transaction.put(key(String.format("b%03d", i)), bytes("new"), null);
+      transaction.writes().put(key(String.format("a%03d", i)), bytes("new"), null);
+      transaction.writes().put(key(String.format("b%03d", i)), bytes("new"), null);
     }
     assertThat(scan(transaction, ALL)).hasSize(60).allMatch(row -> row.startsWith("a"));
-    assertThat(text(transaction.get(key("a007")))).isEqualTo("a7");
-    assertThat(transaction.get(key("b007"))).isNull();
-    transaction.beginStatement();
+    assertThat(text(transaction.reads().get(key("a007")))).isEqualTo("a7");
+    assertThat(transaction.reads().get(key("b007"))).isNull();
+    transaction.statements().begin();
     assertThat(scan(transaction, ALL)).hasSize(120).containsOnly("new");
-    transaction.delete(key("a000"), null);
-    transaction.beginStatement();
-    assertThat(transaction.get(key("a000"))).isNull();
+    transaction.writes().delete(key("a000"), null);
+    transaction.statements().begin();
+    assertThat(transaction.reads().get(key("a000"))).isNull();
     transaction.commit();
     world.settle();
     assertThat(world.ranges.store.committed(ALL)).hasSize(119);
@@ -186,8 +189,8 @@ class WriteThroughTest implements InWorld.Inhabited {
   void anInsertMeetsAFlushedRowOfItsOwn() {
     Transaction transaction = world.begin();
     fill(transaction, "a", 60);
-    transaction.beginStatement();
-    transaction.insert(key("a000"), bytes("again"));
+    transaction.statements().begin();
+    transaction.writes().insert(key("a000"), bytes("again"));
     assertThatThrownBy(transaction::commit).isInstanceOf(ConditionFailedException.class);
     world.settle();
     assertThat(world.ranges.store.committed(ALL)).isEmpty();
@@ -199,13 +202,13 @@ class WriteThroughTest implements InWorld.Inhabited {
     world.write("b000", "before");
     Transaction transaction = world.begin();
     fill(transaction, "a", 60);
-    Savepoint savepoint = transaction.savepoint();
+    Savepoint savepoint = transaction.statements().savepoint();
     fill(transaction, "a", 30);
     fill(transaction, "b", 60);
-    transaction.beginStatement();
-    transaction.put(key("a000"), bytes("changed"), null);
-    transaction.rollbackTo(savepoint);
-    transaction.beginStatement();
+    transaction.statements().begin();
+    transaction.writes().put(key("a000"), bytes("changed"), null);
+    transaction.statements().rollbackTo(savepoint);
+    transaction.statements().begin();
     assertThat(scan(transaction, ALL)).hasSize(61).doesNotContain("b1", "changed");
     transaction.commit();
     world.settle();
@@ -222,12 +225,12 @@ class WriteThroughTest implements InWorld.Inhabited {
             batch.requests().getFirst() instanceof Request.WriteRun ? Fault.DUPLICATE : Fault.NONE;
     Transaction transaction = world.begin();
     fill(transaction, "a", 60);
-    Savepoint savepoint = transaction.savepoint();
+    Savepoint savepoint = transaction.statements().savepoint();
     fill(transaction, "b", 60);
-    transaction.rollbackTo(savepoint);
+    transaction.statements().rollbackTo(savepoint);
     world.ranges.faults = _ -> Fault.NONE;
     world.ranges.deliverLate();
-    transaction.beginStatement();
+    transaction.statements().begin();
     assertThat(scan(transaction, ALL)).hasSize(60);
     transaction.commit();
     world.settle();
@@ -242,9 +245,9 @@ class WriteThroughTest implements InWorld.Inhabited {
             batch.requests().getFirst() instanceof Request.WriteRun ? Fault.DUPLICATE : Fault.NONE;
     Transaction transaction = world.begin();
     fill(transaction, "a", 60);
-    Savepoint savepoint = transaction.savepoint();
+    Savepoint savepoint = transaction.statements().savepoint();
     fill(transaction, "b", 60);
-    transaction.rollbackTo(savepoint);
+    transaction.statements().rollbackTo(savepoint);
     transaction.commit();
     world.settle();
     world.ranges.faults = _ -> Fault.NONE;
@@ -257,10 +260,10 @@ class WriteThroughTest implements InWorld.Inhabited {
   @Test
   void theOutcomeOfATransactionWhoseAnchorWasRolledBackIsStillKnown() {
     Transaction transaction = world.begin();
-    Savepoint savepoint = transaction.savepoint();
+    Savepoint savepoint = transaction.statements().savepoint();
     fill(transaction, "a", 60);
     TransactionToken token = transaction.token().orElseThrow();
-    transaction.rollbackTo(savepoint);
+    transaction.statements().rollbackTo(savepoint);
     fill(transaction, "b", 60);
     transaction.commit();
     world.settle();
@@ -273,7 +276,7 @@ class WriteThroughTest implements InWorld.Inhabited {
     world.write("a000", "old");
     Transaction transaction = world.begin();
     fill(transaction, "a", 60);
-    transaction.beginStatement();
+    transaction.statements().begin();
     // Nobody heard of it: its heartbeats are lost, and a reader aborts it and removes its intents.
     world.ranges.faults =
         batch ->
@@ -283,7 +286,7 @@ class WriteThroughTest implements InWorld.Inhabited {
     world.clock.sleep(Duration.ofSeconds(10));
     world.ranges.store.abort(transaction.id());
     world.ranges.faults = _ -> Fault.NONE;
-    assertThatThrownBy(() -> transaction.get(key("a000")))
+    assertThatThrownBy(() -> transaction.reads().get(key("a000")))
         .isInstanceOf(TransactionAbortedException.class);
     transaction.rollback();
   }
@@ -292,12 +295,12 @@ class WriteThroughTest implements InWorld.Inhabited {
   void f28AZombieReportsNoDuplicateOfARowThatItHadDeleted() throws InterruptedException {
     world.write("z", "old");
     Transaction transaction = world.begin();
-    transaction.beginStatement();
-    transaction.delete(key("z"), null);
+    transaction.statements().begin();
+    transaction.writes().delete(key("z"), null);
     fill(transaction, "a", 60);
-    transaction.beginStatement();
-    assertThat(transaction.get(key("z"))).isNull();
-    transaction.insert(key("z"), bytes("new"));
+    transaction.statements().begin();
+    assertThat(transaction.reads().get(key("z"))).isNull();
+    transaction.writes().insert(key("z"), bytes("new"));
     world.ranges.faults =
         batch ->
             batch.requests().getFirst() instanceof Request.HeartbeatTransaction
@@ -314,14 +317,14 @@ class WriteThroughTest implements InWorld.Inhabited {
   void f28WithoutAnAcknowledgedHeartbeatNoResultLeaves() throws InterruptedException {
     Transaction transaction = world.begin();
     fill(transaction, "a", 60);
-    transaction.beginStatement();
+    transaction.statements().begin();
     world.ranges.faults =
         batch ->
             batch.requests().getFirst() instanceof Request.HeartbeatTransaction
                 ? Fault.LOSE_REQUEST
                 : Fault.NONE;
     world.clock.sleep(Duration.ofSeconds(10));
-    assertThatThrownBy(() -> transaction.get(key("a000")))
+    assertThatThrownBy(() -> transaction.reads().get(key("a000")))
         .isInstanceOf(TransactionUnavailableException.class);
     transaction.rollback();
   }
@@ -339,14 +342,14 @@ class WriteThroughTest implements InWorld.Inhabited {
   @Test
   void aFlushWithoutDefiniteAnswerDoomsTheTransaction() {
     Transaction transaction = world.begin();
-    Savepoint savepoint = transaction.savepoint();
+    Savepoint savepoint = transaction.statements().savepoint();
     world.ranges.faults =
         batch ->
             batch.requests().getFirst() instanceof Request.WriteRun ? Fault.LOSE_REPLY : Fault.NONE;
     assertThatThrownBy(() -> fill(transaction, "a", 60))
         .isInstanceOf(TransactionUnavailableException.class);
     world.ranges.faults = _ -> Fault.NONE;
-    assertThatThrownBy(() -> transaction.rollbackTo(savepoint))
+    assertThatThrownBy(() -> transaction.statements().rollbackTo(savepoint))
         .isInstanceOf(TransactionAbortedException.class);
     transaction.rollback();
     world.settle();
@@ -369,15 +372,15 @@ class WriteThroughTest implements InWorld.Inhabited {
     List<Savepoint> savepoints = new ArrayList<>();
     List<TreeMap<Key, String>> copies = new ArrayList<>();
     for (int step = 0; step < 40; step++) {
-      transaction.beginStatement();
+      transaction.statements().begin();
       assertThat(contents(transaction)).isEqualTo(model);
       int choice = world.random.nextInt(10);
       if (choice == 0) {
-        savepoints.add(transaction.savepoint());
+        savepoints.add(transaction.statements().savepoint());
         copies.add(new TreeMap<>(model));
       } else if (choice == 1 && !savepoints.isEmpty()) {
         int to = world.random.nextInt(savepoints.size());
-        transaction.rollbackTo(savepoints.get(to));
+        transaction.statements().rollbackTo(savepoints.get(to));
         model = new TreeMap<>(copies.get(to));
         savepoints.subList(to + 1, savepoints.size()).clear();
         copies.subList(to + 1, copies.size()).clear();
@@ -402,10 +405,10 @@ class WriteThroughTest implements InWorld.Inhabited {
     for (int i = 0; i < 5; i++) {
       Key key = key("k" + world.random.nextInt(12));
       if (world.random.nextInt(4) == 0) {
-        transaction.delete(key, null);
+        transaction.writes().delete(key, null);
         model.remove(key);
       } else {
-        transaction.put(key, bytes(step + "." + i), null);
+        transaction.writes().put(key, bytes(step + "." + i), null);
         model.put(key, step + "." + i);
       }
     }
@@ -413,7 +416,7 @@ class WriteThroughTest implements InWorld.Inhabited {
 
   private static Map<Key, @Nullable String> contents(Transaction transaction) {
     Map<Key, @Nullable String> contents = new TreeMap<>();
-    try (ScanCursor cursor = transaction.scan(ScanSpec.all(ALL))) {
+    try (ScanCursor cursor = transaction.reads().scan(ScanSpec.all(ALL))) {
       for (ScanChunk chunk = cursor.next(); chunk != null; chunk = cursor.next()) {
         if (chunk instanceof ScanChunk.Pairs(List<KeyValue> pairs)) {
           pairs.forEach(pair -> contents.put(pair.key(), text(pair.value())));
@@ -427,7 +430,7 @@ class WriteThroughTest implements InWorld.Inhabited {
   void aSlowHeartbeatDoesNotHoldUpTheNextOnes() throws InterruptedException {
     Transaction transaction = world.begin();
     fill(transaction, "a", 60);
-    transaction.beginStatement();
+    transaction.statements().begin();
     AtomicInteger sent = new AtomicInteger();
     AtomicLong heardNanos = new AtomicLong(world.clock.monotonicNanos());
     world.ranges.before =
@@ -446,7 +449,7 @@ class WriteThroughTest implements InWorld.Inhabited {
       assertThat(Duration.ofNanos(world.clock.monotonicNanos() - heardNanos.get()))
           .isLessThan(TransactionLimits.DEFAULT.heartbeatInterval().multipliedBy(3));
     }
-    assertThat(text(transaction.get(key("a000")))).isEqualTo("a0");
+    assertThat(text(transaction.reads().get(key("a000")))).isEqualTo("a0");
     assertThat(transaction.commit()).isInstanceOf(CommitResult.Committed.class);
   }
 

@@ -13,7 +13,8 @@ import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.systemcatalog.state.SubscriptionStatus;
-import io.massifdb.txnlayer.NewestValue;
+import io.massifdb.txnlayer.FoundRows;
+import io.massifdb.txnlayer.ReadSpec;
 import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.txnlayer.Transaction;
 import java.util.Collection;
@@ -43,7 +44,7 @@ public record SubscriptionStore(Transaction transaction) {
   }
 
   public @Nullable Subscription find(long id) {
-    return decoded(transaction.get(key(DEFINITIONS, id)));
+    return decoded(transaction.reads().get(key(DEFINITIONS, id)));
   }
 
   /// Locks the name, and the subscription if there is one.
@@ -53,49 +54,63 @@ public record SubscriptionStore(Transaction transaction) {
   }
 
   private byte @Nullable [] locked(Key key) {
-    return transaction.check(List.of(key), LockStrength.EXCLUSIVE, WaitPolicy.WAIT).getFirst();
+    return transaction
+        .reads()
+        .read(List.of(key), ReadSpec.check(LockStrength.EXCLUSIVE, WaitPolicy.WAIT))
+        .values()
+        .getFirst();
   }
 
   /// Returns the newest committed definition, which stays so until this transaction ends.
   public @Nullable Subscription hold(long id) {
-    return decoded(transaction.getNewest(key(DEFINITIONS, id), LockStrength.SHARED).value());
+    return decoded(
+        transaction
+            .reads()
+            .read(List.of(key(DEFINITIONS, id)), ReadSpec.newest(LockStrength.SHARED))
+            .value());
   }
 
   /// Changes the newest committed definition, if there is one.
   public void update(long id, UnaryOperator<Subscription> change) {
     Key key = key(DEFINITIONS, id);
-    NewestValue stored = transaction.getNewest(key, LockStrength.EXCLUSIVE);
+    FoundRows stored =
+        transaction.reads().read(List.of(key), ReadSpec.newest(LockStrength.EXCLUSIVE));
     Subscription old = decoded(stored.value());
     if (old != null) {
-      transaction.put(key, SubscriptionCodec.encode(change.apply(old)), stored.readAt());
+      transaction.writes().put(key, SubscriptionCodec.encode(change.apply(old)), stored.readAt());
     }
   }
 
   /// Stores a subscription whose name is [#lock]ed.
   public void put(Subscription subscription) {
-    transaction.put(
-        key(DEFINITIONS, subscription.id()), SubscriptionCodec.encode(subscription), null);
-    transaction.put(
-        name(subscription.databaseId(), subscription.name()),
-        CatalogKeys.longBytes(subscription.id()),
-        null);
+    transaction
+        .writes()
+        .put(key(DEFINITIONS, subscription.id()), SubscriptionCodec.encode(subscription), null);
+    transaction
+        .writes()
+        .put(
+            name(subscription.databaseId(), subscription.name()),
+            CatalogKeys.longBytes(subscription.id()),
+            null);
   }
 
   public void releaseName(Subscription subscription) {
-    transaction.delete(name(subscription.databaseId(), subscription.name()), null);
+    transaction.writes().delete(name(subscription.databaseId(), subscription.name()), null);
   }
 
   public void remove(Subscription subscription, CatalogSnapshot catalog) {
     long id = subscription.id();
     removeTables(subscription, tables(id), catalog);
     releaseName(subscription);
-    List.of(DEFINITIONS, ORIGINS, REPORTS).forEach(it -> transaction.delete(key(it, id), null));
+    List.of(DEFINITIONS, ORIGINS, REPORTS)
+        .forEach(it -> transaction.writes().delete(key(it, id), null));
   }
 
   /// Only statements add and remove tables, so a worker's change of their states is no conflict.
   public List<SubscribedTable> tables(long id) {
     return Each.map(
-        transaction.withoutValidation(() -> values(key(TABLES, id))), SubscriptionCodec::table);
+        transaction.reads().withoutValidation(() -> values(key(TABLES, id))),
+        SubscriptionCodec::table);
   }
 
   /// Returns the ids of the tables of all subscriptions.
@@ -104,18 +119,23 @@ public record SubscriptionStore(Transaction transaction) {
   }
 
   public boolean hasAny(long id, List<Long> tableIds) {
-    return Each.any(tableIds, it -> transaction.get(key(key(TABLES, id), it)) != null);
+    return Each.any(tableIds, it -> transaction.reads().get(key(key(TABLES, id), it)) != null);
   }
 
   /// Returns the newest committed state of a table, and locks it.
   public @Nullable SubscribedTable lockTable(long id, long tableId) {
     byte[] stored =
-        transaction.getNewest(key(key(TABLES, id), tableId), LockStrength.EXCLUSIVE).value();
+        transaction
+            .reads()
+            .read(List.of(key(key(TABLES, id), tableId)), ReadSpec.newest(LockStrength.EXCLUSIVE))
+            .value();
     return stored == null ? null : SubscriptionCodec.table(stored);
   }
 
   public void putTable(long id, SubscribedTable table) {
-    transaction.put(key(key(TABLES, id), table.id()), SubscriptionCodec.encode(table), null);
+    transaction
+        .writes()
+        .put(key(key(TABLES, id), table.id()), SubscriptionCodec.encode(table), null);
   }
 
   /// Removes the tables, and keeps a [FormerTable] for each that may have received rows.
@@ -125,16 +145,20 @@ public record SubscriptionStore(Transaction transaction) {
     // The worker may have connected, or finished a copy, since this statement's snapshot.
     Origin origin =
         SubscriptionCodec.origin(
-            transaction.getNewest(key(ORIGINS, id), LockStrength.EXCLUSIVE).value());
+            transaction
+                .reads()
+                .read(List.of(key(ORIGINS, id)), ReadSpec.newest(LockStrength.EXCLUSIVE))
+                .value());
     String source = FormerTable.source(subscription, origin, catalog);
     for (SubscribedTable seen : tables) {
       SubscribedTable table = seen.awaitsCopy() ? lockTable(id, seen.id()) : seen;
       if (table != null && !table.awaitsCopy() && !origin.equals(Origin.NONE)) {
         FormerTable former = new FormerTable(table.id(), table.schema(), table.name(), source);
-        transaction.put(
-            key(subscription.databaseId(), former), SubscriptionCodec.encode(former), null);
+        transaction
+            .writes()
+            .put(key(subscription.databaseId(), former), SubscriptionCodec.encode(former), null);
       }
-      transaction.delete(key(key(TABLES, id), seen.id()), null);
+      transaction.writes().delete(key(key(TABLES, id), seen.id()), null);
     }
   }
 
@@ -144,36 +168,39 @@ public record SubscriptionStore(Transaction transaction) {
   }
 
   public void removeFormerTables(long databaseId) {
-    formerTables(databaseId).forEach(it -> transaction.delete(key(databaseId, it), null));
+    formerTables(databaseId).forEach(it -> transaction.writes().delete(key(databaseId, it), null));
   }
 
   public Origin origin(long id) {
     return SubscriptionCodec.origin(
         transaction
-            .withoutValidation(() -> Optional.ofNullable(transaction.get(key(ORIGINS, id))))
+            .reads()
+            .withoutValidation(() -> Optional.ofNullable(transaction.reads().get(key(ORIGINS, id))))
             .orElse(null));
   }
 
   /// Moves the origin. Returns false if another transaction has moved it from `expected`.
   public boolean advance(long id, Origin expected, Origin next) {
     Key key = key(ORIGINS, id);
-    NewestValue stored = transaction.getNewest(key, LockStrength.EXCLUSIVE);
+    FoundRows stored =
+        transaction.reads().read(List.of(key), ReadSpec.newest(LockStrength.EXCLUSIVE));
     if (!SubscriptionCodec.origin(stored.value()).equals(expected)) {
       return false;
     }
-    transaction.put(key, SubscriptionCodec.encode(next), stored.readAt());
+    transaction.writes().put(key, SubscriptionCodec.encode(next), stored.readAt());
     return true;
   }
 
   public WorkerReport report(long id) {
     return SubscriptionCodec.report(
         transaction
-            .withoutValidation(() -> Optional.ofNullable(transaction.get(key(REPORTS, id))))
+            .reads()
+            .withoutValidation(() -> Optional.ofNullable(transaction.reads().get(key(REPORTS, id))))
             .orElse(null));
   }
 
   public void putReport(long id, WorkerReport report) {
-    transaction.put(key(REPORTS, id), SubscriptionCodec.encode(report), null);
+    transaction.writes().put(key(REPORTS, id), SubscriptionCodec.encode(report), null);
   }
 
   /// Returns all subscriptions as the system tables show them.

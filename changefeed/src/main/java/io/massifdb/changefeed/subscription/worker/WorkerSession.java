@@ -86,7 +86,7 @@ final class WorkerSession implements AutoCloseable {
         .statement(
             "READ SUBSCRIPTION",
             () -> {
-              writes().transaction().beginStatement();
+              writes().transaction().statements().begin();
               work.accept(new SubscriptionStore(writes().transaction()));
             });
   }
@@ -97,7 +97,7 @@ final class WorkerSession implements AutoCloseable {
         .statement(
             "STORE POSITION",
             () -> {
-              writes().transaction().beginStatement();
+              writes().transaction().statements().begin();
               // The owner may have been demoted since this session began.
               requireSuperuser(subscription, writes().catalog());
               state.accept(new SubscriptionStore(writes().transaction()));

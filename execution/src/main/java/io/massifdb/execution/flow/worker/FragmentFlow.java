@@ -1,7 +1,8 @@
 package io.massifdb.execution.flow.worker;
 
 import io.massifdb.execution.OperatorFactory;
-import io.massifdb.execution.access.TransactionAccess;
+import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.DirectReads;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.flow.Flow;
 import io.massifdb.execution.flow.FlowFrame;
@@ -107,7 +108,10 @@ public final class FragmentFlow extends Flow {
     PlanProfile profile = task.measured() ? new PlanProfile(clock::monotonicNanos) : null;
     ExecutionContext context =
         ExecutionContext.withoutSession(
-                new TransactionAccess(reader, false, false, null, usage), evaluation, budget, spill)
+                DataAccess.onlyReading(new DirectReads(reader, false, null), usage),
+                evaluation,
+                budget,
+                spill)
             .withProfile(profile);
     try {
       reader.observe(profile == null ? null : this::note);

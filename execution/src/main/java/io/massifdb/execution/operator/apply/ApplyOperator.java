@@ -91,7 +91,7 @@ public final class ApplyOperator implements Operator {
     }
     this.noRight = Batch.vectors(plan.right().types(), 0);
     boolean batches = plan.right().isReadOnly() && plan.right().usesTables();
-    this.reads = batches && data instanceof BatchedReads batched ? batched : null;
+    this.reads = batches && data.reads() instanceof BatchedReads batched ? batched : null;
     this.trials = reads == null ? null : new Trials(outer, reads, copies);
   }
 
@@ -295,7 +295,7 @@ public final class ApplyOperator implements Operator {
     endRun();
     left.close();
     forget();
-    if (reads != null && !(context.data() instanceof BatchedReads)) {
+    if (reads != null && !(context.data().reads() instanceof BatchedReads)) {
       reads.clear();
     }
   }

@@ -1,6 +1,7 @@
 package io.massifdb.execution.operator.apply;
 
 import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.DataReads;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.flow.FlowTargets;
 import io.massifdb.execution.usage.TableUsage;
@@ -8,9 +9,13 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Timestamp;
-import io.massifdb.planner.plan.Locking;
+import io.massifdb.txnlayer.FoundRows;
+import io.massifdb.txnlayer.ReadSpec;
+import io.massifdb.txnlayer.ScanSpec;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// Collects the reads that trials request, fetches them together and caches the results for the
 /// following runs. Anything not cached is read from the transaction. A statement sees neither its
 /// own writes nor later ones of others, so a result stays valid while it runs.
-public final class BatchedReads extends SubQueryAccess {
+public final class BatchedReads implements DataReads {
   private static final int ENTRY_BYTES = 200;
   private static final int WANTED_MAX = 4096;
   private static final int FETCHED_AT_ONCE = 1024;
@@ -31,7 +36,8 @@ public final class BatchedReads extends SubQueryAccess {
   /// row cache.
   private static final int VISITED_MAX = 256;
 
-  private final DataAccess data;
+  private final DataReads data;
+  private final TableUsage usage;
   private final long bytesMax;
   private final Map<Key, byte @Nullable []> values = new HashMap<>();
 
@@ -44,7 +50,8 @@ public final class BatchedReads extends SubQueryAccess {
   private long misses;
 
   private BatchedReads(ExecutionContext context) {
-    this.data = context.data();
+    this.data = context.data().reads();
+    this.usage = context.data().usage();
     this.bytesMax = bytesMax(context);
   }
 
@@ -55,7 +62,15 @@ public final class BatchedReads extends SubQueryAccess {
 
   /// Sub-queries within sub-queries share the access of the outermost.
   public static DataAccess over(ExecutionContext context) {
-    return context.data() instanceof SubQueryAccess ? context.data() : new BatchedReads(context);
+    DataAccess outer = context.data();
+    return outer.reads() instanceof BatchedReads || outer.reads() instanceof TrialReads
+        ? outer
+        : DataAccess.onlyReading(new BatchedReads(context), outer.usage());
+  }
+
+  /// Returns the statistics in which the reads of a complete trial count.
+  TableUsage usage() {
+    return usage;
   }
 
   /// Returns how many reads of trials missed the cache.
@@ -109,7 +124,7 @@ public final class BatchedReads extends SubQueryAccess {
   }
 
   private void fetchValues(List<Key> keys) {
-    List<byte @Nullable []> found = data.getAll(keys, Locking.NONE);
+    List<byte @Nullable []> found = data.read(keys, ReadSpec.PLAIN).values();
     for (int i = 0; i < keys.size(); i++) {
       values.put(keys.get(i), found.get(i));
       bytes += ENTRY_BYTES + keys.get(i).length() + length(found.get(i));
@@ -176,27 +191,25 @@ public final class BatchedReads extends SubQueryAccess {
   }
 
   @Override
-  public List<@Nullable KeyValue> followRows(List<Key> keys, Locking locking, boolean searched) {
-    return data.followRows(keys, locking, searched);
-  }
-
-  @Override
-  public List<byte @Nullable []> getAll(List<Key> keys, Locking locking) {
-    if (locking.locks() || !values.keySet().containsAll(keys)) {
-      return data.getAll(keys, locking);
+  public FoundRows read(List<Key> keys, ReadSpec spec) {
+    if (!spec.isPlain()) {
+      return data.read(keys, spec);
+    }
+    if (!values.keySet().containsAll(keys)) {
+      // The keys of a sub-query may come from an index scan, which has brought their whole rows.
+      return data.read(keys, ReadSpec.PLAIN);
     }
     List<byte @Nullable []> found = new ArrayList<>(keys.size());
     keys.forEach(key -> found.add(values.get(key)));
-    return found;
+    return new FoundRows(keys, found);
   }
 
   @Override
-  public Chunks scan(
-      KeySpans spans, boolean reverse, byte @Nullable [] program, long rowLimit, Locking locking) {
-    if (locking.locks() || pages.isEmpty()) {
-      return data.scan(spans, reverse, program, rowLimit, locking);
+  public Chunks scan(ScanSpec spec) {
+    if (spec.lock() != LockStrength.NONE || pages.isEmpty()) {
+      return data.scan(spec);
     }
-    return new FetchedChunks(this, new PageRead(spans, reverse, program, rowLimit)) {
+    return new FetchedChunks(this, new PageRead(spec)) {
       private @Nullable Chunks direct;
 
       @Override
@@ -206,7 +219,7 @@ public final class BatchedReads extends SubQueryAccess {
 
       @Override
       @Nullable Chunk notFetched(PageRead page, PageRead rest, long rowsMax) {
-        direct = data.scan(rest.spans(), reverse, program, rest.rowLimit(), locking);
+        direct = data.scan(rest.spec().withLock(spec.lock(), spec.waitPolicy()));
         return direct.next(rowsMax);
       }
 
@@ -224,12 +237,10 @@ public final class BatchedReads extends SubQueryAccess {
     };
   }
 
+  /// Each page is left to a scan, which looks into the cache.
   @Override
-  public Chunks scanForRows(
-      KeySpans spans, boolean reverse, byte[] program, long rowLimit, byte[] rowKeys) {
-    return pages.isEmpty()
-        ? data.scanForRows(spans, reverse, program, rowLimit, rowKeys)
-        : scan(spans, reverse, program, rowLimit, Locking.NONE);
+  public List<@Nullable Page> firstPages(List<PageRead> reads) {
+    return Collections.nCopies(reads.size(), null);
   }
 
   @Override
@@ -238,7 +249,7 @@ public final class BatchedReads extends SubQueryAccess {
   }
 
   @Override
-  public TableUsage usage() {
-    return data.usage();
+  public boolean hasDistantRanges() {
+    return false; // The trials fetch reads together already.
   }
 }

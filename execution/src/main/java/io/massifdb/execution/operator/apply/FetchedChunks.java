@@ -1,13 +1,13 @@
 package io.massifdb.execution.operator.apply;
 
-import io.massifdb.execution.access.DataAccess;
-import io.massifdb.execution.access.DataAccess.Chunk;
-import io.massifdb.execution.access.DataAccess.PageRead;
+import io.massifdb.execution.access.DataReads;
+import io.massifdb.execution.access.DataReads.Chunk;
+import io.massifdb.execution.access.DataReads.PageRead;
 import io.massifdb.kvapi.KeySpans;
 import org.jspecify.annotations.Nullable;
 
 /// A scan that is served from prefetched pages for as long as there are any.
-abstract class FetchedChunks implements DataAccess.Chunks {
+abstract class FetchedChunks implements DataReads.Chunks {
   private final BatchedReads reads;
 
   /// Null at the end.
@@ -34,7 +34,7 @@ abstract class FetchedChunks implements DataAccess.Chunks {
     long limit = rest.rowLimit();
     PageRead read =
         rowsMax == 0 || (limit > 0 && limit <= rowsMax) ? rest : rest.over(rest.spans(), rowsMax);
-    DataAccess.Page page = reads.page(read);
+    DataReads.Page page = reads.page(read);
     if (page == null) {
       return notFetched(read, rest, rowsMax);
     }

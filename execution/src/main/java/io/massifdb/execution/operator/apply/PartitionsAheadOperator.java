@@ -48,7 +48,7 @@ public final class PartitionsAheadOperator implements Operator {
       Copies copies) {
     this.plan = plan;
     this.partitions = partitions.apply(this::withReadOfOthers);
-    this.reads = (BatchedReads) data;
+    this.reads = (BatchedReads) data.reads();
     this.trials =
         new Trials(
             evaluation,

@@ -1,45 +1,40 @@
 package io.massifdb.execution.operator.apply;
 
-import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.DataReads;
 import io.massifdb.execution.flow.FlowTargets;
-import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
-import io.massifdb.planner.plan.Locking;
+import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.txnlayer.FoundRows;
+import io.massifdb.txnlayer.ReadSpec;
+import io.massifdb.txnlayer.ScanSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The data as a trial sees it: only what has been fetched already.
-final class TrialReads extends SubQueryAccess {
+final class TrialReads implements DataReads {
   private final BatchedReads reads;
-  private final TableUsage usage;
 
-  TrialReads(BatchedReads reads, TableUsage usage) {
+  TrialReads(BatchedReads reads) {
     this.reads = reads;
-    this.usage = usage;
   }
 
   @Override
-  public TableUsage usage() {
-    return usage;
-  }
-
-  @Override
-  public List<byte @Nullable []> getAll(List<Key> keys, Locking locking) {
-    endIfLocks(locking);
+  public FoundRows read(List<Key> keys, ReadSpec spec) {
+    endIfLocks(spec.lock());
     List<byte @Nullable []> values = new ArrayList<>(keys.size());
     keys.forEach(key -> values.add(reads.valueOrWant(key)));
-    return values;
+    return new FoundRows(keys, values);
   }
 
   @Override
-  public DataAccess.Chunks scan(
-      KeySpans spans, boolean reverse, byte @Nullable [] program, long rowLimit, Locking locking) {
-    endIfLocks(locking);
-    return new FetchedChunks(reads, new PageRead(spans, reverse, program, rowLimit)) {
+  public Chunks scan(ScanSpec spec) {
+    endIfLocks(spec.lock());
+    return new FetchedChunks(reads, new PageRead(spec)) {
       @Override
       @Nullable Chunk notFetched(PageRead page, PageRead rest, long rowsMax) {
         reads.want(page);
@@ -54,8 +49,29 @@ final class TrialReads extends SubQueryAccess {
     throw new TrialEnded();
   }
 
-  private static void endIfLocks(Locking locking) {
-    if (locking.locks()) {
+  @Override
+  public List<@Nullable Page> firstPages(List<PageRead> pages) {
+    return reads.firstPages(pages);
+  }
+
+  @Override
+  public boolean hasDistantRanges() {
+    return reads.hasDistantRanges();
+  }
+
+  /// A trial ends at its first lock, so it never sees a later version than its snapshot.
+  @Override
+  public boolean isReadCommitted() {
+    return false;
+  }
+
+  @Override
+  public Timestamp snapshot() {
+    return Timestamp.ZERO;
+  }
+
+  private static void endIfLocks(LockStrength lock) {
+    if (lock != LockStrength.NONE) {
       throw new TrialEnded();
     }
   }

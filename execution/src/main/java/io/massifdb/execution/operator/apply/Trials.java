@@ -75,7 +75,9 @@ final class Trials {
   /// @param run opens the operator, reads it and closes it; false if it gave up
   Outcome attempt(Predicate<Operator> run) {
     Operator operator =
-        copy == null ? copies.apply(new TrialReads(reads, usage), evaluation) : copy;
+        copy == null
+            ? copies.apply(DataAccess.onlyReading(new TrialReads(reads), usage), evaluation)
+            : copy;
     // Operators cannot be reopened after an exception.
     copy = null;
     steps = 0;

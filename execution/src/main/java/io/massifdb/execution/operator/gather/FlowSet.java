@@ -77,7 +77,7 @@ final class FlowSet implements AutoCloseable {
     }
     while (started.size() < window && !waiting.isEmpty()) {
       RangePart part = waiting.removeFirst();
-      transaction.addReads(part.spans().all(), filter, false);
+      transaction.reads().addReads(part.spans().all(), filter, false);
       started.add(new Started(part, flows.newId(transaction.id())));
       if (!shunned.contains(part.node())) {
         // The flows of the window share the query's memory limit.

@@ -1,6 +1,7 @@
 package io.massifdb.execution.operator.gather;
 
-import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.DataReads;
+import io.massifdb.execution.access.Specs;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.expression.hashtable.KeyFilter;
@@ -25,7 +26,7 @@ final class FragmentScan implements Operator {
   private final ExecutionContext context;
   private final List<ScanProgram.JoinKey> joinKeys = new ArrayList<>();
   private final Deque<Batch> batches = new ArrayDeque<>();
-  private DataAccess.@Nullable Chunks chunks;
+  private DataReads.@Nullable Chunks chunks;
 
   FragmentScan(
       ScanProgram program,
@@ -51,7 +52,11 @@ final class FragmentScan implements Operator {
 
   @Override
   public void open() {
-    chunks = context.data().scan(spans, false, program.joining(joinKeys).encode(), 0, Locking.NONE);
+    chunks =
+        context
+            .data()
+            .reads()
+            .scan(Specs.scan(spans, false, program.joining(joinKeys).encode(), 0, Locking.NONE));
     joinKeys.clear();
   }
 
@@ -59,7 +64,7 @@ final class FragmentScan implements Operator {
   public @Nullable Batch next() {
     while (batches.isEmpty()) {
       context.evaluation().checkCancelled();
-      DataAccess.Chunk chunk = chunks == null ? null : chunks.next();
+      DataReads.Chunk chunk = chunks == null ? null : chunks.next();
       if (chunk == null) {
         return null;
       }

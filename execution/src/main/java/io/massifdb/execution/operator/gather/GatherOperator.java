@@ -79,7 +79,7 @@ public final class GatherOperator implements Operator {
     IndexScan scan = (IndexScan) plan.stages().getLast();
     List<KeySpan> spans = new SpanEncoder(scan.index(), context.evaluation()).spans(scan.spans());
     FlowTargets possible =
-        restricted || spans.isEmpty() ? null : context.data().flows(new KeySpans(spans));
+        restricted || spans.isEmpty() ? null : context.data().reads().flows(new KeySpans(spans));
     restricted = false;
     if (possible == null || !BroadcastOperator.collectAll(broadcasts) || joinsNothing()) {
       whole.open();

@@ -61,7 +61,7 @@ final class ShuffleSet implements AutoCloseable {
     Set<NodeId> nodes = new LinkedHashSet<>(List.of(flows.self()));
     for (KeySpans scan : scans) {
       Map<NodeId, List<KeySpan>> spans = new TreeMap<>();
-      for (RangePart part : transaction.parts(scan)) {
+      for (RangePart part : transaction.reads().parts(scan)) {
         spans.computeIfAbsent(part.node(), _ -> new ArrayList<>()).addAll(part.spans().all());
         nodes.add(part.node());
       }
@@ -103,7 +103,7 @@ final class ShuffleSet implements AutoCloseable {
     for (NodeId node : job.scan() < 0 ? nodes : scans.get(job.scan()).keySet()) {
       List<KeySpan> spans = job.scan() < 0 ? null : scans.get(job.scan()).get(node);
       if (spans != null) {
-        transaction.addReads(spans, job.filter(), false);
+        transaction.reads().addReads(spans, job.filter(), false);
       }
       FlowRequest.Open open = open(job, spans, own.size(), context);
       Address flow = new Address(node, flows.newId(transaction.id()));

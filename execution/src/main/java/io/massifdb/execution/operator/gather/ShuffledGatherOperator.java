@@ -99,7 +99,7 @@ public final class ShuffledGatherOperator implements Operator {
       }
     }
     for (KeySpans scan : scans) {
-      FlowTargets possible = context.data().flows(scan);
+      FlowTargets possible = context.data().reads().flows(scan);
       if (possible != null) {
         return ShuffleSet.of(possible.flows(), possible.transaction(), scans);
       }

@@ -1,7 +1,8 @@
 package io.massifdb.execution.operator.join;
 
 import io.massifdb.catalog.layout.IndexLayout;
-import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.DataReads;
+import io.massifdb.execution.access.Specs;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.memory.RowStore;
 import io.massifdb.execution.operator.Expressions;
@@ -237,16 +238,17 @@ public final class LookupJoinOperator implements Operator {
 
   /// Reads one entry of each span in one round. Returns the spans that still need a scan.
   private List<KeySpan> readFirstEntries(List<KeySpan> spans, RowStore found) {
-    List<DataAccess.@Nullable Page> pages =
+    List<DataReads.@Nullable Page> pages =
         context
             .data()
+            .reads()
             .firstPages(
                 Each.map(
-                    spans, it -> new DataAccess.PageRead(KeySpans.of(it), false, program(), 1)));
+                    spans, it -> new DataReads.PageRead(KeySpans.of(it), false, program(), 1)));
     List<KeySpan> unread = new ArrayList<>();
     long visited = 0;
     for (int i = 0; i < spans.size(); i++) {
-      DataAccess.Page page = pages.get(i);
+      DataReads.Page page = pages.get(i);
       if (page == null || (page.chunk().rows() == 0 && page.rest() != null)) {
         unread.add(spans.get(i));
       } else {
@@ -260,9 +262,12 @@ public final class LookupJoinOperator implements Operator {
 
   /// False when it gives up because the entries take more memory than an operator may hold.
   private boolean readAllEntries(List<KeySpan> spans, boolean mayGiveUp, RowStore found) {
-    try (DataAccess.Chunks chunks =
-        context.data().scan(new KeySpans(spans), false, program(), 0, entries.locking())) {
-      for (DataAccess.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
+    try (DataReads.Chunks chunks =
+        context
+            .data()
+            .reads()
+            .scan(Specs.scan(new KeySpans(spans), false, program(), 0, entries.locking()))) {
+      for (DataReads.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
         context.evaluation().checkCancelled();
         append(chunk, found);
         if (mayGiveUp && found.heldBytes() > context.memory().operatorBytes()) {
@@ -274,7 +279,7 @@ public final class LookupJoinOperator implements Operator {
     }
   }
 
-  private void append(DataAccess.Chunk chunk, RowStore found) {
+  private void append(DataReads.Chunk chunk, RowStore found) {
     byte[] output = chunk.output();
     if (output != null && chunk.rows() > 0) {
       ScanOutput.batches(output, entries.types()).forEach(found::append);

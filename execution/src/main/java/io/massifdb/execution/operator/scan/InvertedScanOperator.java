@@ -16,10 +16,10 @@ import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
 import io.massifdb.kvapi.Key;
-import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.Nearest;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.TermCondition;
+import io.massifdb.txnlayer.ReadSpec;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -253,7 +253,7 @@ public final class InvertedScanOperator implements Operator {
 
   private Batch fetch(List<Key> keys) {
     List<byte @Nullable []> values =
-        keys.isEmpty() ? List.of() : context.data().getAll(keys, Locking.NONE);
+        keys.isEmpty() ? List.of() : context.data().reads().read(keys, ReadSpec.PLAIN).values();
     List<Key> present = new ArrayList<>();
     List<byte[]> rows = new ArrayList<>();
     for (int i = 0; i < keys.size(); i++) {

@@ -3,6 +3,7 @@ package io.massifdb.execution.operator.scan;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.Specs;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.operator.PlanParts;
 import io.massifdb.expression.call.EvaluationContext;
@@ -14,6 +15,7 @@ import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan.PointGet;
 import io.massifdb.txnlayer.LockNotAvailableException;
+import io.massifdb.txnlayer.ReadSpec;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -76,14 +78,14 @@ public final class PointGetOperator implements Operator {
   /// At READ COMMITTED a row that does not match in the snapshot is neither awaited nor locked.
   private boolean testsBeforeLocking() {
 
-    return plan.locking().locks() && data.isReadCommitted() && plan.filter() != null;
+    return plan.locking().locks() && data.reads().isReadCommitted() && plan.filter() != null;
   }
 
   /// Only a row that has changed is tested again, since the filter may be volatile.
   private Batch lockMatching(List<Key> chunk) {
     EntryProgram filter = new EntryProgram(plan, plan.filter(), List.of(), parts);
     List<Key> present = new ArrayList<>(chunk.size());
-    List<byte[]> seen = present(chunk, data.getAll(chunk, Locking.NONE), present);
+    List<byte[]> seen = present(chunk, data.reads().read(chunk, ReadSpec.PLAIN).values(), present);
     data.usage().read(plan.index().tableId(), plan.index().indexId(), chunk.size(), seen.size());
     Batch passed = filter.run(present, seen, context);
     Map<Key, byte[]> matching = new TreeMap<>();
@@ -110,11 +112,12 @@ public final class PointGetOperator implements Operator {
 
     ColumnsRead columns = new ColumnsRead(plan.index().valueLayout(), plan.sources());
     if (plan.locking().equals(Locking.NONE) && !columns.areAll()) {
-      return data.getPart(chunk, columns);
+      return data.reads().read(chunk, ReadSpec.ofPart(columns)).values();
     }
     return chunk.size() == 1
-        ? Collections.singletonList(data.get(chunk.getFirst(), plan.locking()))
-        : data.getAll(chunk, plan.locking());
+        ? Collections.singletonList(
+            data.reads().read(List.of(chunk.getFirst()), Specs.read(plan.locking())).value())
+        : data.reads().read(chunk, Specs.read(plan.locking())).values();
   }
 
   private static List<byte[]> present(
@@ -162,17 +165,22 @@ public final class PointGetOperator implements Operator {
     Consumer<Batch> test = beforeWait;
     if (keepsSnapshot && chunk.size() == 1) {
       try {
-        return data.followRows(
-            chunk, new Locking(plan.locking().strength(), WaitPolicy.NO_WAIT), searched);
+        return data.reads()
+            .read(
+                chunk,
+                Specs.following(
+                    new Locking(plan.locking().strength(), WaitPolicy.NO_WAIT), searched))
+            .pairs();
       } catch (LockNotAvailableException _) {
         if (test != null) {
           List<Key> present = new ArrayList<>();
-          List<byte[]> seen = present(chunk, data.getAll(chunk, Locking.NONE), present);
+          List<byte[]> seen =
+              present(chunk, data.reads().read(chunk, ReadSpec.PLAIN).values(), present);
           test.accept(entries.run(present, seen, context));
         }
       }
     }
-    return data.followRows(chunk, plan.locking(), searched);
+    return data.reads().read(chunk, Specs.following(plan.locking(), searched)).pairs();
   }
 
   private Batch fetch(List<Key> chunk) {

@@ -2,6 +2,7 @@ package io.massifdb.execution.operator.scan;
 
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.Specs;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.vector.Batch;
@@ -45,7 +46,7 @@ record RowLocker(
 
   /// Locks and returns the rows that exist and were not skipped, with one request of sorted keys.
   Map<Key, byte[]> fetch(@Nullable Key[] wanted) {
-    return fetch(wanted, sorted -> data.getAll(sorted, locking));
+    return fetch(wanted, sorted -> data.reads().read(sorted, Specs.read(locking)).values());
   }
 
   private static <T> Map<Key, T> fetch(
@@ -77,6 +78,9 @@ record RowLocker(
 
   /// Like [#fetch], but returns the newest versions. The caller must test the rows again.
   Map<Key, KeyValue> fetchNewest(@Nullable Key[] wanted) {
-    return fetch(wanted, sorted -> data.followRows(sorted, locking, /* searched= */ true));
+    return fetch(
+        wanted,
+        sorted ->
+            data.reads().read(sorted, Specs.following(locking, /* searched= */ true)).pairs());
   }
 }

@@ -1,6 +1,8 @@
 package io.massifdb.execution.operator.scan;
 
 import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.DataReads;
+import io.massifdb.execution.access.Specs;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.operator.PlanParts;
@@ -18,7 +20,9 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
+import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan.IndexScan;
+import io.massifdb.txnlayer.ScanSpec;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -36,7 +40,7 @@ public final class ScanOperator implements Operator {
   /// Null if the scan delivers rows, not groups.
   private final @Nullable ScanAggregation aggregation;
 
-  /// See [DataAccess#scanForRows]; null if no rows are fetched for the entries.
+  /// See [ScanSpec#rowKeys]; null if no rows are fetched for the entries.
   private byte @Nullable [] rowKeys;
 
   private final ScanRestriction restriction;
@@ -50,7 +54,7 @@ public final class ScanOperator implements Operator {
   private final Deque<KeySpans> spans = new ArrayDeque<>(1);
   private List<SqlType> types = List.of();
   private byte[] program = new byte[0];
-  private DataAccess.@Nullable Chunks chunks;
+  private DataReads.@Nullable Chunks chunks;
   private final Deque<Batch> batches = new ArrayDeque<>(1);
   private long rowsLeft;
   private long lastPageRows;
@@ -95,7 +99,8 @@ public final class ScanOperator implements Operator {
     lastPageRows = 0;
     SpanEncoder encoder = new SpanEncoder(plan.index(), context);
     List<KeySpan> all = spans(encoder);
-    if (plan.reverse() && (all.size() < 2 || plan.locking().locks() || !data.hasDistantRanges())) {
+    if (plan.reverse()
+        && (all.size() < 2 || plan.locking().locks() || !data.reads().hasDistantRanges())) {
       all.forEach(span -> spans.addFirst(KeySpans.of(span)));
     } else if (!all.isEmpty()) {
       spans.add(new KeySpans(all));
@@ -158,7 +163,7 @@ public final class ScanOperator implements Operator {
   public @Nullable Batch next(int wanted) {
     while (batches.isEmpty()) {
       context.checkCancelled();
-      DataAccess.Chunk chunk = rowsLeft == 0 ? null : nextChunk(pageRows(wanted));
+      DataReads.Chunk chunk = rowsLeft == 0 ? null : nextChunk(pageRows(wanted));
       if (chunk == null) {
         return null;
       }
@@ -185,23 +190,22 @@ public final class ScanOperator implements Operator {
     return lastPageRows > SMALL_PAGE_ROWS_MAX || aggregation != null ? 0 : lastPageRows;
   }
 
-  private DataAccess.@Nullable Chunk nextChunk(long rowsMax) {
+  private DataReads.@Nullable Chunk nextChunk(long rowsMax) {
     while (true) {
-      DataAccess.Chunks open = chunks;
+      DataReads.Chunks open = chunks;
       if (open == null) {
         KeySpans next = spans.pollFirst();
         if (next == null) {
           return null;
         }
         long limit = Math.max(0, rowsLeft);
-        open =
-            rowKeys == null
-                ? data.scan(next, plan.reverse(), program, limit, plan.locking())
-                : data.scanForRows(next, plan.reverse(), program, limit, rowKeys);
+        Locking locking = rowKeys == null ? plan.locking() : Locking.NONE;
+        ScanSpec spec = Specs.scan(next, plan.reverse(), program, limit, locking);
+        open = data.reads().scan(rowKeys == null ? spec : spec.withRowKeys(rowKeys));
         open = profile == null ? open : profile.measured(plan, open);
         chunks = open;
       }
-      DataAccess.Chunk chunk = open.next(rowsMax);
+      DataReads.Chunk chunk = open.next(rowsMax);
       if (chunk != null) {
         return chunk;
       }

@@ -2,6 +2,8 @@ package io.massifdb.execution.operator.scan;
 
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.DataReads;
+import io.massifdb.execution.access.Specs;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.tree.Expression.Constant;
 import io.massifdb.expression.type.SqlType;
@@ -60,8 +62,9 @@ final class SkipSpans {
   }
 
   private static @Nullable Key firstKey(KeySpan span, Locking locking, DataAccess data) {
-    try (DataAccess.Chunks chunks = data.scan(KeySpans.of(span), false, null, 1, locking)) {
-      for (DataAccess.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
+    try (DataReads.Chunks chunks =
+        data.reads().scan(Specs.scan(KeySpans.of(span), false, null, 1, locking))) {
+      for (DataReads.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
         if (!chunk.pairs().isEmpty()) {
           return chunk.pairs().getFirst().key();
         }

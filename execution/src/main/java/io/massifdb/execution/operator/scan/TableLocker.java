@@ -74,7 +74,7 @@ final class TableLocker {
   void open() {
     if (delivered != null) {
       delivered.clear();
-      firstSnapshot = isJoined && !data.isReadCommitted() ? data.snapshot() : null;
+      firstSnapshot = isJoined && !data.reads().isReadCommitted() ? data.reads().snapshot() : null;
     }
   }
 
@@ -133,7 +133,7 @@ final class TableLocker {
       KeyValue entry = key == null ? null : found.get(key);
       if (entry == null || isMetAgain(entry.key())) {
         gone.set(batch.row(i), key != null);
-      } else if (data.isReadCommitted() || plan.locking().skips()) {
+      } else if (data.reads().isReadCommitted() || plan.locking().skips()) {
         List<@Nullable Object> old = new ArrayList<>(types.size());
         for (int field : store.fields()) {
           old.add(batch.get(i, places.get(field)));
@@ -154,7 +154,7 @@ final class TableLocker {
     }
     // A join may repeat a row, which cannot be told from a moved one once the snapshot has
     // advanced.
-    if (firstSnapshot != null && !firstSnapshot.equals(data.snapshot())) {
+    if (firstSnapshot != null && !firstSnapshot.equals(data.reads().snapshot())) {
       throw new TransactionRetryException(
           "a row to lock may have moved", TransactionException.Origin.CHANGE);
     }

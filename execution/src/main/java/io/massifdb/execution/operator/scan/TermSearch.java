@@ -1,7 +1,8 @@
 package io.massifdb.execution.operator.scan;
 
 import io.massifdb.catalog.layout.InvertedLayout;
-import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.DataReads;
+import io.massifdb.execution.access.Specs;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.spill.EntrySorter;
 import io.massifdb.expression.collect.Each;
@@ -94,8 +95,9 @@ final class TermSearch {
 
   /// @param limit 0 = all
   private void read(KeySpans spans, int limit, Consumer<Key> rows) {
-    try (DataAccess.Chunks chunks = context.data().scan(spans, false, null, limit, Locking.NONE)) {
-      for (DataAccess.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
+    try (DataReads.Chunks chunks =
+        context.data().reads().scan(Specs.scan(spans, false, null, limit, Locking.NONE))) {
+      for (DataReads.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
         context.evaluation().checkCancelled();
         entries += chunk.pairs().size();
         chunk.pairs().forEach(entry -> rows.accept(layout.rowKey(entry.key())));

@@ -15,8 +15,8 @@ import io.massifdb.expression.nearest.Candidates.Candidate;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
 import io.massifdb.kvapi.Key;
-import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.txnlayer.ReadSpec;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -180,7 +180,7 @@ public final class VectorScanOperator implements Operator {
 
   /// @param present receives the key of each physical row of the result
   private Batch fetch(List<Key> keys, List<Key> present) {
-    List<byte @Nullable []> values = context.data().getAll(keys, Locking.NONE);
+    List<byte @Nullable []> values = context.data().reads().read(keys, ReadSpec.PLAIN).values();
     List<byte[]> rows = new ArrayList<>();
     for (int i = 0; i < keys.size(); i++) {
       byte[] value = values.get(i);

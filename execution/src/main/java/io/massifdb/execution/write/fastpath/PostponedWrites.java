@@ -1,15 +1,12 @@
 package io.massifdb.execution.write.fastpath;
 
-import io.massifdb.execution.access.DataAccess;
-import io.massifdb.execution.access.Journal;
-import io.massifdb.execution.usage.TableUsage;
+import io.massifdb.execution.access.DataWrites;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.Key;
-import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.LockStrength;
-import io.massifdb.planner.plan.Locking;
+import io.massifdb.kvapi.RowOutcome;
 import io.massifdb.planner.plan.Parents;
 import io.massifdb.txnlayer.KeyRead;
 import java.util.ArrayList;
@@ -20,46 +17,30 @@ import org.jspecify.annotations.Nullable;
 
 /// The writes and checks of an INSERT that reads nothing, recorded to be done later. The checks of
 /// many such statements can then share a round trip.
-public final class PostponedWrites implements DataAccess {
+public final class PostponedWrites implements DataWrites {
   private final List<Step> steps = new ArrayList<>(2);
   private final long bytesMax;
-  private final TableUsage usage;
-  private final Journal journal;
   private int keys;
   private long bytes;
 
   private sealed interface Step {}
 
-  private record Put(Key key, byte[] value) implements Step {}
+  private record Write(Kind kind, Key key, byte @Nullable [] value) implements Step {}
 
   private record Insert(List<KeyValue> entries, Function<Key, SqlException> taken)
       implements Step {}
 
   private record Require(Parents parents, IntConsumer missing) implements Step {}
 
-  private record Touch(Key key) implements Step {}
-
   private record Run(Runnable work) implements Step {}
 
-  public PostponedWrites(TableUsage usage, Journal journal) {
-    this(usage, journal, Long.MAX_VALUE);
+  public PostponedWrites() {
+    this(Long.MAX_VALUE);
   }
 
   /// @param bytesMax a write beyond this size fails with 53200
-  public PostponedWrites(TableUsage usage, Journal journal, long bytesMax) {
+  public PostponedWrites(long bytesMax) {
     this.bytesMax = bytesMax;
-    this.usage = usage;
-    this.journal = journal;
-  }
-
-  @Override
-  public Journal journal() {
-    return journal;
-  }
-
-  @Override
-  public TableUsage usage() {
-    return usage;
   }
 
   public int keys() {
@@ -94,12 +75,11 @@ public final class PostponedWrites implements DataAccess {
   }
 
   /// Does what was recorded, and fails as the statement would have.
-  public void applyTo(DataAccess data) {
+  public void applyTo(DataWrites data) {
     for (Step step : steps) {
       switch (step) {
         case Run run -> run.work().run();
-        case Touch touch -> data.touch(touch.key());
-        case Put put -> data.put(put.key(), put.value());
+        case Write write -> data.write(write.kind(), write.key(), write.value());
         case Insert insert -> data.insert(insert.entries(), insert.taken());
         case Require require -> data.requirePresent(require.parents(), require.missing());
       }
@@ -107,15 +87,9 @@ public final class PostponedWrites implements DataAccess {
   }
 
   @Override
-  public void put(Key key, byte[] value) {
-    steps.add(new Put(key, value));
+  public void write(Kind kind, Key key, byte @Nullable [] value) {
+    steps.add(new Write(kind, key, value));
     count(key, value);
-  }
-
-  @Override
-  public void touch(Key key) {
-    steps.add(new Touch(key));
-    count(key, null);
   }
 
   private void count(Key key, byte @Nullable [] value) {
@@ -140,8 +114,8 @@ public final class PostponedWrites implements DataAccess {
   }
 
   @Override
-  public @Nullable Key insert(List<KeyValue> entries) {
-    throw needsAnAnswer();
+  public void moved(Key from, RowOutcome outcome) {
+    throw new AssertionError("only inserts are postponed");
   }
 
   @Override
@@ -156,37 +130,17 @@ public final class PostponedWrites implements DataAccess {
   }
 
   @Override
-  public byte @Nullable [] get(Key key, Locking locking) {
-    throw needsAnAnswer();
+  public boolean checksLate() {
+    return false;
   }
 
   @Override
-  public List<byte @Nullable []> getAll(List<Key> wanted, Locking locking) {
-    throw needsAnAnswer();
+  public DataWrites checking(boolean late) {
+    return this;
   }
 
   @Override
-  public List<byte @Nullable []> check(List<Key> wanted, Locking locking) {
-    throw needsAnAnswer();
-  }
-
-  @Override
-  public List<Boolean> arePresent(List<Key> wanted) {
-    throw needsAnAnswer();
-  }
-
-  @Override
-  public Chunks scan(
-      KeySpans spans, boolean reverse, byte @Nullable [] program, long rowLimit, Locking locking) {
-    throw needsAnAnswer();
-  }
-
-  @Override
-  public void delete(Key key) {
-    throw needsAnAnswer();
-  }
-
-  private static AssertionError needsAnAnswer() {
-    return new AssertionError("a statement that reads cannot be postponed");
+  public @Nullable Buffer buffer() {
+    return null;
   }
 }

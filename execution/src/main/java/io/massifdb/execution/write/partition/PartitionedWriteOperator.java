@@ -126,7 +126,7 @@ public final class PartitionedWriteOperator extends WritingOperator {
   @Override
   protected boolean findsKeyChanges() {
     return plan.statement() instanceof Update
-        && context.data().isReadCommitted()
+        && context.data().reads().isReadCommitted()
         && OWNS_LOCKS.computeIfAbsent(plan, it -> KeyChanges.ownsLocks(it.input()));
   }
 

@@ -4,6 +4,9 @@ import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.InvertedLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.DataReads;
+import io.massifdb.execution.access.DataWrites;
+import io.massifdb.execution.access.Specs;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
@@ -18,6 +21,8 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.planner.plan.Locking;
+import io.massifdb.txnlayer.Claims;
+import io.massifdb.txnlayer.ReadSpec;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -151,12 +156,13 @@ public final class ExclusionCheck {
   /// Whether another transaction takes the stored row out of the way of `other`. May wait for it.
   private boolean leaves(@Nullable Object[] stored, @Nullable Object[] other) {
     Key key = table.primary().key(stored);
-    return data.awaitDeparture(
-        key,
-        value -> {
-          @Nullable Object[] newest = stored(key, value);
-          return index.includes(newest) && conflict(other, newest);
-        });
+    return data.checks()
+        .awaitDeparture(
+            key,
+            value -> {
+              @Nullable Object[] newest = stored(key, value);
+              return index.includes(newest) && conflict(other, newest);
+            });
   }
 
   /// If both rows are new, the error blames the later one.
@@ -169,17 +175,17 @@ public final class ExclusionCheck {
   /// Like [#checkNoted], but first locks the claim keys, and so may wait.
   void claimAndCheckNoted() {
     if (noted.size() <= FEW_MAX) {
-      lockClaims(noted).forEach(data::delete);
+      lockClaims(noted).forEach(key -> data.writes().write(DataWrites.Kind.ROW, key, null));
     }
     if (!noted.isEmpty()) {
       List<Key> keys = Each.map(noted, table.primary()::key);
-      data.guardRepeatably(this::checkNoted, keys.size(), () -> checkStored(keys));
+      data.checks().guardRepeatably(this::checkNoted, keys.size(), () -> checkStored(keys));
     }
   }
 
   private void checkStored(List<Key> keys) {
     noted.clear(); // a statement that failed may have left some
-    List<byte @Nullable []> values = data.check(keys, Locking.NONE);
+    List<byte @Nullable []> values = data.reads().read(keys, Specs.check(Locking.NONE)).values();
     for (int i = 0; i < keys.size(); i++) {
       byte[] value = values.get(i);
       if (value != null) {
@@ -200,7 +206,7 @@ public final class ExclusionCheck {
     List<Key> claims =
         rows.stream().flatMap(row -> layout.claims(row).stream()).distinct().sorted().toList();
     if (!claims.isEmpty()) {
-      var _ = data.check(claims, Locking.EXCLUSIVE);
+      var _ = data.reads().read(claims, Specs.check(Locking.EXCLUSIVE)).values();
     }
     return claims;
   }
@@ -273,21 +279,22 @@ public final class ExclusionCheck {
     boolean[] found = {false};
     boolean[] left = {false};
     do {
-      DataAccess.Claims sinceStart = data.claims();
+      Claims sinceStart = data.checks().claims();
       List<Key> claims = lockClaims(one);
       // A row that is inserted is checked again.
-      data.guardRepeatably(
-          () -> {
-            Pair pair = findCandidate(one, /* earlier= */ false, this::conflict);
-            found[0] = pair != null;
-            if (pair != null) {
-              // The transaction that removes the rival may need these keys to insert another.
-              sinceStart.giveBackUnwritten(claims);
-              left[0] = leaves(pair.rival, row);
-            }
-          },
-          0,
-          null);
+      data.checks()
+          .guardRepeatably(
+              () -> {
+                Pair pair = findCandidate(one, /* earlier= */ false, this::conflict);
+                found[0] = pair != null;
+                if (pair != null) {
+                  // The transaction that removes the rival may need these keys to insert another.
+                  sinceStart.giveBackUnwritten(claims);
+                  left[0] = leaves(pair.rival, row);
+                }
+              },
+              0,
+              null);
     } while (found[0] && left[0]);
     return found[0];
   }
@@ -353,14 +360,18 @@ public final class ExclusionCheck {
     Deque<Probe> ahead = new ArrayDeque<>(probes);
     List<Probe> open = new ArrayList<>();
     KeySpans spans = KeySpans.union(Each.map(probes, Probe::span));
-    try (DataAccess.Chunks chunks =
-        earlier ? data.scan(spans, false, null, 0, Locking.NONE) : data.scanToCheck(spans)) {
-      for (DataAccess.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
+    try (DataReads.Chunks chunks =
+        earlier
+            ? data.reads().scan(Specs.scan(spans))
+            : data.reads().scan(Specs.scan(spans).asCheck())) {
+      for (DataReads.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
         List<Key> keys = Each.map(chunk.pairs(), entry -> layout.rowKey(entry.key()));
         List<byte @Nullable []> stored =
             keys.isEmpty()
                 ? List.of()
-                : earlier ? data.getAll(keys, Locking.NONE) : data.check(keys, Locking.NONE);
+                : earlier
+                    ? data.reads().read(keys, ReadSpec.PLAIN).values()
+                    : data.reads().read(keys, Specs.check(Locking.NONE)).values();
         for (int i = 0; i < keys.size(); i++) {
           context.checkCancelled();
           Key entry = chunk.pairs().get(i).key();

@@ -2,6 +2,7 @@ package io.massifdb.execution.write.row;
 
 import io.massifdb.catalog.layout.TableColumn;
 import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.execution.access.DataWrites;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.reference.KeyEvents.Kind;
 import io.massifdb.execution.reference.ParentKeys;
@@ -167,7 +168,8 @@ public final class ForeignKeyChecker {
 
   private void readAhead(
       Batch rows, RowWriter writer, Function<ReferenceCheck, IntPredicate> unchanged) {
-    if (checks.isEmpty() || !context.data().readsAhead()) {
+    DataWrites.Buffer buffer = context.data().writes().buffer();
+    if (checks.isEmpty() || buffer == null) {
       return;
     }
     List<Key> parents = new ArrayList<>();
@@ -178,7 +180,7 @@ public final class ForeignKeyChecker {
           Map<Key, Integer> wanted =
               ParentKeys.of(present, rows, unchanged.apply(check), context.evaluation());
           Parents own = ParentKeys.parents(present, rows, wanted, context.evaluation());
-          if (!own.locksRows(context.data().isReadCommitted())) {
+          if (!own.locksRows(context.data().reads().isReadCommitted())) {
             parents.addAll(own.keys());
           }
         }
@@ -187,7 +189,7 @@ public final class ForeignKeyChecker {
       return; // The check itself will fail or wait later, after any errors that must come first.
     }
     if (!parents.isEmpty()) {
-      context.data().readAhead(writer.pendingKeys(), parents);
+      buffer.readAhead(writer.pendingKeys(), parents);
     }
   }
 
@@ -226,6 +228,7 @@ public final class ForeignKeyChecker {
         @Nullable Object[] row = rows.datums(i);
         context
             .data()
+            .writes()
             .withChecks(() -> note(check.keyOid(), Kind.PARTLY_NULL, check.columns(), row));
       }
     }
@@ -233,12 +236,18 @@ public final class ForeignKeyChecker {
         ParentKeys.of(
             check, rows, unchanged, context.evaluation(), row -> missing(check, rows, row));
     if (defersParents(check)) {
-      context.data().withChecks(() -> wanted.values().forEach(row -> missing(check, rows, row)));
+      context
+          .data()
+          .writes()
+          .withChecks(() -> wanted.values().forEach(row -> missing(check, rows, row)));
     } else if (!wanted.isEmpty()) {
       List<Integer> firstRows = List.copyOf(wanted.values());
       Parents parents = ParentKeys.parents(check, rows, wanted, context.evaluation());
-      context.data().requirePresent(parents, i -> missing(check, rows, firstRows.get(i)));
-      context.data().withChecks(() -> keepUnlocked(check, parents.keys(), rows, firstRows));
+      context.data().writes().requirePresent(parents, i -> missing(check, rows, firstRows.get(i)));
+      context
+          .data()
+          .writes()
+          .withChecks(() -> keepUnlocked(check, parents.keys(), rows, firstRows));
     }
   }
 

@@ -4,6 +4,8 @@ import io.massifdb.catalog.layout.IndexExpression;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.DataReads;
+import io.massifdb.execution.access.Specs;
 import io.massifdb.execution.operator.WideRows;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
@@ -75,8 +77,9 @@ public final class IndexedRows {
   /// @param batches receives table rows, in which a column that is not needed has no vector
   /// @param pages receives the number of rows after each page
   public void read(DataAccess data, KeySpans spans, Consumer<Batch> batches, LongConsumer pages) {
-    try (DataAccess.Chunks chunks = data.scan(spans, false, program.encode(), 0, Locking.NONE)) {
-      for (DataAccess.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
+    try (DataReads.Chunks chunks =
+        data.reads().scan(Specs.scan(spans, false, program.encode(), 0, Locking.NONE))) {
+      for (DataReads.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
         byte[] output = chunk.output();
         if (chunk.rows() > 0 && output != null) {
           ScanOutput.batches(output, program.outputTypes()).forEach(it -> complete(it, batches));

@@ -3,6 +3,7 @@ package io.massifdb.execution.write.row;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.DataWrites;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
@@ -67,7 +68,7 @@ final class InvertedEntries {
   private void write(IndexLayout index, Key key, byte @Nullable [] value) {
     WaitingEntries waiting = index.excludes() ? null : WaitingEntries.of(data);
     if (waiting == null) {
-      data.writeEntry(key, value);
+      data.writes().write(DataWrites.Kind.ENTRY, key, value);
     } else {
       waiting.write(key, value);
     }

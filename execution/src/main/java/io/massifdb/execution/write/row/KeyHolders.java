@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.DataReads;
+import io.massifdb.execution.access.Specs;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
@@ -23,13 +25,14 @@ public record KeyHolders(
   public boolean awaitDeparture(@Nullable Object[] values) {
     KeySpan entries = KeySpan.prefix(index.keyOf(Arrays.asList(values)));
     boolean[] left = {false};
-    data.guardRepeatably(() -> left[0] = anyLeaves(entries), 0, null);
+    data.checks().guardRepeatably(() -> left[0] = anyLeaves(entries), 0, null);
     return left[0];
   }
 
   private boolean anyLeaves(KeySpan entries) {
-    try (DataAccess.Chunks chunks = data.scanToCheck(KeySpans.union(List.of(entries)))) {
-      for (DataAccess.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
+    try (DataReads.Chunks chunks =
+        data.reads().scan(Specs.scan(KeySpans.union(List.of(entries))).asCheck())) {
+      for (DataReads.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
         if (Each.any(chunk.pairs(), this::leaves)) {
           return true;
         }
@@ -42,13 +45,14 @@ public record KeyHolders(
     @Nullable Object[] indexed = new @Nullable Object[table.columns().size()];
     index.decode(entry.key().bytes(), requireNonNull(entry.value()), indexed);
     Key key = table.primary().key(indexed);
-    return data.awaitDeparture(
-        key,
-        value -> {
-          @Nullable Object[] row = new @Nullable Object[table.columns().size()];
-          table.primary().decode(key.bytes(), value, row);
-          new IndexValues(table, List.of(index), context).ofStored(row);
-          return index.key(row).equals(entry.key());
-        });
+    return data.checks()
+        .awaitDeparture(
+            key,
+            value -> {
+              @Nullable Object[] row = new @Nullable Object[table.columns().size()];
+              table.primary().decode(key.bytes(), value, row);
+              new IndexValues(table, List.of(index), context).ofStored(row);
+              return index.key(row).equals(entry.key());
+            });
   }
 }

@@ -6,6 +6,7 @@ import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.layout.VectorLayout;
 import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.DataWrites;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.value.RowStamps;
@@ -55,16 +56,21 @@ final class PendingEntries {
       long writer = RowStamps.xmin(context.rowStamp());
       KeyValue added = newKey == null ? null : vectors.added(newKey, after, writer);
       if (added != null) {
-        data.writeEntry(added.key(), added.value());
+        data.writes().write(DataWrites.Kind.ENTRY, added.key(), added.value());
       }
       if (oldKey != null && !(stays && added != null)) {
-        data.writeRemoval(vectors.keys().removed(writer, oldKey));
+        data.writes()
+            .write(DataWrites.Kind.REMOVAL, vectors.keys().removed(writer, oldKey), new byte[0]);
       }
       // A search reads the rows that it returns, so only a new value needs this.
       if (newKey != null && touched.add(index.indexId())) {
-        data.touch(vectors.keys().changed(writer, newKey));
+        touch(vectors.keys().changed(writer, newKey));
       }
     }
+  }
+
+  private void touch(Key witness) {
+    data.writes().write(DataWrites.Kind.TOUCH, witness, null);
   }
 
   private static @Nullable Object indexed(IndexLayout index, @Nullable Object @Nullable [] row) {

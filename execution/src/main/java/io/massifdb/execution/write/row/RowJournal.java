@@ -13,7 +13,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
-import io.massifdb.planner.plan.Locking;
+import io.massifdb.txnlayer.ReadSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -174,8 +174,10 @@ final class RowJournal {
     });
     for (int from = 0; from < keys.size(); from += Batch.CAPACITY) {
       List<byte @Nullable []> held =
-          data.getAll(
-              keys.subList(from, Math.min(keys.size(), from + Batch.CAPACITY)), Locking.NONE);
+          data.reads()
+              .read(
+                  keys.subList(from, Math.min(keys.size(), from + Batch.CAPACITY)), ReadSpec.PLAIN)
+              .values();
       for (int i = 0; i < held.size(); i++) {
         if (held.get(i) != null) {
           takers.get(from + i).state = State.WAITING;

@@ -3,6 +3,7 @@ package io.massifdb.execution.write.row;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.DataWrites;
 import io.massifdb.execution.access.RowMoves;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
@@ -10,6 +11,7 @@ import io.massifdb.expression.value.RowStamps;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.RowOutcome;
+import io.massifdb.txnlayer.ReadSpec;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -96,7 +98,7 @@ public final class RowWriter {
   private void insert(IndexLayout index, @Nullable Object[] row) {
     flushRemovals();
     if (numbered && index.primary()) {
-      data.putNumbered(index.key(row), stored(index, row));
+      data.writes().write(DataWrites.Kind.NUMBERED_ROW, index.key(row), stored(index, row));
       return;
     }
     if (!index.mayConflict(row)) {
@@ -156,7 +158,7 @@ public final class RowWriter {
   private void insertPending() {
     List<KeyValue> entries = List.copyOf(pending);
     pending.clear();
-    data.insert(entries, taken -> DuplicateKeys.error(table, taken, context));
+    data.writes().insert(entries, taken -> DuplicateKeys.error(table, taken, context));
   }
 
   List<Key> pendingKeys() {
@@ -194,7 +196,7 @@ public final class RowWriter {
     }
     Key key = index.key(row);
     if (isUnfinishedUnique(index, row)) {
-      byte[] present = data.checkBesideBuild(List.of(key)).getFirst();
+      byte[] present = data.reads().read(List.of(key), ReadSpec.BESIDE_BUILD).values().getFirst();
       if (present != null && !Arrays.equals(present, index.value(row))) {
         return;
       }
@@ -207,11 +209,11 @@ public final class RowWriter {
     if (waiting != null) {
       waiting.write(key, value);
     } else if (!index.primary()) {
-      data.writeEntry(key, value);
+      data.writes().write(DataWrites.Kind.ENTRY, key, value);
     } else if (value == null) {
-      data.delete(key);
+      data.writes().write(DataWrites.Kind.ROW, key, null);
     } else {
-      data.put(key, value);
+      data.writes().write(DataWrites.Kind.ROW, key, value);
     }
   }
 
@@ -289,7 +291,7 @@ public final class RowWriter {
       }
       if (!index.includes(oldRow) || replaces(index, oldRow, newRow)) {
         if (index.primary()) {
-          data.moved(index.key(oldRow), new RowOutcome.Moved(index.key(newRow)));
+          data.writes().moved(index.key(oldRow), new RowOutcome.Moved(index.key(newRow)));
         }
         insert(index, newRow);
         continue;

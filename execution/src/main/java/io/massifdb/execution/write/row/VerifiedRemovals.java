@@ -5,12 +5,16 @@ import static java.util.Objects.requireNonNull;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.DataReads;
+import io.massifdb.execution.access.DataWrites;
+import io.massifdb.execution.access.Specs;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.planner.plan.Locking;
+import io.massifdb.txnlayer.ReadSpec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -94,12 +98,12 @@ final class VerifiedRemovals {
     List<Key> keys = expected.stream().map(Expected::entry).distinct().sorted().toList();
     List<byte @Nullable []> values =
         index.state().isPublic()
-            ? data.check(keys, Locking.EXCLUSIVE)
-            : data.checkBesideBuild(keys);
+            ? data.reads().read(keys, Specs.check(Locking.EXCLUSIVE)).values()
+            : data.reads().read(keys, ReadSpec.BESIDE_BUILD).values();
     for (Expected each : expected) {
       byte[] value = values.get(Collections.binarySearch(keys, each.entry));
       if (value != null && rowOf(each.entry, value).equals(each.row)) {
-        data.delete(each.entry);
+        data.writes().write(DataWrites.Kind.ROW, each.entry, null);
       } else if (each.included && index.state().isPublic()) {
         lost.add(each.row);
       }
@@ -109,8 +113,9 @@ final class VerifiedRemovals {
 
   private void removeLost() {
     List<Key> found = new ArrayList<>();
-    try (DataAccess.Chunks chunks = data.scanToCheck(KeySpans.of(index.span()))) {
-      for (DataAccess.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
+    try (DataReads.Chunks chunks =
+        data.reads().scan(Specs.scan(KeySpans.of(index.span())).asCheck())) {
+      for (DataReads.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
         for (KeyValue entry : chunk.pairs()) {
           Work.checkpoint();
           if (lost.contains(rowOf(entry.key(), requireNonNull(entry.value())))) {
@@ -119,7 +124,7 @@ final class VerifiedRemovals {
         }
       }
     }
-    found.forEach(key -> data.writeEntry(key, null));
+    found.forEach(key -> data.writes().write(DataWrites.Kind.ENTRY, key, null));
     lost.clear();
   }
 

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.DataWrites;
 import io.massifdb.execution.spill.EntrySorter;
 import io.massifdb.execution.spill.Workspace;
 import io.massifdb.expression.SqlException;
@@ -47,7 +48,8 @@ public final class WaitingEntries implements HeldWrites, AutoCloseable {
   /// Rows must ascend for so many bytes before their order counts as the order of the load.
   private static final long LEADING_BYTES_MAX = 4 << 20;
 
-  private final DataAccess data;
+  private final DataWrites data;
+  private final DataWrites.Buffer buffer;
 
   /// Whether the inserted keys are checked only because [#release] waits for that.
   private final boolean awaitsChecks;
@@ -98,9 +100,11 @@ public final class WaitingEntries implements HeldWrites, AutoCloseable {
     }
   }
 
-  private WaitingEntries(DataAccess data, Workspace workspace, UniqueKeys uniqueKeys) {
+  private WaitingEntries(
+      DataWrites data, DataWrites.Buffer buffer, Workspace workspace, UniqueKeys uniqueKeys) {
     this.awaitsChecks = uniqueKeys == UniqueKeys.WAIT_WITH_CHECKS;
-    this.data = awaitsChecks ? data.checkingLate() : data;
+    this.data = awaitsChecks ? data.checking(/* late= */ true) : data;
+    this.buffer = buffer;
     this.workspace = workspace;
     this.takesUniqueKeys = uniqueKeys != UniqueKeys.AT_ONCE;
     long bytes = Math.min(SORT_BYTES_MAX, workspace.memory().operatorBytes() / 4);
@@ -113,16 +117,18 @@ public final class WaitingEntries implements HeldWrites, AutoCloseable {
   /// those of a partitioned table do when a leaf is written, or if the access cannot hold any.
   public static @Nullable WaitingEntries begin(
       DataAccess data, Workspace workspace, UniqueKeys uniqueKeys) {
-    if (!data.isBuffered() || data.heldWrites() != null) {
+    DataWrites.Buffer buffer = data.writes().buffer();
+    if (buffer == null || buffer.held() != null) {
       return null;
     }
-    WaitingEntries waiting = new WaitingEntries(data, workspace, uniqueKeys);
-    data.holdWrites(waiting);
+    WaitingEntries waiting = new WaitingEntries(data.writes(), buffer, workspace, uniqueKeys);
+    buffer.hold(waiting);
     return waiting;
   }
 
   static @Nullable WaitingEntries of(DataAccess data) {
-    return data.heldWrites() instanceof WaitingEntries waiting ? waiting : null;
+    DataWrites.Buffer buffer = data.writes().buffer();
+    return buffer != null && buffer.held() instanceof WaitingEntries waiting ? waiting : null;
   }
 
   boolean takesUniqueKeys() {
@@ -233,7 +239,7 @@ public final class WaitingEntries implements HeldWrites, AutoCloseable {
       throw failure;
     }
     if (isHeld()) {
-      data.holdWrites(null);
+      buffer.hold(null);
       release();
     }
     if (!released) {
@@ -249,9 +255,11 @@ public final class WaitingEntries implements HeldWrites, AutoCloseable {
       }
       forEachGroup(inserts.cursor(), this::insertGroup);
       forEachGroup(
-          writes.cursor(), entries -> entries.forEach(it -> data.writeEntry(it.key(), it.value())));
+          writes.cursor(),
+          entries ->
+              entries.forEach(it -> data.write(DataWrites.Kind.ENTRY, it.key(), it.value())));
       if (awaitsChecks) {
-        data.awaitChecks();
+        buffer.flush();
       }
       released = true;
     } catch (RuntimeException e) {
@@ -276,14 +284,14 @@ public final class WaitingEntries implements HeldWrites, AutoCloseable {
 
   @SuppressWarnings("ReferenceEquality") // a later statement may hold entries of its own
   private boolean isHeld() {
-    return data.heldWrites() == this;
+    return buffer.held() == this;
   }
 
   /// Discards the entries of a statement that has failed.
   @Override
   public void close() {
     if (isHeld()) {
-      data.holdWrites(null);
+      buffer.hold(null);
     }
     try (writes) {
       inserts.close();

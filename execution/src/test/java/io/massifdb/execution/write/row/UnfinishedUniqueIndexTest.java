@@ -9,6 +9,8 @@ import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.MapDataAccess;
 import io.massifdb.execution.QueryHarness;
+import io.massifdb.execution.access.DataWrites;
+import io.massifdb.execution.access.Specs;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.planner.plan.Locking;
 import java.util.List;
@@ -33,13 +35,13 @@ class UnfinishedUniqueIndexTest {
   }
 
   private RowWriter writer(SchemaState state) {
-    data.put(index.key(INDEXED), index.value(INDEXED));
+    data.write(DataWrites.Kind.ROW, index.key(INDEXED), index.value(INDEXED));
     TableDescriptor building = table.withIndex(table.indexes().getFirst().withState(state));
-    return new RowWriter(TableLayout.of(building, ""), data, EvaluationContext.NONE);
+    return new RowWriter(TableLayout.of(building, ""), data.access(), EvaluationContext.NONE);
   }
 
   private byte @Nullable [] entry() {
-    return data.check(List.of(index.key(INDEXED)), Locking.NONE).getFirst();
+    return data.read(List.of(index.key(INDEXED)), Specs.check(Locking.NONE)).value();
   }
 
   private static void update(RowWriter writer, Object[] row, Object... changed) {

@@ -11,7 +11,7 @@ import io.massifdb.ddl.gc.PendingLoads;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.ddl.table.Truncation;
 import io.massifdb.execution.access.DataAccess;
-import io.massifdb.execution.access.TransactionAccess;
+import io.massifdb.execution.access.DirectReads;
 import io.massifdb.execution.bulk.BulkLoad;
 import io.massifdb.execution.bulk.BulkServices;
 import io.massifdb.execution.bulk.IndexBuild;
@@ -84,7 +84,7 @@ public final class BulkLoads implements PrivateSpans {
             && !Each.any(table.indexes(), IndexDescriptor::isDeferrableKey)
             && Truncation.mayMove(table)
             && PublishedTable.of(table, catalog).isEmpty()
-            && !kv.open().hasWrites();
+            && !kv.open().writes().exist();
     return possible
         ? new EmptyTableLoad(
             transactions,
@@ -108,18 +108,21 @@ public final class BulkLoads implements PrivateSpans {
         && insert.references().stream().noneMatch(it -> it.parent().tableId() == table);
   }
 
-  public BulkLoad load(
+  /// Returns an access whose writes are a [BulkLoad]. Its input is read at the gateway.
+  public DataAccess load(
       PhysicalPlan.Insert insert,
       DataAccess data,
       MemoryBudget memory,
       EvaluationContext evaluation) {
-    return new BulkLoad(data, insert.table(), this, services(memory, evaluation));
+    return data.withReads(new DirectReads(kv.open(), /* guards= */ false, null))
+        .withWrites(
+            new BulkLoad(data.writes(), insert.table(), this, services(memory, evaluation)));
   }
 
   /// Whether the table is large enough for ingestion to pay off. Stops reading at that threshold.
   public boolean isLarge(TableDescriptor table) {
-    kv.open().beginStatement();
-    DataAccess data = new TransactionAccess(kv.open(), false, true, null);
+    kv.open().statements().begin();
+    DataAccess data = DataAccess.guarding(kv.open());
     return TableProbe.countIfSmall(TableLayout.of(table, ""), data, transactions.ingestBytesMin())
         .isEmpty();
   }
@@ -134,7 +137,7 @@ public final class BulkLoads implements PrivateSpans {
     IndexProgress progress = new IndexProgress(session.progress(), table, index);
     try (IndexBuild build =
         new IndexBuild(layout, index.id(), services(memory, evaluation), progress)) {
-      boolean large = build.scan(new TransactionAccess(kv.open(), false, true, null));
+      boolean large = build.scan(DataAccess.guarding(kv.open()));
       if (large) {
         build.load(this);
       }
@@ -150,16 +153,13 @@ public final class BulkLoads implements PrivateSpans {
       MemoryBudget memory,
       EvaluationContext evaluation) {
     String schema = transactionSchema.catalog().schema(table.schemaId()).orElseThrow().name();
-    kv.open().beginStatement();
+    kv.open().statements().begin();
     long rows =
         new RowMove(
                 TableLayout.of(old, schema),
                 TableLayout.of(table.withIndexes(List.of()), schema),
                 new IndexProgress(session.progress(), table, table.primary()))
-            .run(
-                new TransactionAccess(kv.open(), false, true, null),
-                this,
-                services(memory, evaluation));
+            .run(DataAccess.guarding(kv.open()), this, services(memory, evaluation));
     if (rows > 0) {
       // A later load in this transaction must not treat the table as empty.
       transactionSchema.noteUse(Set.of(table.id()));

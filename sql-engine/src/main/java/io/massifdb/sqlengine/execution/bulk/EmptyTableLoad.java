@@ -16,7 +16,6 @@ import io.massifdb.execution.bulk.TableProbe;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.write.row.DuplicateKeys;
 import io.massifdb.expression.vector.Batch;
-import io.massifdb.kvapi.Key;
 import io.massifdb.sqlengine.state.RangeAdministration;
 import io.massifdb.sqlengine.transaction.KvTransaction;
 import io.massifdb.sqlengine.transaction.TransactionLocks;
@@ -86,7 +85,9 @@ public final class EmptyTableLoad implements AutoCloseable {
         load = null;
       }
     }
-    return load == null ? context : context.withData(load.over(context.data()));
+    return load == null
+        ? context
+        : context.withData(context.data().withWrites(load.over(context.data().writes())));
   }
 
   private boolean mayDivert() {
@@ -114,7 +115,10 @@ public final class EmptyTableLoad implements AutoCloseable {
     rows.divert(
         target,
         new BulkLoad(
-            context.data(), target, bulk, bulk.services(context.memory(), context.evaluation())));
+            context.data().writes(),
+            target,
+            bulk,
+            bulk.services(context.memory(), context.evaluation())));
   }
 
   /// Whether replacing the table's indexes would lose nothing: no row, split point, change stream
@@ -149,12 +153,10 @@ public final class EmptyTableLoad implements AutoCloseable {
       schema.presence().admitOthers();
       // The ingestion fixed a snapshot, which is older than those that other transactions have
       // taken since.
-      kv.open().catchUp();
+      kv.open().reads().catchUp();
       ExecutionContext context = statement.get();
-      Key taken = rows.writeBack(context.data());
-      if (taken != null) {
-        throw DuplicateKeys.error(layout, taken, context.evaluation());
-      }
+      rows.writeBack(
+          context.data(), taken -> DuplicateKeys.error(layout, taken, context.evaluation()));
     }
   }
 

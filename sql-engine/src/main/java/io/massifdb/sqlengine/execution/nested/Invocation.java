@@ -42,7 +42,7 @@ final class Invocation implements AutoCloseable {
   /// Saves the caller's view before a statement takes its own.
   void enclose() {
     if (enclosing == null) {
-      enclosing = kv.open().enclose();
+      enclosing = kv.open().statements().enclose();
     }
   }
 
@@ -50,7 +50,7 @@ final class Invocation implements AutoCloseable {
   private void beginExpression() {
     beforeStatement();
     if (!readOnly) {
-      kv.open().beginStatement();
+      kv.open().statements().begin();
     }
   }
 

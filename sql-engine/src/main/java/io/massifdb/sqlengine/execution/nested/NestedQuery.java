@@ -51,7 +51,7 @@ final class NestedQuery {
   Outcome stream(RowSink sink) {
     boolean pauses = sink.pause() == RowSink.Pause.STATEMENTS && !invocation.readOnly;
     try (ResultCursor cursor = open();
-        StatementView view = pauses ? kv.open().suspendStatement(false) : null) {
+        StatementView view = pauses ? kv.open().statements().suspend(false) : null) {
       Supplier<@Nullable Batch> rows = () -> next(cursor, view);
       boolean prefetches =
           sink.pause() == RowSink.Pause.STATEMENTS

@@ -132,8 +132,9 @@ public final class Portal {
   }
 
   static StatementView viewOf(Transaction transaction, PlannedStatement plan) {
-    return transaction.suspendStatement(
-        transaction.isolation() != IsolationLevel.READ_COMMITTED && !plan.readOnly());
+    return transaction
+        .statements()
+        .suspend(transaction.isolation() != IsolationLevel.READ_COMMITTED && !plan.readOnly());
   }
 
   public boolean isFinished() {

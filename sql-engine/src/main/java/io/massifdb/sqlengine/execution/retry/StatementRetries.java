@@ -54,13 +54,13 @@ public final class StatementRetries {
       BooleanSupplier possible =
           () -> allowed && effects == nesting.nestedEffects() && canUndo.getAsBoolean();
       try {
-        return open.<T>restartable(possible, statement);
+        return open.statements().<T>restartable(possible, statement);
       } catch (StatementRetryException e) {
         if (!possible.getAsBoolean()) {
           throw e;
         }
         undo.run();
-        open.restartStatement();
+        open.statements().restart();
         attempts.retried(e);
         restore.run();
         redraw.run();

@@ -350,7 +350,7 @@ public final class CommandRunner {
 
   private void changeOwner(Utility.AlterLargeObject alter) {
     status.ensure();
-    kv.open().beginStatement();
+    kv.open().statements().begin();
     resources.largeObjects().changeOwner(alter.oid(), contexts.current().roleName(alter.owner()));
   }
 }

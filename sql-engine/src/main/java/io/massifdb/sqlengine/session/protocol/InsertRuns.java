@@ -3,7 +3,6 @@ package io.massifdb.sqlengine.session.protocol;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.execution.ResultCursor;
-import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.execution.write.fastpath.PipelinedPlans;
 import io.massifdb.execution.write.fastpath.PostponedWrites;
 import io.massifdb.execution.write.fastpath.VectorInsert;
@@ -30,7 +29,7 @@ final class InsertRuns {
     this.executor = executor;
     this.plan = plan;
     this.insert = (PhysicalPlan.Insert) plan.plan();
-    this.recorder = new PostponedWrites(executor.usage(), executor.journal());
+    this.recorder = new PostponedWrites();
     this.vector = VectorInsert.of(insert, plan.parameterTypes());
   }
 
@@ -60,7 +59,7 @@ final class InsertRuns {
   /// Returns the writes of all the runs, or null if one of them fails or they exceed `bytesMax`.
   /// They are not counted in table statistics.
   @Nullable PostponedWrites together(List<List<@Nullable Object>> parameters, long bytesMax) {
-    PostponedWrites writes = new PostponedWrites(TableUsage.NONE, executor.journal(), bytesMax);
+    PostponedWrites writes = new PostponedWrites(bytesMax);
     try {
       executor.recordTogether(plan, requireNonNull(vector).plan(parameters), writes);
       return writes;

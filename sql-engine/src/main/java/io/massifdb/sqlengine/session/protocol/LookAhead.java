@@ -70,7 +70,7 @@ final class LookAhead {
     }
     // Rows must not be older than their descriptors.
     if (covered > 0 && catalogView.catalog().version() == catalogVersion) {
-      if (reader.keepReadAhead()) {
+      if (reader.reads().keepReadAhead()) {
         covered--;
         return true;
       }
@@ -95,7 +95,7 @@ final class LookAhead {
     Transaction open = executor.beginStatement(plan);
     reader = open;
     catalogVersion = catalogView.catalog().version();
-    if (open.readAhead(reads) && open.keepReadAhead()) {
+    if (open.reads().readAhead(reads) && open.reads().keepReadAhead()) {
       covered = following;
       keysMax = Math.min(KEYS_MAX, 2 * keysMax);
     } else {
@@ -106,7 +106,7 @@ final class LookAhead {
   /// Releases the locks taken for statements that have not run.
   void end() {
     if (reader != null) {
-      reader.endReadAhead();
+      reader.reads().endReadAhead();
     }
     reader = null;
     covered = 0;

@@ -3,7 +3,7 @@ package io.massifdb.sqlengine.session.protocol;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.execution.ResultCursor;
-import io.massifdb.execution.access.TransactionAccess;
+import io.massifdb.execution.access.DirectWrites;
 import io.massifdb.execution.reference.ReferenceEvents;
 import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.execution.write.fastpath.PostponedWrites;
@@ -163,7 +163,7 @@ final class PostponedInserts {
   }
 
   private PostponedWrites enlist(Place place, ResultCursor cursor) {
-    PostponedWrites writes = new PostponedWrites(executor.usage(), executor.journal());
+    PostponedWrites writes = new PostponedWrites();
     inserts.add(new Postponed(place, writes, cursor.references()));
     return writes;
   }
@@ -281,7 +281,7 @@ final class PostponedInserts {
   private boolean applyRest(@Nullable PostponedWrites vector, boolean commitFollows) {
     boolean checksAtCommit = commitFollows && !hasFailed && !inPortions;
     Transaction open = transaction.kv().open();
-    TransactionAccess data = new TransactionAccess(open, checksAtCommit);
+    DirectWrites data = new DirectWrites(open, checksAtCommit);
     List<KeyRead> reads = new ArrayList<>();
     inserts
         .subList(current, inserts.size())
@@ -289,25 +289,26 @@ final class PostponedInserts {
     if (vector != null) {
       vector.addReads(reads, checksAtCommit, data.isReadCommitted());
     }
-    open.beginStatement();
+    open.statements().begin();
     transaction.kv().applyLockTimeout();
-    boolean free = open.readAhead(reads); // if not, each statement reads and waits on its own
+    boolean free =
+        open.reads().readAhead(reads); // if not, each statement reads and waits on its own
     for (; current < inserts.size(); current++) {
-      var _ = open.keepReadAhead();
-      open.beginStatement();
+      var _ = open.reads().keepReadAhead();
+      open.statements().begin();
       apply(inserts.get(current), data);
     }
     boolean applied = vector != null && free && applyVector(vector, open, data, checksAtCommit);
-    open.endReadAhead();
+    open.reads().endReadAhead();
     return applied;
   }
 
   /// Returns false, with nothing written, if one of the rows violates a key.
   private boolean applyVector(
-      PostponedWrites vector, Transaction open, TransactionAccess data, boolean checksAtCommit) {
-    Savepoint before = open.savepoint();
-    var _ = open.keepReadAhead();
-    open.beginStatement();
+      PostponedWrites vector, Transaction open, DirectWrites data, boolean checksAtCommit) {
+    Savepoint before = open.statements().savepoint();
+    var _ = open.reads().keepReadAhead();
+    open.statements().begin();
     try {
       Postponed first = inserts.getLast();
       apply(new Postponed(first.place(), vector, first.references()), data);
@@ -316,12 +317,12 @@ final class PostponedInserts {
       if (checksAtCommit || !violatesKey(e)) {
         throw e;
       }
-      open.endReadAhead();
-      open.rollbackTo(before);
-      open.release(before);
+      open.reads().endReadAhead();
+      open.statements().rollbackTo(before);
+      open.statements().release(before);
       return false;
     }
-    open.release(before);
+    open.statements().release(before);
     executor
         .usage()
         .written(requireNonNull(last).tableId(), TableUsage.Change.INSERT, repeats.size());
@@ -334,7 +335,7 @@ final class PostponedInserts {
         || error.state().equals(SqlState.FOREIGN_KEY_VIOLATION);
   }
 
-  private void apply(Postponed insert, TransactionAccess data) {
+  private void apply(Postponed insert, DirectWrites data) {
     var _ =
         executor
             .retries()

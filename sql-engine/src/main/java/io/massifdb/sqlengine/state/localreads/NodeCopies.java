@@ -259,7 +259,7 @@ public final class NodeCopies implements LocalCopies, AutoCloseable {
     try {
       Timestamp readAt = reader.readTimestamp();
       IndexCopy.Builder entries = new IndexCopy.Builder();
-      try (ScanCursor scan = reader.scan(ScanSpec.all(slot.index.span()))) {
+      try (ScanCursor scan = reader.reads().scan(ScanSpec.all(slot.index.span()))) {
         while (entries.bytes() <= room && scan.next() instanceof ScanChunk.Pairs page) {
           if (watch.hasEnded() || task.isClosed()) {
             return null;

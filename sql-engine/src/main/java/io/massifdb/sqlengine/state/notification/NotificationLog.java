@@ -5,6 +5,7 @@ import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.ReadSpec;
 import io.massifdb.txnlayer.StatementRetryException;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
@@ -32,17 +33,25 @@ final class NotificationLog {
   /// Appends a batch. This must be the transaction's last step before its commit.
   void append(Transaction transaction, NotificationBatch batch) {
     while (true) {
-      transaction.beginStatement();
+      transaction.statements().begin();
       try {
-        long number = number(transaction.get(LAST, LockStrength.EXCLUSIVE, WaitPolicy.WAIT)) + 1;
-        transaction.put(LAST, bytes(number), transaction.readTimestamp());
-        transaction.put(batchKey(number), batch.encode(), null);
+        long number =
+            number(
+                    transaction
+                        .reads()
+                        .read(
+                            List.of(LAST),
+                            ReadSpec.locking(LockStrength.EXCLUSIVE, WaitPolicy.WAIT))
+                        .value())
+                + 1;
+        transaction.writes().put(LAST, bytes(number), transaction.readTimestamp());
+        transaction.writes().put(batchKey(number), batch.encode(), null);
         if (number > KEPT) {
-          transaction.delete(batchKey(number - KEPT), null);
+          transaction.writes().delete(batchKey(number - KEPT), null);
         }
         return;
       } catch (StatementRetryException _) {
-        transaction.restartStatement();
+        transaction.statements().restart();
       }
     }
   }
@@ -51,8 +60,8 @@ final class NotificationLog {
   long last() {
     Transaction reader = transactions.begin(IsolationLevel.SERIALIZABLE, true);
     try {
-      reader.beginStatement();
-      return number(reader.get(LAST));
+      reader.statements().begin();
+      return number(reader.reads().get(LAST));
     } finally {
       reader.rollback();
     }
@@ -63,8 +72,8 @@ final class NotificationLog {
   Read after(long position) {
     Transaction reader = transactions.begin(IsolationLevel.SERIALIZABLE, true);
     try {
-      reader.beginStatement();
-      long last = number(reader.get(LAST));
+      reader.statements().begin();
+      long last = number(reader.reads().get(LAST));
       long to = Math.min(last, position + READ_AT_ONCE);
       List<Key> keys = new ArrayList<>();
       for (long number = position + 1; number <= to; number++) {
@@ -72,7 +81,7 @@ final class NotificationLog {
       }
       List<NotificationBatch> batches = new ArrayList<>();
       if (!keys.isEmpty()) {
-        for (byte[] value : reader.get(keys)) {
+        for (byte[] value : reader.reads().read(keys, ReadSpec.PLAIN).values()) {
           if (value != null) {
             batches.add(NotificationBatch.decode(value));
           }

@@ -6,7 +6,7 @@ import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.name.Recollation;
 import io.massifdb.execution.Executor;
 import io.massifdb.execution.ResultCursor;
-import io.massifdb.execution.access.TransactionAccess;
+import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.memory.MemoryBudget;
 import io.massifdb.execution.memory.MemoryPool;
@@ -122,7 +122,7 @@ public final class TableSampler {
 
   private ExecutionContext context(Transaction reader) {
     return ExecutionContext.withoutSession(
-        new TransactionAccess(reader, false),
+        DataAccess.of(reader),
         EvaluationContext.NONE,
         new MemoryBudget(MemoryBudget.DEFAULT_BYTES, MemoryBudget.DEFAULT_BYTES, memory),
         spill);

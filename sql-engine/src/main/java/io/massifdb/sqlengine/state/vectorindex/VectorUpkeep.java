@@ -226,7 +226,7 @@ public final class VectorUpkeep implements AutoCloseable {
     Transaction own = transactions.begin(IsolationLevel.REPEATABLE_READ, false);
     try {
       own.setLockTimeout(LOCK_PATIENCE);
-      own.beginStatement();
+      own.statements().begin();
       TableDescriptor table = CatalogReader.table(own, tableId).orElse(null);
       if (table == null || !vectorIndexes(table).contains(indexId)) {
         return true;

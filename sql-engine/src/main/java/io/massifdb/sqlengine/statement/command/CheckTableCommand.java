@@ -12,7 +12,7 @@ import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockName;
 import io.massifdb.execution.Executor;
 import io.massifdb.execution.ResultCursor;
-import io.massifdb.execution.access.TransactionAccess;
+import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.bulk.BulkServices;
 import io.massifdb.execution.check.IndexCheck;
 import io.massifdb.execution.check.Problem;
@@ -162,7 +162,7 @@ public final class CheckTableCommand {
     }
     transactionSchema.noteUse(read);
     locks.require(read.stream().map(id -> LockName.object(id).in(LockMode.ACCESS_SHARE)).toList());
-    kv.open().beginStatement();
+    kv.open().statements().begin();
     kv.applyLockTimeout();
     for (TableDescriptor table : tables) {
       Consumer<Problem> report =
@@ -175,7 +175,7 @@ public final class CheckTableCommand {
           .internal()
           .run(
               RunAs.ownerOf(table, transactionSchema.catalog()),
-              _ -> kv.open().withoutCopies(() -> check(table, report)));
+              _ -> kv.open().copies().bypass(() -> check(table, report)));
     }
   }
 
@@ -199,7 +199,7 @@ public final class CheckTableCommand {
 
   private ExecutionContext context() {
     return new ExecutionContext(
-        new TransactionAccess(kv.open(), false),
+        DataAccess.of(kv.open()),
         executor.evaluation(List.of()),
         executor.memoryBudget(),
         spill,

@@ -19,7 +19,7 @@ import io.massifdb.ddl.partition.Regrouping;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.ddl.table.StorageKeys;
 import io.massifdb.ddl.view.Views;
-import io.massifdb.execution.access.TransactionAccess;
+import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.bulk.IndexBackfill;
 import io.massifdb.execution.bulk.TableProbe;
 import io.massifdb.expression.SqlException;
@@ -271,7 +271,7 @@ public final class DdlRows {
       boolean isEmpty,
       EvaluationContext evaluation) {
     TableLayout layout = planner.indexedLayout(table, schema.catalog());
-    kv.open().beginStatement();
+    kv.open().statements().begin();
     if (isEmpty
         && executor
             .bulk()
@@ -279,11 +279,7 @@ public final class DdlRows {
       return;
     }
     var _ =
-        IndexBackfill.runAll(
-            new TransactionAccess(kv.open(), false, true, null),
-            layout,
-            descriptor.id(),
-            evaluation);
+        IndexBackfill.runAll(DataAccess.guarding(kv.open()), layout, descriptor.id(), evaluation);
   }
 
   /// Whether all writers already enforce the constraint. If so, rows written during the check are
@@ -320,6 +316,7 @@ public final class DdlRows {
   private boolean isViolated(SchemaChange.NewCheck check, boolean keptByWriters) {
     if (keptByWriters) {
       return kv.open()
+          .reads()
           .withoutValidation(() ->
               ownStatements.ownValue(ownerOf(check.definerId()), ofViolation("1", check)) != null);
     }

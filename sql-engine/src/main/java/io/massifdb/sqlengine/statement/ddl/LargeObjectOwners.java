@@ -158,8 +158,8 @@ public record LargeObjectOwners(History history, KvTransaction kv) {
   /// objects do not make it fail.
   private Map<Long, LargeObjectEntry> find(long databaseId, Predicate<LargeObjectEntry> wanted) {
     Transaction own = kv.open();
-    own.beginStatement();
-    Transaction snapshot = own.hasWrites() ? null : history.readAt(own.readTimestamp());
+    own.statements().begin();
+    Transaction snapshot = own.writes().exist() ? null : history.readAt(own.readTimestamp());
     Map<Long, LargeObjectEntry> found = new TreeMap<>();
     try {
       new StoredLargeObjects(snapshot == null ? own : snapshot, databaseId)

@@ -88,7 +88,7 @@ public final class TemporaryTables {
             CatalogSnapshot rest =
                 Dependencies.withoutRelation(table, true, contexts.of(transactionSchema.catalog()));
             KeyChange.requireNoneDropped(transactionSchema.catalog(), rest);
-            kv.open().beginStatement();
+            kv.open().statements().begin();
             transactionSchema.change(rest, List.of());
           }
         }

@@ -229,7 +229,7 @@ public final class ReplicaWrites {
                   List.of(
                       LockName.object(tableId).in(LockMode.ACCESS_EXCLUSIVE),
                       LockName.definition(tableId).in(LockMode.EXCLUSIVE)));
-          transaction.kv().open().beginStatement();
+          transaction.kv().open().statements().begin();
           if (mayReplace(tableId)) {
             CatalogSnapshot before = catalog();
             SchemaChange emptied =
@@ -245,7 +245,7 @@ public final class ReplicaWrites {
 
   private boolean mayReplace(long tableId) {
     TableDescriptor table = catalog().table(tableId).orElse(null);
-    transaction.kv().open().beginStatement();
+    transaction.kv().open().statements().begin();
     return table != null
         && !table.isPartitioned()
         && Truncation.mayMove(table)

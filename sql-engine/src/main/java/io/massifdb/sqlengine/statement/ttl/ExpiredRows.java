@@ -28,6 +28,7 @@ import io.massifdb.sqlengine.statement.lifecycle.StatementLifecycle;
 import io.massifdb.sqlengine.statement.subscription.SubscriptionStatements;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
+import io.massifdb.txnlayer.ReadSpec;
 import io.massifdb.txnlayer.Transaction;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -162,7 +163,10 @@ public final class ExpiredRows {
       return new Outcome.Subscribed();
     }
     reachedRows = true;
-    List<byte @Nullable []> rows = open.get(keys, LockStrength.EXCLUSIVE, WaitPolicy.SKIP_LOCKED);
+    List<byte @Nullable []> rows =
+        open.reads()
+            .read(keys, ReadSpec.locking(LockStrength.EXCLUSIVE, WaitPolicy.SKIP_LOCKED))
+            .values();
     Map<Key, @Nullable Object[]> expired = expired(current.scan, keys, rows, target);
     List<Key> absent =
         IntStream.range(0, keys.size())
@@ -190,7 +194,13 @@ public final class ExpiredRows {
     List<Key> keys = List.copyOf(wanted);
     return keys.isEmpty()
         ? keys
-        : List.copyOf(expired(scan, keys, beginStatement().get(keys), target).keySet());
+        : List.copyOf(
+            expired(
+                    scan,
+                    keys,
+                    beginStatement().reads().read(keys, ReadSpec.PLAIN).values(),
+                    target)
+                .keySet());
   }
 
   /// Returns the values of the primary key of each expired row.
@@ -237,7 +247,7 @@ public final class ExpiredRows {
 
   private Transaction beginStatement() {
     Transaction open = transaction.kv().open();
-    open.beginStatement();
+    open.statements().begin();
     transaction.kv().applyLockTimeout();
     return open;
   }

@@ -163,7 +163,7 @@ final class ExpiryScan {
     int read = 0;
     Key last = null;
     Long reached = null;
-    try (ScanCursor cursor = transaction.scan(reversed ? spec.reversed() : spec)) {
+    try (ScanCursor cursor = transaction.reads().scan(reversed ? spec.reversed() : spec)) {
       for (ScanChunk chunk = cursor.next(); chunk != null; chunk = cursor.next()) {
         for (KeyValue entry : ((ScanChunk.Pairs) chunk).pairs()) {
           Work.checkpoint();

@@ -8,8 +8,8 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.publication.PublishedTable;
 import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.DataWrites;
 import io.massifdb.execution.access.Journal;
-import io.massifdb.execution.access.TransactionAccess;
 import io.massifdb.execution.journal.JournalEntry;
 import io.massifdb.execution.journal.JournalPointers;
 import io.massifdb.execution.journal.JournalStep;
@@ -111,12 +111,15 @@ public final class SessionJournal implements Journal {
   @Override
   public JournalStep nextStep(DataAccess data) {
     steps = Math.incrementExact(steps);
-    return new JournalStep(data::put, kv.open().id(), steps);
+    return new JournalStep(
+        (key, value) -> data.writes().write(DataWrites.Kind.ROW, key, value),
+        kv.open().id(),
+        steps);
   }
 
   /// Starts a step outside any write operator.
   public JournalStep nextStep() {
-    return nextStep(new TransactionAccess(kv.open(), false));
+    return nextStep(DataAccess.of(kv.open()));
   }
 
   /// Whether streams would take the table's changes from the versions of its rows, where they
@@ -216,7 +219,7 @@ public final class SessionJournal implements Journal {
       if (needsPointers(id, use)) {
         for (StorageId journal : use.journals) {
           Key key = JournalPointers.key(kv.open().id(), pointers++);
-          kv.open().put(key, JournalPointers.value(use.databaseId, journal), null);
+          kv.open().writes().put(key, JournalPointers.value(use.databaseId, journal), null);
         }
       }
     }

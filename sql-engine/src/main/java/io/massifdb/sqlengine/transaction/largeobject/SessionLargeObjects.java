@@ -235,7 +235,7 @@ public final class SessionLargeObjects implements LargeObjects {
       if (old != null && kept > 0) {
         put(key, Arrays.copyOf(old, Math.min(kept, old.length)));
       } else {
-        open.delete(key, open.readTimestamp());
+        open.writes().delete(key, open.readTimestamp());
       }
     }
     setLength(cut.oid, length);
@@ -359,6 +359,6 @@ public final class SessionLargeObjects implements LargeObjects {
           SqlState.READ_ONLY_SQL_TRANSACTION,
           "cannot write large objects in a read-only transaction");
     }
-    open.put(key, value, open.readTimestamp());
+    open.writes().put(key, value, open.readTimestamp());
   }
 }

@@ -8,6 +8,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.WaitPolicy;
+import io.massifdb.txnlayer.ReadSpec;
 import io.massifdb.txnlayer.ScanChunk;
 import io.massifdb.txnlayer.ScanCursor;
 import io.massifdb.txnlayer.ScanSpec;
@@ -21,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 public record StoredLargeObjects(Transaction transaction, long databaseId) {
   /// Visits the entries in oid order.
   public void forEach(BiConsumer<Long, LargeObjectEntry> action) {
-    try (ScanCursor cursor = transaction.scan(ScanSpec.all(LargeObjectKeys.entries(databaseId)))) {
+    try (ScanCursor cursor =
+        transaction.reads().scan(ScanSpec.all(LargeObjectKeys.entries(databaseId)))) {
       for (ScanChunk chunk = cursor.next(); chunk != null; chunk = cursor.next()) {
         if (chunk instanceof ScanChunk.Pairs(List<KeyValue> pairs)) {
           for (KeyValue pair : pairs) {
@@ -37,8 +39,11 @@ public record StoredLargeObjects(Transaction transaction, long databaseId) {
   /// Reads the current values, including what the running statement wrote.
   List<byte @Nullable []> values(List<Key> keys) {
     return transaction.isReadOnly()
-        ? transaction.get(keys)
-        : transaction.check(keys, LockStrength.NONE, WaitPolicy.WAIT);
+        ? transaction.reads().read(keys, ReadSpec.PLAIN).values()
+        : transaction
+            .reads()
+            .read(keys, ReadSpec.check(LockStrength.NONE, WaitPolicy.WAIT))
+            .values();
   }
 
   public @Nullable LargeObjectEntry entry(long oid) {
@@ -55,14 +60,19 @@ public record StoredLargeObjects(Transaction transaction, long databaseId) {
   }
 
   public void put(long oid, LargeObjectEntry entry) {
-    transaction.put(
-        LargeObjectKeys.entry(databaseId, oid), entry.encode(), transaction.readTimestamp());
+    transaction
+        .writes()
+        .put(LargeObjectKeys.entry(databaseId, oid), entry.encode(), transaction.readTimestamp());
   }
 
   public void remove(long oid, long length) {
     for (long page = 0; page * SessionLargeObjects.PAGE_BYTES < length; page++) {
-      transaction.delete(LargeObjectKeys.page(databaseId, oid, page), transaction.readTimestamp());
+      transaction
+          .writes()
+          .delete(LargeObjectKeys.page(databaseId, oid, page), transaction.readTimestamp());
     }
-    transaction.delete(LargeObjectKeys.entry(databaseId, oid), transaction.readTimestamp());
+    transaction
+        .writes()
+        .delete(LargeObjectKeys.entry(databaseId, oid), transaction.readTimestamp());
   }
 }

@@ -212,7 +212,7 @@ public enum PlantedBug {
       no("execution.write.row.WaitingEntries", "finish")),
   HELD_WRITES_UNSEEN(
       "a savepoint is set before the held writes are released",
-      no("txnlayer.coordinator.BufferedTransaction", "releaseHeldWrites")),
+      no("txnlayer.coordinator.BufferedWrites", "releaseHeld")),
   SCAN_OVERTAKES_FLUSH(
       "a scan does not wait for a flush whose writes it must see",
       no("txnlayer.coordinator.WriteThrough", "awaitFlushSeenBy")),
@@ -377,8 +377,7 @@ public enum PlantedBug {
       "a writer's barrier leaves a gateway its copy", no("ddl.lock.BarrierWatch", "trip")),
   POINT_WRITE_KEEPS_COPIES(
       "a point write commits without revoking the copies",
-      without(
-          "txnlayer.coordinator.BufferedTransaction", "writeAndCommit", "mustBeRevoked", false)),
+      without("txnlayer.coordinator.Ending", "writeAndCommit", "mustBeRevoked", false)),
   COPY_BEHIND_BARRIER(
       "a gateway loads a copy while a writer commits", no("ddl.lock.LocalLocks", "hasBarrier")),
   COPY_OUTLIVES_LEASE(
@@ -499,7 +498,7 @@ public enum PlantedBug {
       no("sqlengine.transaction.DrawnValues", "rewind")),
   REPEAT_KEEPS_WRITES(
       "a repeat that keeps its locks keeps its writes too",
-      without("txnlayer.coordinator.BufferedTransaction", "restart", "truncate", false)),
+      without("txnlayer.coordinator.StatementControl", "restartAll", "truncate", false)),
   REPEAT_LOCKS_TWICE(
       "a repeat takes a lock of the session for a second time",
       no("sqlengine.transaction.DrawnValues", "hasMadeCall"),

@@ -93,11 +93,13 @@ class CatalogStoreTest {
     // What the ring holds when the entry is of an earlier round.
     long slot = before.version() + 1;
     Transaction writer = services.transactions().begin(IsolationLevel.SERIALIZABLE, false);
-    writer.put(
-        Keys.append(CatalogKeys.LOG, CatalogKeys.longBytes(slot)),
-        CatalogLogCodec.encode(
-            new CatalogLog.Entry(slot - CatalogLog.LENGTH, List.of(), List.of())),
-        null);
+    writer
+        .writes()
+        .put(
+            Keys.append(CatalogKeys.LOG, CatalogKeys.longBytes(slot)),
+            CatalogLogCodec.encode(
+                new CatalogLog.Entry(slot - CatalogLog.LENGTH, List.of(), List.of())),
+            null);
     writer.commit();
 
     CatalogSnapshot after = cache.loadNewest();

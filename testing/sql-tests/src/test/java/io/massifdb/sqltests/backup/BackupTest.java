@@ -460,7 +460,7 @@ class BackupTest {
 
   private static List<String> scan(Transaction reader, KeySpan span) {
     List<String> entries = new ArrayList<>();
-    try (ScanCursor cursor = reader.scan(ScanSpec.all(span))) {
+    try (ScanCursor cursor = reader.reads().scan(ScanSpec.all(span))) {
       for (ScanChunk chunk = cursor.next(); chunk != null; chunk = cursor.next()) {
         ((ScanChunk.Pairs) chunk).pairs().forEach(it -> entries.add(text(it.key(), it.value())));
       }

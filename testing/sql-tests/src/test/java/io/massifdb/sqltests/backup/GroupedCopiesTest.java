@@ -355,7 +355,7 @@ class GroupedCopiesTest {
   private static Set<Key> keys(KeySpan span) {
     Set<Key> keys = new TreeSet<>();
     Transaction reader = node().services().transactions().begin(IsolationLevel.SERIALIZABLE, true);
-    try (ScanCursor cursor = reader.scan(ScanSpec.all(span))) {
+    try (ScanCursor cursor = reader.reads().scan(ScanSpec.all(span))) {
       for (ScanChunk chunk = cursor.next(); chunk != null; chunk = cursor.next()) {
         if (chunk instanceof ScanChunk.Pairs(var pairs)) {
           pairs.forEach(pair -> keys.add(pair.key()));

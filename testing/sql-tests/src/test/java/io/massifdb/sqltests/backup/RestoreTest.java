@@ -838,7 +838,7 @@ class RestoreTest {
   private static Set<Key> keys(Key prefix) {
     Set<Key> keys = new TreeSet<>();
     Transaction reader = node(0).services().transactions().begin(IsolationLevel.SERIALIZABLE, true);
-    try (ScanCursor cursor = reader.scan(ScanSpec.all(KeySpan.prefix(prefix)))) {
+    try (ScanCursor cursor = reader.reads().scan(ScanSpec.all(KeySpan.prefix(prefix)))) {
       for (ScanChunk chunk = cursor.next(); chunk != null; chunk = cursor.next()) {
         if (chunk instanceof ScanChunk.Pairs(var pairs)) {
           pairs.forEach(pair -> keys.add(pair.key()));

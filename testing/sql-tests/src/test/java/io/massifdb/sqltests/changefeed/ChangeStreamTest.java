@@ -243,7 +243,7 @@ class ChangeStreamTest {
         new RowChange(
             primary.entry(new Object[] {1L, "old"}), primary.entry(new Object[] {1L, "new"}), true);
     Transaction writer = services.transactions().begin(IsolationLevel.SERIALIZABLE, false);
-    BiConsumer<Key, byte[]> put = (key, value) -> writer.put(key, value, null);
+    BiConsumer<Key, byte[]> put = (key, value) -> writer.writes().put(key, value, null);
     JournalStep.Rows rewritten =
         new JournalStep(put, writer.id(), 1)
             .rows(primary.storageId(), JournalEntry.of(JournalEntry.Kind.REWRITE, List.of()));

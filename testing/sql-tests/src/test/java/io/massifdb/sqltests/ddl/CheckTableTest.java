@@ -9,7 +9,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.layout.VectorLayout;
-import io.massifdb.execution.access.TransactionAccess;
+import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.vectorindex.TreeHead;
 import io.massifdb.expression.nearest.PointCodes;
 import io.massifdb.kvapi.Key;
@@ -103,7 +103,7 @@ class CheckTableTest {
     assertThat(problems("near")).isEmpty();
     VectorLayout layout = index("near", "near_v").vectors();
     Transaction reader = services().transactions().begin(IsolationLevel.SERIALIZABLE, true);
-    TreeHead head = TreeHead.read(new TransactionAccess(reader, false), layout, Locking.NONE);
+    TreeHead head = TreeHead.read(DataAccess.of(reader), layout, Locking.NONE);
     reader.rollback();
     Key third = index("near", "near_pkey").key(row(3, null));
     write(layout.keys().tree(head.generation()).entry(head.nextCell() - 1, third), null);
@@ -118,7 +118,7 @@ class CheckTableTest {
     write(left, TreeHead.stored(7));
     run(sql, "ANALYZE near");
     reader = services().transactions().begin(IsolationLevel.SERIALIZABLE, true);
-    assertThat(reader.get(left)).isNull();
+    assertThat(reader.reads().get(left)).isNull();
     reader.rollback();
   }
 
@@ -374,11 +374,11 @@ class CheckTableTest {
   /// A null value deletes.
   private static void write(Key key, byte[] value) {
     Transaction transaction = services().transactions().begin(IsolationLevel.SERIALIZABLE, false);
-    transaction.beginStatement();
+    transaction.statements().begin();
     if (value == null) {
-      transaction.delete(key, null);
+      transaction.writes().delete(key, null);
     } else {
-      transaction.put(key, value, null);
+      transaction.writes().put(key, value, null);
     }
     transaction.commit();
   }

@@ -18,7 +18,7 @@ import io.massifdb.ddl.lock.LockOwner;
 import io.massifdb.ddl.store.CatalogCommit;
 import io.massifdb.ddl.store.CatalogReader;
 import io.massifdb.ddl.store.CatalogStore;
-import io.massifdb.execution.access.TransactionAccess;
+import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.bulk.BulkServices;
 import io.massifdb.execution.bulk.IndexBackfill;
 import io.massifdb.execution.bulk.IndexBackfill.Progress;
@@ -271,7 +271,7 @@ public final class IndexSteps {
       shown = listener;
       BulkServices bulk = new BulkServices(transactions, memory, spill, evaluation, this::tick);
       try (IndexBuild build = new IndexBuild(layout(table, index), index.id(), bulk, listener)) {
-        if (build.scan(new TransactionAccess(reader, false))) {
+        if (build.scan(DataAccess.of(reader))) {
           build.loadBesideWriters(snapshot, row -> inChunks(KeySpan.of(row)));
         } else {
           inChunks(TableLayout.of(table, "").primary().span());
@@ -318,12 +318,7 @@ public final class IndexSteps {
         return NOTHING_LEFT;
       }
       Progress done =
-          IndexBackfill.run(
-              new TransactionAccess(own, false),
-              layout(table, index),
-              index.id(),
-              from,
-              evaluation);
+          IndexBackfill.run(DataAccess.of(own), layout(table, index), index.id(), from, evaluation);
       own.commit();
       return done;
     }
@@ -351,7 +346,7 @@ public final class IndexSteps {
     for (int attempt = 0; ; attempt++) {
       Transaction own = transactions.begin(IsolationLevel.SERIALIZABLE, false);
       try {
-        own.beginStatement();
+        own.statements().begin();
         locks.setJobTransaction(own.id());
         return body.apply(own);
       } catch (TransactionException | StaleCatalogException e) {
