@@ -3,8 +3,6 @@ package io.massifdb.benchmarks;
 import io.massifdb.benchmarks.bulk.BulkCommand;
 import io.massifdb.benchmarks.comparison.CompareCommand;
 import io.massifdb.benchmarks.comparison.MeasureCommand;
-import io.massifdb.benchmarks.replication.LogLoadCommand;
-import io.massifdb.benchmarks.replication.LogNodeCommand;
 import io.massifdb.benchmarks.tpcc.TpccCommand;
 import io.massifdb.benchmarks.tpch.TpchCommand;
 import io.massifdb.benchmarks.vectors.VectorsCommand;
@@ -28,9 +26,7 @@ import picocli.CommandLine.Command;
       TpccCommand.class,
       TpchCommand.class,
       EverydayCommand.class,
-      VectorsCommand.class,
-      LogNodeCommand.class,
-      LogLoadCommand.class
+      VectorsCommand.class
     })
 public final class Workload {
   private Workload() {}
