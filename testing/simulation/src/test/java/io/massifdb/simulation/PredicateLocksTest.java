@@ -210,6 +210,28 @@ class PredicateLocksTest {
   }
 
   @Test
+  void theLocksOutlastARollbackToASavepointAsTheReadsDo() {
+    play(() -> {
+      int id = 100;
+      for (String work :
+          List.of(
+              CLAIM + "; " + COUNT + "; SAVEPOINT s; UPDATE tasks SET note = '' WHERE id = 9",
+              CLAIM + "; SAVEPOINT s; " + COUNT,
+              "SAVEPOINT s; " + CLAIM + "; " + COUNT,
+              "SAVEPOINT s; "
+                  + CLAIM.replace("jobs", "tasks WHERE state = 'new'")
+                  + "; "
+                  + COUNT)) {
+        run(claimer, ("BEGIN; " + work + "; ROLLBACK TO s").split("; "));
+        assertThat(time(writer, "INSERT INTO tasks VALUES (" + id++ + ", 'running')"))
+            .as(work)
+            .isGreaterThan(AT_ONCE.multipliedBy(4));
+        run(claimer, "ROLLBACK");
+      }
+    });
+  }
+
+  @Test
   void twoHoldersDoNotWaitForEachOther() {
     play(() -> {
       String none = "SELECT count(*) FROM tasks WHERE id > 99";
@@ -217,6 +239,27 @@ class PredicateLocksTest {
       run(writer, "BEGIN", CLAIM, none, "INSERT INTO tasks VALUES (101, 'running')");
       assertThat(time(claimer, "COMMIT")).isLessThan(AT_ONCE);
       assertThat(commits(writer)).isFalse();
+    });
+  }
+
+  @Test
+  void twoSchedulersThatTakeTurnsBothCommit() {
+    play(() -> {
+      String turn = "SELECT pg_advisory_xact_lock(1)";
+      run(claimer, "BEGIN", turn, CLAIM, COUNT, START + 2);
+      AtomicBoolean committed = new AtomicBoolean();
+      world.spawn(
+          "second",
+          () -> {
+            run(writer, "BEGIN", turn, CLAIM);
+            assertThat(writer.query(COUNT).rows()).containsExactly(List.of("2"));
+            run(writer, START + 3);
+            committed.set(commits(writer));
+          });
+      world.sleep(AT_ONCE);
+      assertThat(commits(claimer)).isTrue();
+      world.sleep(AT_ONCE);
+      assertThat(committed).isTrue();
     });
   }
 
