@@ -27,6 +27,7 @@ import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.sqlengine.state.StatementErrors;
 import io.massifdb.systemcatalog.dependency.IndexZoneRules;
+import io.massifdb.txnlayer.InternalTransactions.Retries;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.ScanChunk;
 import io.massifdb.txnlayer.ScanCursor;
@@ -40,11 +41,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// The single transaction that makes a restore visible. It also marks the job as no longer
 /// cancellable, so the job's record shows whether a commit whose reply was lost took effect.
 final class Publishing {
-  private static final int ATTEMPTS_MAX = 50;
+  private static final Retries RETRIES = new Retries(50, StatementErrors::isRetryable);
 
   private final BackupServices services;
   private final Selection selection;
@@ -58,14 +60,13 @@ final class Publishing {
 
   /// Returns the catalog with the restored objects; throws if they do not fit into it now.
   Restoration check() {
-    Transaction reader = services.transactions().begin(IsolationLevel.SERIALIZABLE, true);
-    try {
-      Restoration restoration = addedTo(services.catalog().read(reader));
-      keptDatabases().forEach(database -> requireNoLargeObjects(reader, database));
-      return restoration;
-    } finally {
-      reader.rollback();
-    }
+    return services.transactions().read(this::check);
+  }
+
+  private Restoration check(Transaction reader) {
+    Restoration restoration = addedTo(services.catalog().read(reader));
+    keptDatabases().forEach(database -> requireNoLargeObjects(reader, database));
+    return restoration;
   }
 
   Restoration addedTo(CatalogSnapshot target) {
@@ -98,33 +99,28 @@ final class Publishing {
   ///
   /// @param waiting runs the part of a transaction that waits for the catalog's lock
   void run(JobRun run, BiConsumer<Transaction, Runnable> waiting) {
-    for (int attempt = 1; ; attempt++) {
-      run.check();
-      List<CatalogCommit> written = new ArrayList<>();
-      Transaction writer = services.transactions().begin(IsolationLevel.SERIALIZABLE, false);
-      try {
-        waiting.accept(writer, () -> written.add(write(writer, run)));
-        writer.clearCancel();
-        writer.commit();
-      } catch (TransactionException | StaleCatalogException e) {
-        if (!StatementErrors.isRetryable(e)) {
-          throw e;
-        }
-        if (attempt == ATTEMPTS_MAX) {
-          throw StatementErrors.sql(e, services.catalog().latest(), EvaluationContext.NONE);
-        }
-        continue;
-      } finally {
-        writer.rollback();
-      }
-      services.catalog().publish(written.getFirst(), Set.of(), run::check);
-      return;
+    Function<Transaction, CatalogCommit> attempt =
+        writer -> {
+          run.check();
+          List<CatalogCommit> written = new ArrayList<>();
+          waiting.accept(writer, () -> written.add(write(writer, run)));
+          writer.clearCancel();
+          writer.commit();
+          return written.getFirst();
+        };
+    CatalogCommit commit;
+    try {
+      commit = services.transactions().run(IsolationLevel.SERIALIZABLE, false, RETRIES, attempt);
+    } catch (TransactionException | StaleCatalogException e) {
+      throw StatementErrors.isRetryable(e)
+          ? StatementErrors.sql(e, services.catalog().latest(), EvaluationContext.NONE)
+          : e;
     }
+    services.catalog().publish(commit, Set.of(), run::check);
   }
 
   private CatalogCommit write(Transaction writer, JobRun run) {
     CatalogStore catalog = services.catalog();
-    writer.statements().begin();
     keptDatabases().forEach(database -> moveLargeObjects(writer, database, run));
     catalog.catchUp(writer);
     CatalogDraft draft = catalog.draft(catalog.latest());

@@ -32,7 +32,6 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.archive.Destinations;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.planner.statistics.TableStatistics;
-import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +40,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// Runs a RESTORE job. It checks every file, splits ranges, ingests the pieces, sets sequences and
 /// statistics, publishes in one transaction, and finally applies cluster settings.
@@ -234,15 +234,13 @@ public final class RestoreRunner implements JobRunner {
       return; // the statement failed after its objects had become visible
     }
     IdMap ids = leftovers.ids();
-    Transaction writer = services.transactions().begin(IsolationLevel.SERIALIZABLE, false);
-    try {
-      writer.statements().begin();
-      run.fence(writer);
-      leftovers.storageIds().forEach(id -> Publishing.drop(services, writer, id));
-      writer.commit();
-    } finally {
-      writer.rollback();
-    }
+    Function<Transaction, Boolean> drop =
+        writer -> {
+          run.fence(writer);
+          leftovers.storageIds().forEach(id -> Publishing.drop(services, writer, id));
+          return true;
+        };
+    var _ = services.transactions().write(drop);
     if (!ids.renumbered().isEmpty()) {
       removeSplitPoints(ids);
     }

@@ -23,9 +23,8 @@ import io.massifdb.kvapi.archive.ArchiveException;
 import io.massifdb.kvapi.archive.Destination;
 import io.massifdb.kvapi.archive.Destinations;
 import io.massifdb.sqlengine.state.peers.NodeQuestions;
-import io.massifdb.txnlayer.IsolationLevel;
-import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionException;
+import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -107,21 +106,19 @@ final class RestoreWorker {
       List<EntryRewriter> indexes,
       Runnable cancelled,
       BiConsumer<BulkServices, SortedEntries.Visitor> source) {
-    Transaction holder = services.transactions().begin(IsolationLevel.SERIALIZABLE, true);
-    try {
+    TransactionCoordinator transactions = services.transactions();
+    return transactions.read(holder -> {
       Timestamp snapshot = holder.readTimestamp();
       requireRunning(jobId);
       BulkServices bulk =
           new BulkServices(
-              services.transactions(),
+              transactions,
               new MemoryBudget(SORT_BYTES, MemoryBudget.DEFAULT_BYTES, restore.memory()),
               restore.spill(),
               EvaluationContext.NONE,
               cancelled);
       return new PieceLoad(indexes, bulk, snapshot).run(visitor -> source.accept(bulk, visitor));
-    } finally {
-      holder.rollback();
-    }
+    });
   }
 
   private void requireRunning(long jobId) {

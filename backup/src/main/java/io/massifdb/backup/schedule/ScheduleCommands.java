@@ -31,7 +31,7 @@ public final class ScheduleCommands {
 
     this.rows = rows;
 
-    this.store = new ScheduleStore(services.transactions(), services.clock());
+    this.store = new ScheduleStore(services.transactions());
   }
 
   public static List<Column> columns(JobStatement.ScheduleStatement statement) {

@@ -9,7 +9,6 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.LockStrength;
-import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.txnlayer.FoundRows;
 import io.massifdb.txnlayer.ReadSpec;
 import io.massifdb.txnlayer.ScanSpec;
@@ -56,8 +55,8 @@ public final class ScheduleStore {
     }
   }
 
-  public ScheduleStore(TransactionCoordinator transactions, Clock clock) {
-    this.transactions = new JobTransactions(transactions, clock);
+  public ScheduleStore(TransactionCoordinator transactions) {
+    this.transactions = new JobTransactions(transactions);
   }
 
   /// Returns all schedules in order of id.

@@ -23,7 +23,7 @@ public final class Schedules {
   public Schedules(BackupServices services, Scheduler scheduler) {
     this.services = services;
     this.scheduler = scheduler;
-    this.store = new ScheduleStore(services.transactions(), services.clock());
+    this.store = new ScheduleStore(services.transactions());
     this.runner = new ScheduleRunner(services, store);
   }
 

@@ -6,7 +6,6 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.LockStrength;
-import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.txnlayer.FoundRows;
 import io.massifdb.txnlayer.ReadSpec;
 import io.massifdb.txnlayer.ScanSpec;
@@ -42,10 +41,10 @@ final class JobStore {
   private final JobTransactions records;
   private final LegacyIndexJobs legacy;
 
-  JobStore(TransactionCoordinator transactions, MetaEntries entries, Clock clock) {
+  JobStore(TransactionCoordinator transactions, MetaEntries entries) {
     this.legacy = new LegacyIndexJobs(entries);
     this.transactions = transactions;
-    this.records = new JobTransactions(transactions, clock);
+    this.records = new JobTransactions(transactions);
   }
 
   long nowMillis() {

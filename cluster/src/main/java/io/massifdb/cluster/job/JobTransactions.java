@@ -1,9 +1,8 @@
 package io.massifdb.cluster.job;
 
 import io.massifdb.kvapi.KeyValue;
-import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.task.Backoff;
-import io.massifdb.txnlayer.CommitAmbiguousException;
+import io.massifdb.txnlayer.InternalTransactions.Retries;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.ScanChunk;
 import io.massifdb.txnlayer.ScanCursor;
@@ -20,16 +19,20 @@ import java.util.function.Function;
 /// Runs short transactions on the records of jobs and schedules. The work may run several times,
 /// even after it has committed. Thread-safe.
 public final class JobTransactions {
-  private static final int ATTEMPTS = 10;
-  private static final Backoff RETRY =
-      new Backoff("job-transaction", attempt -> Duration.ofMillis(20L * attempt));
+  private static final Retries RETRIES =
+      new Retries(
+          10,
+          // The class 40 includes the ambiguous commit.
+          failure -> failure instanceof TransactionException e && e.sqlState().startsWith("40"),
+          new Backoff("job-transaction", attempt -> Duration.ofMillis(20L * attempt)),
+          () -> {
+            throw Pauses.interrupted();
+          });
 
   private final TransactionCoordinator transactions;
-  private final Clock clock;
 
-  public JobTransactions(TransactionCoordinator transactions, Clock clock) {
+  public JobTransactions(TransactionCoordinator transactions) {
     this.transactions = transactions;
-    this.clock = clock;
   }
 
   public void change(Consumer<Transaction> work) {
@@ -41,33 +44,19 @@ public final class JobTransactions {
   }
 
   public <T> T write(Function<Transaction, T> work) {
-    return transact(/* readOnly= */ false, work);
+    return transactions.run(
+        IsolationLevel.SERIALIZABLE,
+        /* readOnly= */ false,
+        RETRIES,
+        writer -> {
+          T result = work.apply(writer);
+          writer.commit();
+          return result;
+        });
   }
 
   public <T> T read(Function<Transaction, T> work) {
-    return transact(/* readOnly= */ true, work);
-  }
-
-  private <T> T transact(boolean readOnly, Function<Transaction, T> work) {
-    for (int attempt = 1; ; attempt++) {
-      Transaction transaction = transactions.begin(IsolationLevel.SERIALIZABLE, readOnly);
-      try {
-        transaction.statements().begin();
-        T result = work.apply(transaction);
-        if (!readOnly) {
-          transaction.commit();
-        }
-        return result;
-      } catch (TransactionException e) {
-        boolean again = e instanceof CommitAmbiguousException || e.sqlState().startsWith("40");
-        if (!again || attempt == ATTEMPTS) {
-          throw e;
-        }
-      } finally {
-        transaction.rollback();
-      }
-      Pauses.pause(clock, RETRY, attempt);
-    }
+    return transactions.run(IsolationLevel.SERIALIZABLE, /* readOnly= */ true, RETRIES, work);
   }
 
   public static List<KeyValue> scan(Transaction transaction, ScanSpec spec) {

@@ -55,7 +55,7 @@ public final class Jobs implements AutoCloseable {
       Clock clock,
       Scheduler scheduler) {
     this.self = self;
-    this.store = new JobStore(transactions, entries, clock);
+    this.store = new JobStore(transactions, entries);
     this.clock = clock;
     this.scheduler = scheduler;
     this.rounds = new LeaderTask("job-adoption", clock, lease, ADOPTION, this::adoptAbandoned);

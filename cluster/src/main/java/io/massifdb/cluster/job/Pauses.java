@@ -27,7 +27,7 @@ public final class Pauses {
     }
   }
 
-  private static SqlException interrupted() {
+  static SqlException interrupted() {
     Thread.currentThread().interrupt();
     return new SqlException(SqlState.ADMIN_SHUTDOWN, "the node is stopping");
   }

@@ -20,7 +20,6 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.settings.ClusterSetting;
 import io.massifdb.kvapi.settings.ClusterSettings;
-import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
@@ -159,22 +158,15 @@ public final class DroppedData implements AutoCloseable {
   }
 
   private List<KeyValue> entries() {
-    Transaction reader = transactions.begin(IsolationLevel.SERIALIZABLE, true);
-    try {
-      return JobTransactions.scan(reader, ScanSpec.all(KeySpan.prefix(CatalogKeys.DROPPED)));
-    } finally {
-      reader.rollback();
-    }
+    return transactions.read(
+        reader -> JobTransactions.scan(reader, ScanSpec.all(KeySpan.prefix(CatalogKeys.DROPPED))));
   }
 
   private void change(Consumer<Transaction> change) {
-    Transaction writer = transactions.begin(IsolationLevel.SERIALIZABLE, false);
-    try {
-      writer.statements().begin();
-      change.accept(writer);
-      writer.commit();
-    } finally {
-      writer.rollback();
-    }
+    var _ =
+        transactions.write(writer -> {
+          change.accept(writer);
+          return true;
+        });
   }
 }

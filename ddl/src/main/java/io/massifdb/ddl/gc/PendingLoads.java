@@ -11,7 +11,6 @@ import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.WaitPolicy;
-import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.ReadSpec;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
@@ -50,12 +49,7 @@ public final class PendingLoads {
   /// loader's commit above the current time, so any follower that can serve reads at the commit
   /// timestamp has all the entries.
   public void end() {
-    Transaction reader = transactions.begin(IsolationLevel.SERIALIZABLE, true);
-    try {
-      var _ = CatalogReader.version(reader);
-    } finally {
-      reader.rollback();
-    }
+    var _ = transactions.read(CatalogReader::version);
   }
 
   List<KeyValue> all() {
@@ -72,20 +66,17 @@ public final class PendingLoads {
     ByteBuffer ids = ByteBuffer.wrap(load.key().bytes()).position(CatalogKeys.LOADS.length());
     StorageId table = new StorageId(ids.getLong());
     int indexId = ids.getInt();
-    Transaction sweeper = transactions.begin(IsolationLevel.SERIALIZABLE, false);
-    try {
-      sweeper.statements().begin();
-      boolean committed =
-          CatalogReader.table(sweeper, table.tableId())
-              .flatMap(it -> it.findIndex(indexId))
-              .isPresent();
-      if (!committed) {
-        sweeper.writes().put(dropped(table, indexId), new byte[0], null);
-      }
-      sweeper.commit();
-    } finally {
-      sweeper.rollback();
-    }
+    var _ =
+        transactions.write(sweeper -> {
+          boolean committed =
+              CatalogReader.table(sweeper, table.tableId())
+                  .flatMap(it -> it.findIndex(indexId))
+                  .isPresent();
+          if (!committed) {
+            sweeper.writes().put(dropped(table, indexId), new byte[0], null);
+          }
+          return committed;
+        });
     var _ = entries.compareAndRemove(load.key(), begin);
   }
 

@@ -6,7 +6,6 @@ import io.massifdb.ddl.lock.LockServices;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Timestamp;
-import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.util.List;
@@ -95,16 +94,13 @@ final class CatalogCache implements LockServices.Catalog {
   /// Returns a catalog that includes every commit that ended before the call.
   @Override
   public CatalogSnapshot loadNewest() {
-    Transaction reader = transactions.begin(IsolationLevel.SERIALIZABLE, true);
-    try {
+    return transactions.read(reader -> {
       long version = readVersion(reader);
       if (!catchUpFromLog(reader, version)) {
         loadAll(reader, version);
       }
       return book.current();
-    } finally {
-      reader.rollback();
-    }
+    });
   }
 
   private boolean catchUpFromLog(Transaction reader, long version) {

@@ -9,11 +9,13 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.grant.Privilege;
 import io.massifdb.expression.PostgresVersion;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.txnlayer.InternalTransactions.Retries;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// The initial catalog of a new cluster: a superuser, the database `massif`, and the empty database
@@ -41,19 +43,20 @@ public final class InitialCatalog {
       @Nullable String scramVerifier,
       PostgresVersion version,
       Runnable activateFormat) {
-    Transaction transaction = transactions.begin(IsolationLevel.SERIALIZABLE, false);
-    try {
-      if (CatalogReader.version(transaction) > 0) {
-        return;
-      }
-      activateFormat.run();
-      CatalogSnapshot first = first(DATABASE_ID, TOOLS_DATABASE_ID, scramVerifier).at(version);
-      var _ = store.write(transaction, before -> before.version() > 0 ? before : first);
-      transaction.commit();
-    } finally {
-      transaction.rollback();
+    Function<Transaction, Boolean> create =
+        writer -> {
+          if (CatalogReader.version(writer) > 0) {
+            return false;
+          }
+          activateFormat.run();
+          CatalogSnapshot first = first(DATABASE_ID, TOOLS_DATABASE_ID, scramVerifier).at(version);
+          var _ = store.write(writer, before -> before.version() > 0 ? before : first);
+          writer.commit();
+          return true;
+        };
+    if (transactions.run(IsolationLevel.SERIALIZABLE, false, Retries.NONE, create)) {
+      store.refresh();
     }
-    store.refresh();
   }
 
   private static CatalogSnapshot first(long database, long tools, @Nullable String scramVerifier) {
@@ -114,15 +117,9 @@ public final class InitialCatalog {
 
   private static void replace(
       CatalogStore store, TransactionCoordinator transactions, CatalogSnapshot catalog) {
-    Transaction transaction = transactions.begin(IsolationLevel.SERIALIZABLE, false);
-    CatalogCommit commit;
-    try {
-      commit =
-          store.write(transaction, before -> catalog.at(before.postgresVersion())).orElseThrow();
-      transaction.commit();
-    } finally {
-      transaction.rollback();
-    }
+    CatalogCommit commit =
+        transactions.write(writer ->
+            store.write(writer, before -> catalog.at(before.postgresVersion())).orElseThrow());
     store.publish(commit, Set.of(), () -> {});
   }
 

@@ -34,7 +34,7 @@ public final class BackupMetrics implements MetricSource {
 
   private ScheduleCounts read() {
     services.jobs().readLastSuccess(JobKind.BACKUP);
-    List<Schedule> all = new ScheduleStore(services.transactions(), services.clock()).all();
+    List<Schedule> all = new ScheduleStore(services.transactions()).all();
     return ScheduleCounts.of(all, all.isEmpty() ? 0 : services.transactions().now().millis());
   }
 

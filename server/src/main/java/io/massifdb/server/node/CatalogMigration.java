@@ -10,8 +10,6 @@ import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.systemcatalog.dependency.IndexZoneRules;
-import io.massifdb.txnlayer.IsolationLevel;
-import io.massifdb.txnlayer.Transaction;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -82,14 +80,8 @@ public final class CatalogMigration {
     if (change.apply(found) == found) {
       return false;
     }
-    Transaction transaction = node.transactions().begin(IsolationLevel.SERIALIZABLE, false);
-    Optional<CatalogCommit> commit;
-    try {
-      commit = store.write(transaction, change);
-      transaction.commit();
-    } finally {
-      transaction.rollback();
-    }
+    Optional<CatalogCommit> commit =
+        node.transactions().write(writer -> store.write(writer, change));
     if (commit.isPresent()) {
       store.publish(commit.get(), Set.of(), () -> {});
     } else {

@@ -9,7 +9,6 @@ import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.txnlayer.FoundRows;
-import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.ReadSpec;
 import io.massifdb.txnlayer.ScanChunk;
 import io.massifdb.txnlayer.ScanCursor;
@@ -22,7 +21,6 @@ import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -81,7 +79,8 @@ public final class RepeatedCommits {
     sweepSometimes(token);
     Key key = keyOf(token);
     try {
-      return transact(asker -> {
+      return transactions.write(asker -> {
+        asker.setLockTimeout(WAIT);
         FoundRows entry = asker.reads().read(List.of(key), ReadSpec.newest(LockStrength.EXCLUSIVE));
         byte[] value = entry.value();
         if (value != null) {
@@ -121,7 +120,8 @@ public final class RepeatedCommits {
   /// Deletes the oldest entries of transactions that began before the time, and returns how many.
   public int sweep(long beforeMillis) {
     KeySpan old = new KeySpan(ENTRIES, keyOf(Timestamp.ofMillis(beforeMillis)));
-    return transact(sweeper -> {
+    return transactions.write(sweeper -> {
+      sweeper.setLockTimeout(WAIT);
       List<KeyValue> entries;
       try (ScanCursor scan = sweeper.reads().scan(ScanSpec.all(old))) {
         entries =
@@ -136,19 +136,6 @@ public final class RepeatedCommits {
       }
       return entries.size();
     });
-  }
-
-  private <T> T transact(Function<Transaction, T> work) {
-    Transaction own = transactions.begin(IsolationLevel.SERIALIZABLE, false);
-    try {
-      own.setLockTimeout(WAIT);
-      own.statements().begin();
-      T result = work.apply(own);
-      own.commit();
-      return result;
-    } finally {
-      own.rollback();
-    }
   }
 
   private static Key keyOf(TransactionToken token) {

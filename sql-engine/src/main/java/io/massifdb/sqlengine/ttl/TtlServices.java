@@ -32,6 +32,6 @@ public record TtlServices(
 
   /// Short transactions on the records of schedules, whose work may run several times.
   JobTransactions records() {
-    return new JobTransactions(transactions, clock);
+    return new JobTransactions(transactions);
   }
 }

@@ -67,7 +67,7 @@ class BackupMetricsTest {
     client.query("PAUSE SCHEDULE paused");
     client.query("DROP TABLE t");
     BackupServices services = node(cluster.oracle()).backups();
-    ScheduleStore store = new ScheduleStore(services.transactions(), services.clock());
+    ScheduleStore store = new ScheduleStore(services.transactions());
     List<Schedule> all = store.all();
     var _ = store.update(all.get(0).id(), (_, state) -> state.withTimes(1, 1));
     // A paused job keeps the next run from starting.

@@ -328,7 +328,7 @@ class IndexJobControlTest {
   /// Counts the spans whose space the cluster is going to give back.
   private int droppedSpans() {
     var node = Objects.requireNonNull(s.world.cluster().machines().getFirst().sql()).node();
-    return new JobTransactions(node.services().transactions(), s.world.clock())
+    return new JobTransactions(node.services().transactions())
         .read(it -> JobTransactions.scan(it, ScanSpec.all(KeySpan.prefix(CatalogKeys.DROPPED))))
         .size();
   }

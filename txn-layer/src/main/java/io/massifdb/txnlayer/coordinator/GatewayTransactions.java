@@ -26,6 +26,7 @@ import io.massifdb.txnlayer.routing.RangeSender;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +69,27 @@ public final class GatewayTransactions implements TransactionCoordinator {
         new TransactionContext(gateway, gateway.self(), isolation, readOnly),
         spares != null && spares.isInUse() ? spares : null,
         copies);
+  }
+
+  @Override
+  public <T extends @Nullable Object> T run(
+      IsolationLevel level, boolean readOnly, Retries retries, Function<Transaction, T> work) {
+    for (int attempt = 1; ; attempt++) {
+      Transaction transaction = begin(level, readOnly);
+      try {
+        transaction.statements().begin();
+        return work.apply(transaction);
+      } catch (RuntimeException e) {
+        if (attempt == retries.attempts() || !retries.after().test(e)) {
+          throw e;
+        }
+      } finally {
+        transaction.rollback();
+      }
+      if (!retries.backoff().tryPause(gateway.clock(), attempt)) {
+        retries.interrupted().run();
+      }
+    }
   }
 
   /// Begins a read-only transaction with a fresh id at a past snapshot.

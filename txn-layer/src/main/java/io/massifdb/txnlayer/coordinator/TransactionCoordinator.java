@@ -3,6 +3,7 @@ package io.massifdb.txnlayer.coordinator;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.txnlayer.ExportedSnapshot;
+import io.massifdb.txnlayer.InternalTransactions;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.PreparedRecords;
 import io.massifdb.txnlayer.RecentTime;
@@ -15,7 +16,7 @@ import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Begins transactions at this gateway. Thread-safe.
-public interface TransactionCoordinator {
+public interface TransactionCoordinator extends InternalTransactions {
   /// Begins a transaction. Its begin timestamp is allocated only when it first accesses data (F15).
   Transaction begin(IsolationLevel isolation, boolean readOnly);
 

@@ -31,13 +31,12 @@ public record SubscriptionServices(
 
   /// Reads in a transaction of its own.
   public <T> T read(Function<SubscriptionStore, T> work) {
-    return new JobTransactions(transactions, clock)
-        .read(it -> work.apply(new SubscriptionStore(it)));
+    return new JobTransactions(transactions).read(it -> work.apply(new SubscriptionStore(it)));
   }
 
   /// Writes in a transaction of its own. The work may run several times.
   void change(Consumer<SubscriptionStore> work) {
-    new JobTransactions(transactions, clock).change(it -> work.accept(new SubscriptionStore(it)));
+    new JobTransactions(transactions).change(it -> work.accept(new SubscriptionStore(it)));
   }
 
   public long nowMicros() {

@@ -20,8 +20,6 @@ import io.massifdb.sqlengine.state.RangeAdministration;
 import io.massifdb.sqlengine.transaction.KvTransaction;
 import io.massifdb.sqlengine.transaction.TransactionLocks;
 import io.massifdb.sqlengine.transaction.TransactionSchema;
-import io.massifdb.txnlayer.IsolationLevel;
-import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.util.List;
 import java.util.function.Supplier;
@@ -133,12 +131,7 @@ public final class EmptyTableLoad implements AutoCloseable {
 
   /// Reads at the current time, since the session's snapshot may miss newer rows.
   private boolean isEmpty() {
-    Transaction reader = transactions.begin(IsolationLevel.SERIALIZABLE, true);
-    try {
-      return TableProbe.count(table, reader, 1) == 0;
-    } finally {
-      reader.rollback();
-    }
+    return transactions.read(reader -> TableProbe.count(table, reader, 1) == 0);
   }
 
   /// The transaction must commit next, since new sessions may wait from here until [#close].

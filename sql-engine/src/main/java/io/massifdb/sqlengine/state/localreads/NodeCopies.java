@@ -12,11 +12,9 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.settings.ClusterSetting;
 import io.massifdb.kvapi.task.PeriodicTask;
-import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.ScanChunk;
 import io.massifdb.txnlayer.ScanCursor;
 import io.massifdb.txnlayer.ScanSpec;
-import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import io.massifdb.txnlayer.copy.CopiedIndex;
 import io.massifdb.txnlayer.copy.IndexCopy;
@@ -255,8 +253,7 @@ public final class NodeCopies implements LocalCopies, AutoCloseable {
 
   /// Returns null if the index does not fit, or if a writer has come meanwhile.
   private @Nullable IndexCopy read(CopySlot slot, BarrierWatch watch, long room) {
-    Transaction reader = transactions.begin(IsolationLevel.SERIALIZABLE, true);
-    try {
+    return transactions.<@Nullable IndexCopy>read(reader -> {
       Timestamp readAt = reader.readTimestamp();
       IndexCopy.Builder entries = new IndexCopy.Builder();
       try (ScanCursor scan = reader.reads().scan(ScanSpec.all(slot.index.span()))) {
@@ -274,9 +271,7 @@ public final class NodeCopies implements LocalCopies, AutoCloseable {
         return null;
       }
       return copy;
-    } finally {
-      reader.rollback();
-    }
+    });
   }
 
   private void refuse(CopySlot slot) {

@@ -4,7 +4,6 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.WaitPolicy;
-import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.ReadSpec;
 import io.massifdb.txnlayer.StatementRetryException;
 import io.massifdb.txnlayer.Transaction;
@@ -58,21 +57,13 @@ final class NotificationLog {
 
   /// The number of the last batch that committed before now.
   long last() {
-    Transaction reader = transactions.begin(IsolationLevel.SERIALIZABLE, true);
-    try {
-      reader.statements().begin();
-      return number(reader.reads().get(LAST));
-    } finally {
-      reader.rollback();
-    }
+    return transactions.read(reader -> number(reader.reads().get(LAST)));
   }
 
   /// Reads a bounded number of batches after a position, and says whether some were already
   /// deleted.
   Read after(long position) {
-    Transaction reader = transactions.begin(IsolationLevel.SERIALIZABLE, true);
-    try {
-      reader.statements().begin();
+    return transactions.read(reader -> {
       long last = number(reader.reads().get(LAST));
       long to = Math.min(last, position + READ_AT_ONCE);
       List<Key> keys = new ArrayList<>();
@@ -88,9 +79,7 @@ final class NotificationLog {
         }
       }
       return new Read(Math.max(position, to), last > to, batches.size() < keys.size(), batches);
-    } finally {
-      reader.rollback();
-    }
+    });
   }
 
   /// @param position where the next read continues

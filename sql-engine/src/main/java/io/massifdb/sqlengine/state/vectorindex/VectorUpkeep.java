@@ -24,6 +24,7 @@ import io.massifdb.sqlengine.state.StatementErrors;
 import io.massifdb.sqlengine.state.plancache.StatementPlanner;
 import io.massifdb.sqlengine.state.statistics.StatisticsStore;
 import io.massifdb.systemcatalog.dependency.IndexZoneRules;
+import io.massifdb.txnlayer.InternalTransactions.Retries;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.LockNotAvailableException;
 import io.massifdb.txnlayer.Transaction;
@@ -34,6 +35,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,6 +55,8 @@ public final class VectorUpkeep implements AutoCloseable {
 
   /// A statement that waits for another node's upkeep can be cancelled this often.
   private static final Duration LOCK_PATIENCE = Duration.ofSeconds(1);
+
+  private static final Retries CONFLICTS = new Retries(Integer.MAX_VALUE, VectorUpkeep::isConflict);
 
   private final TransactionCoordinator transactions;
   private final CatalogStore catalog;
@@ -137,22 +141,16 @@ public final class VectorUpkeep implements AutoCloseable {
   /// @param cancelled throws to stop
   public void catchUp(TableDescriptor table, Runnable cancelled) {
     for (int indexId : vectorIndexes(table)) {
-      TreeUpkeep pass = new TreeUpkeep();
+      var step = step(new TreeUpkeep(), table.id(), indexId, WaitPolicy.WAIT, cancelled);
       for (boolean done = false; !done; ) {
-        cancelled.run();
-        try {
-          done = step(pass, table.id(), indexId, WaitPolicy.WAIT);
-        } catch (TransactionException e) {
-          if (!isConflict(e)) {
-            throw e;
-          }
-        }
+        done = transactions.run(IsolationLevel.REPEATABLE_READ, false, CONFLICTS, step);
       }
     }
   }
 
-  private static boolean isConflict(TransactionException failure) {
-    return failure instanceof LockNotAvailableException || StatementErrors.isRetryable(failure);
+  private static boolean isConflict(RuntimeException failure) {
+    return failure instanceof LockNotAvailableException
+        || (failure instanceof TransactionException && StatementErrors.isRetryable(failure));
   }
 
   private static List<Integer> vectorIndexes(TableDescriptor table) {
@@ -194,12 +192,14 @@ public final class VectorUpkeep implements AutoCloseable {
 
   /// Returns whether the next round must go on with the pass.
   private boolean continues(TreeUpkeep pass, long tableId, int indexId) {
+    var step = step(pass, tableId, indexId, WaitPolicy.NO_WAIT, () -> {});
     try {
       for (int steps = 0; steps < STEPS_MAX; steps++) {
         Account account = new Account(Priority.FRESH);
         account.accept();
         try (Work _ = admission.begin(account, StopSignal.NEVER)) {
-          if (rounds.isClosed() || step(pass, tableId, indexId, WaitPolicy.NO_WAIT)) {
+          if (rounds.isClosed()
+              || transactions.run(IsolationLevel.REPEATABLE_READ, false, Retries.NONE, step)) {
             return false;
           }
         }
@@ -217,16 +217,16 @@ public final class VectorUpkeep implements AutoCloseable {
     }
   }
 
-  /// Returns whether the pass is complete.
+  /// Returns the work of one transaction, which tells whether the pass is complete.
   ///
   /// It holds neither a table lock nor a catalog lease, so it delays no DDL. It reads the table's
   /// descriptor at its own snapshot instead. DDL that changes what the entries of an index must be
   /// gives the index a new id, and a late write under the old one is dropped with it.
-  private boolean step(TreeUpkeep pass, long tableId, int indexId, WaitPolicy waitPolicy) {
-    Transaction own = transactions.begin(IsolationLevel.REPEATABLE_READ, false);
-    try {
+  private Function<Transaction, Boolean> step(
+      TreeUpkeep pass, long tableId, int indexId, WaitPolicy waitPolicy, Runnable cancelled) {
+    return own -> {
+      cancelled.run();
       own.setLockTimeout(LOCK_PATIENCE);
-      own.statements().begin();
       TableDescriptor table = CatalogReader.table(own, tableId).orElse(null);
       if (table == null || !vectorIndexes(table).contains(indexId)) {
         return true;
@@ -239,8 +239,6 @@ public final class VectorUpkeep implements AutoCloseable {
       filed.add(step.filed());
       splits.add(step.splits());
       return step.isLast();
-    } finally {
-      own.rollback();
-    }
+    };
   }
 }

@@ -13,6 +13,8 @@ import io.massifdb.sqlengine.transaction.BlockStatus;
 import io.massifdb.sqlengine.transaction.Characteristics;
 import io.massifdb.sqlengine.transaction.DeferredWork;
 import io.massifdb.sqlengine.transaction.KvTransaction;
+import io.massifdb.txnlayer.CommitResult;
+import io.massifdb.txnlayer.InternalTransactions.Retries;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
@@ -128,7 +130,9 @@ public final class SessionNotifications implements Notifications, NotificationHu
       return;
     }
     if (readOnly) {
-      sendAlone(sent);
+      Retries always = new Retries(Integer.MAX_VALUE, StatementErrors::isRetryable);
+      var _ =
+          coordinator.run(IsolationLevel.READ_COMMITTED, false, always, it -> sendAlone(it, sent));
     }
     hub.sent();
     if (!channels.isEmpty()) {
@@ -156,20 +160,9 @@ public final class SessionNotifications implements Notifications, NotificationHu
     return sent;
   }
 
-  private void sendAlone(List<Notification> sent) {
-    while (true) {
-      Transaction own = coordinator.begin(IsolationLevel.READ_COMMITTED, false);
-      try {
-        hub.send(own, databaseId, sent);
-        own.commit();
-        return;
-      } catch (RuntimeException e) {
-        own.rollback();
-        if (!StatementErrors.isRetryable(e)) {
-          throw e;
-        }
-      }
-    }
+  private CommitResult sendAlone(Transaction own, List<Notification> sent) {
+    hub.send(own, databaseId, sent);
+    return own.commit();
   }
 
   // ---- session state

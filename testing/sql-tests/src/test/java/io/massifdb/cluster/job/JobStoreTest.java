@@ -15,8 +15,7 @@ class JobStoreTest {
   void aFormerOwnerIsFencedAndAnEndedJobIsForgottenInSteps() {
     try (EmbeddedCluster cluster = EmbeddedCluster.start(1, 0, 0, null)) {
       SqlServices services = cluster.nodes().getFirst().node().services();
-      JobStore store =
-          new JobStore(services.transactions(), services.catalog().entries(), services.clock());
+      JobStore store = new JobStore(services.transactions(), services.catalog().entries());
       JobDefinition definition = new JobDefinition(7, JobKind.BACKUP, "d", "o", new byte[] {1});
       var _ = store.create(definition, new Job.Claim(9, 1, Long.MAX_VALUE));
       JobRun former = new JobRun(store, store.find(7).orElseThrow(), new AtomicLong());
@@ -46,8 +45,7 @@ class JobStoreTest {
   void theProgressIsTheSumOfTheStoredCheckpoints() {
     try (EmbeddedCluster cluster = EmbeddedCluster.start(1, 0, 0, null)) {
       SqlServices services = cluster.nodes().getFirst().node().services();
-      JobStore store =
-          new JobStore(services.transactions(), services.catalog().entries(), services.clock());
+      JobStore store = new JobStore(services.transactions(), services.catalog().entries());
       JobDefinition definition = new JobDefinition(7, JobKind.BACKUP, "d", "o", new byte[] {1});
       Job job = store.create(definition, new Job.Claim(9, 1, Long.MAX_VALUE));
       JobRun run = new JobRun(store, job, new AtomicLong());

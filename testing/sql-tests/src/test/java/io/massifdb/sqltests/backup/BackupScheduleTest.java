@@ -70,7 +70,7 @@ class BackupScheduleTest {
       services = process.node().services();
       RUNNERS.add(new Schedules(process.node().backups(), new VirtualThreadScheduler()));
     }
-    store = new ScheduleStore(services.transactions(), services.clock());
+    store = new ScheduleStore(services.transactions());
     sql = CLUSTER.connect(0);
     run(sql, "CREATE TABLE t (id int PRIMARY KEY)", "INSERT INTO t VALUES (1)", "CREATE USER ann");
   }

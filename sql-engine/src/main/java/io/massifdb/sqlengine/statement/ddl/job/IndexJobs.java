@@ -27,8 +27,6 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.sqlengine.state.activity.StatementProgress;
 import io.massifdb.sqlengine.state.plancache.StatementPlanner;
-import io.massifdb.txnlayer.IsolationLevel;
-import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.time.Duration;
 import java.util.HashMap;
@@ -106,12 +104,8 @@ public final class IndexJobs implements JobRunner, AutoCloseable {
       return false;
     }
     // This node's catalog may be older than the index.
-    Transaction reader = transactions.begin(IsolationLevel.SERIALIZABLE, true);
-    try {
-      return CatalogReader.table(reader, tableId).flatMap(it -> it.findIndex(indexId)).isEmpty();
-    } finally {
-      reader.rollback();
-    }
+    return transactions.read(reader ->
+        CatalogReader.table(reader, tableId).flatMap(it -> it.findIndex(indexId)).isEmpty());
   }
 
   @Override

@@ -11,7 +11,6 @@ import io.massifdb.cluster.job.JobProgress;
 import io.massifdb.cluster.job.JobRun;
 import io.massifdb.ddl.column.ExpressionColumns;
 import io.massifdb.ddl.lease.CatalogLease;
-import io.massifdb.ddl.lease.StaleCatalogException;
 import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockName;
 import io.massifdb.ddl.lock.LockOwner;
@@ -34,9 +33,9 @@ import io.massifdb.sqlengine.state.activity.IndexProgress;
 import io.massifdb.sqlengine.state.activity.StatementProgress;
 import io.massifdb.sqlengine.state.plancache.StatementPlanner;
 import io.massifdb.systemcatalog.dependency.IndexZoneRules;
+import io.massifdb.txnlayer.InternalTransactions.Retries;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
-import io.massifdb.txnlayer.TransactionException;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -64,6 +63,7 @@ public final class IndexSteps {
   private static final String DROPPED = "the index was dropped meanwhile";
 
   private static final Progress NOTHING_LEFT = new Progress(0, null);
+  private static final Retries RETRIES = new Retries(52, StatementErrors::isRetryable);
 
   private final TransactionCoordinator transactions;
   private final CatalogStore catalog;
@@ -250,19 +250,15 @@ public final class IndexSteps {
     }
 
     void run() {
-      Transaction reader = transactions.begin(IsolationLevel.SERIALIZABLE, true);
       try {
-        fill(reader);
+        var _ = transactions.read(this::fill);
       } catch (Dropped _) {
         // Nothing is left to fill.
-      } finally {
-        reader.rollback();
       }
       report();
     }
 
-    private void fill(Transaction reader) {
-
+    private boolean fill(Transaction reader) {
       Timestamp snapshot = reader.readTimestamp();
       TableDescriptor table =
           CatalogReader.table(reader, target.tableId()).orElseThrow(Dropped::new);
@@ -277,6 +273,7 @@ public final class IndexSteps {
           inChunks(TableLayout.of(table, "").primary().span());
         }
       }
+      return true;
     }
 
     private void inChunks(KeySpan rows) {
@@ -343,20 +340,15 @@ public final class IndexSteps {
 
   /// Runs the body in a new transaction, and retries it on a conflict. The body must commit.
   private <T> T runWithRetries(Function<Transaction, T> body) {
-    for (int attempt = 0; ; attempt++) {
-      Transaction own = transactions.begin(IsolationLevel.SERIALIZABLE, false);
-      try {
-        own.statements().begin();
-        locks.setJobTransaction(own.id());
-        return body.apply(own);
-      } catch (TransactionException | StaleCatalogException e) {
-        if (!StatementErrors.isRetryable(e) || attempt > 50) {
-          throw e;
-        }
-      } finally {
-        own.rollback();
-        locks.setJobTransaction(null);
-      }
+    Function<Transaction, T> work =
+        own -> {
+          locks.setJobTransaction(own.id());
+          return body.apply(own);
+        };
+    try {
+      return transactions.run(IsolationLevel.SERIALIZABLE, false, RETRIES, work);
+    } finally {
+      locks.setJobTransaction(null);
     }
   }
 }
