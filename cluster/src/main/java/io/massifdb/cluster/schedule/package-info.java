@@ -1,5 +1,6 @@
 /// What starts jobs at set times: cron expressions ([Recurrence]), the loop that looks for due work
-/// ([ScheduleRounds]), and the stored schedules of tables whose rows expire ([TtlScheduleStore]).
+/// ([ScheduleRounds]), the threads that do it ([ScheduleThreads]), and the stored schedules of
+/// tables whose rows expire ([TtlScheduleStore]).
 @NullMarked
 package io.massifdb.cluster.schedule;
 

@@ -3,10 +3,10 @@ package io.massifdb.sqlengine.ttl;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.RowTtl;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.cluster.job.JobErrors;
 import io.massifdb.cluster.job.JobKind;
 import io.massifdb.cluster.job.JobStatus;
 import io.massifdb.cluster.job.Pauses;
+import io.massifdb.cluster.schedule.ScheduleThreads;
 import io.massifdb.cluster.schedule.TtlSchedule;
 import io.massifdb.cluster.schedule.TtlScheduleStore;
 import io.massifdb.expression.collect.Each;
@@ -14,18 +14,13 @@ import io.massifdb.kvapi.task.Backoff;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Starts the jobs of the tables that are due, those that have waited longest first.
 ///
 /// One transaction stores the job and moves the next run time, and only if the schedule is
 /// unchanged since it was read. So a table has at most one job, whichever nodes try.
 final class TtlScheduler {
-  private static final Logger LOG = LoggerFactory.getLogger(TtlScheduler.class);
-
   private static final int SCHEDULES_AT_ONCE = 100;
 
   /// Most jobs end within moments, so a table that finds no room does not wait for the next round.
@@ -35,37 +30,27 @@ final class TtlScheduler {
   private static final int LOOKS_FOR_ROOM = 12;
 
   private final TtlServices services;
-  private final AtomicBoolean advancing = new AtomicBoolean();
+  private final ScheduleThreads threads;
 
   /// Whether this node has seen schedules, which it must remove after the last TTL is gone.
   private volatile boolean seenAny;
 
   TtlScheduler(TtlServices services) {
     this.services = services;
+    this.threads = new ScheduleThreads(services.scheduler(), services.jobs());
   }
 
   void round() {
-    if ((seenAny || !services.catalog().latest().tablesWithTtl().isEmpty())
-        && advancing.compareAndSet(false, true)) {
-      services.scheduler().spawnBackground("ttl-schedules", this::advance);
+    if (seenAny || !services.catalog().latest().tablesWithTtl().isEmpty()) {
+      threads.start("TTL schedules", this::advance);
     }
   }
 
   private void advance() {
-    try {
-      for (TtlSchedule due : dueSchedules()) {
-        if (!services.settings().get(TtlSettings.ENABLED) || !startWhenThereIsRoom(due)) {
-          return;
-        }
+    for (TtlSchedule due : dueSchedules()) {
+      if (!services.settings().get(TtlSettings.ENABLED) || !startWhenThereIsRoom(due)) {
+        return;
       }
-    } catch (RuntimeException e) {
-      if (services.jobs().isClosed() || JobErrors.isTransient(e)) {
-        LOG.debug("TTL schedules not advanced", e);
-      } else {
-        LOG.warn("TTL schedules not advanced", e);
-      }
-    } finally {
-      advancing.set(false);
     }
   }
 
