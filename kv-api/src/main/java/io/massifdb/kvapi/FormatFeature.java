@@ -16,6 +16,9 @@ public enum FormatFeature {
   /// A sequence's descriptor carries a RESTART through the commit.
   SEQUENCE_RESTARTS(16),
 
+  /// An addition to a sequence lets the leaseholder serve the next ones from memory.
+  SEQUENCE_WINDOWS(16),
+
   /// A composite type or a domain names the tables whose row types it uses.
   ROW_TYPES_IN_TYPES(16),
 

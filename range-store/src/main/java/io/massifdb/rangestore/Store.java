@@ -437,6 +437,14 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
     return moves.size();
   }
 
+  /// Replicates the exact positions of the sequences that this store serves from memory.
+  public void writeBackCounters(Duration budget) throws InterruptedException {
+    Replica system = replicas.get(RangeId.SYSTEM);
+    if (system != null) {
+      system.writeBackCounters(budget);
+    }
+  }
+
   @Override
   public void close() {
     closed = true;

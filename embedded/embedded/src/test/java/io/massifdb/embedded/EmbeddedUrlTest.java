@@ -111,6 +111,21 @@ class EmbeddedUrlTest {
     }
   }
 
+  @Test
+  void aSequenceSkipsNothingWhenItsDatabaseIsReopened(@TempDir Path data) throws SQLException {
+    String url = "jdbc:massif:embedded:file:" + data;
+    try (Connection connection = DriverManager.getConnection(url);
+        Statement statement = connection.createStatement()) {
+      statement.execute("CREATE SEQUENCE s");
+      for (int i = 1; i <= 3; i++) {
+        assertThat(value(connection, "SELECT nextval('s')")).isEqualTo(String.valueOf(i));
+      }
+    }
+    try (Connection connection = DriverManager.getConnection(url)) {
+      assertThat(value(connection, "SELECT nextval('s')")).isEqualTo("4");
+    }
+  }
+
   private static int firstOfThreeFreePorts() throws IOException {
     while (true) {
       List<Integer> ports =

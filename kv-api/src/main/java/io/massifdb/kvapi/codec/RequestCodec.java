@@ -262,7 +262,8 @@ final class RequestCodec {
                 ? new MetaCounter(
                     put.getCounter().getLowest(),
                     put.getCounter().getHighest(),
-                    put.getCounter().getAdds())
+                    put.getCounter().getAdds(),
+                    put.getCounter().getAhead())
                 : null);
       }
       case SPLIT -> new Request.Split(PartsCodec.key(request.getSplit()));
@@ -413,7 +414,8 @@ final class RequestCodec {
           KvProto.MetaCounter.newBuilder()
               .setLowest(counter.lowest())
               .setHighest(counter.highest())
-              .setAdds(counter.adds()));
+              .setAdds(counter.adds())
+              .setAhead(counter.ahead()));
     }
     return builder.build();
   }

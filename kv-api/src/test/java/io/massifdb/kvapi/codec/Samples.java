@@ -20,6 +20,7 @@ import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.LockCondition;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.MergeStep;
+import io.massifdb.kvapi.MetaCounter;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeEpoch;
@@ -195,7 +196,18 @@ final class Samples {
               : new Request.ReleaseLocks(span(), true, LockStrength.SHARED);
       case 14 -> new Request.MetaGet(key());
       case 15 -> new Request.MetaScan(span(), random.nextBoolean(), random.nextInt(99));
-      case 16 -> new Request.MetaPut(key(), maybeBytes(), maybeBytes());
+      case 16 ->
+          new Request.MetaPut(
+              key(),
+              maybeBytes(),
+              maybeBytes(),
+              random.nextBoolean()
+                  ? null
+                  : new MetaCounter(
+                      random.nextLong(),
+                      random.nextLong(),
+                      random.nextBoolean(),
+                      random.nextLong()));
       case 17 -> new Request.Split(key(), random.nextBoolean());
       case 18 -> new Request.TransferLease(key(), new NodeId(random.nextInt(9)));
       case 19 -> new Request.Upkeep.CloseTimestamps(key(), timestamp());

@@ -9,6 +9,7 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.port.ScanEvaluator;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.rangestore.intents.Intent;
+import io.massifdb.rangestore.lease.CounterWindows;
 import io.massifdb.rangestore.mvcc.RowCache;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -224,17 +225,20 @@ public final class Evaluator {
   }
 
   private static Answer metaPut(BatchEvaluation evaluation, Request.MetaPut put) {
-    byte[] present = evaluation.reader.meta(put.key());
-    if (!Arrays.equals(present, put.expected())) {
-      MetaCounter counter = put.counter();
-      byte[] moved = counter == null || present == null ? null : counter.apply(put, present);
-      if (moved == null) {
-        return evaluation.discard(new Answer.MetaConflict(present));
-      }
-      evaluation.writer.meta(put.key(), moved);
-      return new Answer.Value(present, Timestamp.ZERO);
+    CounterWindows windows = evaluation.lease.counters();
+    byte[] stored = evaluation.reader.meta(put.key());
+    byte[] present = windows.exact(put.key(), stored);
+    boolean asExpected = Arrays.equals(present, put.expected());
+    MetaCounter counter = put.counter();
+    byte[] moved = counter == null || present == null ? null : counter.apply(put, present);
+    if (!asExpected && moved == null) {
+      return evaluation.discard(new Answer.MetaConflict(present));
     }
-    evaluation.writer.meta(put.key(), put.value());
-    return new Answer.Done();
+    if (counter != null && present != null && moved != null && counter.opensWindow()) {
+      windows.advance(put.key(), stored, present, moved, counter, evaluation.writer);
+    } else {
+      windows.replace(put.key(), asExpected ? put.value() : moved, evaluation.writer);
+    }
+    return asExpected ? new Answer.Done() : new Answer.Value(present, Timestamp.ZERO);
   }
 }

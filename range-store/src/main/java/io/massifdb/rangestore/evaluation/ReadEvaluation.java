@@ -552,7 +552,8 @@ public final class ReadEvaluation {
   }
 
   Answer metaGet(BatchEvaluation evaluation, Request.MetaGet get) {
-    return new Answer.Value(evaluation.reader.meta(get.key()), Timestamp.ZERO);
+    byte[] stored = evaluation.reader.meta(get.key());
+    return new Answer.Value(evaluation.lease.counters().exact(get.key(), stored), Timestamp.ZERO);
   }
 
   Answer metaScan(BatchEvaluation evaluation, Request.MetaScan scan) {
@@ -569,7 +570,8 @@ public final class ReadEvaluation {
           Key last = pairs.getLast().key();
           return new Answer.Pairs(pairs, scan.reverse() ? last : last.next());
         }
-        pairs.add(new KeyValue(key, iterator.value()));
+        byte[] entry = evaluation.lease.counters().exact(key, iterator.value());
+        pairs.add(new KeyValue(key, Objects.requireNonNull(entry)));
         if (scan.reverse()) {
           iterator.previous();
         } else {

@@ -10,4 +10,5 @@ public record LeaseState(
     RecentWrites written,
     RecordLiveness liveness,
     ClosingTracker closing,
-    HoldFence holds) {}
+    HoldFence holds,
+    CounterWindows counters) {}

@@ -111,7 +111,8 @@ public final class LeaseStateKeeper {
               new RecentWrites(mark, applier.caches().check()),
               new RecordLiveness(services.clock(), settings.recordTimeout()),
               new ClosingTracker(applier.closed()),
-              new HoldFence(mark));
+              new HoldFence(mark),
+              new CounterWindows());
       List<HeldLock> locks = locksBefore(begun.term(), mark);
       services.statuses().inheritLosses();
       if (!holds(begun)) {

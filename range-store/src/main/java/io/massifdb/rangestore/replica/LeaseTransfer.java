@@ -22,13 +22,14 @@ import org.jspecify.annotations.Nullable;
 /// Transfers the lease and its locks to another voter:
 ///
 /// - It latches the whole range, so that no lock is taken or released.
-/// - It proposes the [HandedOverLocks], which the next leader applies before it serves.
+/// - It proposes the exact counters ([CounterWriteBack]) and the [HandedOverLocks], which the next
+///   leader applies before it serves.
 /// - It starts the leadership transfer, after which this replica serves nothing.
 /// - It releases the latch when the transfer has ended, and waiting requests retry at the next
 ///   leaseholder. If the transfer was refused, it first withdraws the handed-over locks.
 ///
-/// If the latch is not available in time, the lease moves without the locks. That is safe, and lets
-/// a stuck range move.
+/// If the latch is not available in time, the lease moves without either. That is safe, and lets a
+/// stuck range move.
 final class LeaseTransfer {
   private static final Duration LATCH_BUDGET = Duration.ofSeconds(1);
 
@@ -88,6 +89,7 @@ final class LeaseTransfer {
     }
     CompletableFuture<Boolean> moved = null;
     try {
+      CompletableFuture<?> counters = CounterWriteBack.propose(replica, KeySpan.ALL);
       LeaseState lease = leaveLocks(replica);
       moved = replica.group().transferLeadership(target);
       var _ =
@@ -96,6 +98,7 @@ final class LeaseTransfer {
                   done || lease == null
                       ? CompletableFuture.completedFuture(null)
                       : takeLocksBack(replica, lease))
+              .runAfterBoth(counters, () -> {})
               .whenComplete((_, _) -> guard.release());
       return moved;
     } finally {

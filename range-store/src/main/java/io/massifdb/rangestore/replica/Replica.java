@@ -396,6 +396,9 @@ public final class Replica {
     settler.observe(first);
     HeartbeatRecorder.note(this, first);
     size.makeRoom(batch, deadline);
+    if (first instanceof Request.MetaPut) {
+      CounterWriteBack.runIfFull(this, deadline);
+    }
     if (packed != null) {
       packed.resolveFinishedRuns(this);
       return new BatchExecution(this, batch, deadline).sentAs(packed.asSent()).run();
@@ -611,6 +614,11 @@ public final class Replica {
         : Optional.of(
             LeaseTransfer.begin(
                 this, LeaseTargets.best(others, group.progress()).node(), latchBudget));
+  }
+
+  /// Replicates the counters that this replica serves from memory, so that a stop leaves no gap.
+  public void writeBackCounters(Duration budget) throws InterruptedException {
+    CounterWriteBack.run(this, budget);
   }
 
   private static BatchResult refused(BatchRequest batch, Answer.Reason reason, String message) {

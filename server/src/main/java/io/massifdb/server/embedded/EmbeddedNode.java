@@ -257,6 +257,7 @@ final class EmbeddedNode {
   void closeSessions() {
     dropClients();
     sql.close();
+    node.writeBackSequences();
   }
 
   private void closeAll() {

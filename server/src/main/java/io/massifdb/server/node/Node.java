@@ -73,6 +73,9 @@ import org.slf4j.LoggerFactory;
 /// Everything with an effect comes in through [NodeSeams]: the same class runs in production and in
 /// simulation.
 public final class Node implements ClusterService, AutoCloseable {
+  /// The other replicas may have stopped already, and then a stop takes so much longer.
+  private static final Duration WRITE_BACK_BUDGET = Duration.ofMillis(500);
+
   private static final Logger LOG = LoggerFactory.getLogger(Node.class);
   private static final Backoff STARTING = Backoff.constant("start-up", Duration.ofMillis(50));
 
@@ -187,7 +190,18 @@ public final class Node implements ClusterService, AutoCloseable {
   /// As [#close], after a drain. The node gives its catalog lease back, so that no schema change
   /// waits for that to expire while it holds its tables.
   public void leave() {
+    writeBackSequences();
     close(hasMajority());
+  }
+
+  /// Stores the exact positions of sequences, once the sessions have ended. A lease that has
+  /// nowhere to go would otherwise leave a gap in each, as a crash does.
+  public void writeBackSequences() {
+    try {
+      storage.store.writeBackCounters(WRITE_BACK_BUDGET);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   private void close(boolean givesLeaseBack) {

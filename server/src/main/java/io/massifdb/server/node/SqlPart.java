@@ -183,7 +183,7 @@ final class SqlPart {
                 clock),
             usage,
             new RowIds(catalog.entries()),
-            new SequenceStore(catalog.entries()),
+            new SequenceStore(catalog.entries(), storage.version::isActive),
             new NotificationHub(transactions, clock, scheduler, this::tellOfNotifications),
             cluster.backends,
             new ManualSplits(storage.sender, storage.status::gather),

@@ -20,6 +20,7 @@ class RegionRoundTripsTest {
           "CREATE TABLE plain (id int PRIMARY KEY, v int)",
           "CREATE TABLE child (id int PRIMARY KEY, p int REFERENCES t, q int REFERENCES plain)",
           "CREATE TABLE numbered (id serial PRIMARY KEY, v int)",
+          "INSERT INTO numbered (v) VALUES (0)",
           "CREATE TABLE keyless (v int)",
           "CREATE TABLE halves (id int PRIMARY KEY, v int)",
           "INSERT INTO t SELECT i, 'n' || i, i, i FROM generate_series(1, 500) i",
@@ -104,9 +105,8 @@ class RegionRoundTripsTest {
           new Kind(
               w -> w.commitAfter(1),
               "INSERT INTO plain VALUES (#, 0) ON CONFLICT (id) DO UPDATE SET v = 2"),
-          // The sequence lies in the oracle's range.
-          new Kind(
-              w -> w.toOracle + QUORUM + w.commitAfter(0), "INSERT INTO numbered (v) VALUES (#)"),
+          // The leaseholder of the oracle's range serves the sequence from memory.
+          new Kind(w -> w.toOracle + w.commitAfter(0), "INSERT INTO numbered (v) VALUES (#)"),
           // The parts of a parallel commit need one timestamp before they leave.
           new Kind(
               w -> w.toOracle + w.toLease + QUORUM,

@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Generated keys load the system range with each row, unless their sequence has a cache.
+/// Generated keys cost the system range one command for each window or cache of values.
 @Tag("slow")
 class SequenceCostTest {
   private final ThreeSessions s = new ThreeSessions(new ScriptedCluster(3, NodeSettings.DEFAULT));
@@ -32,15 +32,40 @@ class SequenceCostTest {
     return systemCommands() - before;
   }
 
+  private long commandsOfAThousandInserts(String table) {
+    long before = systemCommands();
+    s.b.run("BEGIN");
+    for (int i = 0; i < 1_000; i++) {
+      s.b.run("INSERT INTO " + table + " (v) VALUES (1)");
+    }
+    s.b.run("COMMIT");
+    long commands = systemCommands() - before;
+    assertThat(s.c.rows("SELECT min(id), max(id) FROM " + table)).containsExactly("1|1000");
+    return commands;
+  }
+
+  /// The bounds leave room for the range's periodic commands.
   @Test
-  void aCacheLeavesOneCommandForEachSessionAndSequence() {
+  void aThousandInsertsTakeAFewCommandsUnlessTheSequenceIsTooSmallForAWindow() {
+    s.play(() -> {
+      s.a.run(
+          "CREATE TABLE small (id serial PRIMARY KEY, v int)",
+          "ALTER SEQUENCE small_id_seq MAXVALUE 1000",
+          "CREATE TABLE usual (id serial PRIMARY KEY, v int)");
+      assertThat(commandsOfAThousandInserts("small")).isBetween(1_000L, 1_050L);
+      assertThat(commandsOfAThousandInserts("usual")).isBetween(5L, 25L);
+    });
+  }
+
+  @Test
+  void allNodesShareAWindowAndEachCacheTakesOneCommand() {
     s.play(() -> {
       s.a.run(
           "CREATE TABLE orders (tenant int, id bigserial, PRIMARY KEY (tenant, id))"
               + " PARTITION BY HASH (tenant)",
           "CREATE TABLE orders_0 PARTITION OF orders FOR VALUES WITH (MODULUS 1, REMAINDER 0)",
           "CREATE TABLE invoices (tenant int, id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY)");
-      assertThat(commandsOfSixtyInserts()).isBetween(60L, 66L);
+      assertThat(commandsOfSixtyInserts()).isBetween(4L, 10L);
       s.a.run(
           "ALTER SEQUENCE orders_id_seq CACHE 1000",
           "ALTER TABLE invoices ALTER COLUMN id SET CACHE 1000");

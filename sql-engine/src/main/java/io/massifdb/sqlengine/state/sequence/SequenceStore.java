@@ -5,6 +5,7 @@ import io.massifdb.catalog.descriptor.SequencePosition;
 import io.massifdb.catalog.descriptor.SequenceRestart;
 import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.ddl.store.CatalogKeys;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.MetaCounter;
 import java.util.ArrayList;
@@ -15,19 +16,28 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Stores the position of each sequence as a [SequenceEntry] in the system range. A node caches no
-/// values, so `setval` and the limits apply to all nodes at once. Sessions that wait for the same
-/// sequence share one write. Not transactional, as in PostgreSQL. Thread-safe.
+/// Stores the position of each sequence as a [SequenceEntry] in the system range. A gateway caches
+/// no values, so `setval` and the limits apply to all nodes at once. Sessions that wait for the
+/// same sequence share one request, which the leaseholder mostly serves from memory (ADR 0048). Not
+/// transactional, as in PostgreSQL. Thread-safe.
 public final class SequenceStore {
   /// Values that a caller may not need are limited to this fraction of those that are left.
   private static final long SPECULATION_DIVISOR = 16;
+
+  /// The leaseholder replicates a position so many values ahead, which a crash may skip.
+  private static final long WINDOW_MAX = 256;
+
+  /// A window is at most this fraction of the values that are left, so the last ones have none.
+  private static final long WINDOW_DIVISOR = 1024;
 
   private static final long BLOCK_MAX = 1L << 40;
   private static final int QUEUES_MAX = 10_000;
 
   private final MetaEntries entries;
+  private final Predicate<FormatFeature> isActive;
   private final Map<Long, Waiters> queues = new ConcurrentHashMap<>();
 
   /// The sessions of this node that wait for one sequence.
@@ -59,8 +69,9 @@ public final class SequenceStore {
     }
   }
 
-  public SequenceStore(MetaEntries entries) {
+  public SequenceStore(MetaEntries entries, Predicate<FormatFeature> isActive) {
     this.entries = entries;
+    this.isActive = isActive;
   }
 
   /// Reserves at least one value: `needed` unless the limit comes first, and up to `wanted` while
@@ -119,7 +130,7 @@ public final class SequenceStore {
             key,
             expected,
             called(sequence, last, SequenceEntry.epoch(expected)),
-            adds ? addition(sequence, last - position.value()) : null);
+            adds ? addition(sequence, last - position.value(), room - count) : null);
     if (!outcome.applied()) {
       waiters.entry = outcome.found();
       return;
@@ -140,10 +151,14 @@ public final class SequenceStore {
 
   /// Returns a counter update that applies at any position from which the distance still fits
   /// within the limit.
-  private static MetaCounter addition(SequenceDescriptor sequence, long distance) {
+  private MetaCounter addition(SequenceDescriptor sequence, long distance, long valuesLeft) {
+    long ahead =
+        isActive.test(FormatFeature.SEQUENCE_WINDOWS)
+            ? Math.clamp(valuesLeft / WINDOW_DIVISOR, 0, WINDOW_MAX) * sequence.increment()
+            : 0;
     return sequence.increment() > 0
-        ? new MetaCounter(Long.MIN_VALUE, sequence.maximum() - distance, true)
-        : new MetaCounter(sequence.minimum() - distance, Long.MAX_VALUE, true);
+        ? new MetaCounter(Long.MIN_VALUE, sequence.maximum() - distance, true, ahead)
+        : new MetaCounter(sequence.minimum() - distance, Long.MAX_VALUE, true, ahead);
   }
 
   /// Gives back the unused values of a block, unless the sequence has moved since.
@@ -165,14 +180,13 @@ public final class SequenceStore {
   /// values that other sessions took in between.
   public void set(SequenceDescriptor sequence, SequencePosition position) {
     Key key = CatalogKeys.sequence(sequence.id());
-    MetaCounter anywhere = new MetaCounter(Long.MIN_VALUE, Long.MAX_VALUE, false);
     byte[] present = settled(sequence);
     long began = SequenceEntry.epoch(present);
     // If another session set it in the meantime, this call counts as having come just before.
     while (!SequenceEntry.wasSetBetween(began, SequenceEntry.epoch(present))) {
       long epoch = SequenceEntry.afterSet(sequence, SequenceEntry.epoch(present));
       byte[] entry = SequenceEntry.encode(sequence, position, epoch);
-      if (entries.update(key, present, entry, anywhere).applied()) {
+      if (entries.update(key, present, entry, MetaCounter.ANYWHERE).applied()) {
         waiters(sequence).entry = entry;
         return;
       }
@@ -198,13 +212,16 @@ public final class SequenceStore {
     }
   }
 
-  /// Stores the position of a sequence that has no entry, and so stands at its start value.
+  /// Stores the exact position before the definition changes. A sequence without an entry stands at
+  /// its start value, and the end of a window may not fit the new increment or limits.
   public void pin(SequenceDescriptor sequence) {
-    if (settled(sequence) == null) {
-      byte[] entry = SequenceEntry.encode(sequence, SequenceEntry.position(sequence, null), 0);
-      // If this fails, another session has stored an entry meanwhile.
-      var _ = entries.compareAndSet(CatalogKeys.sequence(sequence.id()), null, entry);
-    }
+    byte[] present = settled(sequence);
+    byte[] entry =
+        present == null
+            ? SequenceEntry.encode(sequence, SequenceEntry.position(sequence, null), 0)
+            : present;
+    // If this fails, another session has stored an entry meanwhile.
+    var _ = entries.compareAndSet(CatalogKeys.sequence(sequence.id()), present, entry);
   }
 
   public SequencePosition position(SequenceDescriptor sequence) {

@@ -9,6 +9,7 @@ import io.massifdb.catalog.descriptor.SequencePosition;
 import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.MetaCounter;
 import io.massifdb.kvapi.Request;
 import io.massifdb.testkit.InMemoryEntries;
 import java.util.ArrayList;
@@ -32,8 +33,12 @@ class SequenceStoreTest {
         requests++;
         return range.send(transaction, batch, budget);
       });
-  private final SequenceStore here = new SequenceStore(entries);
-  private final SequenceStore there = new SequenceStore(entries);
+  private final SequenceStore here = store(entries);
+  private final SequenceStore there = store(entries);
+
+  private static SequenceStore store(MetaEntries entries) {
+    return new SequenceStore(entries, _ -> true);
+  }
 
   @Test
   void aMillionValuesTakeFewRequestsAndLeaveNoGap() {
@@ -60,7 +65,7 @@ class SequenceStoreTest {
   /// A store whose first write is or is not applied, and whose answer is lost meanwhile.
   private SequenceStore losingAnAnswer(boolean applied, Runnable meanwhile) {
     AtomicBoolean lost = new AtomicBoolean();
-    return new SequenceStore(
+    return store(
         new MetaEntries((transaction, batch, budget) -> {
           if (!(batch.getFirst() instanceof Request.MetaPut) || lost.getAndSet(true)) {
             return range.send(transaction, batch, budget);
@@ -91,7 +96,7 @@ class SequenceStoreTest {
     assertThat(there.position(committed)).isEqualTo(new SequencePosition(7, false));
     assertThat(there.reserve(committed, 1, 1).next()).isEqualTo(7);
     assertThat(here.reserve(committed, 1, 1).next()).isEqualTo(8);
-    assertThat(new SequenceStore(entries).reserve(committed, 1, 1).next()).isEqualTo(9);
+    assertThat(store(entries).reserve(committed, 1, 1).next()).isEqualTo(9);
   }
 
   @Test
@@ -124,7 +129,7 @@ class SequenceStoreTest {
     Semaphore passage = new Semaphore(0);
     AtomicInteger writes = new AtomicInteger();
     SequenceStore slow =
-        new SequenceStore(
+        store(
             new MetaEntries((transaction, batch, budget) -> {
               if (batch.getFirst() instanceof Request.MetaPut && writes.incrementAndGet() == 1) {
                 passage.acquireUninterruptibly();
@@ -143,6 +148,27 @@ class SequenceStoreTest {
       assertThat(sessions.get(i).get()).isEqualTo(i + 1);
     }
     assertThat(writes).hasValue(2);
+  }
+
+  @Test
+  void noWindowIsAskedForUntilItsFormatIsActive() {
+    AtomicBoolean finalized = new AtomicBoolean();
+    List<Long> ahead = new ArrayList<>();
+    SequenceStore store =
+        new SequenceStore(
+            new MetaEntries((transaction, batch, budget) -> {
+              if (batch.getFirst() instanceof Request.MetaPut(_, _, _, MetaCounter counter)
+                  && counter != null) {
+                ahead.add(counter.ahead());
+              }
+              return range.send(transaction, batch, budget);
+            }),
+            _ -> finalized.get());
+    assertThat(store.reserve(SEQUENCE, 1, 1).next()).isEqualTo(1);
+    assertThat(store.reserve(SEQUENCE, 1, 1).next()).isEqualTo(2);
+    finalized.set(true);
+    assertThat(store.reserve(SEQUENCE, 1, 1).next()).isEqualTo(3);
+    assertThat(ahead).containsExactly(0L, 256L);
   }
 
   @Test

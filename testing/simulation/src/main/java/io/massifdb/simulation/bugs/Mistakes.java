@@ -9,6 +9,7 @@ import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.port.LeaseView;
 import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.rangestore.intents.RunDirectory;
+import io.massifdb.rangestore.replication.ReplicaGroup;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -21,8 +22,8 @@ import java.util.function.LongFunction;
 
 /// Wrong answers that take more than a constant, for [Mutation.Redirects].
 public final class Mistakes {
-  /// The last term in which each node held the lease that it asked for.
-  private static final Map<LeaseView, OptionalLong> SEEN = new WeakHashMap<>();
+  /// The last term in which each node or replica held the lease that it asked for.
+  private static final Map<Object, OptionalLong> SEEN = new WeakHashMap<>();
 
   private static final Map<Transport, Prefetched> PREFETCHED = new WeakHashMap<>();
 
@@ -49,6 +50,15 @@ public final class Mistakes {
       return present;
     }
     return SEEN.getOrDefault(lease, present);
+  }
+
+  /// So does a replica.
+  public static OptionalLong leaseTerm(ReplicaGroup group) {
+    OptionalLong present = group.leaseTerm();
+    if (present.isPresent()) {
+      SEEN.put(group, present);
+    }
+    return SEEN.getOrDefault(group, present);
   }
 
   /// No table is in a tenant group.

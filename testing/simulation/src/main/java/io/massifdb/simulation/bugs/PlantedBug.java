@@ -456,6 +456,20 @@ public enum PlantedBug {
       "a large transaction is aborted while its gateway relies on a heartbeat",
       yes("rangestore.lease.RecordLiveness", "isPastTrust")),
 
+  // ---- sequences
+  WINDOW_NOT_DURABLE(
+      "a leaseholder serves a sequence from a window that it has not replicated",
+      without("rangestore.lease.CounterWindows", "advance", "meta", false),
+      yes("rangestore.lease.CounterWindows$Window", "endsAt")),
+  DEPOSED_SERVES_WINDOW(
+      "a leaseholder goes on serving a sequence after it has lost its lease",
+      new Redirects("io.massifdb.rangestore.lease.LeaseStateKeeper", "current", "leaseTerm"),
+      yes("rangestore.lease.LeaseStateKeeper", "holds")),
+  SETVAL_LEAVES_WINDOW(
+      "a sequence that was set goes on in its window",
+      no("rangestore.lease.CounterWindows", "close"),
+      yes("rangestore.lease.CounterWindows$Window", "endsAt")),
+
   // ---- backups
   BACKUP_WITHOUT_REVISIONS(
       "an incremental backup promises every moment and has only the newest versions",
@@ -629,6 +643,8 @@ public enum PlantedBug {
           case PREPARED_CLAIMS_DROPPED -> List.of(WorkloadKind.PREPARED_MIX);
           case VECTOR_SEARCH_NOT_VALIDATED, OLD_VECTOR_STAYS, PENDING_VECTORS_UNSEEN ->
               List.of(WorkloadKind.VECTORS);
+          case WINDOW_NOT_DURABLE, DEPOSED_SERVES_WINDOW, SETVAL_LEAVES_WINDOW ->
+              List.of(WorkloadKind.SEQUENCES);
           case BACKUP_WITHOUT_REVISIONS -> List.of(WorkloadKind.BACKUP);
           case EXPIRY_NOT_RECHECKED -> List.of(WorkloadKind.TTL);
           case COPY_KEEPS_GROUP -> List.of(WorkloadKind.CLONES);
@@ -703,6 +719,8 @@ public enum PlantedBug {
           Focus.on(Fault.TRANSFER, Fault.OUT_OF_CONSENSUS).withSlowClients();
       case SCANNED_ROWS_NOT_GUARDED ->
           Focus.on(Fault.CRASH, Fault.OUT_OF_CONSENSUS).withSlowClients();
+      case WINDOW_NOT_DURABLE -> Focus.on(Fault.CRASH, Fault.TRANSFER);
+      case DEPOSED_SERVES_WINDOW -> Focus.on(Fault.TRANSFER, Fault.OUT_OF_CONSENSUS);
       case TERM_KEPT -> Focus.on(Fault.TRANSFER, Fault.SLOW_LINK, Fault.BRIDGE);
       case VOTE_WITHIN_PROMISE -> Focus.on(Fault.CRASH, Fault.OUT_OF_CONSENSUS, Fault.BRIDGE);
       case NO_CHECK_QUORUM -> Focus.on(Fault.DEAF, Fault.OUT_OF_CONSENSUS);
@@ -752,6 +770,7 @@ public enum PlantedBug {
     String evicted = "rangestore.replica.EvictedGatewayTest#";
     String silent = "simulation.SilentGatewayTest#";
     String local = "simulation.LocalReadsTest#";
+    String windows = "rangestore.replica.CounterWindowsTest#";
 
     return switch (this) {
       case SCANNED_ROWS_NOT_GUARDED ->
@@ -855,6 +874,9 @@ public enum PlantedBug {
           "rangestore.mvcc.BlockMemoryTest#theChargedMemoryIsWhatTheHeapHolds";
       case CACHED_ROWS_FOR_OLD_READERS, FOLD_LOSES_NEWER_ENTRIES, BLOCKS_OUTLIVE_THEIR_SPAN ->
           "rangestore.mvcc.RowCacheModelTest#scansThroughTheCacheFindWhatTheEngineHas";
+      case WINDOW_NOT_DURABLE -> windows + "theNextLeaseBeginsBeyondAllThatWasGiven";
+      case DEPOSED_SERVES_WINDOW -> windows + "aDeposedLeaseholderServesNothing";
+      case SETVAL_LEAVES_WINDOW -> windows + "settingTheCounterEndsItsWindow";
       case LOCKS_NOT_CLEARED ->
           "rangestore.replica.LockHandOverTest#aLeaseThatIsLostTakesItsLocksAlong";
       case ORACLE_WITHOUT_LEASE_CHECK ->
