@@ -75,6 +75,13 @@ final class SequenceEntry {
         : encode(sequence, restart.position(), afterSet(sequence, epoch(stored)));
   }
 
+  /// Whether the entry shows that the last restart has been stored. An older one cannot tell, and
+  /// an addition that relied on it would advance the position from before the restart.
+  static boolean followsRestart(SequenceDescriptor sequence, byte[] entry) {
+    SequenceRestart restart = sequence.restart();
+    return restart == null || sets(epoch(entry)) - restart.sets() > 0;
+  }
+
   /// The lower half wraps without a carry, since a carry would look like a set.
   static long afterReturn(long epoch) {
     return (epoch & (-1L << Integer.SIZE)) | Integer.toUnsignedLong((int) epoch + 1);

@@ -104,7 +104,7 @@ public final class SequenceStore {
     Key key = CatalogKeys.sequence(sequence.id());
     byte[] expected = waiters.entry;
     if (expected == null
-        || !Arrays.equals(expected, SequenceEntry.current(sequence, expected))
+        || !SequenceEntry.followsRestart(sequence, expected)
         || SequenceEntry.position(sequence, expected).room(sequence) == 0) {
       expected = settled(sequence); // a guess must not report that the sequence is exhausted
     }

@@ -99,6 +99,25 @@ class SequenceStoreTest {
     assertThat(store(entries).reserve(committed, 1, 1).next()).isEqualTo(9);
   }
 
+  /// A leaseholder adds to the counter whatever its epoch, so no addition may precede the restart.
+  @Test
+  void aNodeThatMissedASetvalStillObeysTheRestartAfterIt() {
+    List<Request> sent = new ArrayList<>();
+    SequenceStore behind =
+        store(
+            new MetaEntries((transaction, batch, budget) -> {
+              sent.addAll(batch);
+              return range.send(transaction, batch, budget);
+            }));
+    assertThat(behind.reserve(SEQUENCE, 1, 1).next()).isEqualTo(1);
+    here.set(SEQUENCE, new SequencePosition(100, true));
+    SequenceDescriptor committed = here.restarted(SEQUENCE, new SequencePosition(7, false));
+    sent.clear();
+
+    assertThat(behind.reserve(committed, 1, 1).next()).isEqualTo(7);
+    assertThat(sent).noneMatch(it -> it instanceof Request.MetaPut put && put.counter() != null);
+  }
+
   @Test
   void aSetvalAndAnotherRestartComeAfterARestartThatNobodyHasUsed() {
     SequenceDescriptor first = here.restarted(SEQUENCE, new SequencePosition(7, false));
