@@ -49,13 +49,12 @@ class TableRewriteTest {
             SQLException.class, error -> assertThat(error.getSQLState()).isEqualTo(state));
   }
 
+  /// The query must be selective, because the table may be analysed at any time, and then the
+  /// planner scans it for a wide range. `CHECK TABLE` compares all entries with the rows.
   private static List<String> byIndex(Connection c, String index, String query)
       throws SQLException {
-    run(c, "SET enable_seqscan = off");
     assertThat(String.join("\n", rows(c, "EXPLAIN " + query))).contains(index);
-    List<String> found = rows(c, query);
-    run(c, "RESET enable_seqscan");
-    return found;
+    return rows(c, query);
   }
 
   private static void assertCount(Connection c, String from, int count) throws SQLException {
@@ -94,8 +93,8 @@ class TableRewriteTest {
           .containsExactly("36");
       assertThat(byIndex(other, t + "_n", "SELECT v FROM " + t + " WHERE n = 36"))
           .containsExactly("V9");
-      String partial = "SELECT count(v) FROM " + t + " WHERE n + 1 > 0 AND id % 2 = 0";
-      assertThat(byIndex(other, t + "_e", partial)).containsExactly("" + count / 2);
+      String partial = "SELECT v FROM " + t + " WHERE n + 1 BETWEEN 37 AND 45 AND id % 2 = 0";
+      assertThat(byIndex(other, t + "_e", partial)).containsExactly("V10");
       assertFails(other, "INSERT INTO " + t + " (id, v) VALUES (9, 'V9')", "23505");
     }
   }
@@ -176,12 +175,9 @@ class TableRewriteTest {
       }
       int count = LARGE + inserted.get();
       assertCount(c, t + " WHERE n = id * 3", count);
-      assertThat(
-              byIndex(
-                  c,
-                  "_lower_",
-                  "SELECT count(n) FROM " + t + " WHERE lower(v) BETWEEN 'a' AND 'z'"))
-          .containsExactly("" + count);
+      assertThat(rows(c, "CHECK TABLE " + t)).isEmpty();
+      assertThat(byIndex(c, "_lower_", "SELECT n FROM " + t + " WHERE lower(v) = 'v9'"))
+          .containsExactly("27");
     }
   }
 
@@ -219,8 +215,10 @@ class TableRewriteTest {
       assertCount(c, "m", LARGE - 10);
       assertFails(other, "SET lock_timeout = 100; TABLE m", "55P03");
       run(c, "SAVEPOINT s", "REFRESH MATERIALIZED VIEW m WITH NO DATA", "ROLLBACK TO s", "COMMIT");
-      assertThat(byIndex(other, "m_v", "SELECT count(n) FROM m WHERE lower(v) BETWEEN 'a' AND 'z'"))
-          .containsExactly("" + (LARGE - 10));
+      assertCount(other, "m", LARGE - 10);
+      assertThat(rows(other, "CHECK TABLE m")).isEmpty();
+      assertThat(byIndex(other, "m_v", "SELECT n FROM m WHERE lower(v) IN ('v10', 'v11')"))
+          .containsExactly("33");
       int second = primaryIndex(c, "m");
       assertThat(second).isNotEqualTo(first);
 

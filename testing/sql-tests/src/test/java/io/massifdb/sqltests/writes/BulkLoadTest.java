@@ -36,10 +36,8 @@ class BulkLoadTest {
   private static void assertIndexed(Connection c, String table, int count) throws SQLException {
     String digest = "SELECT count(*), sum(hashed) FROM (SELECT id * ascii(v) AS hashed FROM ";
     String byIndex = digest + table + " WHERE v >= '' ORDER BY v LIMIT 99999) s";
-    run(c, "SET enable_seqscan = off");
     assertThat(String.join("\n", rows(c, "EXPLAIN " + byIndex))).contains(table + "_v");
     var indexed = rows(c, byIndex);
-    run(c, "RESET enable_seqscan");
     assertThat(indexed).isEqualTo(rows(c, digest + table + ") s"));
     assertThat(indexed.getFirst()).startsWith(count + "|");
   }
