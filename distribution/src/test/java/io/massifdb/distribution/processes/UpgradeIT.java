@@ -1,11 +1,16 @@
 package io.massifdb.distribution.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.cluster.version.StoreFormat;
 import io.massifdb.distribution.harness.Cluster;
 import io.massifdb.distribution.harness.Program;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +22,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.postgresql.PGConnection;
 
 /// Three processes of the last release, whose launcher `massif.previous` names, are upgraded one at
 /// a time under pgbench. Then a node joins, and a chain of backups that the last release began is
@@ -80,6 +86,8 @@ class UpgradeIT {
     addNotes(1, "massif");
     addNotes(3, "massif");
     writeMuch("mixed");
+    assertSignalsReach(1, 3);
+    assertSignalsReach(3, 1);
     if (releaseFormat < StoreFormat.CURRENT) {
       assertThat(cluster.massif("node", "finalize", "--rpc", cluster.rpc(1)).failed(1))
           .contains("node 3 speaks " + (releaseFormat - 1) + "-" + releaseFormat);
@@ -121,6 +129,21 @@ class UpgradeIT {
   private void writeMuch(String table) throws Exception {
     sql(1, "massif", LARGE_TABLE.replace("@", table));
     sql(1, "massif", LARGE_TRANSACTION.replace("@", table));
+  }
+
+  /// A node of one release must find, cancel and end a session on a node of the other.
+  private void assertSignalsReach(int from, int to) throws Exception {
+    String url =
+        "jdbc:postgresql://%s:%d/massif?user=massif"
+            .formatted(cluster.host(to), cluster.sqlPort(to));
+    try (Connection connection = DriverManager.getConnection(url);
+        Statement statement = connection.createStatement()) {
+      int pid = connection.unwrap(PGConnection.class).getBackendPID();
+      assertThat(sql(from, "massif", "SELECT pg_cancel_backend(" + pid + ")")).isEqualTo("t");
+      assertThat(sql(from, "massif", "SELECT pg_terminate_backend(" + pid + ", 30000)"))
+          .isEqualTo("t");
+      assertThatThrownBy(() -> statement.execute("SELECT 1")).isInstanceOf(SQLException.class);
+    }
   }
 
   private void assertWritten(int node, String table) throws Exception {

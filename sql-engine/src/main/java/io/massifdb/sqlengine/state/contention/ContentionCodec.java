@@ -1,16 +1,19 @@
 package io.massifdb.sqlengine.state.contention;
 
+import static io.massifdb.sqlengine.state.peers.QuestionCodec.parse;
+
+import com.google.protobuf.ByteString;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
+import io.massifdb.sqlengine.proto.Questions;
 import io.massifdb.sqlengine.state.footprint.BlockerHint;
-import io.massifdb.sqlengine.state.peers.Wire;
+import io.massifdb.sqlengine.state.footprint.BlockerHint.Found;
 import io.massifdb.systemcatalog.state.Activity.Party;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /// Encodes blocker hints, the statements that they resolve to, and incidents, for transfer between
@@ -19,105 +22,89 @@ final class ContentionCodec {
   private ContentionCodec() {}
 
   static byte[] encodeHints(List<BlockerHint> hints) {
-    return Wire.bytes(out -> Wire.writeList(hints, out, ContentionCodec::write));
+    var out = Questions.Hints.newBuilder();
+    return out.addAllHints(Each.map(hints, ContentionCodec::toProto)).build().toByteArray();
   }
 
   static List<BlockerHint> decodeHints(byte[] bytes) {
-    return Wire.read(bytes, in -> Wire.readList(in, ContentionCodec::readHint));
+    return Each.map(parse(Questions.Hints.parser(), bytes).getHintsList(), ContentionCodec::of);
   }
 
-  static byte[] encodeFound(Map<Integer, BlockerHint.Found> found) {
-    return Wire.bytes(out ->
-        Wire.writeList(
-            found.entrySet(),
-            out,
-            (entry, _) -> {
-              out.writeInt(entry.getKey());
-              write(entry.getValue().party(), out);
-              out.writeLong(entry.getValue().objectId());
-              out.writeLong(entry.getValue().atMillis());
-            }));
+  static byte[] encodeFound(Map<Integer, Found> found) {
+    var out = Questions.Findings.newBuilder();
+    found.forEach((hint, one) -> {
+      var it = out.addFoundBuilder().setHintIndex(hint).setParty(toProto(one.party()));
+      it.setObjectId(one.objectId()).setAtMillis(one.atMillis());
+    });
+    return out.build().toByteArray();
   }
 
-  static int countFound(byte[] bytes) {
-    return ByteBuffer.wrap(bytes).getInt();
-  }
-
-  static Map<Integer, BlockerHint.Found> decodeFound(byte[] bytes) {
-    return Wire.read(
-        bytes,
-        in -> {
-          Map<Integer, BlockerHint.Found> found = new TreeMap<>();
-          for (int left = in.readInt(); left > 0; left--) {
-            found.put(
-                in.readInt(), new BlockerHint.Found(readParty(in), in.readLong(), in.readLong()));
-          }
-          return found;
-        });
+  static Map<Integer, Found> decodeFound(byte[] bytes) {
+    Map<Integer, Found> found = new TreeMap<>();
+    for (var in : parse(Questions.Findings.parser(), bytes).getFoundList()) {
+      found.put(
+          in.getHintIndex(), new Found(of(in.getParty()), in.getObjectId(), in.getAtMillis()));
+    }
+    return found;
   }
 
   static byte[] encodeIncidents(List<Incident> incidents) {
-    return Wire.bytes(out -> Wire.writeList(incidents, out, ContentionCodec::write));
+    var out = Questions.Incidents.newBuilder();
+    for (Incident one : incidents) {
+      var it = out.addIncidentsBuilder().setAtMillis(one.atMillis()).setKind(one.kind().name());
+      it.setRetried(one.retried()).setWaitNanos(one.waitNanos());
+      it.setObjectId(one.objectId()).setParty(toProto(one.party()));
+      Optional.ofNullable(one.key()).ifPresent(key -> it.setKey(ByteString.copyFrom(key.bytes())));
+      Optional.ofNullable(one.hint()).ifPresent(hint -> it.setHint(toProto(hint)));
+      Optional.ofNullable(one.other()).ifPresent(other -> it.setOther(toProto(other)));
+    }
+    return out.build().toByteArray();
   }
 
   static List<Incident> decodeIncidents(byte[] bytes) {
-    return Wire.read(bytes, in -> Wire.readList(in, ContentionCodec::readIncident));
+    var in = parse(Questions.Incidents.parser(), bytes);
+    return Each.map(in.getIncidentsList(), ContentionCodec::of);
   }
 
-  private static void write(Incident incident, DataOutputStream out) throws IOException {
-    out.writeLong(incident.atMillis());
-    out.writeUTF(incident.kind().name());
-    out.writeBoolean(incident.retried());
-    out.writeLong(incident.waitNanos());
-    Wire.writeNullable(incident.key(), out, Wire::writeKey);
-    out.writeLong(incident.objectId());
-    write(incident.party(), out);
-    Wire.<BlockerHint>writeNullable(incident.hint(), out, ContentionCodec::write);
-    Wire.<Party>writeNullable(incident.other(), out, ContentionCodec::write);
-  }
-
-  private static Incident readIncident(DataInputStream in) throws IOException {
+  private static Incident of(Questions.Incident in) {
     return new Incident(
-        in.readLong(),
-        Incident.Kind.valueOf(in.readUTF()),
-        in.readBoolean(),
-        in.readLong(),
-        in.readBoolean() ? Wire.readKey(in) : null,
-        in.readLong(),
-        readParty(in),
-        in.readBoolean() ? readHint(in) : null,
-        in.readBoolean() ? readParty(in) : null);
+        in.getAtMillis(),
+        Incident.Kind.valueOf(in.getKind()),
+        in.getRetried(),
+        in.getWaitNanos(),
+        in.hasKey() ? new Key(in.getKey().toByteArray()) : null,
+        in.getObjectId(),
+        of(in.getParty()),
+        in.hasHint() ? of(in.getHint()) : null,
+        in.hasOther() ? of(in.getOther()) : null);
   }
 
-  private static void write(BlockerHint hint, DataOutputStream out) throws IOException {
-    out.writeBoolean(hint instanceof BlockerHint.Row);
+  private static Questions.Hint toProto(BlockerHint hint) {
+    var out = Questions.Hint.newBuilder();
     switch (hint) {
-      case BlockerHint.Row(TransactionId transaction, Key key, BlockerHint.Act act) -> {
-        Wire.writeTransaction(transaction, out);
-        Wire.writeKey(key, out);
-        out.writeUTF(act.name());
-      }
-      case BlockerHint.Ddl(List<Long> objects, long sinceMillis) -> {
-        Wire.writeList(objects, out, (id, _) -> out.writeLong(id));
-        out.writeLong(sinceMillis);
-      }
+      case BlockerHint.Row(TransactionId(Timestamp begin), Key key, BlockerHint.Act act) ->
+          out.setBegin(begin.value()).setKey(ByteString.copyFrom(key.bytes())).setAct(act.name());
+      case BlockerHint.Ddl(List<Long> objects, long sinceMillis) ->
+          out.addAllObjects(objects).setSinceMillis(sinceMillis);
     }
+    return out.build();
   }
 
-  private static BlockerHint readHint(DataInputStream in) throws IOException {
-    return in.readBoolean()
+  private static BlockerHint of(Questions.Hint in) {
+    return in.hasBegin()
         ? new BlockerHint.Row(
-            Wire.readTransaction(in), Wire.readKey(in), BlockerHint.Act.valueOf(in.readUTF()))
-        : new BlockerHint.Ddl(Wire.readList(in, DataInputStream::readLong), in.readLong());
+            new TransactionId(new Timestamp(in.getBegin())),
+            new Key(in.getKey().toByteArray()),
+            BlockerHint.Act.valueOf(in.getAct()))
+        : new BlockerHint.Ddl(in.getObjectsList(), in.getSinceMillis());
   }
 
-  private static void write(Party party, DataOutputStream out) throws IOException {
-    out.writeInt(party.pid());
-    out.writeUTF(party.user());
-    out.writeUTF(party.statement());
+  private static Questions.Party toProto(Party party) {
+    var out = Questions.Party.newBuilder();
+    return out.setPid(party.pid()).setUser(party.user()).setStatement(party.statement()).build();
   }
 
-  private static Party readParty(DataInputStream in) throws IOException {
-    return new Party(in.readInt(), in.readUTF(), in.readUTF());
+  private static Party of(Questions.Party in) {
+    return new Party(in.getPid(), in.getUser(), in.getStatement());
   }
 }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// so that a flood of one kind does not evict the others. The blocking statements are looked up in
 /// the background, in batches, before their gateways forget them. Thread-safe.
 public final class ContentionLog {
-  private static final String TOPIC = "contention";
+  private static final String TOPIC = "incidents";
   private static final int KEPT = 256;
   private static final Duration SEARCH_DELAY = Duration.ofSeconds(1);
 

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 
 /// Resolves blocker hints to statements, on this node first and then on all others. Thread-safe.
 public final class StatementSearch {
-  private static final String TOPIC = "statements-in-the-way";
+  private static final String TOPIC = "blocking-statements";
 
   /// Short, because a client is waiting for its error.
   private static final Duration TIMEOUT = Duration.ofMillis(250);
@@ -59,7 +59,7 @@ public final class StatementSearch {
             TOPIC,
             ContentionCodec.encodeHints(open),
             TIMEOUT,
-            answer -> rows && ContentionCodec.countFound(answer) == open.size());
+            answer -> rows && ContentionCodec.decodeFound(answer).size() == open.size());
     for (byte[] answer : answers.byNode().values()) {
       ContentionCodec.decodeFound(answer)
           .forEach((at, one) ->

@@ -11,9 +11,11 @@ import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.seam.Transport.Channel;
 import io.massifdb.sqlengine.state.activity.LocalBackends;
 import io.massifdb.sqlengine.state.contention.ContentionLog;
+import io.massifdb.sqlengine.state.peers.ActivityCodec;
 import io.massifdb.sqlengine.state.peers.BackendCodec;
 import io.massifdb.sqlengine.state.peers.BackendRequest;
 import io.massifdb.sqlengine.state.peers.NodeQuestions;
+import io.massifdb.sqlengine.state.peers.Version15Sessions;
 import io.massifdb.systemcatalog.state.SystemState.SessionActivity;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// Lists and signals the sessions of all nodes. An unreachable node is treated as having no
 /// sessions. The caller checks permissions. Thread-safe.
 public final class ClusterBackends {
+  private static final String TOPIC = "sessions";
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   private final LocalBackends local;
@@ -65,6 +68,7 @@ public final class ClusterBackends {
                     .filter(node -> standings.get().get(node) != NodeStanding.RETIRED)
                     .toList(),
             node -> standings.get().get(node) == NodeStanding.DECOMMISSIONING);
+    questions.answer(TOPIC, _ -> ActivityCodec.encode(local.activities()));
     this.census = new LockCensus(questions, local::reports, storeLocks);
     this.tableWaits = new TableWaitWatch(census, clock, scheduler);
     this.contention = new ContentionLog(questions, clock, scheduler);
@@ -90,39 +94,27 @@ public final class ClusterBackends {
     return local;
   }
 
-  /// Asks all members; blocks for a second at most.
+  /// Asks all members.
   public List<SessionActivity> activities() {
-    byte[] question = BackendCodec.encode(new BackendRequest.Activities());
-    List<CompletableFuture<byte[]>> calls = new ArrayList<>();
-    for (NodeDescriptor member : members.all()) {
-      if (!member.id().equals(transport.self())) {
-        calls.add(transport.call(member.id(), Channel.BACKENDS, question, TIMEOUT));
-      }
-    }
-    List<SessionActivity> all = new ArrayList<>(local.activities());
-    for (CompletableFuture<byte[]> call : calls) {
-      byte[] answer = answer(call, TIMEOUT);
-      if (answer != null) {
-        all.addAll(BackendCodec.decodeActivities(answer));
-      }
-    }
-    return all;
+    return activities(questions.ask(TOPIC, new byte[0]));
   }
 
   public Optional<SessionActivity> find(int processId) {
     NodeId node = nodeOf(processId);
-    List<SessionActivity> there = List.of();
-    if (transport.self().equals(node)) {
-      there = local.activities();
-    } else if (node != null) {
-      there = activitiesOf(node);
-    }
-    return there.stream().filter(session -> session.processId() == processId).findFirst();
+    List<NodeId> asked = node == null ? List.of() : List.of(node);
+    return activities(questions.ask(asked, TOPIC, new byte[0])).stream()
+        .filter(session -> session.processId() == processId)
+        .findFirst();
   }
 
-  private List<SessionActivity> activitiesOf(NodeId node) {
-    byte[] answer = ask(node, new BackendRequest.Activities(), TIMEOUT);
-    return answer == null ? List.of() : BackendCodec.decodeActivities(answer);
+  private List<SessionActivity> activities(NodeQuestions.Answers answers) {
+    List<SessionActivity> all = new ArrayList<>();
+    answers.byNode().values().forEach(answer -> all.addAll(ActivityCodec.decode(answer)));
+    for (NodeId node : answers.older()) {
+      byte[] answer = ask(node, new BackendRequest.Activities(), TIMEOUT);
+      all.addAll(answer == null ? List.of() : Version15Sessions.decode(answer));
+    }
+    return all;
   }
 
   private @Nullable NodeId nodeOf(int processId) {
@@ -186,11 +178,7 @@ public final class ClusterBackends {
   }
 
   private byte @Nullable [] ask(NodeId node, BackendRequest request, Duration timeout) {
-    return answer(
-        transport.call(node, Channel.BACKENDS, BackendCodec.encode(request), timeout), timeout);
-  }
-
-  private byte @Nullable [] answer(CompletableFuture<byte[]> call, Duration timeout) {
+    var call = transport.call(node, Channel.BACKENDS, BackendCodec.encode(request), timeout);
     try {
       if (clock.await(call, timeout.plusMillis(200)) && !call.isCompletedExceptionally()) {
         return call.resultNow();
@@ -205,7 +193,7 @@ public final class ClusterBackends {
   public Transport.Handler handler() {
     return (_, payload, reply) -> {
       switch (BackendCodec.decodeRequest(payload)) {
-        case BackendRequest.Activities _ -> reply.ok(BackendCodec.encode(local.activities()));
+        case BackendRequest.Activities _ -> reply.ok(Version15Sessions.encode(local.activities()));
         case BackendRequest.Question question -> questions.serve(question, reply);
         case BackendRequest.Cancel(int processId, Integer secretKey) ->
             reply.ok(BackendCodec.encode(local.cancel(processId, secretKey)));

@@ -1,14 +1,9 @@
 package io.massifdb.sqlengine.state.monitor;
 
-import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.port.KeyLock;
 import io.massifdb.sqlengine.state.activity.SessionReport;
-import io.massifdb.sqlengine.state.activity.SessionReportCodec;
 import io.massifdb.sqlengine.state.peers.NodeQuestions;
-import io.massifdb.sqlengine.state.peers.Wire;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
+import io.massifdb.sqlengine.state.peers.QuestionCodec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Asks every node for its sessions and for the locks of its ranges. Thread-safe.
 public final class LockCensus {
-  private static final String TOPIC = "locks";
+  private static final String TOPIC = "lock-census";
 
   /// The maximum number of held locks listed per node. All waiters are listed.
   static final int HELD_MAX = 10_000;
@@ -39,21 +34,16 @@ public final class LockCensus {
     this.questions = questions;
     questions.answer(
         TOPIC,
-        question ->
-            Wire.bytes(out -> {
-              List<SessionReport> sessions = ownSessions.get();
-              Wire.writeList(sessions, out, SessionReportCodec::write);
-              Wire.writeList(
-                  storeLocks.apply(question[0] == 1 ? HELD_MAX : 0), out, LockCensus::write);
-              for (SessionReport session : sessions) {
-                SessionReportCodec.writeQueued(session, out);
-              }
-            }));
+        question -> {
+          int held = Math.toIntExact(QuestionCodec.numbers(question).getFirst());
+          return CensusCodec.encode(ownSessions.get(), storeLocks.apply(held));
+        });
   }
 
   /// @param held whether to list held key locks as well as waiters
   Result take(boolean held) {
-    NodeQuestions.Answers answers = questions.ask(TOPIC, new byte[] {(byte) (held ? 1 : 0)});
+    byte[] question = QuestionCodec.numbers(List.of(held ? HELD_MAX : 0L));
+    NodeQuestions.Answers answers = questions.ask(TOPIC, question);
     List<SessionReport> sessions = new ArrayList<>();
     List<KeyLock> locks = new ArrayList<>();
     List<String> gaps = new ArrayList<>();
@@ -61,19 +51,10 @@ public final class LockCensus {
     answers
         .byNode()
         .forEach((node, answer) -> {
-          List<KeyLock> there =
-              Wire.read(
-                  answer,
-                  in -> {
-                    List<SessionReport> reports = Wire.readList(in, SessionReportCodec::read);
-                    List<KeyLock> onKeys = Wire.readList(in, LockCensus::read);
-                    for (SessionReport report : reports) {
-                      sessions.add(SessionReportCodec.withQueued(report, in));
-                    }
-                    return onKeys;
-                  });
-          locks.addAll(there);
-          if (there.stream().filter(KeyLock::isHeld).count() == HELD_MAX) {
+          Result there = CensusCodec.decode(answer);
+          sessions.addAll(there.sessions());
+          locks.addAll(there.locks());
+          if (there.locks().stream().filter(KeyLock::isHeld).count() == HELD_MAX) {
             gaps.add(
                 "node " + node.value() + " lists only its first " + HELD_MAX + " locks on rows");
           }
@@ -91,38 +72,5 @@ public final class LockCensus {
       }
     }
     return new Result(sessions, locks, gaps.isEmpty() ? null : String.join("; ", gaps));
-  }
-
-  private static void write(KeyLock lock, DataOutputStream out) throws IOException {
-    Wire.writeTransaction(lock.transaction(), out);
-    Wire.writeKey(lock.key(), out);
-    out.writeByte(mode(lock.strength()));
-    Wire.writeList(lock.blockers(), out, Wire::writeTransaction);
-    out.writeLong(lock.sinceMillis());
-  }
-
-  private static KeyLock read(DataInputStream in) throws IOException {
-    return new KeyLock(
-        Wire.readTransaction(in),
-        Wire.readKey(in),
-        strength(in.readByte()),
-        Wire.readList(in, Wire::readTransaction),
-        in.readLong());
-  }
-
-  private static int mode(LockStrength strength) {
-    return switch (strength) {
-      case NO_KEY_EXCLUSIVE, EXCLUSIVE -> 0;
-      case NONE, SPECULATIVE_SHARED, SPECULATIVE, SHARED -> 1;
-      case KEY_SHARED -> 2;
-    };
-  }
-
-  private static LockStrength strength(int mode) {
-    return switch (mode) {
-      case 0 -> LockStrength.EXCLUSIVE;
-      case 2 -> LockStrength.KEY_SHARED;
-      default -> LockStrength.SHARED;
-    };
   }
 }

@@ -4,9 +4,10 @@ import org.jspecify.annotations.Nullable;
 
 /// A request from one node to another about that node's sessions.
 public sealed interface BackendRequest {
+  /// Asks for the [Version15Sessions].
   record Activities() implements BackendRequest {}
 
-  /// A question sent by [NodeQuestions].
+  /// A question sent by [NodeQuestions]. Its topic is in ASCII.
   record Question(String topic, byte[] content) implements BackendRequest {}
 
   /// @param secretKey null if the sender has already checked the permission

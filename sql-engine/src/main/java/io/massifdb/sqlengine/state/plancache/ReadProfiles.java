@@ -5,13 +5,13 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.sqlengine.state.AdvisoryKeys;
 import io.massifdb.sqlengine.state.peers.NodeQuestions;
+import io.massifdb.sqlengine.state.peers.QuestionCodec;
 import io.massifdb.txnlayer.speculation.ReadProfile;
 import io.massifdb.txnlayer.speculation.Speculation;
 import io.massifdb.txnlayer.speculation.TableProfile;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /// The profiles from which a node's sessions decide whether a read takes speculative locks. Each
@@ -58,11 +58,9 @@ public final class ReadProfiles {
     peers.answer(
         FRAGILE,
         hint -> {
-          ByteBuffer fields = ByteBuffer.wrap(hint);
-          long tableId = fields.getLong();
-          String user = StandardCharsets.UTF_8.decode(fields).toString();
+          Map.Entry<Long, String> failed = QuestionCodec.tableAndUser(hint);
           long now = clock.monotonicNanos();
-          var _ = ofTable(tableId, user, now).failedClient(now);
+          var _ = ofTable(failed.getKey(), failed.getValue(), now).failedClient(now);
           return new byte[0];
         });
   }
@@ -70,9 +68,7 @@ public final class ReadProfiles {
   /// Records that a change of the table has failed a transaction of the user.
   public void failedClient(long tableId, String user, long now) {
     if (ofTable(tableId, user, now).failedClient(now)) {
-      byte[] name = user.getBytes(StandardCharsets.UTF_8);
-      tellPeers.accept(
-          ByteBuffer.allocate(Long.BYTES + name.length).putLong(tableId).put(name).array());
+      tellPeers.accept(QuestionCodec.tableAndUser(tableId, user));
     }
   }
 

@@ -10,16 +10,15 @@ import io.massifdb.expression.value.IdSnapshot;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.sqlengine.state.peers.NodeQuestions;
+import io.massifdb.sqlengine.state.peers.QuestionCodec;
 import io.massifdb.txnlayer.TransactionRetryException;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /// Finds out which transactions have ended, from the list of prepared transactions and from the
 /// [ShownIds] of each gateway (ADR 0177). It fails rather than take a running one for ended. Calls
@@ -44,13 +43,9 @@ public final class ClusterIds {
   public static void serve(NodeQuestions questions, ShownIds own) {
     questions.answer(
         RUNNING,
-        question -> encode(own.runningAt(new Timestamp(ByteBuffer.wrap(question).getLong()))));
+        question -> QuestionCodec.runningIds(own.runningAt(new Timestamp(asked(question)))));
     questions.answer(
-        STATUS,
-        question ->
-            own.status(ByteBuffer.wrap(question).getLong())
-                .name()
-                .getBytes(StandardCharsets.US_ASCII));
+        STATUS, question -> own.status(asked(question)).name().getBytes(StandardCharsets.US_ASCII));
   }
 
   /// The list is read first, because a node that removes an entry remembers it beforehand.
@@ -62,7 +57,8 @@ public final class ClusterIds {
     Map<NodeId, byte[]> answers = questions.ask(gateways, RUNNING, question(at.value())).byNode();
     for (NodeId node : gateways) {
       byte[] answer = answers.get(node);
-      if (answer == null || answer.length == 0) {
+      List<Long> ids = answer == null ? null : QuestionCodec.runningIds(answer);
+      if (ids == null) {
         String message =
             "cannot tell which transactions were running at the snapshot: node %d %s"
                 .formatted(
@@ -72,9 +68,7 @@ public final class ClusterIds {
             ? new SqlException(SNAPSHOT_TOO_OLD, message)
             : new TransactionRetryException(message);
       }
-      for (ByteBuffer ids = ByteBuffer.wrap(answer).position(1); ids.hasRemaining(); ) {
-        running.add(ids.getLong());
-      }
+      running.addAll(ids);
     }
     return IdSnapshot.of(running.headSet(at.value()), at.value());
   }
@@ -115,16 +109,10 @@ public final class ClusterIds {
   }
 
   private static byte[] question(long number) {
-    return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
+    return QuestionCodec.numbers(List.of(number));
   }
 
-  /// The answer is the byte 1 and the ids, or empty if the node cannot tell.
-  private static byte[] encode(@Nullable List<Long> ids) {
-    if (ids == null) {
-      return new byte[0];
-    }
-    ByteBuffer answer = ByteBuffer.allocate(1 + ids.size() * Long.BYTES).put((byte) 1);
-    ids.forEach(answer::putLong);
-    return answer.array();
+  private static long asked(byte[] question) {
+    return QuestionCodec.numbers(question).getFirst();
   }
 }

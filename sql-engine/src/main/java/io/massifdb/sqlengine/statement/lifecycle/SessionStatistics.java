@@ -10,6 +10,7 @@ import io.massifdb.sqlengine.state.activity.RunningStatement;
 import io.massifdb.sqlengine.state.authorization.Authorizer;
 import io.massifdb.sqlengine.state.monitor.ClusterBackends;
 import io.massifdb.sqlengine.state.peers.NodeQuestions;
+import io.massifdb.sqlengine.state.peers.QuestionCodec;
 import io.massifdb.sqlengine.state.statistics.ColumnSummaries;
 import io.massifdb.sqlengine.state.statistics.StatisticsStore;
 import io.massifdb.sqlengine.statement.job.ShownJobs;
@@ -94,7 +95,7 @@ public final class SessionStatistics implements StatisticsPort {
   private Counts counts(String view, String topic) {
     Counts counts = new Counts();
     for (byte[] answer : ask(view, topic, List.of(session.databaseId()))) {
-      var _ = UsageCodec.addFigures(answer, counts);
+      UsageCodec.addFigures(answer, counts);
     }
     return counts;
   }
@@ -104,10 +105,10 @@ public final class SessionStatistics implements StatisticsPort {
     Map<Long, Long> sessions = new HashMap<>();
     backends
         .questions()
-        .ask(UsageCodec.SESSIONS, UsageCodec.numbers(List.of()))
+        .ask(UsageCodec.SESSIONS, QuestionCodec.numbers(List.of()))
         .byNode()
         .forEach((node, answer) ->
-            sessions.put((long) node.value(), UsageCodec.numbers(answer).getFirst()));
+            sessions.put((long) node.value(), QuestionCodec.numbers(answer).getFirst()));
     return sessions;
   }
 
@@ -176,7 +177,7 @@ public final class SessionStatistics implements StatisticsPort {
   private Collection<byte[]> ask(String view, String topic, List<Long> question) {
     asked = true;
     NodeQuestions.Answers answers =
-        backends.questions().ask(topic, UsageCodec.numbers(question), TIMEOUT);
+        backends.questions().ask(topic, QuestionCodec.numbers(question), TIMEOUT);
     session.interruption().check();
     warnings.accept(view, answers.gaps());
     return answers.byNode().values();

@@ -10,6 +10,7 @@ import io.massifdb.planner.explain.Explanation;
 import io.massifdb.planner.explain.StructuredFormat;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.state.peers.NodeQuestions;
+import io.massifdb.sqlengine.state.peers.QuestionCodec;
 import io.massifdb.sqlengine.state.statistics.StatisticsStore;
 import io.massifdb.systemcatalog.state.Counter;
 import io.massifdb.systemcatalog.state.Counts;
@@ -23,7 +24,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,9 +70,24 @@ public final class NodeUsage {
             null,
             (table, changed, added) -> statistics.count(table, changed, added, 0));
     this.statementsResetMicros = nowMicros();
-    for (String topic : UsageCodec.TOPICS) {
-      questions.answer(topic, new Answerer(topic));
-    }
+    answer(UsageCodec.DATABASES, _ -> UsageCodec.figures(ofDatabases()));
+    answer(UsageCodec.RELATIONS, asked -> UsageCodec.figures(ofRelations(asked.getFirst())));
+    answer(UsageCodec.STATEMENTS, asked -> statements(asked.get(0) != 0, asked.get(1) != 0, null));
+    answer(
+        UsageCodec.RECENT_STATEMENTS,
+        asked -> statements(true, asked.get(0) != 0, Duration.ofSeconds(asked.get(1))));
+    answer(UsageCodec.STATEMENT_TEXTS, _ -> UsageCodec.texts(fullTexts()));
+    answer(UsageCodec.RESET_COUNTERS, asked -> resetCounters(asked.get(0), asked.get(1)));
+    answer(
+        UsageCodec.RESET_STATEMENTS,
+        asked -> resetStatements(new StatementCost.Key(asked.get(0), asked.get(1), asked.get(2))));
+    answer(UsageCodec.ANALYZED, this::analyzedElsewhere);
+    answer(UsageCodec.EMPTIED, this::reload);
+    answer(UsageCodec.SESSIONS, _ -> QuestionCodec.numbers(List.of((long) sessions.size())));
+  }
+
+  private void answer(String topic, Function<List<Long>, byte[]> answerer) {
+    questions.answer(topic, question -> answerer.apply(QuestionCodec.numbers(question)));
   }
 
   /// For plans that run without a session.
@@ -100,7 +116,7 @@ public final class NodeUsage {
     // A node that misses the message reads them at its next refresh.
     var _ =
         questions.askOthers(
-            UsageCodec.ANALYZED, UsageCodec.numbers(tableIds), TELLING_TIMEOUT, _ -> false);
+            UsageCodec.ANALYZED, QuestionCodec.numbers(tableIds), TELLING_TIMEOUT, _ -> false);
   }
 
   int nodes() {
@@ -110,7 +126,7 @@ public final class NodeUsage {
   /// Returns the summed counts of the other nodes that answer, for the relations of a database.
   Counts ofOtherNodes(long databaseId) {
     Counts counts = new Counts();
-    byte[] question = UsageCodec.numbers(List.of(databaseId));
+    byte[] question = QuestionCodec.numbers(List.of(databaseId));
     questions
         .askOthers(UsageCodec.RELATIONS, question, TELLING_TIMEOUT, _ -> false)
         .byNode()
@@ -131,7 +147,7 @@ public final class NodeUsage {
     }
     var _ =
         questions.askOthers(
-            UsageCodec.EMPTIED, UsageCodec.numbers(known), TELLING_TIMEOUT, _ -> false);
+            UsageCodec.EMPTIED, QuestionCodec.numbers(known), TELLING_TIMEOUT, _ -> false);
   }
 
   private List<Counters> countersOf(List<Long> tableIds) {
@@ -143,36 +159,6 @@ public final class NodeUsage {
       }
     }
     return found;
-  }
-
-  private final class Answerer implements UnaryOperator<byte[]> {
-    private final String topic;
-
-    Answerer(String topic) {
-      this.topic = topic;
-    }
-
-    @Override
-    public byte[] apply(byte[] question) {
-      List<Long> asked = UsageCodec.numbers(question);
-      return switch (topic) {
-        case UsageCodec.DATABASES -> UsageCodec.figures(ofDatabases());
-        case UsageCodec.RELATIONS -> UsageCodec.figures(ofRelations(asked.getFirst()));
-        case UsageCodec.STATEMENTS ->
-            UsageCodec.statements(statements(asked.get(0) != 0, asked.get(1) != 0, null));
-        case UsageCodec.RECENT_STATEMENTS ->
-            UsageCodec.statements(
-                statements(true, asked.get(0) != 0, Duration.ofSeconds(asked.get(1))));
-        case UsageCodec.STATEMENT_TEXTS -> UsageCodec.texts(fullTexts());
-        case UsageCodec.RESET_COUNTERS -> resetCounters(asked.get(0), asked.get(1));
-        case UsageCodec.RESET_STATEMENTS ->
-            resetStatements(new StatementCost.Key(asked.get(0), asked.get(1), asked.get(2)));
-        case UsageCodec.ANALYZED -> analyzedElsewhere(asked);
-        case UsageCodec.EMPTIED -> reload(asked);
-        case UsageCodec.SESSIONS -> UsageCodec.numbers(List.of((long) sessions.size()));
-        default -> throw new AssertionError("no answer to " + topic);
-      };
-    }
   }
 
   private List<Figure> ofRelations(long databaseId) {
@@ -195,7 +181,7 @@ public final class NodeUsage {
   }
 
   /// @param period null for all runs since the last reset
-  private Statements statements(boolean withEntries, boolean withPlans, @Nullable Duration period) {
+  private byte[] statements(boolean withEntries, boolean withPlans, @Nullable Duration period) {
     record Read(StatementCost cost, @Nullable PhysicalPlan plan) {}
     long nowNanos = clock.monotonicNanos();
     long zeroMicros = nowMicros() - nowNanos / 1000;
@@ -218,7 +204,8 @@ public final class NodeUsage {
       PhysicalPlan plan = read.plan();
       costs.add(plan != null && plansLeft-- > 0 ? read.cost().withPlan(json(plan)) : read.cost());
     }
-    return new Statements(costs, statements.evictions(), statementsResetMicros);
+    return UsageCodec.statements(
+        new Statements(costs, statements.evictions(), statementsResetMicros));
   }
 
   private List<FullText> fullTexts() {

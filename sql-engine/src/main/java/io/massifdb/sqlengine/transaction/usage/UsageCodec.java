@@ -1,8 +1,9 @@
 package io.massifdb.sqlengine.transaction.usage;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.massifdb.sqlengine.state.peers.QuestionCodec.parse;
 
-import io.massifdb.sqlengine.state.peers.Wire;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.sqlengine.proto.Questions;
 import io.massifdb.systemcatalog.state.Counter;
 import io.massifdb.systemcatalog.state.Counts;
 import io.massifdb.systemcatalog.state.StatementCost;
@@ -10,183 +11,119 @@ import io.massifdb.systemcatalog.state.StatementCost.Totals;
 import io.massifdb.systemcatalog.state.StatisticsPort.FullText;
 import io.massifdb.systemcatalog.state.StatisticsPort.Statements;
 import io.massifdb.systemcatalog.state.Timing;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
-/// Encodes the questions and answers about statistics between nodes. A release that changes one
-/// must give it a new topic.
+/// Encodes a node's answers about statistics. Each question is a list of numbers.
 public final class UsageCodec {
-  public static final String DATABASES = "usage.databases";
-  public static final String RELATIONS = "usage.relations";
-  public static final String STATEMENTS = "usage.statements";
-  public static final String RECENT_STATEMENTS = "usage.recent-statements";
-  public static final String STATEMENT_TEXTS = "usage.statement-texts";
-  public static final String RESET_COUNTERS = "usage.reset-counters";
-  public static final String RESET_STATEMENTS = "usage.reset-statements";
-  static final String ANALYZED = "usage.analyzed";
-
-  static final String EMPTIED = "usage.emptied";
-  public static final String SESSIONS = "usage.sessions";
-  static final List<String> TOPICS =
-      List.of(
-          DATABASES,
-          RELATIONS,
-          STATEMENTS,
-          RECENT_STATEMENTS,
-          STATEMENT_TEXTS,
-          RESET_COUNTERS,
-          RESET_STATEMENTS,
-          ANALYZED,
-          EMPTIED,
-          SESSIONS);
+  public static final String DATABASES = "statistics.databases";
+  public static final String RELATIONS = "statistics.relations";
+  public static final String STATEMENTS = "statistics.statements";
+  public static final String RECENT_STATEMENTS = "statistics.recent-statements";
+  public static final String STATEMENT_TEXTS = "statistics.statement-texts";
+  public static final String RESET_COUNTERS = "statistics.reset-counters";
+  public static final String RESET_STATEMENTS = "statistics.reset-statements";
+  static final String ANALYZED = "statistics.analyzed";
+  static final String EMPTIED = "statistics.emptied";
+  public static final String SESSIONS = "statistics.sessions";
 
   private static final List<Counter> COUNTERS = List.of(Counter.values());
 
   private UsageCodec() {}
 
-  /// Every question is a list of numbers.
-  public static byte[] numbers(List<Long> numbers) {
-    return Wire.bytes(out -> writeNumbers(numbers, out));
-  }
-
-  public static List<Long> numbers(byte[] bytes) {
-    return Wire.read(bytes, in -> Wire.readList(in, DataInputStream::readLong));
-  }
-
-  private static void writeNumbers(List<Long> numbers, DataOutputStream out) throws IOException {
-    Wire.writeList(numbers, out, (number, into) -> into.writeLong(number));
-  }
-
   static byte[] figures(List<Figure> figures) {
-    return Wire.bytes(out -> Wire.writeList(figures, out, UsageCodec::write));
-  }
-
-  private static void write(Figure figure, DataOutputStream out) throws IOException {
-    out.writeLong(figure.oid());
-    out.writeByte(figure.counter().number());
-    out.writeLong(figure.value());
+    var out = Questions.Figures.newBuilder();
+    for (Figure it : figures) {
+      out.addFiguresBuilder()
+          .setOid(it.oid())
+          .setCounter(it.counter().number())
+          .setValue(it.value());
+    }
+    return out.build().toByteArray();
   }
 
   /// Skips the counters of later releases.
-  public static Counts addFigures(byte[] bytes, Counts counts) {
-    return Wire.read(
-        bytes,
-        in -> {
-          for (int left = in.readInt(); left > 0; left--) {
-            long oid = in.readLong();
-            int counter = in.readUnsignedByte();
-            long value = in.readLong();
-            if (counter < COUNTERS.size()) {
-              counts.add(oid, COUNTERS.get(counter), value);
-            }
-          }
-          return counts;
-        });
+  public static void addFigures(byte[] bytes, Counts counts) {
+    for (var in : parse(Questions.Figures.parser(), bytes).getFiguresList()) {
+      if (in.getCounter() < COUNTERS.size()) {
+        counts.add(in.getOid(), COUNTERS.get(in.getCounter()), in.getValue());
+      }
+    }
   }
 
   static byte[] statements(Statements statements) {
-    return Wire.bytes(out -> {
-      Wire.writeList(statements.entries(), out, UsageCodec::write);
-      out.writeLong(statements.evictions());
-      out.writeLong(statements.resetMicros());
-    });
+    var out = Questions.Statements.newBuilder();
+    for (StatementCost cost : statements.entries()) {
+      var it = addEntry(out, cost.key(), cost.query()).setUser(cost.user());
+      it.setPlanning(toProto(cost.planning())).setExecution(toProto(cost.execution()));
+      it.setWhole(toProto(cost.whole())).setLastRunMicros(cost.lastRunMicros());
+      Totals totals = cost.totals();
+      it.setRows(totals.rows()).setErrors(totals.errors()).setRetries(totals.retries());
+      it.setTemporaryBytes(totals.temporaryBytes()).setLockNanos(totals.lockNanos());
+      it.setConsensusNanos(totals.consensusNanos()).setOracleNanos(totals.oracleNanos());
+      it.addAllNodes(cost.nodes());
+      Optional.ofNullable(cost.lastError()).ifPresent(it::setLastError);
+      Optional.ofNullable(cost.plan()).ifPresent(it::setPlan);
+    }
+    out.setEvictions(statements.evictions()).setResetMicros(statements.resetMicros());
+    return out.build().toByteArray();
   }
 
   public static Statements statements(byte[] bytes) {
-    return Wire.read(
-        bytes,
-        in -> new Statements(Wire.readList(in, UsageCodec::cost), in.readLong(), in.readLong()));
+    var in = parse(Questions.Statements.parser(), bytes);
+    List<StatementCost> costs = Each.map(in.getEntriesList(), UsageCodec::of);
+    return new Statements(costs, in.getEvictions(), in.getResetMicros());
   }
 
   static byte[] texts(List<FullText> texts) {
-    return Wire.bytes(out -> Wire.writeList(texts, out, UsageCodec::write));
+    var out = Questions.Statements.newBuilder();
+    texts.forEach(text -> addEntry(out, text.key(), text.query()));
+    return out.build().toByteArray();
   }
 
   public static List<FullText> texts(byte[] bytes) {
-    return Wire.read(bytes, in -> Wire.readList(in, UsageCodec::text));
+    var in = parse(Questions.Statements.parser(), bytes);
+    return Each.map(in.getEntriesList(), it -> new FullText(key(it), it.getQuery()));
   }
 
-  private static void write(FullText text, DataOutputStream out) throws IOException {
-    write(text.key(), out);
-    Wire.writeBytes(text.query().getBytes(UTF_8), out);
+  private static Questions.StatementCost.Builder addEntry(
+      Questions.Statements.Builder out, StatementCost.Key key, String query) {
+    var it = out.addEntriesBuilder().setUserId(key.userId()).setDatabaseId(key.databaseId());
+    return it.setQueryId(key.queryId()).setQuery(query);
   }
 
-  private static FullText text(DataInputStream in) throws IOException {
-    return new FullText(key(in), new String(Wire.readBytes(in), UTF_8));
+  private static StatementCost.Key key(Questions.StatementCost in) {
+    return new StatementCost.Key(in.getUserId(), in.getDatabaseId(), in.getQueryId());
   }
 
-  private static void write(StatementCost.Key key, DataOutputStream out) throws IOException {
-    out.writeLong(key.userId());
-    out.writeLong(key.databaseId());
-    out.writeLong(key.queryId());
-  }
-
-  private static StatementCost.Key key(DataInputStream in) throws IOException {
-    return new StatementCost.Key(in.readLong(), in.readLong(), in.readLong());
-  }
-
-  private static void write(StatementCost cost, DataOutputStream out) throws IOException {
-    write(cost.key(), out);
-    out.writeUTF(cost.user());
-    out.writeUTF(cost.query());
-    write(cost.planning(), out);
-    write(cost.execution(), out);
-    write(cost.whole(), out);
-    write(cost.totals(), out);
-    out.writeLong(cost.lastRunMicros());
-    Wire.writeText(cost.lastError(), out);
-    writeNumbers(cost.nodes(), out);
-    Wire.writeText(cost.plan(), out);
-  }
-
-  private static StatementCost cost(DataInputStream in) throws IOException {
+  private static StatementCost of(Questions.StatementCost in) {
     return new StatementCost(
         key(in),
-        in.readUTF(),
-        in.readUTF(),
-        timing(in),
-        timing(in),
-        timing(in),
-        totals(in),
-        in.readLong(),
-        Wire.readText(in),
-        Wire.readList(in, DataInputStream::readLong),
-        Wire.readText(in));
+        in.getUser(),
+        in.getQuery(),
+        of(in.getPlanning()),
+        of(in.getExecution()),
+        of(in.getWhole()),
+        new Totals(
+            in.getRows(),
+            in.getErrors(),
+            in.getRetries(),
+            in.getTemporaryBytes(),
+            in.getLockNanos(),
+            in.getConsensusNanos(),
+            in.getOracleNanos()),
+        in.getLastRunMicros(),
+        in.hasLastError() ? in.getLastError() : null,
+        in.getNodesList(),
+        in.hasPlan() ? in.getPlan() : null);
   }
 
-  private static void write(Timing timing, DataOutputStream out) throws IOException {
-    out.writeLong(timing.count());
-    out.writeDouble(timing.total());
-    out.writeDouble(timing.min());
-    out.writeDouble(timing.max());
-    out.writeDouble(timing.squares());
+  private static Questions.Timing toProto(Timing timing) {
+    var out = Questions.Timing.newBuilder().setCount(timing.count()).setTotal(timing.total());
+    return out.setMin(timing.min()).setMax(timing.max()).setSquares(timing.squares()).build();
   }
 
-  private static Timing timing(DataInputStream in) throws IOException {
-    return new Timing(
-        in.readLong(), in.readDouble(), in.readDouble(), in.readDouble(), in.readDouble());
-  }
-
-  private static void write(Totals totals, DataOutputStream out) throws IOException {
-    out.writeLong(totals.rows());
-    out.writeLong(totals.errors());
-    out.writeLong(totals.retries());
-    out.writeLong(totals.temporaryBytes());
-    out.writeLong(totals.lockNanos());
-    out.writeLong(totals.consensusNanos());
-    out.writeLong(totals.oracleNanos());
-  }
-
-  private static Totals totals(DataInputStream in) throws IOException {
-    return new Totals(
-        in.readLong(),
-        in.readLong(),
-        in.readLong(),
-        in.readLong(),
-        in.readLong(),
-        in.readLong(),
-        in.readLong());
+  private static Timing of(Questions.Timing in) {
+    return new Timing(in.getCount(), in.getTotal(), in.getMin(), in.getMax(), in.getSquares());
   }
 }
