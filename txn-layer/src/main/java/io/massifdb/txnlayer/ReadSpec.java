@@ -114,7 +114,7 @@ public record ReadSpec(
     };
   }
 
-  /// Whether any copy of the snapshot's rows could answer the read.
+  /// Whether a mirror of the table could answer the read.
   public boolean isPlain() {
     return purpose == Purpose.VALUE
         && lock == LockStrength.NONE

@@ -27,7 +27,7 @@ public interface Transaction {
 
   TransactionStatements statements();
 
-  TableCopies copies();
+  TableMirrors mirrors();
 
   /// Returns the attempt's id, which is its begin timestamp. It allocates one if no data was
   /// accessed yet.

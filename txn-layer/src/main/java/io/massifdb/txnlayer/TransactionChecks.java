@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 /// The checks of constraints in a [Transaction], including those that its commit completes.
 public interface TransactionChecks extends RowChecks {
   /// Sets the error of a READ COMMITTED commit that misses one of these rows, which a
-  /// [ReadSpec#PRESENCE] read has just found. It applies only to tables with copies, whose rows
+  /// [ReadSpec#PRESENCE] read has just found. It applies only to tables with mirrors, whose rows
   /// that check does not lock (R14). Returns whether the rows may thus be without a lock.
   boolean failIfGone(List<Key> parents, Supplier<? extends RuntimeException> violation);
 

@@ -17,7 +17,7 @@
 /// |---|---|
 /// | `coordinator` | the implementation of transactions; this package has their API |
 /// | `footprint` | what a transaction has read, locked and written |
-/// | `copy` | the gateway's copies of tables that are rarely written |
+/// | `mirror` | the gateway's mirrors of tables that are rarely written |
 /// | `prefetch` | the pages that a scan requests ahead of its reader |
 /// | `routing` | the cache of ranges, and the sender that follows splits and leases |
 /// | `cleanup` | the announcement of commits, and the resolution of their intents in batches |

@@ -15,7 +15,7 @@ import java.util.Map;
 public record Tenancy(String groupName, long groupNumber, LocalReads localReads) {
   public static final Tenancy NONE = new Tenancy("", GroupKeys.NONE, LocalReads.UNSET);
 
-  /// Whether gateways read the table from their own copies.
+  /// Whether gateways read the table from their own mirrors.
   public enum LocalReads {
     UNSET,
     ON,

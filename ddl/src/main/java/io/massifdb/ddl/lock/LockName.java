@@ -15,8 +15,8 @@ public record LockName(Kind kind, long scope, long id) {
   static final Key LOCKS = Key.of(0x01, 0x7B);
 
   public enum Kind {
-    /// The copies that gateways keep of a table with `local_reads` (R14).
-    COPIES(0),
+    /// The mirrors that gateways keep of a table with `local_reads` (R14).
+    MIRRORS(0),
     /// A table, a view or another object of the catalog.
     OBJECT(1),
     /// The list of a table's partitions, on which a transaction with a fixed snapshot relies. For a
@@ -55,8 +55,8 @@ public record LockName(Kind kind, long scope, long id) {
     return new LockName(Kind.PARTITIONS, 0, databaseId);
   }
 
-  public static LockName copies(long tableId) {
-    return new LockName(Kind.COPIES, 0, tableId);
+  public static LockName mirrors(long tableId) {
+    return new LockName(Kind.MIRRORS, 0, tableId);
   }
 
   public static LockName definition(long id) {
@@ -84,7 +84,7 @@ public record LockName(Kind kind, long scope, long id) {
 
   /// Whether queries and DML take this lock.
   public boolean hasFastPath() {
-    return kind == Kind.OBJECT || kind == Kind.PARTITIONS || kind == Kind.COPIES;
+    return kind == Kind.OBJECT || kind == Kind.PARTITIONS || kind == Kind.MIRRORS;
   }
 
   /// Returns the key of the lock's queue in the system range.

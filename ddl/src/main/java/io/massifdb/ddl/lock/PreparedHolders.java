@@ -123,7 +123,7 @@ public final class PreparedHolders {
     List<BiPredicate<LockRequest, Long>> tests =
         switch (call) {
           case LockCall.Raise raise
-              when Each.any(raise.claims(), it -> it.name().kind() != LockName.Kind.COPIES) ->
+              when Each.any(raise.claims(), it -> it.name().kind() != LockName.Kind.MIRRORS) ->
               Each.map(
                   raise.claims(),
                   it ->

@@ -116,7 +116,7 @@ final class IndexColumnNames {
 
   private static List<String> present(
       TableDescriptor table, IndexDescriptor index, DdlContext context) {
-    Ddl.CreateIndex written = TableParts.copies(table, context).index(table, index);
+    Ddl.CreateIndex written = TableParts.likes(table, context).index(table, index);
     return Stream.concat(
             written.elements().stream().map(it -> IndexDefinition.nameOf(it.expression().node())),
             written.include().stream().map(DdlContext::last))

@@ -38,12 +38,12 @@ final class InheritedColumns {
   }
 
   /// @param statement with its LIKE clauses expanded
-  Ddl.CreateTable merged(Ddl.CreateTable statement, TableCopies copies) {
+  Ddl.CreateTable merged(Ddl.CreateTable statement, LikeClauses likes) {
     if (parents.isEmpty()) {
       return statement;
     }
     for (TableDescriptor parent : parents) {
-      parent.visibleColumns().forEach(it -> inherit(copies.inherited(parent, it)));
+      parent.visibleColumns().forEach(it -> inherit(likes.inherited(parent, it)));
     }
     List<String> order = List.copyOf(columns.keySet());
     for (int i = 0; i < statement.columns().size(); i++) {

@@ -111,9 +111,9 @@ public final class TableDefinition {
           "relation \"" + name + "\" already exists, skipping");
     }
     context.requireFree(schema.id(), name);
-    TableCopies copies = new TableCopies(RepeatedKeys.without(written), context);
+    LikeClauses likes = new LikeClauses(RepeatedKeys.without(written), context);
     InheritedColumns inherited = new InheritedColumns(parents.get());
-    Ddl.CreateTable statement = inherited.merged(copies.expanded(), copies);
+    Ddl.CreateTable statement = inherited.merged(likes.expanded(), likes);
     // A partition has its parent's columns, whatever they are called.
     if (!Each.any(written.likes(), Ddl.TableLike::ofParent)) {
       statement.columns().forEach(it -> SystemColumns.requireOtherName(last(it.name())));
@@ -159,7 +159,7 @@ public final class TableDefinition {
       }
     }
     change = TableDeclarations.ofNew(change, definition.tableId, statement.options(), partitioned);
-    return inherited.finish(definition.tableId, copies.finish(definition.tableId, change));
+    return inherited.finish(definition.tableId, likes.finish(definition.tableId, change));
   }
 
   /// Keeps UNLOGGED, the compression of the columns and the storage parameters of the keys.

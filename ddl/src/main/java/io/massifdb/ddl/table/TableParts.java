@@ -21,11 +21,11 @@ public final class TableParts {
   /// Copies an index or key to another table with the same columns.
   public static SchemaChange copyIndex(
       TableDescriptor source, IndexDescriptor index, TableDescriptor table, DdlContext context) {
-    TableCopies copies = copies(table, context);
+    LikeClauses likes = likes(table, context);
     SchemaChange change =
         index.constraint()
-            ? ConstraintChanges.add(table, copies.constraint(source, index), false, context)
-            : IndexDefinition.create(copies.index(source, index), context);
+            ? ConstraintChanges.add(table, likes.constraint(source, index), false, context)
+            : IndexDefinition.create(likes.index(source, index), context);
     TableDescriptor indexed = change.catalog().table(table.id()).orElseThrow();
     return change.then(
         SchemaChange.of(
@@ -44,14 +44,14 @@ public final class TableParts {
       TableDescriptor table,
       IndexDescriptor other,
       DdlContext context) {
-    TableCopies copies = copies(table, context);
+    LikeClauses likes = likes(table, context);
     // Identifiers have no `equals`, so the statements are compared as text.
-    return text(copies, source, index).equals(text(copies, table, other));
+    return text(likes, source, index).equals(text(likes, table, other));
   }
 
-  private static String text(TableCopies copies, TableDescriptor table, IndexDescriptor index) {
+  private static String text(LikeClauses likes, TableDescriptor table, IndexDescriptor index) {
     IndexMethod method = index.method();
-    return copies
+    return likes
             .index(
                 table.declaring(_ -> Declarations.NONE),
                 method == null ? index : index.withMethod(method.withOptions(OptionList.NONE)))
@@ -59,10 +59,10 @@ public final class TableParts {
         + (method == null ? "" : method.operators() + " " + method.withoutOverlaps());
   }
 
-  static TableCopies copies(TableDescriptor table, DdlContext context) {
+  static LikeClauses likes(TableDescriptor table, DdlContext context) {
     String schema = context.catalog().schema(table.schemaId()).orElseThrow().name();
     SqlIdentifier name = new SqlIdentifier(List.of(schema, table.name()), SqlParserPos.ZERO);
-    return new TableCopies(
+    return new LikeClauses(
         new Ddl.CreateTable(
             name,
             false,

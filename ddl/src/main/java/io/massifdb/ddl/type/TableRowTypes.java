@@ -69,7 +69,7 @@ public final class TableRowTypes {
       context
           .catalog()
           .table(table.id())
-          .ifPresent(it -> CopiedRowTypes.requireStillRight(it, changed, change.catalog()));
+          .ifPresent(it -> UnnamedRowTypes.requireStillRight(it, changed, change.catalog()));
       Predicate<Long> unnamed = id -> CatalogNames.isTemporary(id, change.catalog());
       if (table.rowTypeTables().stream().anyMatch(unnamed)) {
         table = table.withoutRowTypesOf(unnamed);
@@ -100,7 +100,7 @@ public final class TableRowTypes {
       int number = before.columnNumber(column.id());
       boolean stays = i < now.size() && after.columnNumber(now.get(i).id()) == number;
       if (!types.isEmpty() && !(stays && isSame(column.type(), now.get(i).type()))) {
-        throw CopiedRowTypes.inUse(before, types.getFirst());
+        throw UnnamedRowTypes.inUse(before, types.getFirst());
       }
       // A retyped column is replaced by another of the same name.
       if (!stays && !Each.any(now, it -> it.name().equals(column.name()))) {

@@ -58,14 +58,14 @@ public record DirectReads(Transaction transaction, boolean guards, @Nullable Flo
   }
 
   /// Uses no flows if the transaction has writes, which only the gateway knows, or reads a past
-  /// timestamp, which the gateway reads from its own replicas, or has a copy of the index.
+  /// timestamp, which the gateway reads from its own replicas, or has a mirror of the index.
   @Override
   public @Nullable FlowTargets flows(KeySpans spans) {
     if (flows == null
         || guards
         || transaction.writes().exist()
         || transaction.readTimestamp().isChosen()
-        || transaction.copies().willAnswer(spans)) {
+        || transaction.mirrors().willAnswer(spans)) {
       return null;
     }
     List<RangePart> parts = flows.inPieces(transaction.reads().parts(spans));

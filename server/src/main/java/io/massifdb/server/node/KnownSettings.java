@@ -13,7 +13,7 @@ import io.massifdb.kvapi.settings.ClusterSetting;
 import io.massifdb.rangestore.StoreSettings;
 import io.massifdb.rangestore.changes.StoreHistory;
 import io.massifdb.sqlengine.state.DefaultIsolation;
-import io.massifdb.sqlengine.state.localreads.NodeCopies;
+import io.massifdb.sqlengine.state.localreads.NodeMirrors;
 import io.massifdb.sqlengine.state.prepared.PreparedTransactions;
 import io.massifdb.sqlengine.ttl.TtlSettings;
 import io.massifdb.txnlayer.changes.ChangeReader;
@@ -36,7 +36,7 @@ public final class KnownSettings {
     all.addAll(BackupSettings.ALL);
     all.add(ScheduleRounds.INTERVAL);
     all.addAll(TtlSettings.ALL);
-    all.add(NodeCopies.MEMORY);
+    all.add(NodeMirrors.MEMORY);
     all.add(PreparedTransactions.MAX);
     all.addAll(RestoreSettings.ALL);
     all.addAll(RepairSettings.ALL);

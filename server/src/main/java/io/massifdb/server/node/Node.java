@@ -42,7 +42,7 @@ import io.massifdb.server.placement.CatalogPlacements;
 import io.massifdb.server.placement.Leaseholders;
 import io.massifdb.sqlengine.session.services.SqlServices;
 import io.massifdb.sqlengine.state.DefaultIsolation;
-import io.massifdb.sqlengine.state.localreads.NodeCopies;
+import io.massifdb.sqlengine.state.localreads.NodeMirrors;
 import io.massifdb.sqlengine.state.monitor.ClusterBackends;
 import io.massifdb.sqlengine.ttl.RowTtls;
 import io.massifdb.systemcatalog.state.TtlStatus;
@@ -246,8 +246,8 @@ public final class Node implements ClusterService, AutoCloseable {
     return sql.services.backends();
   }
 
-  public NodeCopies copies() {
-    return sql.copies;
+  public NodeMirrors mirrors() {
+    return sql.mirrors;
   }
 
   public Flows flows() {

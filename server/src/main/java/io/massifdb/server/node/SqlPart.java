@@ -40,7 +40,7 @@ import io.massifdb.sqlengine.session.BackgroundSession;
 import io.massifdb.sqlengine.session.Session;
 import io.massifdb.sqlengine.session.services.SqlServices;
 import io.massifdb.sqlengine.state.history.History;
-import io.massifdb.sqlengine.state.localreads.NodeCopies;
+import io.massifdb.sqlengine.state.localreads.NodeMirrors;
 import io.massifdb.sqlengine.state.notification.NotificationHub;
 import io.massifdb.sqlengine.state.plancache.PlanCache;
 import io.massifdb.sqlengine.state.plancache.StatementPlanner;
@@ -69,7 +69,7 @@ final class SqlPart {
   final StreamServices streams;
   final BackupServices backups;
   final SqlServices services;
-  final NodeCopies copies;
+  final NodeMirrors mirrors;
   final RowTtls ttls;
   final SubscriptionMetrics subscriptionMetrics;
   final PreparedUpkeep preparedUpkeep;
@@ -97,16 +97,17 @@ final class SqlPart {
     SpillSpace spill =
         SpillSpace.open(seams.disk(), SpillSpace.DEFAULT_LIMIT_BYTES)
             .withReserve(size -> RepairSettings.reserveBytes(size, storage.clusterSettings));
-    this.copies =
-        new NodeCopies(
+    this.mirrors =
+        new NodeMirrors(
             transactions,
             catalog,
             new ScanProgramEvaluator(),
-            () -> Math.min(storage.clusterSettings.get(NodeCopies.MEMORY), memory.limitBytes() / 4),
+            () ->
+                Math.min(storage.clusterSettings.get(NodeMirrors.MEMORY), memory.limitBytes() / 4),
             clock,
             scheduler);
-    copies.reportTo(metrics);
-    transactions.useCopies(copies);
+    mirrors.reportTo(metrics);
+    transactions.useMirrors(mirrors);
     StatisticsStore tableStatistics = new StatisticsStore(catalog.entries());
     History history = new History(self, transactions, catalog, storage.holds, storage.changes);
     this.streams =
@@ -344,7 +345,7 @@ final class SqlPart {
   void close() {
     statistics.close();
     services.vectors().close();
-    copies.close();
+    mirrors.close();
     indexJobs.close();
     slotUpkeep.close();
     scheduleRounds.close();

@@ -59,7 +59,7 @@ public final class DeferredReferences {
     return keys;
   }
 
-  /// The references at READ COMMITTED whose parents a local copy has shown, without a lock.
+  /// The references at READ COMMITTED whose parents a mirror has shown, without a lock.
   public ReferenceEvents unlocked() {
     return unlocked;
   }

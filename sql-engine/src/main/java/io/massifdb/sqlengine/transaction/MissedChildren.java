@@ -8,7 +8,7 @@ import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionException.Origin;
 import io.massifdb.txnlayer.TransactionRetryException;
 
-/// A foreign key check that a copy answers locks no parent, so a child can arrive after the
+/// A foreign key check that a mirror answers locks no parent, so a child can arrive after the
 /// parent's action has run (R14). The commit of [CheckedKeys] finds such a child as an orphan,
 /// unless its key has gone to another row.
 final class MissedChildren {
@@ -23,7 +23,7 @@ final class MissedChildren {
             .filter(key -> key.oid() == keys.keyOid() && acts(key, keys.kind()))
             .flatMap(key -> catalog.table(key.referencedTableId()).stream())
             .flatMap(parent -> PartitionTree.leaves(catalog, parent).stream())
-            .anyMatch(leaf -> transaction.copies().mayHaveReusedKey(leaf.id()));
+            .anyMatch(leaf -> transaction.mirrors().mayHaveReusedKey(leaf.id()));
     if (undecided) {
       throw new TransactionRetryException(
           "could not serialize access due to concurrent update", Origin.CHANGE);

@@ -51,7 +51,7 @@ public final class SessionTransaction {
   private final BlockStatus status;
   private final TransactionSchema schema;
   private final TransactionLocks locks;
-  private final SessionCopyLocks copyLocks;
+  private final SessionMirrorLocks mirrorLocks;
   private final Savepoints savepoints;
   private boolean hadExplicitRowLocks;
 
@@ -84,7 +84,7 @@ public final class SessionTransaction {
     schema =
         new TransactionSchema(store, kv, characteristics, status, nesting, deferred, client, shown);
     locks = new TransactionLocks(store, kv, characteristics, status, schema, client, shown);
-    copyLocks = new SessionCopyLocks(kv, schema, locks);
+    mirrorLocks = new SessionMirrorLocks(kv, schema, locks);
     savepoints =
         new Savepoints(
             status,
@@ -111,7 +111,7 @@ public final class SessionTransaction {
     if (status.isExplicit()) {
       begun.beginPatiently();
     }
-    begun.copies().lockWith(copyLocks);
+    begun.mirrors().lockWith(mirrorLocks);
     return begun;
   }
 
@@ -212,7 +212,7 @@ public final class SessionTransaction {
       beforeEnd();
       if (schema.isChanged()) {
         schema.beforeCommit();
-        copyLocks.beforeDdlCommit();
+        mirrorLocks.beforeDdlCommit();
       }
       Committed committed = new Committed(schema.write(), schema.work());
       kv.commit();

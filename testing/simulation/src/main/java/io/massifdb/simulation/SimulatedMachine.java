@@ -343,8 +343,8 @@ final class SimulatedMachine {
     Node node = life == null ? null : life.sql.node();
     if (node != null) {
       into.count(Probe.EVICTION, Math.toIntExact(node.catalog().timesEvicted()));
-      into.count(Probe.COPY_LOADED, Math.toIntExact(node.copies().loads()));
-      into.count(Probe.COPY_READ, Math.toIntExact(node.copies().hits()));
+      into.count(Probe.MIRROR_LOADED, Math.toIntExact(node.mirrors().loads()));
+      into.count(Probe.MIRROR_READ, Math.toIntExact(node.mirrors().hits()));
       into.count(Probe.DELTA_READ, Math.toIntExact(node.store().rowCacheDeltaReads()));
       into.count(Probe.DELTA_FOLDED, Math.toIntExact(node.store().rowCacheFolds()));
     }

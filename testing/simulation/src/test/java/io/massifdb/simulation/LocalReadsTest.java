@@ -21,7 +21,8 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Gateways read a table with `local_reads` from their own copies, and no read is ever stale (R14).
+/// Gateways read a table with `local_reads` from their own mirrors, and no read is ever stale
+/// (R14).
 @Tag("slow")
 class LocalReadsTest {
   private static final String READ = "SELECT v FROM item WHERE id = 1";
@@ -71,8 +72,8 @@ class LocalReadsTest {
     s.world.sleep(Duration.ofMillis(millis));
   }
 
-  /// Returns the query's rows once the third node answers it from its copies alone.
-  private List<String> fromCopy(Client client, String query) {
+  /// Returns the query's rows once the third node answers it from its mirrors alone.
+  private List<String> fromMirror(Client client, String query) {
     for (int tries = 0; tries < 100; tries++) {
       double hits = metric(2, HITS);
       double misses = metric(2, MISSES);
@@ -82,11 +83,11 @@ class LocalReadsTest {
       }
       sleep(50);
     }
-    throw new AssertionError("no copy answers " + query);
+    throw new AssertionError("no mirror answers " + query);
   }
 
-  private List<String> fromCopy(String query) {
-    return fromCopy(s.c, query);
+  private List<String> fromMirror(String query) {
+    return fromMirror(s.c, query);
   }
 
   private KeySpan itemSpan() {
@@ -108,7 +109,7 @@ class LocalReadsTest {
     play(() -> {
       KeySpan span = itemSpan();
       s.a.run("ANALYZE");
-      var _ = fromCopy(READ);
+      var _ = fromMirror(READ);
       long before = requestsAtLastRangeOf(span);
       int id = 0;
       for (String level : LEVELS) {
@@ -143,7 +144,7 @@ class LocalReadsTest {
   }
 
   @Test
-  void aCopyAnswersAsTheRangesDo() {
+  void aMirrorAnswersAsTheRangesDo() {
     play(() -> {
       for (String table : List.of("big", "twin")) {
         s.a.run(
@@ -168,15 +169,15 @@ class LocalReadsTest {
               "SELECT id FROM @ WHERE tags && ARRAY[7, 8] ORDER BY id",
               "SELECT t.id, (SELECT max(x.id) FROM @ x WHERE x.v = t.v) FROM t ORDER BY 1",
               "SELECT id FROM t WHERE EXISTS (SELECT FROM @ x WHERE x.v = t.v + 4) ORDER BY 1")) {
-        assertThat(fromCopy(query.replace("@", "big")))
+        assertThat(fromMirror(query.replace("@", "big")))
             .as(query)
             .isEqualTo(s.c.rows(query.replace("@", "twin")));
       }
       assertThat(s.c.outcome("SELECT 1 / v FROM big")).startsWith("22012");
 
-      // The copy is revoked in the middle of a scan, which goes on at the range.
+      // The mirror is revoked in the middle of a scan, which goes on at the range.
       for (String order : List.of("ASC", "DESC")) {
-        var _ = fromCopy("SELECT sum(id) FROM big WHERE tags IS NOT NULL");
+        var _ = fromMirror("SELECT sum(id) FROM big WHERE tags IS NOT NULL");
         List<String> all = s.c.rows("SELECT id, tags FROM big ORDER BY id " + order);
         s.c.run(
             "BEGIN",
@@ -195,10 +196,10 @@ class LocalReadsTest {
   @Test
   void aPointWriteIsSeenAtOnce() {
     play(() -> {
-      assertThat(fromCopy(READ)).containsExactly("1");
+      assertThat(fromMirror(READ)).containsExactly("1");
       s.a.run(RAISE);
       assertThat(s.c.rows(READ)).containsExactly("2");
-      assertThat(fromCopy(READ)).containsExactly("2");
+      assertThat(fromMirror(READ)).containsExactly("2");
     });
   }
 
@@ -233,7 +234,7 @@ class LocalReadsTest {
                   Call.of("INSERT INTO item VALUES ($1)", 8),
                   Call.of("INSERT INTO item VALUES ($1)", 9))));
       for (Runnable write : writes) {
-        List<String> before = fromCopy(all);
+        List<String> before = fromMirror(all);
         write.run();
         assertThat(s.c.rows(all)).isNotEqualTo(before).isEqualTo(s.a.rows(all + " FOR SHARE"));
       }
@@ -241,7 +242,7 @@ class LocalReadsTest {
       Transaction job = node(0).transactions().begin(IsolationLevel.SERIALIZABLE, false);
       KeySpan span = itemSpan();
       assertThatThrownBy(() -> job.writes().delete(span.start(), null))
-          .hasMessageContaining("cannot revoke copies");
+          .hasMessageContaining("cannot revoke mirrors");
       job.rollback();
     });
   }
@@ -249,7 +250,7 @@ class LocalReadsTest {
   @Test
   void aWriterSeesItsOwnWrites() {
     play(() -> {
-      var _ = fromCopy(READ);
+      var _ = fromMirror(READ);
       s.c.run("BEGIN", READ, RAISE, "INSERT INTO item VALUES (4, 4)");
       assertThat(s.c.rows(READ)).containsExactly("2");
       assertThat(s.c.rows("SELECT count(*) FROM item")).containsExactly("4");
@@ -259,22 +260,22 @@ class LocalReadsTest {
   }
 
   @Test
-  void anOldSnapshotDoesNotSeeANewCopy() {
+  void anOldSnapshotDoesNotSeeANewMirror() {
     play(() -> {
-      var _ = fromCopy(READ);
+      var _ = fromMirror(READ);
       s.c.run("BEGIN", READ);
       s.a.run(RAISE); // does not wait for the reader
-      assertThat(fromCopy(s.another(2), READ)).containsExactly("2");
+      assertThat(fromMirror(s.another(2), READ)).containsExactly("2");
       assertThat(s.c.rows(READ)).containsExactly("1");
       s.c.run("COMMIT");
     });
   }
 
   @Test
-  void aWriterCommitsAboveTheReadsOfCopies() {
+  void aWriterCommitsAboveTheReadsOfMirrors() {
     play(() -> {
       for (String level : LEVELS) {
-        List<String> before = fromCopy(READ);
+        List<String> before = fromMirror(READ);
         s.a.run("BEGIN ISOLATION LEVEL " + level, RAISE);
         s.c.run("BEGIN", READ);
         s.a.run("COMMIT");
@@ -285,9 +286,9 @@ class LocalReadsTest {
   }
 
   @Test
-  void aWriterAfterTheResetCommitsAboveTheReadsOfCopies() {
+  void aWriterAfterTheResetCommitsAboveTheReadsOfMirrors() {
     play(() -> {
-      var _ = fromCopy(READ);
+      var _ = fromMirror(READ);
       s.a.run("BEGIN ISOLATION LEVEL REPEATABLE READ", "TABLE t");
       s.c.run("BEGIN", READ);
       s.b.run("ALTER TABLE item RESET (local_reads)");
@@ -298,26 +299,26 @@ class LocalReadsTest {
       // This writer knows nothing of the parameter.
       s.a.run("BEGIN ISOLATION LEVEL REPEATABLE READ", "TABLE t");
       s.b.run("ALTER TABLE item SET (local_reads = true)");
-      assertThat(fromCopy(READ)).containsExactly("2");
+      assertThat(fromMirror(READ)).containsExactly("2");
       s.a.run(RAISE, "COMMIT");
       assertThat(s.c.rows(READ)).containsExactly("3");
     });
   }
 
   @Test
-  void aReadOfARevokedCopyIsValidatedAtTheRange() {
+  void aReadOfARevokedMirrorIsValidatedAtTheRange() {
     play(() -> {
       Client other = s.another(2);
       for (int row = 2; row >= 1; row--) {
-        var _ = fromCopy(READ);
+        var _ = fromMirror(READ);
         s.c.run("BEGIN", READ, "INSERT INTO line VALUES (" + row + ")");
         s.a.run("BEGIN", "TABLE line", "UPDATE item SET v = 0 WHERE id = " + row, "COMMIT");
-        var _ = fromCopy(other, READ);
+        var _ = fromMirror(other, READ);
         assertThat(s.c.outcome("COMMIT")).startsWith(row == 1 ? "40001" : "ok");
       }
       for (String level : LEVELS) {
         s.a.run("INSERT INTO item VALUES (5, 5)");
-        var _ = fromCopy(READ);
+        var _ = fromMirror(READ);
         s.c.run("BEGIN ISOLATION LEVEL " + level, "INSERT INTO line VALUES (5, 5)");
         s.a.run("DELETE FROM item WHERE id = 5");
         assertThat(s.c.outcome("COMMIT"))
@@ -340,7 +341,7 @@ class LocalReadsTest {
               "SAVEPOINT p; INSERT INTO late VALUES (5); SET CONSTRAINTS ALL IMMEDIATE;"
                   + " ROLLBACK TO p; INSERT INTO line VALUES (1, 5)")) {
         s.a.run("INSERT INTO item VALUES (5, 5)");
-        var _ = fromCopy(READ);
+        var _ = fromMirror(READ);
         s.c.run(BEGIN_READ_COMMITTED, child);
         s.a.run("UPDATE item SET id = 6 WHERE id = 5", "DELETE FROM item WHERE id = 6");
         assertThat(s.c.outcome("COMMIT"))
@@ -350,7 +351,7 @@ class LocalReadsTest {
       }
       assertThat(s.a.rows("SELECT item FROM line UNION ALL TABLE late")).isEmpty();
 
-      var _ = fromCopy(READ);
+      var _ = fromMirror(READ);
       s.c.run(BEGIN_READ_COMMITTED, "INSERT INTO line VALUES (1, 3)");
       s.a.run(BEGIN_READ_COMMITTED, "DELETE FROM item WHERE id = 3");
       s.c.run("COMMIT");
@@ -375,7 +376,7 @@ class LocalReadsTest {
               insert + late + "DELETE FROM line -- 23503",
               insert + late + "DELETE FROM late -- 23503")) {
         s.a.run("DELETE FROM line", "INSERT INTO item VALUES (5, 5)");
-        var _ = fromCopy(READ);
+        var _ = fromMirror(READ);
         s.c.run(BEGIN_READ_COMMITTED, script);
         s.a.run("DELETE FROM item WHERE id = 5");
         assertThat(s.c.outcome("COMMIT")).as(script).startsWith(script.split("-- ")[1]);
@@ -403,11 +404,11 @@ class LocalReadsTest {
               "INSERT INTO coded VALUES (1)",
               "UPDATE t SET v = (SELECT sum(v) FROM item)")) {
         for (boolean reloaded : List.of(false, true)) {
-          var _ = fromCopy(READ + " UNION ALL SELECT id FROM item WHERE code = 1");
+          var _ = fromMirror(READ + " UNION ALL SELECT id FROM item WHERE code = 1");
           s.c.run(BEGIN_READ_COMMITTED, READ, child.replace("@", String.valueOf(++id)));
           s.a.run(RAISE, "INSERT INTO item VALUES (" + id + ", 0)");
           if (reloaded) {
-            var _ = fromCopy(s.another(2), READ);
+            var _ = fromMirror(s.another(2), READ);
           }
           s.b.run("TABLE line", "TABLE near"); // pushes the commit
           assertThat(s.c.outcome("COMMIT")).as(child).isEqualTo("ok");
@@ -420,37 +421,37 @@ class LocalReadsTest {
   void restoredRowsAreSeenAtOnce() {
     play(() -> {
       String all = "SELECT * FROM item ORDER BY id";
-      List<String> first = fromCopy(all);
+      List<String> first = fromMirror(all);
       String before = " AS OF SYSTEM TIME '%s'".formatted(s.a.rows(NOW).getFirst());
       s.a.run("BACKUP TABLE item INTO 'sim://item'", "TRUNCATE item CASCADE");
       assertThat(s.c.rows(all)).isEmpty();
-      assertThat(fromCopy(all)).isEmpty();
+      assertThat(fromMirror(all)).isEmpty();
       s.a.run("RESTORE TABLE item" + before);
       assertThat(s.c.rows(all)).isEqualTo(first);
 
       for (String source : List.of(before, " FROM LATEST IN 'sim://item'")) {
-        assertThat(fromCopy(all)).isEqualTo(first);
+        assertThat(fromMirror(all)).isEqualTo(first);
         s.a.run(RAISE);
         assertThat(s.c.rows(READ)).containsExactly("2");
-        var _ = fromCopy(all);
+        var _ = fromMirror(all);
         s.a.run("DROP TABLE item CASCADE", "RESTORE TABLE item" + source);
         assertThat(s.c.rows(all)).isEqualTo(first);
       }
-      assertThat(fromCopy(all)).isEqualTo(first);
+      assertThat(fromMirror(all)).isEqualTo(first);
     });
   }
 
   @Test
-  void aWriterWaitsForACommitThatReliesOnACopy() {
+  void aWriterWaitsForACommitThatReliesOnAMirror() {
     play(() -> {
       Client committer = s.another(2);
-      var _ = fromCopy(READ);
+      var _ = fromMirror(READ);
       s.watcher.run("BEGIN", "INSERT INTO t VALUES (9, 0)");
       // The statement leaves the check of its key to its commit, which waits for the lock.
       Supplier<String> commit = committer.start("INSERT INTO t VALUES (9, (" + READ + "))");
       Supplier<String> write = s.a.start(RAISE);
 
-      // The second node has answered the writer already, and must load no copy until it is done.
+      // The second node has answered the writer already, and must load no mirror until it is done.
       for (int i = 0; i < 5; i++) {
         assertThat(s.b.rows(READ)).containsExactly("1");
         sleep(100);
@@ -464,9 +465,9 @@ class LocalReadsTest {
   }
 
   @Test
-  void aCopyEndsWithTheLeaseOfItsNode() {
+  void aMirrorEndsWithTheLeaseOfItsNode() {
     play(() -> {
-      var _ = fromCopy(READ);
+      var _ = fromMirror(READ);
       sleep(300);
       s.world.cluster().network().isolate(machine(2).id());
       long began = s.world.nanos();
@@ -476,15 +477,15 @@ class LocalReadsTest {
       sleep(2_000);
       assertThat(node(2).catalog().timesEvicted()).isEqualTo(1);
       assertThat(s.c.rows(READ)).containsExactly("2");
-      assertThat(fromCopy(READ)).containsExactly("2");
+      assertThat(fromMirror(READ)).containsExactly("2");
     });
   }
 
   @Test
-  void copiesStayWithinTheirMemory() {
+  void mirrorsStayWithinTheirMemory() {
     play(() -> {
       String bytes = "massif_local_copy_bytes";
-      var _ = fromCopy(READ);
+      var _ = fromMirror(READ);
       assertThat(metric(2, bytes)).isBetween(1.0, 2_000.0);
       s.c.run("SET CLUSTER SETTING sql.local_reads_memory = '2KiB'");
       s.a.run("INSERT INTO item SELECT i, i FROM generate_series(4, 500) i");
@@ -496,7 +497,7 @@ class LocalReadsTest {
       assertThat(metric(2, "massif_local_copy_refusals_total")).isEqualTo(1);
 
       s.c.run("RESET CLUSTER SETTING sql.local_reads_memory");
-      assertThat(fromCopy("SELECT count(*) FROM item")).containsExactly("500");
+      assertThat(fromMirror("SELECT count(*) FROM item")).containsExactly("500");
       s.a.run("DROP TABLE item CASCADE");
       sleep(1_500);
       assertThat(metric(2, bytes)).isZero();

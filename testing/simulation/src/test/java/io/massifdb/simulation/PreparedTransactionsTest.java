@@ -278,7 +278,7 @@ class PreparedTransactionsTest {
   }
 
   @Test
-  void noGatewayCopiesATableThatItHasWritten() {
+  void noGatewayMirrorsATableThatItHasWritten() {
     s.play(() -> {
       s.a.run(
           "ALTER TABLE t SET (local_reads = true)",

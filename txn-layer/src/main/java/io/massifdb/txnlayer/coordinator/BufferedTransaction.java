@@ -9,7 +9,7 @@ import io.massifdb.txnlayer.CommitResult;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.PointWriteResult;
 import io.massifdb.txnlayer.RequestCost;
-import io.massifdb.txnlayer.TableCopies;
+import io.massifdb.txnlayer.TableMirrors;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionChecks;
 import io.massifdb.txnlayer.TransactionReads;
@@ -17,7 +17,7 @@ import io.massifdb.txnlayer.TransactionStatements;
 import io.massifdb.txnlayer.TransactionToken;
 import io.massifdb.txnlayer.TransactionWatcher;
 import io.massifdb.txnlayer.TransactionWrites;
-import io.massifdb.txnlayer.copy.LocalCopies;
+import io.massifdb.txnlayer.mirror.LocalMirrors;
 import io.massifdb.txnlayer.oracle.SpareIds;
 import java.time.Duration;
 import java.util.Optional;
@@ -35,7 +35,7 @@ final class BufferedTransaction implements Transaction {
   private final TransactionContext context;
   private final Timestamps timestamps;
   private final WriteSet writes;
-  private final CopyReads copies;
+  private final MirrorReads mirrors;
   private final MergedReads reader;
   private final BufferedWrites writer;
   private final StatementControl control;
@@ -44,7 +44,7 @@ final class BufferedTransaction implements Transaction {
 
   /// @param spares null unless ranges should draw the snapshots
   BufferedTransaction(
-      TransactionContext context, @Nullable SpareIds spares, @Nullable LocalCopies localCopies) {
+      TransactionContext context, @Nullable SpareIds spares, @Nullable LocalMirrors localMirrors) {
     this.context = context;
     Steps steps = new Steps();
     Statements statements = new Statements(steps);
@@ -57,9 +57,9 @@ final class BufferedTransaction implements Transaction {
 
     RangeDraws draws = new RangeDraws(context, timestamps, writes, locks);
     ReadAhead ahead = new ReadAhead(context, timestamps, writes, locks, known, draws);
-    copies = new CopyReads(context, timestamps, writes, reads, localCopies);
+    mirrors = new MirrorReads(context, timestamps, writes, reads, localMirrors);
     LockingGets gets = new LockingGets(context, locks, draws, ahead);
-    Refresher refresher = new Refresher(context, writes, reads, locks, copies::vouchFor);
+    Refresher refresher = new Refresher(context, writes, reads, locks, mirrors::vouchFor);
     SnapshotMover mover =
         new SnapshotMover(context, statements, timestamps, writes, reads, known, draws, refresher);
     SpeculativeLocks speculative =
@@ -109,14 +109,14 @@ final class BufferedTransaction implements Transaction {
             locks,
             draws,
             ahead,
-            copies,
+            mirrors,
             mover,
             speculative,
             followers,
             points);
     writer =
         new BufferedWrites(
-            context, steps, timestamps, writes, reads, known, locks, ahead, copies, points);
+            context, steps, timestamps, writes, reads, known, locks, ahead, mirrors, points);
     control =
         new StatementControl(
             context,
@@ -128,12 +128,12 @@ final class BufferedTransaction implements Transaction {
             known,
             locks,
             ahead,
-            copies,
+            mirrors,
             mover,
             speculative,
             points,
             writer);
-    checks = new ConstraintChecks(timestamps, writes, reads, locks, copies, reader, control);
+    checks = new ConstraintChecks(timestamps, writes, reads, locks, mirrors, reader, control);
     ending =
         new Ending(
             context,
@@ -143,14 +143,14 @@ final class BufferedTransaction implements Transaction {
             locks,
             draws,
             ahead,
-            copies,
+            mirrors,
             speculative,
             committer,
             preparer,
             writer);
   }
 
-  /// Returns a read-only transaction at a fixed snapshot, which knows no copies.
+  /// Returns a read-only transaction at a fixed snapshot, which knows no mirrors.
   ///
   /// @param home the gateway at which the id is registered
   static Transaction readerAt(Gateway gateway, NodeId home, TransactionId id, Timestamp snapshot) {
@@ -182,8 +182,8 @@ final class BufferedTransaction implements Transaction {
   }
 
   @Override
-  public TableCopies copies() {
-    return copies;
+  public TableMirrors mirrors() {
+    return mirrors;
   }
 
   @Override

@@ -20,7 +20,7 @@ final class BufferedWrites implements TransactionWrites {
   private final KnownRows known;
   private final HeldLocks locks;
   private final ReadAhead ahead;
-  private final CopyReads copies;
+  private final MirrorReads mirrors;
   private final PointReads points;
   private @Nullable HeldWrites heldWrites;
 
@@ -33,7 +33,7 @@ final class BufferedWrites implements TransactionWrites {
       KnownRows known,
       HeldLocks locks,
       ReadAhead ahead,
-      CopyReads copies,
+      MirrorReads mirrors,
       PointReads points) {
     this.context = context;
     this.steps = steps;
@@ -43,14 +43,14 @@ final class BufferedWrites implements TransactionWrites {
     this.known = known;
     this.locks = locks;
     this.ahead = ahead;
-    this.copies = copies;
+    this.mirrors = mirrors;
     this.points = points;
   }
 
   @Override
   public void put(Key key, byte[] value, @Nullable Timestamp readAt) {
     beforeWrite(key);
-    copies.notePut(key);
+    mirrors.notePut(key);
     writes.admit(key, value);
     writes.put(key, value, reads.guards().handToWrite(key, readAt));
     writes.flushIfFull(locks);
@@ -59,7 +59,7 @@ final class BufferedWrites implements TransactionWrites {
   @Override
   public void putRemoval(Key key) {
     beforeWrite(key);
-    copies.notePut(key);
+    mirrors.notePut(key);
     writes.admitDeletion(key);
     writes.put(key, new byte[0], reads.guards().handToWrite(key, null));
     writes.flushIfFull(locks);
@@ -68,7 +68,7 @@ final class BufferedWrites implements TransactionWrites {
   @Override
   public void insert(Key key, byte[] value) {
     beforeWrite(key);
-    copies.notePut(key);
+    mirrors.notePut(key);
     writes.admit(key, value);
     WriteBuffer.Write own = writes.visible(key, Integer.MAX_VALUE);
     if (own == null) {
@@ -125,7 +125,7 @@ final class BufferedWrites implements TransactionWrites {
       throw new AssertionError("a write after the end");
     }
     writes.failIfDoomed();
-    copies.noteWrite(key);
+    mirrors.noteWrite(key);
     context.watcher().writes(key);
     locks.changes(key);
   }

@@ -20,7 +20,7 @@ final class ConstraintChecks implements TransactionChecks {
   private final WriteSet writes;
   private final ReadSet reads;
   private final HeldLocks locks;
-  private final CopyReads copies;
+  private final MirrorReads mirrors;
   private final MergedReads reader;
   private final StatementControl control;
 
@@ -29,14 +29,14 @@ final class ConstraintChecks implements TransactionChecks {
       WriteSet writes,
       ReadSet reads,
       HeldLocks locks,
-      CopyReads copies,
+      MirrorReads mirrors,
       MergedReads reader,
       StatementControl control) {
     this.timestamps = timestamps;
     this.writes = writes;
     this.reads = reads;
     this.locks = locks;
-    this.copies = copies;
+    this.mirrors = mirrors;
     this.reader = reader;
     this.control = control;
   }
@@ -102,12 +102,12 @@ final class ConstraintChecks implements TransactionChecks {
 
   @Override
   public boolean failIfGone(List<Key> parents, Supplier<? extends RuntimeException> violation) {
-    return copies.failIfGone(parents, violation);
+    return mirrors.failIfGone(parents, violation);
   }
 
   @Override
   public List<Boolean> forgetGone(List<Key> parents) {
-    if (copies.stillHasAll(parents)) {
+    if (mirrors.stillHasAll(parents)) {
       return Collections.nCopies(parents.size(), true);
     }
     control.begin();

@@ -21,7 +21,7 @@ final class Ending {
   private final HeldLocks locks;
   private final RangeDraws draws;
   private final ReadAhead ahead;
-  private final CopyReads copies;
+  private final MirrorReads mirrors;
   private final SpeculativeLocks speculative;
   private final Committer committer;
   private final Supplier<Preparer> preparer;
@@ -36,7 +36,7 @@ final class Ending {
       HeldLocks locks,
       RangeDraws draws,
       ReadAhead ahead,
-      CopyReads copies,
+      MirrorReads mirrors,
       SpeculativeLocks speculative,
       Committer committer,
       Supplier<Preparer> preparer,
@@ -48,7 +48,7 @@ final class Ending {
     this.locks = locks;
     this.draws = draws;
     this.ahead = ahead;
-    this.copies = copies;
+    this.mirrors = mirrors;
     this.speculative = speculative;
     this.committer = committer;
     this.preparer = preparer;
@@ -66,7 +66,7 @@ final class Ending {
     writer.releaseHeld();
     timestamps.releaseKept();
     if (writer.exist()) {
-      copies.beforeCommit();
+      mirrors.beforeCommit();
     }
     context.end();
     try {
@@ -95,7 +95,7 @@ final class Ending {
     context.beginPrepare();
     writer.releaseHeld();
     timestamps.releaseKept();
-    copies.beforePrepare();
+    mirrors.beforePrepare();
     context.failIfCancelled();
     context.end();
     try {
@@ -115,7 +115,7 @@ final class Ending {
       throw new AssertionError("a write program is the whole of its transaction");
     }
     context.failIfCancelled();
-    if (copies.mustBeRevoked()) {
+    if (mirrors.mustBeRevoked()) {
       return new PointWriteResult.Declined();
     }
     if (!context.gateway.sender().writeGate().isOpen(key)) {

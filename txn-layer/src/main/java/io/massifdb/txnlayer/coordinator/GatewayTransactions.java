@@ -19,8 +19,8 @@ import io.massifdb.txnlayer.TransactionOutcome;
 import io.massifdb.txnlayer.TransactionToken;
 import io.massifdb.txnlayer.TransactionUnavailableException;
 import io.massifdb.txnlayer.cleanup.Cleanup;
-import io.massifdb.txnlayer.copy.LocalCopies;
 import io.massifdb.txnlayer.ingest.Ingester;
+import io.massifdb.txnlayer.mirror.LocalMirrors;
 import io.massifdb.txnlayer.oracle.SpareIds;
 import io.massifdb.txnlayer.routing.RangeSender;
 import java.util.List;
@@ -36,7 +36,7 @@ public final class GatewayTransactions implements TransactionCoordinator {
   private final SnapshotHandover handover;
 
   private volatile @Nullable SpareIds spareIds;
-  private volatile @Nullable LocalCopies copies;
+  private volatile @Nullable LocalMirrors mirrors;
 
   public GatewayTransactions(
       NodeId self,
@@ -68,7 +68,7 @@ public final class GatewayTransactions implements TransactionCoordinator {
     return new BufferedTransaction(
         new TransactionContext(gateway, gateway.self(), isolation, readOnly),
         spares != null && spares.isInUse() ? spares : null,
-        copies);
+        mirrors);
   }
 
   @Override
@@ -99,8 +99,8 @@ public final class GatewayTransactions implements TransactionCoordinator {
   }
 
   /// Must be called before any transaction reads or writes a table.
-  public void useCopies(LocalCopies ofNode) {
-    copies = ofNode;
+  public void useMirrors(LocalMirrors ofNode) {
+    mirrors = ofNode;
   }
 
   /// Lets transactions begin without a call to a distant oracle.

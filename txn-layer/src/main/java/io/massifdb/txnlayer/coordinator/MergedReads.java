@@ -15,7 +15,7 @@ import io.massifdb.txnlayer.ScanCursor;
 import io.massifdb.txnlayer.ScanPage;
 import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.txnlayer.TransactionReads;
-import io.massifdb.txnlayer.copy.CopiedIndex;
+import io.massifdb.txnlayer.mirror.MirroredIndex;
 import io.massifdb.txnlayer.routing.RangeLocation;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,8 +25,8 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Chooses who answers a read: the gateway's copy of a table, or else the ranges together with what
-/// the transaction knows and has written. Confined to the transaction's thread.
+/// Chooses who answers a read: the gateway's mirror of a table, or else the ranges together with
+/// what the transaction knows and has written. Confined to the transaction's thread.
 final class MergedReads implements TransactionReads {
   private final TransactionContext context;
   private final Statements statements;
@@ -37,7 +37,7 @@ final class MergedReads implements TransactionReads {
   private final HeldLocks locks;
   private final RangeDraws draws;
   private final ReadAhead ahead;
-  private final CopyReads copies;
+  private final MirrorReads mirrors;
   private final SnapshotMover mover;
   private final SpeculativeLocks speculative;
   private final RowFollower.Source followers;
@@ -53,7 +53,7 @@ final class MergedReads implements TransactionReads {
       HeldLocks locks,
       RangeDraws draws,
       ReadAhead ahead,
-      CopyReads copies,
+      MirrorReads mirrors,
       SnapshotMover mover,
       SpeculativeLocks speculative,
       RowFollower.Source followers,
@@ -67,7 +67,7 @@ final class MergedReads implements TransactionReads {
     this.locks = locks;
     this.draws = draws;
     this.ahead = ahead;
-    this.copies = copies;
+    this.mirrors = mirrors;
     this.mover = mover;
     this.speculative = speculative;
     this.followers = followers;
@@ -105,29 +105,29 @@ final class MergedReads implements TransactionReads {
       case PRESENCE ->
           new FoundRows(
               keys,
-              copies.areAllPresent(keys)
+              mirrors.areAllPresent(keys)
                   ? Collections.nCopies(keys.size(), PointReads.PRESENT)
                   : points.findPresent(view, keys));
     };
   }
 
   private List<byte @Nullable []> values(ReadView view, List<Key> keys, ReadSpec spec) {
-    List<byte @Nullable []> copied =
-        spec.lock() == LockStrength.NONE ? copies.get(keys, spec.part(), spec.isCheck()) : null;
-    return copied != null ? copied : points.get(view, keys, spec);
+    List<byte @Nullable []> mirrored =
+        spec.lock() == LockStrength.NONE ? mirrors.get(keys, spec.part(), spec.isCheck()) : null;
+    return mirrored != null ? mirrored : points.get(view, keys, spec);
   }
 
   @Override
   public ScanCursor scan(ScanSpec spec) {
     boolean isPlain = spec.lock() == LockStrength.NONE && spec.waitPolicy() == WaitPolicy.WAIT;
-    CopiedIndex index = isPlain ? copies.indexOf(spec.spans().hull()) : null;
-    return index == null ? scanRanges(statements.view(), spec) : scanCopy(index, spec);
+    MirroredIndex index = isPlain ? mirrors.indexOf(spec.spans().hull()) : null;
+    return index == null ? scanRanges(statements.view(), spec) : scanMirror(index, spec);
   }
 
-  private CopyScanCursor scanCopy(CopiedIndex index, ScanSpec spec) {
+  private MirrorScanCursor scanMirror(MirroredIndex index, ScanSpec spec) {
     ReadView view = statements.view();
-    return new CopyScanCursor(
-        context, timestamps, reads, copies, index, spec, rest -> scanRanges(view, rest));
+    return new MirrorScanCursor(
+        context, timestamps, reads, mirrors, index, spec, rest -> scanRanges(view, rest));
   }
 
   private ScanCursor scanRanges(ReadView view, ScanSpec spec) {
@@ -156,9 +156,9 @@ final class MergedReads implements TransactionReads {
     List<Integer> remote = new ArrayList<>();
     for (int i = 0; i < specs.size(); i++) {
       ScanSpec spec = specs.get(i);
-      CopiedIndex index = copies.indexOf(spec.spans().hull());
-      if (index != null && copies.willAnswer(index)) {
-        pages[i] = scanCopy(index, spec).firstPage();
+      MirroredIndex index = mirrors.indexOf(spec.spans().hull());
+      if (index != null && mirrors.willAnswer(index)) {
+        pages[i] = scanMirror(index, spec).firstPage();
       } else {
         remote.add(i);
       }
@@ -234,7 +234,7 @@ final class MergedReads implements TransactionReads {
 
   @Override
   public boolean readAhead(List<KeyRead> upcoming) {
-    return ahead.fetch(copies.toFetch(upcoming));
+    return ahead.fetch(mirrors.toFetch(upcoming));
   }
 
   @Override

@@ -33,7 +33,7 @@ final class PredicateLocks {
   private final HeldLocks rowLocks;
   private final SpeculativeLocks speculative;
 
-  /// Tells whether a read was answered by a local copy, which no range knows of.
+  /// Tells whether a read was answered by a mirror, which no range knows of.
   private final Predicate<ReadSpan> isLocal;
 
   private final Set<Lock> held = new HashSet<>();

@@ -25,7 +25,7 @@ final class StatementControl implements TransactionStatements {
   private final KnownRows known;
   private final HeldLocks locks;
   private final ReadAhead ahead;
-  private final CopyReads copies;
+  private final MirrorReads mirrors;
   private final SnapshotMover mover;
   private final SpeculativeLocks speculative;
   private final PointReads points;
@@ -43,7 +43,7 @@ final class StatementControl implements TransactionStatements {
       KnownRows known,
       HeldLocks locks,
       ReadAhead ahead,
-      CopyReads copies,
+      MirrorReads mirrors,
       SnapshotMover mover,
       SpeculativeLocks speculative,
       PointReads points,
@@ -57,7 +57,7 @@ final class StatementControl implements TransactionStatements {
     this.known = known;
     this.locks = locks;
     this.ahead = ahead;
-    this.copies = copies;
+    this.mirrors = mirrors;
     this.mover = mover;
     this.speculative = speculative;
     this.points = points;
@@ -192,7 +192,7 @@ final class StatementControl implements TransactionStatements {
               reads,
               locks,
               speculative,
-              read -> copies.vouchFor(read, read.validAt()));
+              read -> mirrors.vouchFor(read, read.validAt()));
     }
     return predicates;
   }

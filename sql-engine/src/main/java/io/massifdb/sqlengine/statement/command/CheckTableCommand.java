@@ -175,7 +175,7 @@ public final class CheckTableCommand {
           .internal()
           .run(
               RunAs.ownerOf(table, transactionSchema.catalog()),
-              _ -> kv.open().copies().bypass(() -> check(table, report)));
+              _ -> kv.open().mirrors().bypass(() -> check(table, report)));
     }
   }
 

@@ -374,31 +374,31 @@ public enum PlantedBug {
 
   // ---- local reads
   COPY_NOT_REVOKED(
-      "a writer's barrier leaves a gateway its copy", no("ddl.lock.BarrierWatch", "trip")),
+      "a writer's barrier leaves a gateway its mirror", no("ddl.lock.BarrierWatch", "trip")),
   POINT_WRITE_KEEPS_COPIES(
-      "a point write commits without revoking the copies",
+      "a point write commits without revoking the mirrors",
       without("txnlayer.coordinator.Ending", "writeAndCommit", "mustBeRevoked", false)),
   COPY_BEHIND_BARRIER(
-      "a gateway loads a copy while a writer commits", no("ddl.lock.LocalLocks", "hasBarrier")),
+      "a gateway loads a mirror while a writer commits", no("ddl.lock.LocalLocks", "hasBarrier")),
   COPY_OUTLIVES_LEASE(
-      "a gateway that writers have passed over keeps its copy",
+      "a gateway that writers have passed over keeps its mirror",
       yes("ddl.lock.BarrierWatch", "isWithinLease")),
   COPY_FROM_THE_FUTURE(
-      "a snapshot reads a copy that is newer", yes("txnlayer.copy.IndexCopy", "isOldEnough")),
+      "a snapshot reads a mirror that is newer", yes("txnlayer.mirror.IndexMirror", "isOldEnough")),
   COPY_HIDES_OWN_WRITES(
-      "a writer of a table reads its copy", no("txnlayer.coordinator.CopyReads", "hasWritten")),
+      "a writer of a table reads its mirror", no("txnlayer.coordinator.MirrorReads", "hasWritten")),
   WRITE_BELOW_COPY_READ(
-      "a writer commits at a snapshot below reads from copies",
-      no("txnlayer.coordinator.CopyReads", "moveAboveReadsOfCopies")),
+      "a writer commits at a snapshot below reads from mirrors",
+      no("txnlayer.coordinator.MirrorReads", "moveAboveReadsOfMirrors")),
   WRITE_BELOW_RETIRED_COPY(
-      "a writer commits below reads from copies that a table no longer has",
-      no("txnlayer.coordinator.CopyReads", "markRetired")),
+      "a writer commits below reads from mirrors that a table no longer has",
+      no("txnlayer.coordinator.MirrorReads", "markRetired")),
   ANY_COPY_VOUCHES(
-      "a refresh trusts a copy that was revoked or loaded after the read",
-      without("txnlayer.coordinator.CopyReads", "vouchFor", "isValid", true)),
+      "a refresh trusts a mirror that was revoked or loaded after the read",
+      without("txnlayer.coordinator.MirrorReads", "vouchFor", "isValid", true)),
   COPY_NOT_PINNED(
-      "a writer does not wait for the commits that rely on a copy",
-      yes("sqlengine.transaction.SessionCopyLocks", "pin")),
+      "a writer does not wait for the commits that rely on a mirror",
+      yes("sqlengine.transaction.SessionMirrorLocks", "pin")),
 
   // ---- prepared transactions
   PREPARED_READS_UNLOCKED(
@@ -896,12 +896,12 @@ public enum PlantedBug {
           "simulation.TableLocksTest#modesConflictAsInPostgresql";
       case COPY_NOT_REVOKED, POINT_WRITE_KEEPS_COPIES -> local + "aPointWriteIsSeenAtOnce";
       case COPY_BEHIND_BARRIER, COPY_NOT_PINNED ->
-          local + "aWriterWaitsForACommitThatReliesOnACopy";
-      case COPY_OUTLIVES_LEASE -> local + "aCopyEndsWithTheLeaseOfItsNode";
-      case COPY_FROM_THE_FUTURE -> local + "anOldSnapshotDoesNotSeeANewCopy";
+          local + "aWriterWaitsForACommitThatReliesOnAMirror";
+      case COPY_OUTLIVES_LEASE -> local + "aMirrorEndsWithTheLeaseOfItsNode";
+      case COPY_FROM_THE_FUTURE -> local + "anOldSnapshotDoesNotSeeANewMirror";
       case COPY_HIDES_OWN_WRITES -> local + "aWriterSeesItsOwnWrites";
-      case WRITE_BELOW_COPY_READ -> local + "aWriterCommitsAboveTheReadsOfCopies";
-      case WRITE_BELOW_RETIRED_COPY -> local + "aWriterAfterTheResetCommitsAboveTheReadsOfCopies";
+      case WRITE_BELOW_COPY_READ -> local + "aWriterCommitsAboveTheReadsOfMirrors";
+      case WRITE_BELOW_RETIRED_COPY -> local + "aWriterAfterTheResetCommitsAboveTheReadsOfMirrors";
       case PREPARED_READS_UNLOCKED, PREPARED_READS_FORGOTTEN ->
           "simulation.PreparedTransactionsTest#aWriterThatWaitedForItsReadCommitsAfterIt";
       case PREPARED_LOCKS_NOT_STORED, PREPARED_CLAIMS_DROPPED ->
@@ -910,7 +910,7 @@ public enum PlantedBug {
           "simulation.RepeatedTransactionsTest#aRepeatWithinAStatementWritesOnceWhatItsClientHasSeen";
       case EARLIER_READS_NOT_REFRESHED ->
           "simulation.RepeatedTransactionsTest#aStatementGetsNoNewSnapshotIfAnEarlierReadHasChanged";
-      case ANY_COPY_VOUCHES -> local + "aReadOfARevokedCopyIsValidatedAtTheRange";
+      case ANY_COPY_VOUCHES -> local + "aReadOfARevokedMirrorIsValidatedAtTheRange";
       case EVICTION_NOT_STORED ->
           evictions + "theNextLeaderTellsTheGatewayAndForgetsOnceTheLeaseHasExpired";
       case ISSUED_DURING_EVICTION -> evictions + "everyTimestampFromTheEvictionOnComesWithIt";

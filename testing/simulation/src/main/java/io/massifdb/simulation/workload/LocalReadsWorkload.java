@@ -19,19 +19,19 @@ import org.jspecify.annotations.Nullable;
 /// that also use the lists of an ordinary table. Beside them, children refer to parents in another
 /// such table, and the parameter and an index come and go.
 final class LocalReadsWorkload implements Workload {
-  /// The keys below this one lie in the copied table, and as many from here on in the other.
-  private static final int COPIED = 4;
+  /// The keys below this one lie in the mirrored table, and as many from here on in the other.
+  private static final int MIRRORED = 4;
 
-  /// The copied lists below this key have a row from the start.
+  /// The mirrored lists below this key have a row from the start.
   private static final int PRESENT = 2;
 
   /// Pairs of a change and its reversal.
   private static final List<String> CHANGES =
       List.of(
-          "ALTER TABLE copied RESET (local_reads)",
-          "ALTER TABLE copied SET (local_reads = true)",
-          "DROP INDEX IF EXISTS copied_other",
-          "CREATE INDEX IF NOT EXISTS copied_other ON copied (other)");
+          "ALTER TABLE mirrored RESET (local_reads)",
+          "ALTER TABLE mirrored SET (local_reads = true)",
+          "DROP INDEX IF EXISTS mirrored_other",
+          "CREATE INDEX IF NOT EXISTS mirrored_other ON mirrored (other)");
 
   private final Isolation isolation;
   private final double writeShare;
@@ -54,9 +54,9 @@ final class LocalReadsWorkload implements Workload {
   public List<String> setup() {
     String lists = " (id INT PRIMARY KEY, other INT NOT NULL, val TEXT NOT NULL)";
     return List.of(
-        "CREATE TABLE IF NOT EXISTS copied" + lists + " WITH (local_reads = true)",
-        "CREATE INDEX IF NOT EXISTS copied_other ON copied (other)",
-        "INSERT INTO copied SELECT i, -i, '' FROM generate_series(0, %d) i ON CONFLICT DO NOTHING"
+        "CREATE TABLE IF NOT EXISTS mirrored" + lists + " WITH (local_reads = true)",
+        "CREATE INDEX IF NOT EXISTS mirrored_other ON mirrored (other)",
+        "INSERT INTO mirrored SELECT i, -i, '' FROM generate_series(0, %d) i ON CONFLICT DO NOTHING"
             .formatted(PRESENT - 1),
         "CREATE TABLE IF NOT EXISTS ordinary" + lists,
         "CREATE TABLE IF NOT EXISTS parents (id INT PRIMARY KEY) WITH (local_reads = true)",
@@ -67,12 +67,12 @@ final class LocalReadsWorkload implements Workload {
 
   @Override
   public String split(SeededRandom random) {
-    long key = random.nextInt(2 * COPIED);
+    long key = random.nextInt(2 * MIRRORED);
     return "ALTER TABLE " + table(key) + " SPLIT AT VALUES (" + key + ")";
   }
 
   private static String table(long key) {
-    return key < COPIED ? "copied" : "ordinary";
+    return key < MIRRORED ? "mirrored" : "ordinary";
   }
 
   @Override
@@ -88,14 +88,14 @@ final class LocalReadsWorkload implements Workload {
     } else if (random.chance(writeShare / 2)) {
       appendAlone(actor);
     } else {
-      boolean writesCopied = random.chance(writeShare);
+      boolean writesMirrored = random.chance(writeShare);
       var _ =
           transact(
               actor,
               isolation.begin(),
               lists -> {
                 do {
-                  lists.step(writesCopied);
+                  lists.step(writesMirrored);
                 } while (random.chance(0.65));
               });
     }
@@ -110,7 +110,7 @@ final class LocalReadsWorkload implements Workload {
     ClientOutcome outcome =
         actor.alone(
             Actor.expecting("UPDATE 1"),
-            "UPDATE copied SET val = val || $1 WHERE id = $2",
+            "UPDATE mirrored SET val = val || $1 WHERE id = $2",
             value + " ",
             key);
     if (Histories.end(actor, attempt, outcome) == ClientOutcome.COMMITTED) {
@@ -157,21 +157,21 @@ final class LocalReadsWorkload implements Workload {
       this.keysOfAppends = keysOfAppends;
     }
 
-    void step(boolean writesCopied) {
+    void step(boolean writesMirrored) {
       SeededRandom random = actor.random();
-      long copied = random.nextInt(COPIED);
-      long ordinary = COPIED + (long) random.nextInt(COPIED);
-      if (writesCopied && random.chance(0.4)) {
-        append(copied);
+      long mirrored = random.nextInt(MIRRORED);
+      long ordinary = MIRRORED + (long) random.nextInt(MIRRORED);
+      if (writesMirrored && random.chance(0.4)) {
+        append(mirrored);
         return;
       }
       switch (random.nextInt(7)) {
         case 0 -> append(ordinary);
         case 1 -> read(ordinary, ordinary + 1, "id = " + ordinary);
-        case 2 -> read(copied, copied + 1, "other = " + -copied);
-        case 3 -> read(copied, COPIED, "id >= " + copied + " ORDER BY id DESC");
-        case 4 -> read(0, COPIED, "true");
-        default -> read(copied, copied + 1, "id = " + copied);
+        case 2 -> read(mirrored, mirrored + 1, "other = " + -mirrored);
+        case 3 -> read(mirrored, MIRRORED, "id >= " + mirrored + " ORDER BY id DESC");
+        case 4 -> read(0, MIRRORED, "true");
+        default -> read(mirrored, mirrored + 1, "id = " + mirrored);
       }
     }
 
@@ -241,8 +241,8 @@ final class LocalReadsWorkload implements Workload {
             actor,
             "BEGIN READ ONLY",
             lists -> {
-              lists.read(0, COPIED, "true");
-              lists.read(COPIED, 2L * COPIED, "true");
+              lists.read(0, MIRRORED, "true");
+              lists.read(MIRRORED, 2L * MIRRORED, "true");
             })
         && actor.alone(
                 LocalReadsWorkload::expectNoOrphans,

@@ -65,7 +65,7 @@ public enum WorkloadKind {
   BULK,
   /// The same, with backups and restores to chosen moments.
   BULK_BACKUP,
-  /// Lists and parent rows that gateways read from their own copies, and that are rarely written.
+  /// Lists and parent rows that gateways read from their own mirrors, and that are rarely written.
   LOCAL_READS,
   /// Searches of a vector index, and rows that move to the spots which they find free.
   VECTORS,

@@ -138,7 +138,7 @@ class SubscriptionTest {
   @Test
   @Tag("long")
   @Tag("streams")
-  void appliedChangesRevokeTheCopiesForLocalReads() throws Exception {
+  void appliedChangesRevokeTheMirrorsForLocalReads() throws Exception {
     try (SubscriptionPair pair = pair("copied")) {
       pair.both("CREATE TABLE item (id int PRIMARY KEY, v int) WITH (local_reads = true)");
       run(pair.source(), "INSERT INTO item SELECT g, g FROM generate_series(1, 1500) g");
@@ -161,7 +161,7 @@ class SubscriptionTest {
         Objects.requireNonNull(CLUSTER.running().nodes().getFirst().node()).services().metrics();
     String hits = "massif_local_read_hits_total";
     double before = metrics.values(hits).sum(hits);
-    await("a read is served from the node's copy", Duration.ofMinutes(3))
+    await("a read is served from the node's mirror", Duration.ofMinutes(3))
         .until(() -> {
           var _ = rows(session, "TABLE item");
           return metrics.values(hits).sum(hits) != before;

@@ -231,8 +231,8 @@ class FilteredReadsTest {
 
   @ParameterizedTest
   @CsvSource({"b, commits", "a, 40001"})
-  void aScanOfALocalCopyKeepsItsFilter(String kind, String expected) throws SQLException {
-    String table = "copied_" + kind;
+  void aScanOfAMirrorKeepsItsFilter(String kind, String expected) throws SQLException {
+    String table = "mirrored_" + kind;
     run(
         writer,
         "CREATE TABLE " + table + " (id int PRIMARY KEY, kind text) WITH (local_reads = true)");

@@ -35,7 +35,7 @@ class OptimisticLockingTest {
       run(session, "DROP TABLE IF EXISTS counter");
       switch (shape) {
         case "key" -> run(session, "CREATE TABLE counter (id int PRIMARY KEY, n int)");
-        case "copies" ->
+        case "mirrors" ->
             run(
                 session,
                 "CREATE TABLE counter (id int PRIMARY KEY, n int) WITH (local_reads = true)");
@@ -53,7 +53,7 @@ class OptimisticLockingTest {
   @CsvSource({
     "key, SERIALIZABLE",
     "key, READ COMMITTED",
-    "copies, READ COMMITTED",
+    "mirrors, READ COMMITTED",
     "partitions, REPEATABLE READ",
     "partitions, READ COMMITTED"
   })

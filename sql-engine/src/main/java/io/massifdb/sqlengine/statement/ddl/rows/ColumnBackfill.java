@@ -88,7 +88,7 @@ public final class ColumnBackfill {
   /// not after an update in place.
   public boolean run(RunAs role) {
     if (Truncation.mayMove(table()) && executor.bulk().isLarge(table())) {
-      copy(role);
+      transferRows(role);
       return true;
     }
     new ColumnRewrite(executor.internal(), withoutPublications().with(table()))
@@ -116,7 +116,7 @@ public final class ColumnBackfill {
         .withoutVirtualColumns();
   }
 
-  private void copy(RunAs role) {
+  private void transferRows(RunAs role) {
     TableDescriptor source = plain(table());
     for (SchemaChange.NewValue value : replaced.values()) {
       source =
@@ -126,14 +126,14 @@ public final class ColumnBackfill {
     }
     movePrimaryIndex();
     TableDescriptor target = plain(table());
-    RowCopy copy = new RowCopy(executor);
+    RowTransfer transfer = new RowTransfer(executor);
     for (ColumnDescriptor column : target.publicColumns()) {
       if (!computed.contains(column.id())) {
         SchemaChange.NewValue value = replaced.get(column.id());
-        copy.set(column.name(), value == null ? Names.quoted(column.name()) : value.value());
+        transfer.set(column.name(), value == null ? Names.quoted(column.name()) : value.value());
       }
     }
-    copy.run(role, schema.catalog(), source, schema.catalog(), target);
+    transfer.run(role, schema.catalog(), source, schema.catalog(), target);
   }
 
   private void movePrimaryIndex() {
@@ -171,7 +171,7 @@ public final class ColumnBackfill {
     TableTriggers triggers =
         new TableTriggers(List.of(), /* foreignKeysDisabled= */ !regenerated.isEmpty());
     TableDescriptor table =
-        RowCopy.withNullableVirtuals(table())
+        RowTransfer.withNullableVirtuals(table())
             .withoutUnvalidatedNotNulls()
             .withChecks(List.of())
             .withTriggers(triggers);

@@ -43,10 +43,10 @@ public record RowRewrite(PlanExecutor executor, SchemaChange.Rewrite rewrite) {
   public void run(RunAs role, CatalogSnapshot before, CatalogSnapshot after) {
     TableDescriptor old = rewrite.old();
     TableDescriptor table = after.table(old.id()).orElseThrow();
-    RowCopy copy = new RowCopy(executor);
+    RowTransfer transfer = new RowTransfer(executor);
     for (ColumnDescriptor column : written(table, old)) {
       String oldName = Names.quoted(old.column(column.id()).name());
-      copy.set(column.name(), rewrite.values().getOrDefault(column.id(), oldName));
+      transfer.set(column.name(), rewrite.values().getOrDefault(column.id(), oldName));
       table = table.withColumn(column.id(), RowRewrite::keepingValues);
       if (!rewrite.values().containsKey(column.id())) {
         // An old value may break a check of its domain that is NOT VALID.
@@ -54,7 +54,7 @@ public record RowRewrite(PlanExecutor executor, SchemaChange.Rewrite rewrite) {
             table.withColumn(column.id(), it -> it.withType(StoredCode.withoutDomain(it.type())));
       }
     }
-    copy.run(role, before, old, after, table);
+    transfer.run(role, before, old, after, table);
   }
 
   /// Turns a stored generated column into a plain one, so that a rewrite keeps its values. Its

@@ -12,8 +12,8 @@ import io.massifdb.txnlayer.ScanChunk;
 import io.massifdb.txnlayer.ScanCursor;
 import io.massifdb.txnlayer.ScanPage;
 import io.massifdb.txnlayer.ScanSpec;
-import io.massifdb.txnlayer.copy.CopiedIndex;
-import io.massifdb.txnlayer.copy.IndexCopy;
+import io.massifdb.txnlayer.mirror.IndexMirror;
+import io.massifdb.txnlayer.mirror.MirroredIndex;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -21,17 +21,17 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Scans an index without locks, page by page, in the gateway's copy. From the first page for which
-/// there is no valid copy, it leaves the rest of the scan to the ranges.
-final class CopyScanCursor implements ScanCursor {
+/// Scans an index without locks, page by page, in the gateway's mirror. From the first page for
+/// which there is no valid mirror, it leaves the rest of the scan to the ranges.
+final class MirrorScanCursor implements ScanCursor {
   /// A page ends after this many rows, so that a reader who wants few does not pay for all.
   private static final int VISITED_MAX = 8_192;
 
   private final TransactionContext context;
   private final Timestamps timestamps;
   private final ReadSet reads;
-  private final CopyReads copies;
-  private final CopiedIndex index;
+  private final MirrorReads mirrors;
+  private final MirroredIndex index;
   private final ScanSpec spec;
 
   /// Opens a scan of the ranges in the view in which this one began, however late that happens.
@@ -44,18 +44,18 @@ final class CopyScanCursor implements ScanCursor {
   private long visited;
   private @Nullable ScanCursor atRanges;
 
-  CopyScanCursor(
+  MirrorScanCursor(
       TransactionContext context,
       Timestamps timestamps,
       ReadSet reads,
-      CopyReads copies,
-      CopiedIndex index,
+      MirrorReads mirrors,
+      MirroredIndex index,
       ScanSpec spec,
       Function<ScanSpec, ScanCursor> ranges) {
     this.context = context;
     this.timestamps = timestamps;
     this.reads = reads;
-    this.copies = copies;
+    this.mirrors = mirrors;
     this.index = index;
     this.spec = spec;
     this.ranges = ranges;
@@ -103,8 +103,8 @@ final class CopyScanCursor implements ScanCursor {
 
   /// Returns null if the page has no pairs, or if the ranges have taken over.
   private @Nullable ScanChunk page(long rowsMax) {
-    IndexCopy copy = copies.toRead(index);
-    if (copy == null) {
+    IndexMirror mirror = mirrors.toRead(index);
+    if (mirror == null) {
       turnToRanges();
       return null;
     }
@@ -112,10 +112,10 @@ final class CopyScanCursor implements ScanCursor {
     try {
       Page page =
           new Page(
-              program == null ? null : copies.programs().begin(program, rowsMax, rowsMax > 0),
+              program == null ? null : mirrors.programs().begin(program, rowsMax, rowsMax > 0),
               rowsMax);
       while (!rest.isEmpty() && !page.isFull()) {
-        readFrom(copy, page);
+        readFrom(mirror, page);
       }
       ScanChunk chunk = page.finish();
       rowsLeft -= spec.rowLimit() > 0 ? page.rows() : 0;
@@ -130,10 +130,10 @@ final class CopyScanCursor implements ScanCursor {
   }
 
   /// Reads from the next span until a block or the page ends.
-  private void readFrom(IndexCopy copy, Page page) {
+  private void readFrom(IndexMirror mirror, Page page) {
     Work.checkpoint();
     KeySpan span = rest.getFirst();
-    IndexCopy.Rows rows = copy.nextRows(span, spec.reverse());
+    IndexMirror.Rows rows = mirror.nextRows(span, spec.reverse());
     KeySpan read = span;
     KeySpan left = null;
     if (rows != null) {
@@ -201,7 +201,7 @@ final class CopyScanCursor implements ScanCursor {
     }
 
     /// Takes at least one of the rows, and returns the number of the last that it took.
-    int take(IndexCopy.Rows rows) {
+    int take(IndexMirror.Rows rows) {
       RowBlock block = rows.block();
       if (evaluation != null && rowsMax == 0 && !spec.reverse()) {
         evaluation.accept(block, rows.from(), rows.to());

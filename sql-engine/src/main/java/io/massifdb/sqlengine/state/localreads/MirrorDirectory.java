@@ -6,7 +6,7 @@ import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
-import io.massifdb.txnlayer.copy.CopiedIndex;
+import io.massifdb.txnlayer.mirror.MirroredIndex;
 import java.util.Collection;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -16,33 +16,33 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The indexes that may be copied, by the node's newest catalog. Thread-safe.
+/// The indexes that may be mirrored, by the node's newest catalog. Thread-safe.
 ///
 /// Only public indexes are listed, because index builds and bulk loads fill the others outside of
 /// sessions' transactions. So does the upkeep of a vector index. Any change of a table's descriptor
 /// gives it new, empty slots.
-final class CopyDirectory {
+final class MirrorDirectory {
   private final Supplier<CatalogSnapshot> newest;
   private final ReentrantLock updating = new ReentrantLock();
   private volatile Listing listing = new Listing(CatalogSnapshot.empty(), new TreeMap<>());
 
   /// @param slots by the start of their spans; never changed
-  private record Listing(CatalogSnapshot catalog, NavigableMap<Key, CopySlot> slots) {}
+  private record Listing(CatalogSnapshot catalog, NavigableMap<Key, MirrorSlot> slots) {}
 
-  CopyDirectory(Supplier<CatalogSnapshot> newest) {
+  MirrorDirectory(Supplier<CatalogSnapshot> newest) {
     this.newest = newest;
   }
 
-  @Nullable CopySlot slotOf(Key key) {
-    Map.Entry<Key, CopySlot> entry = current().slots().floorEntry(key);
+  @Nullable MirrorSlot slotOf(Key key) {
+    Map.Entry<Key, MirrorSlot> entry = current().slots().floorEntry(key);
     return entry != null && entry.getValue().index.span().contains(key) ? entry.getValue() : null;
   }
 
-  Collection<CopySlot> slots() {
+  Collection<MirrorSlot> slots() {
     return current().slots().values();
   }
 
-  boolean lists(CopySlot slot) {
+  boolean lists(MirrorSlot slot) {
     return slot.equals(slotOf(slot.index.span().start()));
   }
 
@@ -56,7 +56,7 @@ final class CopyDirectory {
     try {
       Listing known = listing;
       CatalogSnapshot catalog = newest.get();
-      NavigableMap<Key, CopySlot> slots = new TreeMap<>(known.slots());
+      NavigableMap<Key, MirrorSlot> slots = new TreeMap<>(known.slots());
       for (DescriptorChange change : catalog.changesSince(known.catalog())) {
         if (Objects.equals(change.before(), change.after())) {
           continue;
@@ -79,8 +79,9 @@ final class CopyDirectory {
     }
   }
 
-  private static void add(TableDescriptor table, IndexDescriptor index, Map<Key, CopySlot> slots) {
+  private static void add(
+      TableDescriptor table, IndexDescriptor index, Map<Key, MirrorSlot> slots) {
     KeySpan span = table.storageId().span(index.id());
-    slots.put(span.start(), new CopySlot(new CopiedIndex(table.id(), span), table.name()));
+    slots.put(span.start(), new MirrorSlot(new MirroredIndex(table.id(), span), table.name()));
   }
 }

@@ -16,9 +16,9 @@ import io.massifdb.txnlayer.ScanChunk;
 import io.massifdb.txnlayer.ScanCursor;
 import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
-import io.massifdb.txnlayer.copy.CopiedIndex;
-import io.massifdb.txnlayer.copy.IndexCopy;
-import io.massifdb.txnlayer.copy.LocalCopies;
+import io.massifdb.txnlayer.mirror.IndexMirror;
+import io.massifdb.txnlayer.mirror.LocalMirrors;
+import io.massifdb.txnlayer.mirror.MirroredIndex;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,10 +30,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps this node's copies of the tables that have `local_reads` (R14). One background task loads
-/// the indexes that reads have asked for, and frees the copies that were revoked or are idle. No
+/// Keeps this node's mirrors of the tables that have `local_reads` (R14). One background task loads
+/// the indexes that reads have asked for, and frees the mirrors that were revoked or are idle. No
 /// read waits for it. Thread-safe.
-public final class NodeCopies implements LocalCopies, AutoCloseable {
+public final class NodeMirrors implements LocalMirrors, AutoCloseable {
   public static final ClusterSetting<Long> MEMORY =
       ClusterSetting.bytes(
           "sql.local_reads_memory",
@@ -43,12 +43,12 @@ public final class NodeCopies implements LocalCopies, AutoCloseable {
           "Memory of each node for its copies of tables with local_reads, but at most a quarter of"
               + " its memory for queries; with 0 all reads go to the ranges");
 
-  private static final Logger LOG = LoggerFactory.getLogger(NodeCopies.class);
+  private static final Logger LOG = LoggerFactory.getLogger(NodeMirrors.class);
   private static final Duration BUSY_INTERVAL = Duration.ofMillis(100);
   private static final Duration IDLE_INTERVAL = Duration.ofSeconds(1);
   private static final Duration UNUSED_MAX = Duration.ofMinutes(10);
 
-  /// After a load, a revoked copy stays away for this many times as long as the load took. So
+  /// After a load, a revoked mirror stays away for this many times as long as the load took. So
   /// frequent writes cannot keep a node loading.
   private static final int PAUSE_FACTOR = 10;
 
@@ -61,7 +61,7 @@ public final class NodeCopies implements LocalCopies, AutoCloseable {
   private final LongSupplier bytesMax;
   private final Clock clock;
   private final Scheduler scheduler;
-  private final CopyDirectory directory;
+  private final MirrorDirectory directory;
   private final PeriodicTask task;
   private final AtomicBoolean started = new AtomicBoolean();
   private final LongAdder hits = new LongAdder();
@@ -69,14 +69,14 @@ public final class NodeCopies implements LocalCopies, AutoCloseable {
   private final LongAdder loads = new LongAdder();
   private final LongAdder refusals = new LongAdder();
 
-  /// The slots that have a copy. Only the task uses the list.
-  private final List<CopySlot> filled = new ArrayList<>();
+  /// The slots that have a mirror. Only the task uses the list.
+  private final List<MirrorSlot> filled = new ArrayList<>();
 
   private volatile long bytes;
   private volatile boolean busy;
   private long lastBytesMax;
 
-  public NodeCopies(
+  public NodeMirrors(
       TransactionCoordinator transactions,
       CatalogStore catalog,
       ScanEvaluator programs,
@@ -89,14 +89,14 @@ public final class NodeCopies implements LocalCopies, AutoCloseable {
     this.bytesMax = bytesMax;
     this.clock = clock;
     this.scheduler = scheduler;
-    this.directory = new CopyDirectory(catalog::latest);
+    this.directory = new MirrorDirectory(catalog::latest);
     this.task =
         new PeriodicTask(
-            "local-copies",
+            "local-mirrors",
             clock,
             () -> busy ? BUSY_INTERVAL : IDLE_INTERVAL,
             this::keepUp,
-            e -> LOG.debug("a copy for local reads was not loaded", e));
+            e -> LOG.debug("a mirror for local reads was not loaded", e));
   }
 
   public void reportTo(Metrics metrics) {
@@ -126,26 +126,26 @@ public final class NodeCopies implements LocalCopies, AutoCloseable {
   }
 
   @Override
-  public @Nullable CopiedIndex indexOf(Key key) {
-    CopySlot slot = directory.slotOf(key);
+  public @Nullable MirroredIndex indexOf(Key key) {
+    MirrorSlot slot = directory.slotOf(key);
     return slot == null ? null : slot.index;
   }
 
   @Override
-  public @Nullable IndexCopy copyOf(CopiedIndex index) {
-    CopySlot slot = directory.slotOf(index.span().start());
-    CopySlot.Loaded loaded = slot == null ? null : slot.loaded;
-    return loaded == null ? null : loaded.copy();
+  public @Nullable IndexMirror mirrorOf(MirroredIndex index) {
+    MirrorSlot slot = directory.slotOf(index.span().start());
+    MirrorSlot.Loaded loaded = slot == null ? null : slot.loaded;
+    return loaded == null ? null : loaded.mirror();
   }
 
   @Override
-  public void noteRead(CopiedIndex index, boolean answered) {
+  public void noteRead(MirroredIndex index, boolean answered) {
     (answered ? hits : misses).increment();
-    CopySlot slot = directory.slotOf(index.span().start());
+    MirrorSlot slot = directory.slotOf(index.span().start());
     // The flags are tested first, so that readers on many processors do not all write them.
     if (slot != null && answered && !slot.used) {
       slot.used = true;
-    } else if (slot != null && !answered && !slot.wanted && !slot.hasLiveCopy()) {
+    } else if (slot != null && !answered && !slot.wanted && !slot.hasLiveMirror()) {
       slot.wanted = true;
       task.wake();
       // A node that never reads such a table runs no task.
@@ -175,9 +175,9 @@ public final class NodeCopies implements LocalCopies, AutoCloseable {
     }
     freeUseless(limit);
     busy = false;
-    for (CopySlot slot : directory.slots()) {
+    for (MirrorSlot slot : directory.slots()) {
       if (slot.wanted && slot.loaded != null) {
-        slot.wanted = false; // the read missed the copy by a moment
+        slot.wanted = false; // the read missed the mirror by a moment
       } else if (slot.wanted && limit > 0 && !task.isClosed()) {
         if (!slot.isPaused(clock.monotonicNanos())) {
           load(slot, limit - bytes);
@@ -189,8 +189,8 @@ public final class NodeCopies implements LocalCopies, AutoCloseable {
 
   private void freeUseless(long limit) {
     long now = clock.monotonicNanos();
-    for (CopySlot slot : List.copyOf(filled).reversed()) {
-      CopySlot.Loaded loaded = Objects.requireNonNull(slot.loaded);
+    for (MirrorSlot slot : List.copyOf(filled).reversed()) {
+      MirrorSlot.Loaded loaded = Objects.requireNonNull(slot.loaded);
       if (slot.used) {
         slot.used = false;
         slot.usedNanos = now;
@@ -202,38 +202,38 @@ public final class NodeCopies implements LocalCopies, AutoCloseable {
         slot.loaded = null;
         loaded.watch().close();
         filled.remove(slot);
-        bytes = filled.stream().mapToLong(NodeCopies::bytesOf).sum();
+        bytes = filled.stream().mapToLong(NodeMirrors::bytesOf).sum();
         slot.pause(loaded.took().multipliedBy(PAUSE_FACTOR), now);
       }
     }
   }
 
-  private static long bytesOf(CopySlot slot) {
-    return Objects.requireNonNull(slot.loaded).copy().bytes();
+  private static long bytesOf(MirrorSlot slot) {
+    return Objects.requireNonNull(slot.loaded).mirror().bytes();
   }
 
   /// The order matters. A writer that comes after the watch has begun trips it. One that came
   /// before has ended, so the catalog and the snapshot that follow include its commit.
-  private void load(CopySlot slot, long room) {
+  private void load(MirrorSlot slot, long room) {
     BarrierWatch watch;
     try (CatalogLease lease = catalog.acquire()) {
       watch =
-          BarrierWatch.begin(catalog.locks(), LockName.copies(slot.index.tableId()), lease.node());
+          BarrierWatch.begin(catalog.locks(), LockName.mirrors(slot.index.tableId()), lease.node());
     }
     if (watch == null) {
       return;
     }
     long began = clock.monotonicNanos();
     try {
-      IndexCopy copy = directory.lists(slot) ? read(slot, watch, room) : null;
-      if (copy != null) {
+      IndexMirror mirror = directory.lists(slot) ? read(slot, watch, room) : null;
+      if (mirror != null) {
         long now = clock.monotonicNanos();
         slot.usedNanos = now;
         slot.refusals = 0;
-        slot.loaded = new CopySlot.Loaded(copy, watch, Duration.ofNanos(now - began));
+        slot.loaded = new MirrorSlot.Loaded(mirror, watch, Duration.ofNanos(now - began));
         slot.wanted = false;
         filled.add(slot);
-        bytes = filled.stream().mapToLong(NodeCopies::bytesOf).sum();
+        bytes = filled.stream().mapToLong(NodeMirrors::bytesOf).sum();
         loads.increment();
       }
     } finally {
@@ -245,17 +245,17 @@ public final class NodeCopies implements LocalCopies, AutoCloseable {
     }
   }
 
-  private static Duration pauseAfterFailure(CopySlot slot, Duration took) {
+  private static Duration pauseAfterFailure(MirrorSlot slot, Duration took) {
     return slot.refusals == 0
         ? took.multipliedBy(PAUSE_FACTOR)
         : FIRST_PAUSE_FOR_ROOM.multipliedBy(1L << Math.min(slot.refusals - 1, DOUBLINGS_MAX));
   }
 
   /// Returns null if the index does not fit, or if a writer has come meanwhile.
-  private @Nullable IndexCopy read(CopySlot slot, BarrierWatch watch, long room) {
-    return transactions.<@Nullable IndexCopy>read(reader -> {
+  private @Nullable IndexMirror read(MirrorSlot slot, BarrierWatch watch, long room) {
+    return transactions.<@Nullable IndexMirror>read(reader -> {
       Timestamp readAt = reader.readTimestamp();
-      IndexCopy.Builder entries = new IndexCopy.Builder();
+      IndexMirror.Builder entries = new IndexMirror.Builder();
       try (ScanCursor scan = reader.reads().scan(ScanSpec.all(slot.index.span()))) {
         while (entries.bytes() <= room && scan.next() instanceof ScanChunk.Pairs page) {
           if (watch.hasEnded() || task.isClosed()) {
@@ -265,16 +265,16 @@ public final class NodeCopies implements LocalCopies, AutoCloseable {
         }
       }
       // A scan that has ended early has more than `room`, so its part is never used.
-      IndexCopy copy = entries.build(readAt, watch::isQuietUpTo);
-      if (copy.bytes() > room) {
+      IndexMirror mirror = entries.build(readAt, watch::isQuietUpTo);
+      if (mirror.bytes() > room) {
         refuse(slot);
         return null;
       }
-      return copy;
+      return mirror;
     });
   }
 
-  private void refuse(CopySlot slot) {
+  private void refuse(MirrorSlot slot) {
     refusals.increment();
     if (slot.refusals++ == 0) {
       LOG.warn(

@@ -13,10 +13,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// A foreign key check that a copy answers locks no parent (R14). Here one node adds a child of the
-/// key 5 while another removes that key, and the rows must be those of the order of their commits.
+/// A foreign key check that a mirror answers locks no parent (R14). Here one node adds a child of
+/// the key 5 while another removes that key, and the rows must be those of the order of their
+/// commits.
 @Tag("slow")
-class CopiedParentsTest {
+class MirroredParentsTest {
   private static final List<String> LEVELS =
       List.of("READ COMMITTED", "REPEATABLE READ", "SERIALIZABLE");
   private static final String BEGIN_READ_COMMITTED = "BEGIN ISOLATION LEVEL READ COMMITTED";
@@ -243,7 +244,7 @@ class CopiedParentsTest {
     });
   }
 
-  /// Brings back the parents 4 and 5, and returns once the child's node has copied both indexes.
+  /// Brings back the parents 4 and 5, and returns once the child's node has mirrored both indexes.
   private void reset() {
     s.a.run("DELETE FROM child; DELETE FROM parent; INSERT INTO parent VALUES (4, 4), (5, 5)");
     for (int tries = 0; tries < 200; tries++) {
@@ -254,7 +255,7 @@ class CopiedParentsTest {
       }
       s.world.sleep(Duration.ofMillis(20));
     }
-    throw new AssertionError("the parents are not copied");
+    throw new AssertionError("the parents are not mirrored");
   }
 
   private double misses() {

@@ -1,23 +1,23 @@
 package io.massifdb.sqlengine.state.localreads;
 
 import io.massifdb.ddl.lock.BarrierWatch;
-import io.massifdb.txnlayer.copy.CopiedIndex;
-import io.massifdb.txnlayer.copy.IndexCopy;
+import io.massifdb.txnlayer.mirror.IndexMirror;
+import io.massifdb.txnlayer.mirror.MirroredIndex;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// The place for the copy of one index, under one version of its table's descriptor. Readers use
-/// the volatile fields, and all others belong to the task of [NodeCopies].
-final class CopySlot {
-  final CopiedIndex index;
+/// The place for the mirror of one index, under one version of its table's descriptor. Readers use
+/// the volatile fields, and all others belong to the task of [NodeMirrors].
+final class MirrorSlot {
+  final MirroredIndex index;
   final String tableName;
 
   volatile @Nullable Loaded loaded;
 
-  /// Whether a read has found no copy.
+  /// Whether a read has found no mirror.
   volatile boolean wanted;
 
-  /// Whether a read has used the copy since the task last looked.
+  /// Whether a read has used the mirror since the task last looked.
   volatile boolean used;
 
   long usedNanos;
@@ -31,14 +31,14 @@ final class CopySlot {
   int refusals;
 
   /// @param took how long the load took
-  record Loaded(IndexCopy copy, BarrierWatch watch, Duration took) {}
+  record Loaded(IndexMirror mirror, BarrierWatch watch, Duration took) {}
 
-  CopySlot(CopiedIndex index, String tableName) {
+  MirrorSlot(MirroredIndex index, String tableName) {
     this.index = index;
     this.tableName = tableName;
   }
 
-  boolean hasLiveCopy() {
+  boolean hasLiveMirror() {
     Loaded present = loaded;
     return present != null && !present.watch().hasEnded();
   }

@@ -21,13 +21,13 @@ import org.jspecify.annotations.Nullable;
 
 /// Copies a table's rows from one primary index to another. Both descriptors have one table id, so
 /// no statement can name both: a query under one catalog feeds an INSERT under another.
-final class RowCopy {
+final class RowTransfer {
   private final PlanExecutor executor;
   private final List<String> names = new ArrayList<>();
   private final List<String> selected = new ArrayList<>();
   private final List<String> inserted = new ArrayList<>();
 
-  RowCopy(PlanExecutor executor) {
+  RowTransfer(PlanExecutor executor) {
     this.executor = executor;
   }
 

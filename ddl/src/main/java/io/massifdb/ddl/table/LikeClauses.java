@@ -44,18 +44,18 @@ import org.jspecify.annotations.Nullable;
 /// Expands the LIKE clauses of one CREATE TABLE. Copied columns and constraints are treated as if
 /// they had been written out, so they get their names in the usual way. Plain indexes and comments
 /// are copied once the table exists.
-final class TableCopies {
+final class LikeClauses {
   private final Ddl.CreateTable written;
   private final DdlContext context;
-  private final List<Copy> copies = new ArrayList<>();
+  private final List<Clause> clauses = new ArrayList<>();
 
-  private record Copy(TableDescriptor source, TableLike like) {
+  private record Clause(TableDescriptor source, TableLike like) {
     boolean has(Including part) {
       return like.including().contains(part);
     }
   }
 
-  TableCopies(Ddl.CreateTable written, DdlContext context) {
+  LikeClauses(Ddl.CreateTable written, DdlContext context) {
     this.written = written;
     this.context = context;
     for (TableLike like : written.likes()) {
@@ -63,7 +63,7 @@ final class TableCopies {
       if (!like.ofParent()) {
         context.requirePrivilege("select", source);
       }
-      copies.add(new Copy(source, like));
+      clauses.add(new Clause(source, like));
     }
   }
 
@@ -78,19 +78,19 @@ final class TableCopies {
 
   /// Returns the statement with its LIKE clauses expanded.
   Ddl.CreateTable expanded() {
-    if (copies.isEmpty()) {
+    if (clauses.isEmpty()) {
       return written;
     }
     List<ColumnDefinition> columns = new ArrayList<>();
     List<TableConstraint> constraints = new ArrayList<>(written.constraints());
     int taken = 0;
-    for (Copy copy : copies) {
-      columns.addAll(written.columns().subList(taken, copy.like().position()));
-      taken = copy.like().position();
-      InheritedIdentities.of(context.catalog(), copy.source())
+    for (Clause clause : clauses) {
+      columns.addAll(written.columns().subList(taken, clause.like().position()));
+      taken = clause.like().position();
+      InheritedIdentities.of(context.catalog(), clause.source())
           .visibleColumns()
-          .forEach(column -> columns.add(column(column, copy)));
-      addConstraints(copy, constraints);
+          .forEach(column -> columns.add(column(column, clause)));
+      addConstraints(clause, constraints);
     }
     columns.addAll(written.columns().subList(taken, written.columns().size()));
     return new Ddl.CreateTable(
@@ -119,21 +119,21 @@ final class TableCopies {
         List.of());
   }
 
-  private ColumnDefinition column(ColumnDescriptor column, Copy copy) {
+  private ColumnDefinition column(ColumnDescriptor column, Clause clause) {
     boolean identity = column.filling().isIdentity();
     boolean generated = column.filling().isGenerated();
-    boolean filled = copy.has(identity ? Including.IDENTITY : Including.GENERATED);
-    boolean hasDefault = !identity && (generated ? filled : copy.has(Including.DEFAULTS));
+    boolean filled = clause.has(identity ? Including.IDENTITY : Including.GENERATED);
+    boolean hasDefault = !identity && (generated ? filled : clause.has(Including.DEFAULTS));
 
     return new ColumnDefinition(
         name(column.name()),
         column.declaredType(),
         identity && filled,
         (identity || generated) && filled ? column.filling() : Filling.DEFAULT,
-        identity && filled ? options(column, copy.source()) : null,
+        identity && filled ? options(column, clause.source()) : null,
         !column.rejectsNull(),
         hasDefault && column.defaultSql() != null
-            ? copied(Definition.of(copy.source(), column.id()))
+            ? copied(Definition.of(clause.source(), column.id()))
             : null,
         List.of(),
         List.of());
@@ -187,9 +187,9 @@ final class TableCopies {
         SqlParser.parseExpression(Definitions.byName(definition, context)).node());
   }
 
-  private void addConstraints(Copy copy, List<TableConstraint> constraints) {
-    TableDescriptor source = copy.source();
-    if (copy.has(Including.CONSTRAINTS)) {
+  private void addConstraints(Clause clause, List<TableConstraint> constraints) {
+    TableDescriptor source = clause.source();
+    if (clause.has(Including.CONSTRAINTS)) {
       for (Definition check : Definition.of(source)) {
         if (check.kind() == Definition.Kind.CHECK) {
           CheckConstraint original = source.checks().get(check.number());
@@ -199,7 +199,7 @@ final class TableCopies {
         }
       }
     }
-    if (!copy.has(Including.INDEXES)) {
+    if (!clause.has(Including.INDEXES)) {
       return;
     }
     for (IndexDescriptor index : Each.filter(indexes(source), IndexDescriptor::constraint)) {
@@ -245,19 +245,19 @@ final class TableCopies {
   /// Copies the indexes and comments, which need the new table to exist.
   SchemaChange finish(long tableId, SchemaChange created) {
     SchemaChange change = created;
-    for (Copy copy : copies) {
-      if (copy.has(Including.INDEXES)) {
-        for (IndexDescriptor index : indexes(copy.source())) {
+    for (Clause clause : clauses) {
+      if (clause.has(Including.INDEXES)) {
+        for (IndexDescriptor index : indexes(clause.source())) {
           if (!index.constraint()) {
             change =
                 change.then(
                     IndexDefinition.create(
-                        index(copy.source(), index), context.with(change.catalog())));
+                        index(clause.source(), index), context.with(change.catalog())));
           }
         }
         TableDescriptor named =
             IndexColumnNames.afterLike(
-                copy.source(),
+                clause.source(),
                 change.catalog().table(tableId).orElseThrow(),
                 context.with(change.catalog()));
         change = change.then(SchemaChange.of(change.catalog().with(named)));
@@ -265,15 +265,15 @@ final class TableCopies {
       TableDescriptor table =
           ColumnDeclarations.like(
               change.catalog().table(tableId).orElseThrow(),
-              copy.source(),
-              copy.has(Including.STORAGE),
-              copy.has(Including.COMPRESSION));
-      table = NotNullConstraints.like(table, copy.source(), context);
-      if (copy.has(Including.STATISTICS)) {
-        table = StatisticsDeclarations.like(table, copy.source(), context.with(change.catalog()));
+              clause.source(),
+              clause.has(Including.STORAGE),
+              clause.has(Including.COMPRESSION));
+      table = NotNullConstraints.like(table, clause.source(), context);
+      if (clause.has(Including.STATISTICS)) {
+        table = StatisticsDeclarations.like(table, clause.source(), context.with(change.catalog()));
       }
-      if (copy.has(Including.COMMENTS)) {
-        table = withComments(table, copy, context.with(change.catalog()));
+      if (clause.has(Including.COMMENTS)) {
+        table = withComments(table, clause, context.with(change.catalog()));
       }
       change = change.then(SchemaChange.of(change.catalog().with(table)));
     }
@@ -319,8 +319,8 @@ final class TableCopies {
 
   /// Copies the comments on the columns, and on the checks and indexes that were copied.
   private static TableDescriptor withComments(
-      TableDescriptor table, Copy copy, DdlContext context) {
-    TableDescriptor source = copy.source();
+      TableDescriptor table, Clause clause, DdlContext context) {
+    TableDescriptor source = clause.source();
     ObjectComments comments = table.comments();
     for (ObjectComments.Comment comment : source.comments().list()) {
       ObjectComments.Target part = comment.target();
@@ -328,12 +328,12 @@ final class TableCopies {
           || (part.kind().equals("constraint")
               && NotNullNames.column(source, part.name()).isPresent())
           || (part.kind().equals("constraint")
-              && copy.has(Including.CONSTRAINTS)
+              && clause.has(Including.CONSTRAINTS)
               && Each.any(source.checks(), it -> it.name().equals(part.name())))) {
         comments = comments.with(part, comment.text());
       }
     }
-    if (copy.has(Including.INDEXES) && !source.comments().list().isEmpty()) {
+    if (clause.has(Including.INDEXES) && !source.comments().list().isEmpty()) {
       List<IndexDescriptor> copied =
           new ArrayList<>(table.hasImplicitKey() ? table.indexes() : table.allIndexes());
       for (IndexDescriptor index : indexes(source)) {

@@ -19,8 +19,8 @@ import java.util.List;
 ///
 /// A copy is recognized by its fields. If another table has exactly those fields, the copy may be
 /// that table's, and only the binder's check of each assignment protects it.
-final class CopiedRowTypes {
-  private CopiedRowTypes() {}
+final class UnnamedRowTypes {
+  private UnnamedRowTypes() {}
 
   static void requireStillRight(
       TableDescriptor before, TableDescriptor after, CatalogSnapshot catalog) {

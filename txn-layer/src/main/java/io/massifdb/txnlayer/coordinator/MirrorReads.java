@@ -8,13 +8,13 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.port.ScanEvaluator;
 import io.massifdb.txnlayer.KeyRead;
 import io.massifdb.txnlayer.PartOfRow;
-import io.massifdb.txnlayer.TableCopies;
-import io.massifdb.txnlayer.copy.CopiedIndex;
-import io.massifdb.txnlayer.copy.CopyLocks;
-import io.massifdb.txnlayer.copy.IndexCopy;
-import io.massifdb.txnlayer.copy.LocalCopies;
+import io.massifdb.txnlayer.TableMirrors;
 import io.massifdb.txnlayer.footprint.ReadSpans.ReadSpan;
 import io.massifdb.txnlayer.footprint.WriteBuffer;
+import io.massifdb.txnlayer.mirror.IndexMirror;
+import io.massifdb.txnlayer.mirror.LocalMirrors;
+import io.massifdb.txnlayer.mirror.MirrorLocks;
+import io.massifdb.txnlayer.mirror.MirroredIndex;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,24 +24,25 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Answers a transaction's reads from the gateway's copies, and keeps those copies true when it
+/// Answers a transaction's reads from the gateway's mirrors, and keeps those mirrors true when it
 /// writes (R14).
 ///
-/// A read from a copy is recorded like any other. So a transaction whose copy is revoked needs no
-/// notice: it validates the read at the range, as if it had read there. Confined to the
+/// A read from a mirror is recorded like any other. So a transaction whose mirror is revoked needs
+/// no notice: it validates the read at the range, as if it had read there. Confined to the
 /// transaction's thread.
-final class CopyReads implements TableCopies {
+final class MirrorReads implements TableMirrors {
   private final TransactionContext context;
   private final Timestamps timestamps;
   private final WriteSet writes;
   private final ReadSet readSet;
-  private final @Nullable LocalCopies copies;
+  private final @Nullable LocalMirrors mirrors;
 
-  /// Null in a transaction that reads no copies, and must not write their tables.
-  private @Nullable CopyLocks locks;
+  /// Null in a transaction that reads no mirrors, and must not write their tables.
+  private @Nullable MirrorLocks locks;
 
-  /// The copies themselves are not kept, so that a long transaction holds no revoked one in memory.
-  private final Set<CopiedIndex> used = new LinkedHashSet<>();
+  /// The mirrors themselves are not kept, so that a long transaction holds no revoked one in
+  /// memory.
+  private final Set<MirroredIndex> used = new LinkedHashSet<>();
 
   /// It includes the tables whose writes were rolled back to a savepoint.
   private final Set<Long> writtenTables = new TreeSet<>();
@@ -52,21 +53,21 @@ final class CopyReads implements TableCopies {
   private final List<KeySpan> retired = new ArrayList<>();
   private boolean isBypassed;
 
-  CopyReads(
+  MirrorReads(
       TransactionContext context,
       Timestamps timestamps,
       WriteSet writes,
       ReadSet readSet,
-      @Nullable LocalCopies copies) {
+      @Nullable LocalMirrors mirrors) {
     this.context = context;
     this.timestamps = timestamps;
     this.writes = writes;
     this.readSet = readSet;
-    this.copies = copies;
+    this.mirrors = mirrors;
   }
 
   @Override
-  public void lockWith(CopyLocks newLocks) {
+  public void lockWith(MirrorLocks newLocks) {
     locks = newLocks;
   }
 
@@ -83,57 +84,57 @@ final class CopyReads implements TableCopies {
     }
   }
 
-  /// Returns the index of the span if a copy of it might answer this transaction.
-  @Nullable CopiedIndex indexOf(KeySpan span) {
-    CopiedIndex index = indexOf(span.start());
+  /// Returns the index of the span if a mirror of it might answer this transaction.
+  @Nullable MirroredIndex indexOf(KeySpan span) {
+    MirroredIndex index = indexOf(span.start());
     return index != null && index.span().contains(span) ? index : null;
   }
 
-  private @Nullable CopiedIndex indexOf(Key key) {
-    return copies == null || locks == null || isBypassed ? null : copies.indexOf(key);
+  private @Nullable MirroredIndex indexOf(Key key) {
+    return mirrors == null || locks == null || isBypassed ? null : mirrors.indexOf(key);
   }
 
-  /// Returns a copy that shows the index as the transaction sees it now. Without a copy it draws no
-  /// timestamp, since the range of a first read can do that.
-  private @Nullable IndexCopy current(CopiedIndex index) {
-    IndexCopy copy = hasWritten(index) ? null : Objects.requireNonNull(copies).copyOf(index);
-    if (copy == null) {
+  /// Returns a mirror that shows the index as the transaction sees it now. Without a mirror it
+  /// draws no timestamp, since the range of a first read can do that.
+  private @Nullable IndexMirror current(MirroredIndex index) {
+    IndexMirror mirror = hasWritten(index) ? null : Objects.requireNonNull(mirrors).mirrorOf(index);
+    if (mirror == null) {
       return null;
     }
     Timestamp snapshot = timestamps.read();
-    return copy.isValid(snapshot, snapshot) ? copy : null;
+    return mirror.isValid(snapshot, snapshot) ? mirror : null;
   }
 
-  private boolean hasWritten(CopiedIndex index) {
+  private boolean hasWritten(MirroredIndex index) {
     return writtenTables.contains(index.tableId());
   }
 
   /// Like [#current], for a read that is about to happen.
-  @Nullable IndexCopy toRead(CopiedIndex index) {
+  @Nullable IndexMirror toRead(MirroredIndex index) {
     context.failIfCancelled();
-    IndexCopy copy = current(index);
-    count(index, copy != null);
-    return copy;
+    IndexMirror mirror = current(index);
+    count(index, mirror != null);
+    return mirror;
   }
 
-  private void count(CopiedIndex index, boolean answered) {
+  private void count(MirroredIndex index, boolean answered) {
     if (answered) {
       used.add(index);
     }
     // A writer is about to revoke whatever it would have loaded.
     if (!hasWritten(index)) {
-      Objects.requireNonNull(copies).noteRead(index, answered);
+      Objects.requireNonNull(mirrors).noteRead(index, answered);
     }
   }
 
   @Override
   public boolean willAnswer(KeySpans spans) {
-    CopiedIndex index = indexOf(spans.hull());
+    MirroredIndex index = indexOf(spans.hull());
     return index != null && willAnswer(index);
   }
 
-  /// Whether a copy would answer a read now. If not, the caller reads elsewhere, which counts.
-  boolean willAnswer(CopiedIndex index) {
+  /// Whether a mirror would answer a read now. If not, the caller reads elsewhere, which counts.
+  boolean willAnswer(MirroredIndex index) {
     boolean answers = current(index) != null;
     if (!answers) {
       count(index, false);
@@ -141,8 +142,8 @@ final class CopyReads implements TableCopies {
     return answers;
   }
 
-  private @Nullable CopiedIndex indexOfAll(List<Key> keys) {
-    CopiedIndex index = keys.isEmpty() ? null : indexOf(keys.getFirst());
+  private @Nullable MirroredIndex indexOfAll(List<Key> keys) {
+    MirroredIndex index = keys.isEmpty() ? null : indexOf(keys.getFirst());
     return index != null && keys.stream().allMatch(index.span()::contains) ? index : null;
   }
 
@@ -150,14 +151,14 @@ final class CopyReads implements TableCopies {
   ///
   /// @param part the columns that the caller uses, or null for all
   @Nullable List<byte @Nullable []> get(List<Key> keys, @Nullable PartOfRow part, boolean guard) {
-    CopiedIndex index = indexOfAll(keys);
-    IndexCopy copy = index == null ? null : toRead(index);
-    if (copy == null) {
+    MirroredIndex index = indexOfAll(keys);
+    IndexMirror mirror = index == null ? null : toRead(index);
+    if (mirror == null) {
       return null;
     }
     List<byte @Nullable []> values = new ArrayList<>(keys.size());
     for (Key key : keys) {
-      byte[] value = copy.get(key);
+      byte[] value = mirror.get(key);
       values.add(value);
       if (guard) {
         readSet.noteRead(KeySpan.of(key), true);
@@ -168,17 +169,17 @@ final class CopyReads implements TableCopies {
     return values;
   }
 
-  /// Returns whether a copy has all the parent rows, which must then still exist at the commit.
+  /// Returns whether a mirror has all the parent rows, which must then still exist at the commit.
   /// They get no lock. A missing parent is left to the range, where it may be newer than the
   /// snapshot or about to be committed.
   boolean areAllPresent(List<Key> keys) {
-    CopiedIndex index = indexOfAll(keys);
+    MirroredIndex index = indexOfAll(keys);
     if (index == null) {
       return false;
     }
     context.failIfCancelled();
-    IndexCopy copy = current(index);
-    boolean present = copy != null && keys.stream().allMatch(key -> copy.get(key) != null);
+    IndexMirror mirror = current(index);
+    boolean present = mirror != null && keys.stream().allMatch(key -> mirror.get(key) != null);
     count(index, present);
     if (present) {
       keys.forEach(readSet::notePresent);
@@ -189,7 +190,7 @@ final class CopyReads implements TableCopies {
   /// Clients at READ COMMITTED do not retry. So they get no conflict, but the error that their
   /// check would have given after the parent's deletion.
   boolean failIfGone(List<Key> parents, Supplier<? extends RuntimeException> violation) {
-    CopiedIndex index = context.isolation.avoidsRetries() ? indexOfAll(parents) : null;
+    MirroredIndex index = context.isolation.avoidsRetries() ? indexOfAll(parents) : null;
     if (index == null) {
       return false;
     }
@@ -197,56 +198,56 @@ final class CopyReads implements TableCopies {
     return used.contains(index);
   }
 
-  /// Whether a copy that nobody has revoked has all the rows. It needs no timestamp.
+  /// Whether a mirror that nobody has revoked has all the rows. It needs no timestamp.
   boolean stillHasAll(List<Key> keys) {
-    CopiedIndex index = indexOfAll(keys);
-    IndexCopy copy = index == null ? null : Objects.requireNonNull(copies).copyOf(index);
-    return copy != null
-        && isUnrevoked(copy)
-        && keys.stream().allMatch(key -> copy.get(key) != null);
+    MirroredIndex index = indexOfAll(keys);
+    IndexMirror mirror = index == null ? null : Objects.requireNonNull(mirrors).mirrorOf(index);
+    return mirror != null
+        && isUnrevoked(mirror)
+        && keys.stream().allMatch(key -> mirror.get(key) != null);
   }
 
-  /// Leaves out the reads that a copy will answer.
+  /// Leaves out the reads that a mirror will answer.
   List<KeyRead> toFetch(List<KeyRead> reads) {
     return reads.stream().filter(read -> !isLocal(read)).toList();
   }
 
   private boolean isLocal(KeyRead read) {
-    CopiedIndex index = indexOf(read.key());
+    MirroredIndex index = indexOf(read.key());
     return index != null
         && (read.presenceOnly() || read.lock() == LockStrength.NONE)
         && current(index) != null;
   }
 
   ScanEvaluator programs() {
-    return Objects.requireNonNull(copies).programs();
+    return Objects.requireNonNull(mirrors).programs();
   }
 
-  /// Whether a copy proves that the read is still valid at `to`, and stays so.
+  /// Whether a mirror proves that the read is still valid at `to`, and stays so.
   boolean vouchFor(ReadSpan read, Timestamp to) {
-    CopiedIndex index = used.isEmpty() ? null : indexOf(read.span());
-    IndexCopy copy = index == null ? null : Objects.requireNonNull(copies).copyOf(index);
-    return copy != null && copy.isValid(read.validAt(), to);
+    MirroredIndex index = used.isEmpty() ? null : indexOf(read.span());
+    IndexMirror mirror = index == null ? null : Objects.requireNonNull(mirrors).mirrorOf(index);
+    return mirror != null && mirror.isValid(read.validAt(), to);
   }
 
   // ---- writes
 
   /// Must be called before every write.
   void noteWrite(Key key) {
-    CopiedIndex index = copies == null ? null : copies.indexOf(key);
+    MirroredIndex index = mirrors == null ? null : mirrors.indexOf(key);
     if (index == null) {
       return;
     }
     if (locks == null) {
       throw new IllegalStateException(
-          "a transaction that cannot revoke copies writes table " + index.tableId());
+          "a transaction that cannot revoke mirrors writes table " + index.tableId());
     }
     writtenTables.add(index.tableId());
   }
 
   /// Must be called after [#noteWrite] and before every write that is no deletion.
   void notePut(Key key) {
-    CopiedIndex index = copies == null || writtenTables.isEmpty() ? null : copies.indexOf(key);
+    MirroredIndex index = mirrors == null || writtenTables.isEmpty() ? null : mirrors.indexOf(key);
     if (index == null) {
       return;
     }
@@ -266,7 +267,7 @@ final class CopyReads implements TableCopies {
   }
 
   @Override
-  public void retire(CopiedIndex primary) {
+  public void retire(MirroredIndex primary) {
     writtenTables.add(primary.tableId());
     retired.add(primary.span());
   }
@@ -277,20 +278,21 @@ final class CopyReads implements TableCopies {
     if (mustBeRevoked()) {
       Objects.requireNonNull(locks).revoke(writtenTables);
       markRetired();
-      moveAboveReadsOfCopies();
+      moveAboveReadsOfMirrors();
     }
     used.forEach(this::pinAndForgetReads);
   }
 
-  /// Like [#beforeCommit], but pins no copy: the ranges lock what a prepared transaction has read.
-  /// The barrier must stay until its decision, whose timestamp is then above all reads from copies.
+  /// Like [#beforeCommit], but pins no mirror: the ranges lock what a prepared transaction has
+  /// read. The barrier must stay until its decision, whose timestamp is then above all reads from
+  /// mirrors.
   void beforePrepare() {
     if (mustBeRevoked() && !writes.isEmpty()) {
       Objects.requireNonNull(locks).revoke(writtenTables);
     }
   }
 
-  /// Later writers revoke nothing, and one of them may have a snapshot below a read from a copy.
+  /// Later writers revoke nothing, and one of them may have a snapshot below a read from a mirror.
   /// The refresh of these spans puts the commit timestamp into the timestamp cache, which pushes
   /// such a writer (R4).
   private void markRetired() {
@@ -300,28 +302,29 @@ final class CopyReads implements TableCopies {
     }
   }
 
-  /// No timestamp cache knows the reads from copies, but all their timestamps were issued before
+  /// No timestamp cache knows the reads from mirrors, but all their timestamps were issued before
   /// this one. The commit validates the transaction's own reads there, at every isolation level.
-  private void moveAboveReadsOfCopies() {
+  private void moveAboveReadsOfMirrors() {
     var _ = timestamps.id(); // first, since beginning sets the read timestamp
     timestamps.moveTo(timestamps.allocate());
   }
 
   /// A range may push a commit and finish it by itself, at a timestamp that the gateway learns too
-  /// late. While the copy is pinned no write of its table commits, so its reads need no validation.
-  private void pinAndForgetReads(CopiedIndex index) {
-    IndexCopy copy = Objects.requireNonNull(copies).copyOf(index);
-    if (copy == null
-        || !isUnrevoked(copy)
+  /// late. While the mirror is pinned no write of its table commits, so its reads need no
+  /// validation.
+  private void pinAndForgetReads(MirroredIndex index) {
+    IndexMirror mirror = Objects.requireNonNull(mirrors).mirrorOf(index);
+    if (mirror == null
+        || !isUnrevoked(mirror)
         || !Objects.requireNonNull(locks).pin(index.tableId())
         // A writer may have come and gone just before the pin.
-        || !isUnrevoked(copy)) {
+        || !isUnrevoked(mirror)) {
       return;
     }
-    readSet.forget(index.span(), copy.readAt());
+    readSet.forget(index.span(), mirror.readAt());
   }
 
-  private static boolean isUnrevoked(IndexCopy copy) {
-    return copy.isValid(copy.readAt(), copy.readAt());
+  private static boolean isUnrevoked(IndexMirror mirror) {
+    return mirror.isValid(mirror.readAt(), mirror.readAt());
   }
 }

@@ -1,4 +1,4 @@
-package io.massifdb.txnlayer.copy;
+package io.massifdb.txnlayer.mirror;
 
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// All entries that an index had at one timestamp. Immutable.
-public final class IndexCopy {
+public final class IndexMirror {
   /// A scan program takes a block as one batch, which has at most this many rows.
   private static final int BLOCK_ROWS_MAX = 1_024;
 
@@ -32,14 +32,14 @@ public final class IndexCopy {
   private final Predicate<Timestamp> isUnwrittenUpTo;
   private final long bytes;
 
-  private IndexCopy(Builder filled, Timestamp readAt, Predicate<Timestamp> isUnwrittenUpTo) {
+  private IndexMirror(Builder filled, Timestamp readAt, Predicate<Timestamp> isUnwrittenUpTo) {
     this.blocks = filled.blocks;
     this.bytes = filled.blockBytes;
     this.readAt = readAt;
     this.isUnwrittenUpTo = isUnwrittenUpTo;
   }
 
-  /// Collects the entries of a copy, in key order.
+  /// Collects the entries of a mirror, in key order.
   public static final class Builder {
     private final NavigableMap<Key, RowBlock> blocks = new TreeMap<>();
     private final List<byte[]> keys = new ArrayList<>();
@@ -69,7 +69,7 @@ public final class IndexCopy {
       openBytes = 0;
     }
 
-    /// Returns a lower bound of the memory that the copy will take.
+    /// Returns a lower bound of the memory that the mirror will take.
     public long bytes() {
       return blockBytes + openBytes;
     }
@@ -78,11 +78,11 @@ public final class IndexCopy {
     ///
     /// @param isUnwrittenUpTo tells of an issued timestamp whether it is certain that no write of
     ///   the index commits above `readAt` and at or below it
-    public IndexCopy build(Timestamp readAt, Predicate<Timestamp> isUnwrittenUpTo) {
+    public IndexMirror build(Timestamp readAt, Predicate<Timestamp> isUnwrittenUpTo) {
       if (!keys.isEmpty()) {
         closeBlock();
       }
-      return new IndexCopy(this, readAt, isUnwrittenUpTo);
+      return new IndexMirror(this, readAt, isUnwrittenUpTo);
     }
   }
 
@@ -94,7 +94,7 @@ public final class IndexCopy {
     return readAt;
   }
 
-  /// Whether the index is the same as this copy at all timestamps from `from` to `to`. The oracle
+  /// Whether the index is the same as this mirror at all timestamps from `from` to `to`. The oracle
   /// must have issued `to` before the call.
   public boolean isValid(Timestamp from, Timestamp to) {
     return isOldEnough(from) && isUnwrittenUpTo.test(to);
