@@ -30,6 +30,10 @@ public interface VersionCache {
   /// Reports single versions, in the order of their command.
   void changed(List<VersionChange> changes);
 
+  /// Reports that a command stores records of transactions that began at or before `begin`. Only a
+  /// cache that answers questions about records needs to know.
+  default void recorded(Timestamp begin) {}
+
   /// Reports that anything in the span may have changed: by a cleared span, an ingested file, a
   /// snapshot, or the removal of the replica. A cache of one range gets the same report for the
   /// span that it gains in a merge.

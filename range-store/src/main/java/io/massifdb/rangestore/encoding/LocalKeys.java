@@ -92,6 +92,14 @@ public final class LocalKeys {
             .array());
   }
 
+  /// Returns the begin timestamp in the key of a record or receipt, and ZERO for any other key of
+  /// the family META.
+  public static Timestamp beginIn(ByteBuffer key) {
+    return key.remaining() > Long.BYTES && key.get(key.position()) == RECORDS.bytes()[0]
+        ? new Timestamp(key.getLong(key.limit() - Long.BYTES))
+        : Timestamp.ZERO;
+  }
+
   public static Key anchorOf(byte[] record) {
     return new Key(Arrays.copyOfRange(record, 1, record.length - 8));
   }

@@ -39,7 +39,10 @@ final class CommitEvaluation {
 
   /// Returns null if a conflict was recorded.
   @Nullable Answer end(CommitForm form) {
-    TransactionRecord record = evaluation.reader.record(anchor, evaluation.own());
+    TransactionRecord record =
+        evaluation.lease.written().hasNoRecord(anchor, evaluation.own())
+            ? null
+            : evaluation.reader.record(anchor, evaluation.own());
     Answer settled = settled(record, form);
     if (settled != null) {
       return settled;

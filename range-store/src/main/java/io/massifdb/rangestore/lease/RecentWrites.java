@@ -3,6 +3,7 @@ package io.massifdb.rangestore.lease;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.rangestore.caches.VersionCache;
 import io.massifdb.rangestore.caches.VersionChange;
@@ -10,6 +11,7 @@ import io.massifdb.rangestore.changes.ChangeLog;
 import io.massifdb.rangestore.changes.ChangeLogs;
 import io.massifdb.rangestore.mvcc.CacheCheck;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
@@ -18,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 /// An upper bound for the newest version of each key, kept in memory. Most rows that a transaction
 /// writes were not written since it began. Then the engine need not be searched for a newer version
 /// (R4) or for one of its own (R9). A second bound for each index spares a refresh its walk over
-/// the rows (R5).
+/// the rows (R5). A third, for the begin timestamps of the range's records, spares a commit the
+/// search for a record that does not exist (R10).
 ///
 /// Keys share slots, so a bound may be too high, which costs a lookup. This is the cache of the
 /// lease, so the applier reports each version before the engine holds it. Thread-safe.
@@ -28,12 +31,14 @@ public final class RecentWrites implements VersionCache {
   private final AtomicLongArray newest = new AtomicLongArray(PLACES);
 
   private final IndexBounds indexes = new IndexBounds();
+  private final AtomicLong newestRecorded = new AtomicLong();
   private final AtomicReference<@Nullable ChangeLog> log = new AtomicReference<>();
   private final ReentrantLock opening = new ReentrantLock();
 
   private final @Nullable CacheCheck check;
 
-  /// @param before an upper bound for all versions at the start of the lease
+  /// @param before an upper bound for all versions, and for the begin timestamps of all records, at
+  ///     the start of the lease
   public RecentWrites(Timestamp before, @Nullable CacheCheck check) {
     this.check = check;
     raiseAll(KeySpan.ALL, before);
@@ -50,6 +55,7 @@ public final class RecentWrites implements VersionCache {
   }
 
   private void raiseAll(KeySpan span, Timestamp to) {
+    recorded(to);
     indexes.raiseSpan(span, to);
     for (int i = 0; i < PLACES; i++) {
       newest.accumulateAndGet(i, to.value(), Math::max);
@@ -75,6 +81,11 @@ public final class RecentWrites implements VersionCache {
       open.add(
           changes.stream().filter(VersionChange::adds).map(VersionChange::key).toList(), highest);
     }
+  }
+
+  @Override
+  public void recorded(Timestamp begin) {
+    newestRecorded.accumulateAndGet(begin.value(), Math::max);
   }
 
   /// Called for a batch that writes or removes intents, at its keys and anywhere in the spans.
@@ -133,6 +144,19 @@ public final class RecentWrites implements VersionCache {
       check.unwrittenAfter(span, at, () -> indexes.isAtOrBelow(span, at));
     }
     return isUnwritten;
+  }
+
+  /// Whether the transaction certainly has no record at the anchor.
+  public boolean hasNoRecord(Key anchor, TransactionId transaction) {
+    boolean hasNone = beganAfterAllRecorded(transaction);
+    if (hasNone && check != null && check.isOn()) {
+      check.noRecord(anchor, transaction, () -> beganAfterAllRecorded(transaction));
+    }
+    return hasNone;
+  }
+
+  private boolean beganAfterAllRecorded(TransactionId transaction) {
+    return transaction.begin().value() > newestRecorded.get();
   }
 
   private boolean isBelow(Key key, Timestamp at) {

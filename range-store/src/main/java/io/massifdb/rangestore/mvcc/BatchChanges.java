@@ -2,19 +2,23 @@ package io.massifdb.rangestore.mvcc;
 
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.rangestore.caches.VersionChange;
+import io.massifdb.rangestore.encoding.LocalKeys;
 import io.massifdb.rangestore.versions.VersionKey;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What a write batch does to committed versions. Moves to the family HISTORY are left out.
+/// What a write batch does to committed versions and to the records of transactions. Moves to the
+/// family HISTORY are left out.
 final class BatchChanges implements WriteBatch.EntryVisitor {
   private final List<VersionChange> versions = new ArrayList<>();
   private final List<KeySpan> cleared = new ArrayList<>();
+  private Timestamp recorded = Timestamp.ZERO;
 
   /// The engine key that was last put into HISTORY. Its removal from DATA completes the move.
   private @Nullable ByteBuffer moved;
@@ -35,9 +39,16 @@ final class BatchChanges implements WriteBatch.EntryVisitor {
     return cleared;
   }
 
+  /// Returns the newest begin timestamp among the records that the batch stores, or ZERO.
+  Timestamp recorded() {
+    return recorded;
+  }
+
   @Override
   public void entry(Family family, ByteBuffer key, @Nullable ByteBuffer value) {
-    if (family == Family.HISTORY && value != null) {
+    if (family == Family.META && value != null) {
+      recorded = Timestamp.max(recorded, LocalKeys.beginIn(key));
+    } else if (family == Family.HISTORY && value != null) {
       moved = key;
     } else if (family == Family.DATA && value == null && key.equals(moved)) {
       moved = null;

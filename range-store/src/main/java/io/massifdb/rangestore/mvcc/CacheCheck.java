@@ -4,6 +4,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.seam.EngineReader;
 import io.massifdb.rangestore.intents.IntentIndex;
 import io.massifdb.rangestore.versions.ForwardCursor;
@@ -93,6 +94,14 @@ public final class CacheCheck {
     verify(() ->
         reader().hasForeignVersion(span, at, Timestamp.MAX, null) && isClaimed.getAsBoolean()
             ? span + " counts as unwritten after " + at + ", but has a newer version"
+            : null);
+  }
+
+  /// Checks the claim that the transaction has no record at the anchor.
+  public void noRecord(Key anchor, TransactionId transaction, BooleanSupplier isClaimed) {
+    verify(() ->
+        reader().record(anchor, transaction) != null && isClaimed.getAsBoolean()
+            ? transaction + " counts as without a record, but has one at " + anchor
             : null);
   }
 

@@ -129,6 +129,9 @@ public final class RangeCaches {
       if (!changes.versions().isEmpty()) {
         cache.changed(changes.versions());
       }
+      if (changes.recorded().isAfter(Timestamp.ZERO)) {
+        cache.recorded(changes.recorded());
+      }
       for (KeySpan span : changes.cleared()) {
         cache.replaced(span, Timestamp.ZERO);
       }

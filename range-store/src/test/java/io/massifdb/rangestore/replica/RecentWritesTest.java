@@ -9,6 +9,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.TransactionId;
 import io.massifdb.rangestore.caches.VersionChange;
 import io.massifdb.rangestore.lease.RecentWrites;
 import io.massifdb.rangestore.replica.ReplicaHarness.Client;
@@ -56,6 +57,27 @@ class RecentWritesTest {
     assertThat(old).isGreaterThan(900);
     writes.replaced(KeySpan.ALL, at(45));
     assertThat(writes.isUnwrittenSince(key("k500"), at(40))).isFalse();
+  }
+
+  @Test
+  void onlyATransactionThatBeganAfterAllRecordsCertainlyHasNone() {
+    RecentWrites writes = new RecentWrites(at(10), null);
+    assertThat(firstWithoutRecord(writes)).as("earlier leases").isEqualTo(11);
+    writes.changed(version(key("a"), 90));
+    assertThat(firstWithoutRecord(writes)).as("a commit in one phase").isEqualTo(11);
+    writes.recorded(at(30));
+    writes.recorded(at(20));
+    assertThat(firstWithoutRecord(writes)).as("records").isEqualTo(31);
+    writes.replaced(new KeySpan(key("m"), key("z")), at(40));
+    assertThat(firstWithoutRecord(writes)).as("a merge").isEqualTo(41);
+  }
+
+  private static long firstWithoutRecord(RecentWrites writes) {
+    long begin = 1;
+    while (!writes.hasNoRecord(key("a"), new TransactionId(at(begin)))) {
+      begin++;
+    }
+    return begin;
   }
 
   /// A version that came by the resolution of an intent counts as one that was committed at once.

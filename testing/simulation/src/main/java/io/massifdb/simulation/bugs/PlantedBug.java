@@ -276,6 +276,9 @@ public enum PlantedBug {
   INDEX_WRITE_FORGOTTEN(
       "a version does not raise the lease's bound for its index",
       without("rangestore.lease.RecentWrites", "changed", "raise", false)),
+  RECORD_FORGOTTEN(
+      "a record does not raise the lease's bound for records",
+      no("rangestore.lease.RecentWrites", "recorded")),
   CHANGE_NOT_LOGGED(
       "a version does not reach the log of written keys",
       without("rangestore.lease.RecentWrites", "changed", "add", false)),
@@ -874,6 +877,7 @@ public enum PlantedBug {
           "rangestore.mvcc.BlockMemoryTest#theChargedMemoryIsWhatTheHeapHolds";
       case CACHED_ROWS_FOR_OLD_READERS, FOLD_LOSES_NEWER_ENTRIES, BLOCKS_OUTLIVE_THEIR_SPAN ->
           "rangestore.mvcc.RowCacheModelTest#scansThroughTheCacheFindWhatTheEngineHas";
+      case RECORD_FORGOTTEN -> scenarios + "f8AnAbortedTransactionCannotBeStagedByADelayedMessage";
       case WINDOW_NOT_DURABLE -> windows + "theNextLeaseBeginsBeyondAllThatWasGiven";
       case DEPOSED_SERVES_WINDOW -> windows + "aDeposedLeaseholderServesNothing";
       case SETVAL_LEAVES_WINDOW -> windows + "settingTheCounterEndsItsWindow";
