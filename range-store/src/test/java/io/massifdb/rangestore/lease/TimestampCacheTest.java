@@ -76,6 +76,34 @@ class TimestampCacheTest {
   }
 
   @Test
+  void aFullCacheKeepsItsNewerHalfThroughTheNextAging() {
+    TimestampCache cache = new TimestampCache(200, Timestamp.ZERO);
+    for (int i = 1; i <= 202; i++) {
+      cache.add(KeySpan.of(key(i)), new Timestamp(i), null);
+    }
+    assertThat(cache.lowWater()).isEqualTo(new Timestamp(101));
+    cache.age();
+    assertThat(cache.lowWater()).isEqualTo(new Timestamp(101));
+    assertThat(cache.floor(key(102))).isEqualTo(new Timestamp(102));
+    cache.age();
+    assertThat(cache.lowWater()).isEqualTo(new Timestamp(202));
+  }
+
+  @Test
+  void readersInBothGenerationsExcludeEachOther() {
+    TimestampCache cache = new TimestampCache(200, Timestamp.ZERO);
+    Timestamp at = new Timestamp(5);
+    TransactionId first = new TransactionId(new Timestamp(1));
+    TransactionId second = new TransactionId(new Timestamp(2));
+    cache.add(KeySpan.of(key(1)), at, first);
+    cache.age();
+    assertThat(cache.allows(key(1), at, first)).isTrue();
+    cache.add(KeySpan.of(key(1)), at, second);
+    assertThat(cache.allows(key(1), at, first)).isFalse();
+    assertThat(cache.allows(key(1), at, second)).isFalse();
+  }
+
+  @Test
   void aSmallCacheDoesNotAge() {
     TimestampCache cache = new TimestampCache(65_536, Timestamp.ZERO);
     cache.add(KeySpan.of(key(1)), new Timestamp(10), null);
