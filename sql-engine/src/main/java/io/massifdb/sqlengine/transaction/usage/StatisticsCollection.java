@@ -8,6 +8,7 @@ import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.task.PeriodicTask;
 import io.massifdb.sqlengine.state.plancache.PlanCache;
 import io.massifdb.sqlengine.state.plancache.StatementPlanner;
+import io.massifdb.sqlengine.state.statistics.AnalysisPacing;
 import io.massifdb.sqlengine.state.statistics.AnalysisRule;
 import io.massifdb.sqlengine.state.statistics.StatisticsStore;
 import io.massifdb.sqlengine.state.statistics.TableSampler;
@@ -36,6 +37,8 @@ public final class StatisticsCollection {
   private final PlanCache plans;
   private final NodeUsage usage;
   private final CatalogStore catalog;
+  private final Clock clock;
+  private final AnalysisPacing pacing = new AnalysisPacing();
   private final PeriodicTask rounds;
   private boolean known;
 
@@ -59,6 +62,7 @@ public final class StatisticsCollection {
     this.plans = plans;
     this.usage = usage;
     this.catalog = catalog;
+    this.clock = clock;
     this.rounds =
         new PeriodicTask(
             "statistics",
@@ -95,6 +99,9 @@ public final class StatisticsCollection {
     List<Long> due = new ArrayList<>();
     int nodes = usage.nodes();
     for (long id : store.trackedTables()) {
+      if (pacing.isResting(id, clock.monotonicNanos())) {
+        continue;
+      }
       long own = store.changes(id);
       changes.put(id, own);
       TableDescriptor table = catalog.latest().table(id).orElse(null);
@@ -129,7 +136,9 @@ public final class StatisticsCollection {
     if (table.isEmpty() || rounds.isClosed() || store.changes(tableId) == 0) {
       return;
     }
+    long started = clock.monotonicNanos();
     store.put(tableId, sampler.sample(planner.indexedLayout(table.get(), latest), () -> {}));
+    pacing.analyzed(tableId, started, clock.monotonicNanos());
     usage.analyzed(List.of(tableId), /* automatically= */ true);
   }
 }
