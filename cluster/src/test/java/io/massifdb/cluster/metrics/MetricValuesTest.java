@@ -1,8 +1,10 @@
 package io.massifdb.cluster.metrics;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -10,6 +12,13 @@ class MetricValuesTest {
   private static final String LATENCY = "massif_sql_statement_seconds";
 
   private final Metrics metrics = new Metrics();
+
+  @Test
+  void onlyWhatIsNamedIsWritten() {
+    metrics.gauge("a_first", "Help", () -> 3);
+    assertThat(new String(metrics.text(List.of("a_first")), UTF_8))
+        .isEqualTo("# HELP a_first Help\n# TYPE a_first gauge\na_first 3.0\n");
+  }
 
   @Test
   void onlyWhatIsNamedIsRead() {
