@@ -25,6 +25,7 @@
     <module>cluster</module>
     <module>catalog</module>
     <module>pgwire</module>
+    <module>conninfo</module>
     <module>sql-frontend</module>
     <module>system-catalog</module>
     <module>planner</module>
@@ -152,6 +153,7 @@
       <dependency><groupId>io.massifdb</groupId><artifactId>cluster</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>catalog</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>pgwire</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.massifdb</groupId><artifactId>conninfo</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>sql-frontend</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>system-catalog</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>planner</artifactId><version>${project.version}</version></dependency>

@@ -15,6 +15,7 @@
     <dependency><groupId>io.massifdb</groupId><artifactId>catalog</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>cluster</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>pgwire</artifactId></dependency>
+    <dependency><groupId>io.massifdb</groupId><artifactId>conninfo</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>txn-layer</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>expression</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>kv-api</artifactId></dependency>

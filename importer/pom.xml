@@ -10,6 +10,7 @@
   </properties>
   <dependencies>
     <dependency><groupId>io.massifdb</groupId><artifactId>shell</artifactId></dependency>
+    <dependency><groupId>io.massifdb</groupId><artifactId>conninfo</artifactId></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <!-- Annotations in PgJDBC's classes; javac wants to see them, nobody at run time. -->

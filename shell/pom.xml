@@ -10,6 +10,7 @@
   </properties>
   <dependencies>
     <dependency><groupId>io.massifdb</groupId><artifactId>jdbc-driver</artifactId></dependency>
+    <dependency><groupId>io.massifdb</groupId><artifactId>conninfo</artifactId></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></dependency>
     <dependency><groupId>org.jline</groupId><artifactId>jline</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>

@@ -21,6 +21,7 @@ final class Arrows {
     Map<String, List<String>> arrows = new LinkedHashMap<>();
     arrows.put("kvapi", List.of());
     arrows.put("raft", List.of());
+    arrows.put("conninfo", List.of());
     arrows.put("jdbc", List.of());
     arrows.put("sqllogictest", List.of());
     arrows.put("jdbc.spi", List.of());
@@ -38,11 +39,11 @@ final class Arrows {
     arrows.put("ddl", List.of("planner", "cluster", "pgwire"));
     arrows.put("sqlengine", List.of("ddl", "execution"));
     arrows.put("backup", List.of("sqlengine"));
-    arrows.put("changefeed", List.of("sqlengine"));
+    arrows.put("changefeed", List.of("sqlengine", "conninfo"));
     arrows.put("server", List.of("backup", "changefeed", "jdbc.spi"));
     arrows.put("embedded", List.of("jdbc"));
     arrows.put("junit", List.of("embedded"));
-    arrows.put("shell", List.of("jdbc"));
+    arrows.put("shell", List.of("jdbc", "conninfo"));
     arrows.put("importer", List.of("shell"));
     arrows.put("fuzzer", List.of("sqllogictest"));
     arrows.put("simulation", List.of("server", "testkit", "jdbc"));

@@ -31,6 +31,7 @@ class SeamTest {
           "cluster",
           "catalog",
           "pgwire",
+          "conninfo",
           "sqlfrontend",
           "systemcatalog",
           "planner",

@@ -2,6 +2,7 @@ package io.massifdb.importer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.massifdb.conninfo.ConninfoSyntax;
 import io.massifdb.shell.connection.ConnectionTarget;
 import java.net.URLEncoder;
 import java.util.LinkedHashMap;
@@ -53,9 +54,7 @@ final class Conninfo {
         SUBSCRIPTION_OPTIONS
             + (majorVersion >= TRANSACTION_TIMEOUT_SINCE ? " -c transaction_timeout=0" : "");
     keywords.merge("options", options, (given, own) -> given + " " + own);
-    return keywords.entrySet().stream()
-        .map(it -> it.getKey() + "='" + it.getValue().replaceAll("['\\\\]", "\\\\$0") + "'")
-        .collect(Collectors.joining(" "));
+    return ConninfoSyntax.pairs(keywords);
   }
 
   private static Map<String, String> keywords(ConnectionTarget source) {

@@ -1,16 +1,12 @@
 package io.massifdb.shell.connection;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.massifdb.conninfo.ConninfoSyntax;
+import io.massifdb.conninfo.MalformedConninfoException;
 import io.massifdb.shell.system.ShellException;
-import java.net.URLDecoder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /// Reads a `postgresql://` URI, a `jdbc:massif:` URL or `keyword=value` pairs.
 public final class ConnectionString {
@@ -18,13 +14,6 @@ public final class ConnectionString {
   static final String EMBEDDED = "embedded";
 
   static final String PROPERTIES = "properties";
-
-  private static final Pattern URI_PARTS =
-      Pattern.compile(
-          "(?:postgres(?:ql)?|jdbc:massif)://(?:([^:@/?]*)(?::([^@/?]*))?@)?([^/?]*)(?:/([^?]*))?(?:\\?(.*))?");
-  private static final Pattern PAIR =
-      Pattern.compile(
-          "\\s*(\\w+)\\s*=\\s*(?:'((?:[^'\\\\]|\\\\.)*+)'|((?:[^\\s\\\\']|\\\\.)*+)(?!'))\\s*");
 
   private ConnectionString() {}
 
@@ -36,48 +25,47 @@ public final class ConnectionString {
   /// The keywords that the text sets.
   public static Map<String, String> parse(String text) throws ShellException {
     Map<String, String> values = new HashMap<>();
-    Matcher uri = URI_PARTS.matcher(text);
-    if (text.startsWith("jdbc:massif:embedded:")) {
-      String[] halves = text.split("\\?", 2);
-      values.put(EMBEDDED, halves[0]);
-      jdbcProperties(halves.length > 1 ? halves[1] : "", values);
-    } else if (uri.matches()) {
-      address(uri, values);
-      String query = uri.group(5) == null ? "" : uri.group(5);
-      if (text.startsWith("jdbc:")) {
+    String[] halves = text.split("\\?", 2);
+    String query = halves.length > 1 ? halves[1] : "";
+    try {
+      if (text.startsWith("jdbc:massif:embedded:")) {
+        values.put(EMBEDDED, halves[0]);
+        jdbcProperties(query, values);
+      } else if (text.startsWith("jdbc:massif://")) {
+        keywords(halves[0].replaceFirst("jdbc:massif", "postgresql"), values);
         values.putIfAbsent("host", "localhost");
         values.putIfAbsent("port", ConnectionTarget.DEFAULT_PORT);
         jdbcProperties(query, values);
+      } else if (!ConninfoSyntax.isUri(text) && text.matches("(?s)[\\w:]+://.*|jdbc:.*")) {
+        throw new ShellException(
+            "a URL must begin with jdbc:massif://, jdbc:massif:embedded: or postgresql://");
       } else {
-        for (String pair : query.isEmpty() ? new String[0] : query.split("&")) {
-          String[] halves = pair.split("=", 2);
-          put(values, decoded(halves[0]), halves.length > 1 ? decoded(halves[1]) : "");
-        }
+        keywords(text, values);
       }
-    } else if (text.matches("(?s)[\\w:]+://.*|jdbc:.*")) {
-      throw new ShellException(
-          "a URL must begin with jdbc:massif://, jdbc:massif:embedded: or postgresql://");
-    } else {
-      pairs(text, values);
+    } catch (MalformedConninfoException e) {
+      throw new ShellException("invalid connection string: " + e.getMessage());
     }
     return values;
   }
 
-  private static void address(Matcher uri, Map<String, String> values) throws ShellException {
-    put(values, "user", decoded(uri.group(1)));
-    put(values, "password", decoded(uri.group(2)));
-    put(values, "host", decoded(uri.group(3)));
-    put(values, "dbname", decoded(uri.group(4)));
+  private static void keywords(String text, Map<String, String> values)
+      throws MalformedConninfoException, ShellException {
+    Map<String, String> given = ConninfoSyntax.parse(text);
+    // Hosts that are all without a port leave it to the environment.
+    given.computeIfPresent("port", (_, ports) -> ports.matches(",*") ? null : ports);
+    for (Map.Entry<String, String> keyword : given.entrySet()) {
+      put(values, keyword.getKey(), keyword.getValue());
+    }
   }
 
   /// User and password are taken out, since `\c` and a prompt may replace them.
   private static void jdbcProperties(String query, Map<String, String> values)
-      throws ShellException {
+      throws MalformedConninfoException, ShellException {
     List<String> others = new ArrayList<>();
     for (String pair : query.split("&")) {
       String[] halves = pair.split("=", 2);
       if (halves.length == 2 && (halves[0].equals("user") || halves[0].equals("password"))) {
-        put(values, halves[0], decoded(halves[1].replace('+', ' ')));
+        put(values, halves[0], ConninfoSyntax.decoded(halves[1].replace('+', ' ')));
       } else if (!pair.isEmpty()) {
         others.add(pair);
       }
@@ -85,30 +73,11 @@ public final class ConnectionString {
     values.put(PROPERTIES, String.join("&", others));
   }
 
-  private static void pairs(String text, Map<String, String> values) throws ShellException {
-    Matcher pair = PAIR.matcher(text);
-    for (int at = 0; at < text.length(); at = pair.end()) {
-      if (!pair.region(at, text.length()).lookingAt()) {
-        throw new ShellException(
-            "the connection string needs keyword=value at character " + (at + 1));
-      }
-      String value = pair.group(2) == null ? pair.group(3) : pair.group(2);
-      put(values, pair.group(1), value.replaceAll("\\\\(.)", "$1"));
-    }
-  }
-
-  static void put(Map<String, String> values, String keyword, String value) throws ShellException {
+  private static void put(Map<String, String> values, String keyword, String value)
+      throws ShellException {
     if (!value.isEmpty()) {
       ConnectionKeywords.check(keyword, value, keyword);
       values.put(keyword, value);
-    }
-  }
-
-  private static String decoded(@Nullable String text) throws ShellException {
-    try {
-      return text == null ? "" : URLDecoder.decode(text.replace("+", "%2B"), UTF_8);
-    } catch (IllegalArgumentException e) {
-      throw new ShellException("the URL has a % without two hexadecimal digits; write %25 for it");
     }
   }
 }

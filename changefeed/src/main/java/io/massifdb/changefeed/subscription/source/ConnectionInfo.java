@@ -1,18 +1,15 @@
 package io.massifdb.changefeed.subscription.source;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.massifdb.conninfo.ConninfoSyntax;
+import io.massifdb.conninfo.MalformedConninfoException;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import java.net.URLDecoder;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// A libpq connection string or URI. No error and no text of it shows a password. An error does not
@@ -67,14 +64,6 @@ public final class ConnectionInfo {
           "krbsrvname",
           "gsslib");
 
-  private static final Pattern PAIR =
-      Pattern.compile(
-          "(\\w+)\\s*=\\s*(?:'((?:[^'\\\\]|\\\\.)*+)'|(?!')((?:[^\\s\\\\]|\\\\.)*+))\\s*",
-          Pattern.DOTALL);
-  private static final Pattern URI =
-      Pattern.compile(
-          "postgres(?:ql)?://(?:([^:@/?]*)(?::([^@/]*))?@)?([^/?]*)(?:/([^?@]*))?(?:\\?(.*))?");
-  private static final Pattern ADDRESS = Pattern.compile("(?:\\[([^]]*)]|([^:]*))(?::(.*))?");
   private static final Pattern HOST = Pattern.compile("[\\w.:%-]*");
 
   /// `user= password=x`, as an empty variable of a script leaves it, names the user `password=x`.
@@ -95,70 +84,17 @@ public final class ConnectionInfo {
 
   /// @throws SqlException 42601 if the text is malformed, 0A000 for an option without support
   public static ConnectionInfo parse(String text) {
-    boolean isUri = text.startsWith("postgres://") || text.startsWith("postgresql://");
-    Map<String, String> values = isUri ? ofUri(text) : ofPairs(text.strip());
+    Map<String, String> values;
+    try {
+      values = ConninfoSyntax.parse(text);
+    } catch (MalformedConninfoException e) {
+      throw invalid(e.getMessage());
+    }
     values.forEach(ConnectionInfo::check);
     values.values().removeIf(String::isEmpty);
     ConnectionInfo info = new ConnectionInfo(text, values);
     var _ = info.addresses();
     return info;
-  }
-
-  private static Map<String, String> ofPairs(String text) {
-    Map<String, String> values = new LinkedHashMap<>();
-    Matcher pair = PAIR.matcher(text);
-    for (int at = 0; at < text.length(); at = pair.end()) {
-      if (!pair.region(at, text.length()).lookingAt()) {
-        throw invalid("expected keyword=value at character " + (at + 1));
-      }
-      String value = pair.group(2) == null ? pair.group(3) : pair.group(2);
-      values.put(pair.group(1), value.replaceAll("(?s)\\\\(.)", "$1"));
-    }
-    return values;
-  }
-
-  private static Map<String, String> ofUri(String text) {
-    Matcher uri = URI.matcher(text);
-    if (!uri.matches()) {
-      throw invalid("the URI is malformed; special characters need percent-encoding");
-    }
-    List<String> hosts = new ArrayList<>();
-    List<String> ports = new ArrayList<>();
-    for (String part : uri.group(3).split(",", -1)) {
-      Matcher address = ADDRESS.matcher(part);
-      if (!address.matches()) {
-        throw invalid("a host of the URI is malformed");
-      }
-      hosts.add(decoded(address.group(1) == null ? address.group(2) : address.group(1)));
-      ports.add(decoded(address.group(3)));
-    }
-    Map<String, String> values = new LinkedHashMap<>();
-    values.put("host", String.join(",", hosts));
-    values.put("port", String.join(",", ports));
-    values.put("user", decoded(uri.group(1)));
-    values.put("password", decoded(uri.group(2)));
-    values.put("dbname", decoded(uri.group(4)));
-    String query = uri.group(5);
-    for (String pair : query == null || query.isEmpty() ? new String[0] : query.split("&")) {
-      String[] halves = pair.split("=", 2);
-      if (halves.length < 2) {
-        throw invalid("a parameter of the URI has no \"=\"");
-      }
-      if (pair.equals("ssl=true")) {
-        values.put("sslmode", "require");
-      } else {
-        values.put(decoded(halves[0]), decoded(halves[1]));
-      }
-    }
-    return values;
-  }
-
-  private static String decoded(@Nullable String text) {
-    try {
-      return text == null ? "" : URLDecoder.decode(text.replace("+", "%2B"), UTF_8);
-    } catch (IllegalArgumentException _) {
-      throw invalid("the URI has a % without two hexadecimal digits");
-    }
   }
 
   private static void check(String keyword, String value) {
@@ -184,7 +120,7 @@ public final class ConnectionInfo {
     }
   }
 
-  private static SqlException invalid(String why) {
+  private static SqlException invalid(@Nullable String why) {
     return new SqlException(SqlState.SYNTAX_ERROR, "invalid connection string syntax: " + why);
   }
 
@@ -243,15 +179,8 @@ public final class ConnectionInfo {
     if (!text.contains("password") && SECRET.stream().noneMatch(values::containsKey)) {
       return text;
     }
-    return values.entrySet().stream()
-        .filter(it -> !SECRET.contains(it.getKey()))
-        .map(it -> it.getKey() + "=" + quoted(it.getValue()))
-        .collect(Collectors.joining(" "));
-  }
-
-  private static String quoted(String value) {
-    return value.matches("[^\\s'\\\\]+")
-        ? value
-        : "'" + value.replace("\\", "\\\\").replace("'", "\\'") + "'";
+    Map<String, String> shown = new LinkedHashMap<>(values);
+    shown.keySet().removeAll(SECRET);
+    return ConninfoSyntax.pairs(shown);
   }
 }
