@@ -30,6 +30,7 @@
     <module>system-catalog</module>
     <module>planner</module>
     <module>execution</module>
+    <module>sql-locks</module>
     <module>ddl</module>
     <module>sql-engine</module>
     <module>backup</module>
@@ -158,6 +159,7 @@
       <dependency><groupId>io.massifdb</groupId><artifactId>system-catalog</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>planner</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>execution</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.massifdb</groupId><artifactId>sql-locks</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>ddl</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>sql-engine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>backup</artifactId><version>${project.version}</version></dependency>

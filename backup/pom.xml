@@ -8,6 +8,7 @@
   <dependencies>
     <dependency><groupId>io.massifdb</groupId><artifactId>sql-engine</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>ddl</artifactId></dependency>
+    <dependency><groupId>io.massifdb</groupId><artifactId>sql-locks</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>execution</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>planner</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>sql-frontend</artifactId></dependency>

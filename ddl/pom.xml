@@ -4,11 +4,12 @@
   <parent><groupId>io.massifdb</groupId><artifactId>massifdb</artifactId><version>0.4.0-SNAPSHOT</version></parent>
   <artifactId>ddl</artifactId>
   <name>MassifDB ddl</name>
-  <description>CREATE, ALTER and DROP; the stored catalog, its leases and jobs.</description>
+  <description>CREATE, ALTER and DROP; the stored catalog.</description>
   <dependencies>
     <dependency><groupId>io.massifdb</groupId><artifactId>sql-frontend</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>system-catalog</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>planner</artifactId></dependency>
+    <dependency><groupId>io.massifdb</groupId><artifactId>sql-locks</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>catalog</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>cluster</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>pgwire</artifactId></dependency>

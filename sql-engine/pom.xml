@@ -7,6 +7,7 @@
   <description>Sessions: transactions, settings, the plan cache, COPY, cursors and authorization.</description>
   <dependencies>
     <dependency><groupId>io.massifdb</groupId><artifactId>ddl</artifactId></dependency>
+    <dependency><groupId>io.massifdb</groupId><artifactId>sql-locks</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>execution</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>planner</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>sql-frontend</artifactId></dependency>

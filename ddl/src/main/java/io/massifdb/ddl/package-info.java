@@ -8,9 +8,8 @@
 ///
 /// `store` validates a transaction's changes against concurrent ones, writes the descriptors and
 /// announces them to all nodes. DDL must resolve by name, in the snapshot that it is given, each
-/// object that it makes something depend on: those lookups are what is validated. `lease` tracks
-/// which transactions use which version, `lock` keeps DDL and the users of its objects apart, and
-/// `gc` removes dropped data.
+/// object that it makes something depend on: those lookups are what is validated. `gc` removes
+/// dropped data. The module `sql-locks` keeps DDL and the users of its objects apart.
 @NullMarked
 package io.massifdb.ddl;
 

@@ -36,7 +36,8 @@ final class Arrows {
     arrows.put("systemcatalog", List.of("sqlfrontend"));
     arrows.put("planner", List.of("systemcatalog"));
     arrows.put("execution", List.of("planner", "txnlayer"));
-    arrows.put("ddl", List.of("planner", "cluster", "pgwire"));
+    arrows.put("sqllocks", List.of("catalog", "cluster"));
+    arrows.put("ddl", List.of("planner", "sqllocks", "pgwire"));
     arrows.put("sqlengine", List.of("ddl", "execution"));
     arrows.put("backup", List.of("sqlengine"));
     arrows.put("changefeed", List.of("sqlengine", "conninfo"));

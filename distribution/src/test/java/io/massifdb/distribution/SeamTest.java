@@ -36,6 +36,7 @@ class SeamTest {
           "systemcatalog",
           "planner",
           "execution",
+          "sqllocks",
           "ddl",
           "sqlengine",
           "backup",

@@ -1,14 +1,14 @@
 package io.massifdb.ddl.store;
 
 import io.massifdb.cluster.meta.MetaEntries;
-import io.massifdb.ddl.lease.CatalogPeers;
-import io.massifdb.ddl.lease.Evictor;
-import io.massifdb.ddl.lease.NodeLeases;
-import io.massifdb.ddl.lease.Waits;
 import io.massifdb.kvapi.Evictions;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.sqllocks.lease.CatalogPeers;
+import io.massifdb.sqllocks.lease.Evictor;
+import io.massifdb.sqllocks.lease.NodeLeases;
+import io.massifdb.sqllocks.lease.Waits;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.util.Arrays;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.massifdb.ddl.store;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.ddl.lease.CatalogLeaseRegistry;
-import io.massifdb.ddl.lock.LockServices;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.sqllocks.lease.CatalogLeaseRegistry;
+import io.massifdb.sqllocks.lock.LockServices;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.util.List;

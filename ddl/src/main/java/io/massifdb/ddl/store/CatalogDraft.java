@@ -11,7 +11,7 @@ import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.definition.TypeUses;
-import io.massifdb.ddl.lease.StaleCatalogException;
+import io.massifdb.sqllocks.lease.StaleCatalogException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

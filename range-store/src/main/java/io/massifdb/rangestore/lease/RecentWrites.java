@@ -38,7 +38,7 @@ public final class RecentWrites implements VersionCache {
   private final @Nullable CacheCheck check;
 
   /// @param before an upper bound for all versions, and for the begin timestamps of all records, at
-  ///     the start of the lease
+  ///   the start of the lease
   public RecentWrites(Timestamp before, @Nullable CacheCheck check) {
     this.check = check;
     raiseAll(KeySpan.ALL, before);

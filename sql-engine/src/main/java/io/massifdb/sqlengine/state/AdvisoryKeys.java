@@ -1,8 +1,8 @@
 package io.massifdb.sqlengine.state;
 
-import io.massifdb.ddl.lock.LockName;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Keys;
+import io.massifdb.sqllocks.lock.LockName;
 import io.massifdb.systemcatalog.state.LockTarget;
 import java.nio.ByteBuffer;
 

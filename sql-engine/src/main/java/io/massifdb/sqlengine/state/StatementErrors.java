@@ -1,7 +1,6 @@
 package io.massifdb.sqlengine.state;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.ddl.lease.StaleCatalogException;
 import io.massifdb.execution.write.row.DuplicateKeys;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -9,6 +8,7 @@ import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.codec.SqlFailures;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
+import io.massifdb.sqllocks.lease.StaleCatalogException;
 import io.massifdb.txnlayer.CommitAmbiguousException;
 import io.massifdb.txnlayer.ConditionFailedException;
 import io.massifdb.txnlayer.DeadlockException;

@@ -1,13 +1,13 @@
 package io.massifdb.sqlengine.transaction;
 
-import io.massifdb.ddl.lease.CatalogLease;
-import io.massifdb.ddl.lease.NodeLease;
-import io.massifdb.ddl.lock.LockClient;
-import io.massifdb.ddl.lock.LockMode;
-import io.massifdb.ddl.lock.LockName;
-import io.massifdb.ddl.lock.LockOwner;
-import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.ddl.store.CatalogStore;
+import io.massifdb.sqllocks.lease.CatalogLease;
+import io.massifdb.sqllocks.lease.NodeLease;
+import io.massifdb.sqllocks.lock.LockClient;
+import io.massifdb.sqllocks.lock.LockMode;
+import io.massifdb.sqllocks.lock.LockName;
+import io.massifdb.sqllocks.lock.LockOwner;
+import io.massifdb.sqllocks.lock.LockRequest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

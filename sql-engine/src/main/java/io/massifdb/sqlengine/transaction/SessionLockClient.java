@@ -1,14 +1,14 @@
 package io.massifdb.sqlengine.transaction;
 
-import io.massifdb.ddl.lock.LockClient;
-import io.massifdb.ddl.lock.LockOwner;
-import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.sqlengine.state.activity.ShownTransaction;
 import io.massifdb.sqlengine.state.settings.Interruption;
+import io.massifdb.sqllocks.lock.LockClient;
+import io.massifdb.sqllocks.lock.LockOwner;
+import io.massifdb.sqllocks.lock.LockRequest;
 import java.time.Duration;
 import java.util.function.Function;
 import java.util.function.Supplier;

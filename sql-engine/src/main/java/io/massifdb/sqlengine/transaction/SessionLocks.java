@@ -1,13 +1,13 @@
 package io.massifdb.sqlengine.transaction;
 
-import io.massifdb.ddl.lock.LockMode;
-import io.massifdb.ddl.lock.LockName;
-import io.massifdb.ddl.lock.LockOwner;
-import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.expression.call.AdvisoryLocks;
 import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.state.activity.ShownTransaction;
 import io.massifdb.sqlfrontend.tree.RoutineChange.Name;
+import io.massifdb.sqllocks.lock.LockMode;
+import io.massifdb.sqllocks.lock.LockName;
+import io.massifdb.sqllocks.lock.LockOwner;
+import io.massifdb.sqllocks.lock.LockRequest;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,5 @@
 package io.massifdb.sqlengine.transaction;
 
-import io.massifdb.ddl.lease.CatalogLease;
-import io.massifdb.ddl.lock.LockOwner;
-import io.massifdb.ddl.prepared.PreparedEntry;
 import io.massifdb.ddl.store.CatalogCommit;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.execution.access.RowMoves;
@@ -21,6 +18,9 @@ import io.massifdb.sqlengine.state.notification.NotificationRequests;
 import io.massifdb.sqlengine.state.settings.SessionSettings;
 import io.massifdb.sqlfrontend.tree.AsOf;
 import io.massifdb.sqlfrontend.tree.Utility.TransactionModes;
+import io.massifdb.sqllocks.lease.CatalogLease;
+import io.massifdb.sqllocks.lock.LockOwner;
+import io.massifdb.sqllocks.prepared.PreparedEntry;
 import io.massifdb.txnlayer.CommitAmbiguousException;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;

@@ -1,12 +1,12 @@
 package io.massifdb.sqlengine.transaction;
 
-import io.massifdb.ddl.lease.ShownIds;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.value.IdSnapshot;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.admission.StopSignal;
 import io.massifdb.kvapi.admission.Work;
+import io.massifdb.sqllocks.lease.ShownIds;
 import io.massifdb.txnlayer.CommitAmbiguousException;
 import io.massifdb.txnlayer.CommitResult;
 import io.massifdb.txnlayer.Transaction;

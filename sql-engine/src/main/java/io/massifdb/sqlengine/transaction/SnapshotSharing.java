@@ -1,10 +1,10 @@
 package io.massifdb.sqlengine.transaction;
 
-import io.massifdb.ddl.lease.StaleCatalogException;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.TransactionHeader;
+import io.massifdb.sqllocks.lease.StaleCatalogException;
 import io.massifdb.txnlayer.ExportedSnapshot;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;

@@ -2,15 +2,15 @@ package io.massifdb.sqlengine.transaction;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.layout.TableLayout;
-import io.massifdb.ddl.lease.CatalogLease;
-import io.massifdb.ddl.lease.StaleCatalogException;
-import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.ddl.store.CatalogCommit;
 import io.massifdb.ddl.store.CatalogDraft;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.NewerLabels;
 import io.massifdb.sqlengine.state.activity.ShownTransaction;
+import io.massifdb.sqllocks.lease.CatalogLease;
+import io.massifdb.sqllocks.lease.StaleCatalogException;
+import io.massifdb.sqllocks.lock.LockRequest;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Savepoint;
 import io.massifdb.txnlayer.Transaction;

@@ -3,11 +3,11 @@ package io.massifdb.sqlengine.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.massifdb.ddl.lease.StaleCatalogException;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.sqlengine.TestTables;
+import io.massifdb.sqllocks.lease.StaleCatalogException;
 import io.massifdb.txnlayer.DeadlockException;
 import io.massifdb.txnlayer.LockNotAvailableException;
 import io.massifdb.txnlayer.StatementRetryException;

@@ -1,9 +1,9 @@
 package io.massifdb.sqlengine.transaction;
 
-import io.massifdb.ddl.lease.ShownIds;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.sqlengine.state.settings.SessionSettings;
+import io.massifdb.sqllocks.lease.ShownIds;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionWatcher;
 import java.lang.reflect.Proxy;

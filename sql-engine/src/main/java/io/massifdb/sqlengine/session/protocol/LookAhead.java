@@ -1,6 +1,5 @@
 package io.massifdb.sqlengine.session.protocol;
 
-import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.execution.write.fastpath.PipelinedPlans;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.collect.Each;
@@ -15,6 +14,7 @@ import io.massifdb.sqlengine.transaction.CatalogView;
 import io.massifdb.sqlengine.transaction.Characteristics;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqllocks.lock.LockRequest;
 import io.massifdb.txnlayer.KeyRead;
 import io.massifdb.txnlayer.Transaction;
 import java.util.ArrayList;

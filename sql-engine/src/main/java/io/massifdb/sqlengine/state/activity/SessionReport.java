@@ -1,11 +1,11 @@
 package io.massifdb.sqlengine.state.activity;
 
-import io.massifdb.ddl.lock.LockMode;
-import io.massifdb.ddl.lock.LockReport;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.admission.TableWait;
 import io.massifdb.kvapi.admission.WaitAccount;
 import io.massifdb.kvapi.admission.WaitEvent;
+import io.massifdb.sqllocks.lock.LockMode;
+import io.massifdb.sqllocks.lock.LockReport;
 import io.massifdb.systemcatalog.state.Activity;
 import io.massifdb.systemcatalog.state.SystemState.SessionActivity;
 import java.util.List;

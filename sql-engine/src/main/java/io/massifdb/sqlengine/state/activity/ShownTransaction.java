@@ -1,9 +1,5 @@
 package io.massifdb.sqlengine.state.activity;
 
-import io.massifdb.ddl.lock.LockName;
-import io.massifdb.ddl.lock.LockOwner;
-import io.massifdb.ddl.lock.LockReport;
-import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.admission.TableWait;
 import io.massifdb.kvapi.admission.WaitAccount;
@@ -11,6 +7,10 @@ import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.sqlengine.state.footprint.RecentTransactions;
 import io.massifdb.sqlengine.state.footprint.TransactionTracker;
+import io.massifdb.sqllocks.lock.LockName;
+import io.massifdb.sqllocks.lock.LockOwner;
+import io.massifdb.sqllocks.lock.LockReport;
+import io.massifdb.sqllocks.lock.LockRequest;
 import io.massifdb.systemcatalog.state.Activity;
 import io.massifdb.systemcatalog.state.Activity.Party;
 import io.massifdb.systemcatalog.state.SystemState.SessionActivity;

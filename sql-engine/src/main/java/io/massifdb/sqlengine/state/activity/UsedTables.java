@@ -1,8 +1,8 @@
 package io.massifdb.sqlengine.state.activity;
 
-import io.massifdb.ddl.lock.LockMode;
-import io.massifdb.ddl.lock.LockName;
-import io.massifdb.ddl.lock.LockRequest;
+import io.massifdb.sqllocks.lock.LockMode;
+import io.massifdb.sqllocks.lock.LockName;
+import io.massifdb.sqllocks.lock.LockRequest;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;

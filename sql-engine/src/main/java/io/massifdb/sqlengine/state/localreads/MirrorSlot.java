@@ -1,6 +1,6 @@
 package io.massifdb.sqlengine.state.localreads;
 
-import io.massifdb.ddl.lock.BarrierWatch;
+import io.massifdb.sqllocks.lock.BarrierWatch;
 import io.massifdb.txnlayer.mirror.IndexMirror;
 import io.massifdb.txnlayer.mirror.MirroredIndex;
 import java.time.Duration;

@@ -1,9 +1,6 @@
 package io.massifdb.sqlengine.state.localreads;
 
 import io.massifdb.cluster.metrics.Metrics;
-import io.massifdb.ddl.lease.CatalogLease;
-import io.massifdb.ddl.lock.BarrierWatch;
-import io.massifdb.ddl.lock.LockName;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Timestamp;
@@ -12,6 +9,9 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.settings.ClusterSetting;
 import io.massifdb.kvapi.task.PeriodicTask;
+import io.massifdb.sqllocks.lease.CatalogLease;
+import io.massifdb.sqllocks.lock.BarrierWatch;
+import io.massifdb.sqllocks.lock.LockName;
 import io.massifdb.txnlayer.ScanChunk;
 import io.massifdb.txnlayer.ScanCursor;
 import io.massifdb.txnlayer.ScanSpec;

@@ -1,10 +1,6 @@
 package io.massifdb.sqlengine.state.monitor;
 
 import com.google.protobuf.ByteString;
-import io.massifdb.ddl.lock.LockMode;
-import io.massifdb.ddl.lock.LockName;
-import io.massifdb.ddl.lock.LockReport;
-import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Contention;
 import io.massifdb.kvapi.Key;
@@ -21,6 +17,10 @@ import io.massifdb.sqlengine.state.activity.SessionReport.Details;
 import io.massifdb.sqlengine.state.activity.SessionReport.TableLock;
 import io.massifdb.sqlengine.state.peers.ActivityCodec;
 import io.massifdb.sqlengine.state.peers.QuestionCodec;
+import io.massifdb.sqllocks.lock.LockMode;
+import io.massifdb.sqllocks.lock.LockName;
+import io.massifdb.sqllocks.lock.LockReport;
+import io.massifdb.sqllocks.lock.LockRequest;
 import io.massifdb.systemcatalog.state.Activity.Encryption;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,5 @@
 package io.massifdb.sqlengine.state.monitor;
 
-import io.massifdb.ddl.lock.LockRequest;
-import io.massifdb.ddl.lock.PreparedHolders;
-import io.massifdb.ddl.prepared.PreparedEntry;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Contention;
 import io.massifdb.kvapi.LockStrength;
@@ -13,6 +10,9 @@ import io.massifdb.kvapi.port.KeyLock;
 import io.massifdb.sqlengine.state.AdvisoryKeys;
 import io.massifdb.sqlengine.state.activity.SessionReport;
 import io.massifdb.sqlengine.state.footprint.BlockerHint;
+import io.massifdb.sqllocks.lock.LockRequest;
+import io.massifdb.sqllocks.lock.PreparedHolders;
+import io.massifdb.sqllocks.prepared.PreparedEntry;
 import io.massifdb.systemcatalog.state.Activity;
 import io.massifdb.systemcatalog.state.Activity.Party;
 import io.massifdb.systemcatalog.state.LockTarget;

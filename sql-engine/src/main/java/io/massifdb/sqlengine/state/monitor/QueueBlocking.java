@@ -2,12 +2,12 @@ package io.massifdb.sqlengine.state.monitor;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.ddl.lock.LockName;
-import io.massifdb.ddl.lock.LockReport;
-import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlengine.state.AdvisoryKeys;
 import io.massifdb.sqlengine.state.activity.SessionReport;
+import io.massifdb.sqllocks.lock.LockName;
+import io.massifdb.sqllocks.lock.LockReport;
+import io.massifdb.sqllocks.lock.LockRequest;
 import io.massifdb.systemcatalog.state.LockTarget;
 import java.util.Comparator;
 import java.util.List;

@@ -1,8 +1,6 @@
 package io.massifdb.sqlengine.state.monitor;
 
 import io.massifdb.catalog.privilege.Rights;
-import io.massifdb.ddl.lease.StaleCatalogException;
-import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.Contention;
@@ -19,6 +17,8 @@ import io.massifdb.sqlengine.state.contention.ConflictDetail;
 import io.massifdb.sqlengine.state.contention.ContentionLog;
 import io.massifdb.sqlengine.state.contention.Incident;
 import io.massifdb.sqlengine.state.footprint.BlockerHint;
+import io.massifdb.sqllocks.lease.StaleCatalogException;
+import io.massifdb.sqllocks.lock.LockRequest;
 import io.massifdb.systemcatalog.state.Activity.Party;
 import io.massifdb.systemcatalog.state.LockTarget;
 import io.massifdb.txnlayer.DeadlockException;

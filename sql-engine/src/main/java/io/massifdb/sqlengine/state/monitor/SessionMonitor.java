@@ -1,11 +1,11 @@
 package io.massifdb.sqlengine.state.monitor;
 
-import io.massifdb.ddl.prepared.PreparedEntry;
-import io.massifdb.ddl.prepared.PreparedList;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.state.prepared.PreparedTransactions;
+import io.massifdb.sqllocks.prepared.PreparedEntry;
+import io.massifdb.sqllocks.prepared.PreparedList;
 import io.massifdb.systemcatalog.state.Activity;
 import java.util.List;
 import java.util.Objects;

@@ -1,7 +1,5 @@
 package io.massifdb.sqlengine.state.prepared;
 
-import io.massifdb.ddl.lease.NodeLeases;
-import io.massifdb.ddl.lease.ShownIds;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -11,6 +9,8 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.sqlengine.state.peers.NodeQuestions;
 import io.massifdb.sqlengine.state.peers.QuestionCodec;
+import io.massifdb.sqllocks.lease.NodeLeases;
+import io.massifdb.sqllocks.lease.ShownIds;
 import io.massifdb.txnlayer.TransactionRetryException;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.nio.charset.StandardCharsets;

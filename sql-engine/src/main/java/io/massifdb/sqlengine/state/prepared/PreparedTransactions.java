@@ -1,9 +1,5 @@
 package io.massifdb.sqlengine.state.prepared;
 
-import io.massifdb.ddl.lease.ShownIds;
-import io.massifdb.ddl.lock.PreparedHolders;
-import io.massifdb.ddl.prepared.PreparedEntry;
-import io.massifdb.ddl.prepared.PreparedList;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -11,6 +7,10 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.settings.ClusterSetting;
+import io.massifdb.sqllocks.lease.ShownIds;
+import io.massifdb.sqllocks.lock.PreparedHolders;
+import io.massifdb.sqllocks.prepared.PreparedEntry;
+import io.massifdb.sqllocks.prepared.PreparedList;
 import io.massifdb.txnlayer.PreparedRecords;
 import io.massifdb.txnlayer.TransactionException;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;

@@ -2,13 +2,13 @@ package io.massifdb.sqlengine.state.prepared;
 
 import io.massifdb.cluster.metrics.MetricSource;
 import io.massifdb.cluster.metrics.Scrape;
-import io.massifdb.ddl.prepared.PreparedList;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.port.LeaseView;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.task.PeriodicTask;
+import io.massifdb.sqllocks.prepared.PreparedList;
 import io.massifdb.txnlayer.TransactionException;
 import io.massifdb.txnlayer.TransactionToken;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package io.massifdb.sqlengine.statement.ddl;
 
-import static io.massifdb.ddl.lock.LockMode.ACCESS_EXCLUSIVE;
-import static io.massifdb.ddl.lock.LockMode.EXCLUSIVE;
-import static io.massifdb.ddl.lock.LockMode.SHARE;
-import static io.massifdb.ddl.lock.LockMode.SHARE_ROW_EXCLUSIVE;
-import static io.massifdb.ddl.lock.LockMode.SHARE_UPDATE_EXCLUSIVE;
 import static io.massifdb.sqlengine.state.authorization.AccessRule.Unchecked.ITEM_BY_ITEM;
+import static io.massifdb.sqllocks.lock.LockMode.ACCESS_EXCLUSIVE;
+import static io.massifdb.sqllocks.lock.LockMode.EXCLUSIVE;
+import static io.massifdb.sqllocks.lock.LockMode.SHARE;
+import static io.massifdb.sqllocks.lock.LockMode.SHARE_ROW_EXCLUSIVE;
+import static io.massifdb.sqllocks.lock.LockMode.SHARE_UPDATE_EXCLUSIVE;
 
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
@@ -21,7 +21,6 @@ import io.massifdb.ddl.grant.Grants;
 import io.massifdb.ddl.index.IndexDefinition;
 import io.massifdb.ddl.index.Reindexing;
 import io.massifdb.ddl.inheritance.Parents;
-import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.partition.PartitionedTables;
 import io.massifdb.ddl.policy.Policies;
 import io.massifdb.ddl.publication.Publications;
@@ -67,6 +66,7 @@ import io.massifdb.sqlfrontend.tree.PartitionClauses;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.TriggerChange;
 import io.massifdb.sqlfrontend.tree.TypeChange;
+import io.massifdb.sqllocks.lock.LockMode;
 import java.util.List;
 import java.util.Objects;
 

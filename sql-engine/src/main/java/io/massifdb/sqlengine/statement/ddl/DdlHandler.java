@@ -2,11 +2,11 @@ package io.massifdb.sqlengine.statement.ddl;
 
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.sqlengine.execution.portal.Arguments;
 import io.massifdb.sqlengine.state.audit.AuditEvent.Kind;
 import io.massifdb.sqlengine.state.authorization.AccessRule;
 import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqllocks.lock.LockMode;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;

@@ -366,26 +366,28 @@ public enum PlantedBug {
       yes("catalog.CatalogDependencies", "areValidIn")),
   CHANGE_DOES_NOT_WAIT(
       "a definition changes beneath the transactions that use it",
-      no("ddl.lock.OwnerLocks", "hasWeak")),
+      no("sqllocks.lock.OwnerLocks", "hasWeak")),
   OLD_DEFINITION_USED(
       "a transaction begins to use a table that has changed since",
       yes("sqlengine.transaction.CatalogGap", "permits")),
   BARRIER_IGNORED(
-      "a gateway grants a weak lock beside a strong one", no("ddl.lock.LocalLocks", "isBarred")),
+      "a gateway grants a weak lock beside a strong one",
+      no("sqllocks.lock.LocalLocks", "isBarred")),
   LOCK_GRANTED_TWICE(
-      "a lock queue grants conflicting claims", no("ddl.lock.Claim", "conflictsWith")),
+      "a lock queue grants conflicting claims", no("sqllocks.lock.Claim", "conflictsWith")),
 
   // ---- local reads
   COPY_NOT_REVOKED(
-      "a writer's barrier leaves a gateway its mirror", no("ddl.lock.BarrierWatch", "trip")),
+      "a writer's barrier leaves a gateway its mirror", no("sqllocks.lock.BarrierWatch", "trip")),
   POINT_WRITE_KEEPS_COPIES(
       "a point write commits without revoking the mirrors",
       without("txnlayer.coordinator.Ending", "writeAndCommit", "mustBeRevoked", false)),
   COPY_BEHIND_BARRIER(
-      "a gateway loads a mirror while a writer commits", no("ddl.lock.LocalLocks", "hasBarrier")),
+      "a gateway loads a mirror while a writer commits",
+      no("sqllocks.lock.LocalLocks", "hasBarrier")),
   COPY_OUTLIVES_LEASE(
       "a gateway that writers have passed over keeps its mirror",
-      yes("ddl.lock.BarrierWatch", "isWithinLease")),
+      yes("sqllocks.lock.BarrierWatch", "isWithinLease")),
   COPY_FROM_THE_FUTURE(
       "a snapshot reads a mirror that is newer", yes("txnlayer.mirror.IndexMirror", "isOldEnough")),
   COPY_HIDES_OWN_WRITES(
@@ -415,7 +417,7 @@ public enum PlantedBug {
       no("rangestore.concurrency.PreparedLock", "storeIn")),
   PREPARED_CLAIMS_DROPPED(
       "the table and advisory locks of a prepared transaction end with its gateway",
-      no("ddl.lock.LockOwner", "handOver")),
+      no("sqllocks.lock.LockOwner", "handOver")),
 
   // ---- evictions
   EVICTION_NOT_STORED(
@@ -429,7 +431,7 @@ public enum PlantedBug {
       no("txnlayer.oracle.GatewaySilence", "listenFrom")),
   EVICTION_IGNORED(
       "an evicted gateway goes on under its lease",
-      no("ddl.lease.CatalogLeaseRegistry", "evicted")),
+      no("sqllocks.lease.CatalogLeaseRegistry", "evicted")),
   EVICTED_CATALOG_USED(
       "a gateway that has lost the oracle answers from its catalog",
       yes("txnlayer.oracle.OracleContact", "isTrusted")),
@@ -444,17 +446,18 @@ public enum PlantedBug {
       without("rangestore.replica.SnapshotDraw", "execute", "forbid", false)),
   ADVISORY_LOCK_EVICTED(
       "an eviction frees a gateway's advisory locks",
-      without("ddl.lock.Gateways$Sighting", "mayHold", "isAdvisory", false)),
+      without("sqllocks.lock.Gateways$Sighting", "mayHold", "isAdvisory", false)),
   KEPT_HOLDERS_FORGOTTEN(
       "a node gives a lock's queue back without the holders in its memory",
-      without("ddl.lock.LockQueue", "withoutKeeper", "addAll", false)),
+      without("sqllocks.lock.LockQueue", "withoutKeeper", "addAll", false)),
   SHARED_KEEPER_GRANTS_ALL(
-      "a node that keeps a shared lock grants it exclusively", yes("ddl.lock.Claim", "covers")),
+      "a node that keeps a shared lock grants it exclusively",
+      yes("sqllocks.lock.Claim", "covers")),
   KEEPER_SWEPT(
       "a node takes the keeper of its own queue for a leftover",
-      no("ddl.lock.KeptQueues", "isLive")),
+      no("sqllocks.lock.KeptQueues", "isLive")),
   KEPT_LOCK_NOT_RECALLED(
-      "a lock that another node keeps counts as held", no("ddl.lock.Recalls", "recall")),
+      "a lock that another node keeps counts as held", no("sqllocks.lock.Recalls", "recall")),
   TRUSTED_RECORD_ABORTED(
       "a large transaction is aborted while its gateway relies on a heartbeat",
       yes("rangestore.lease.RecordLiveness", "isPastTrust")),

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.ddl.lease.CatalogLeaseRegistry;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.server.embedded.EmbeddedCluster;
 import io.massifdb.sqlengine.session.services.SqlServices;
+import io.massifdb.sqllocks.lease.CatalogLeaseRegistry;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
 import java.nio.charset.StandardCharsets;

@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.ddl.lease.CatalogLease;
-import io.massifdb.ddl.lock.LockMode;
-import io.massifdb.ddl.lock.LockName;
-import io.massifdb.ddl.lock.LockOwner;
 import io.massifdb.ddl.store.CatalogStore;
+import io.massifdb.sqllocks.lease.CatalogLease;
+import io.massifdb.sqllocks.lock.LockMode;
+import io.massifdb.sqllocks.lock.LockName;
+import io.massifdb.sqllocks.lock.LockOwner;
 import io.massifdb.sqltests.TestCluster;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;

@@ -1,0 +1,5 @@
+/// The leases under which transactions use a catalog version.
+@NullMarked
+package io.massifdb.sqllocks.lease;
+
+import org.jspecify.annotations.NullMarked;
