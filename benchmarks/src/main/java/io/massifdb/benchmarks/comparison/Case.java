@@ -9,6 +9,7 @@ import io.massifdb.benchmarks.load.Load;
 import io.massifdb.benchmarks.load.QueryLoad;
 import io.massifdb.benchmarks.load.RangeLoad;
 import io.massifdb.benchmarks.load.RestoreLoad;
+import io.massifdb.benchmarks.load.SerialLoad;
 import io.massifdb.benchmarks.load.TpccLoad;
 import io.massifdb.benchmarks.tpcc.Scale;
 import java.util.List;
@@ -144,6 +145,7 @@ record Case(String name, String label, Stage stage, double aim, Subject subject)
             Stage.WRITES,
             NO_AIM,
             new BatchLoad(BatchLoad.Form.ONE_INSERT)),
+        of("serial", "serial inserts of one client", Stage.DEFINITIONS, 0.5, new SerialLoad()),
         of(
             "ddl",
             "CREATE TABLE, 2 CREATE INDEX, INSERT, DROP",

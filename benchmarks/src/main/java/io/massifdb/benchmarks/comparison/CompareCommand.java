@@ -79,7 +79,7 @@ public final class CompareCommand implements Callable<Integer> {
       description =
           "of read, index, scan, update, bank, tpcc, pgbench, pgbench-split, oltp_point_select,"
               + " oltp_read_write, group, join, jdbc-batch, copy, create-index, schema (default"
-              + " these), pgbench-100, contention, hot-row, batch, ddl")
+              + " these), pgbench-100, contention, hot-row, batch, serial, ddl")
   private List<String> loads = new ArrayList<>();
 
   @Option(
