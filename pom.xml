@@ -380,6 +380,8 @@
                 <goals><goal>compile</goal></goals>
                 <configuration>
                   <compileSourceRoots><root>${project.build.directory}/generated-sources/protobuf</root></compileSourceRoots>
+                  <!-- Line numbers of generated messages explain no failure, and are a tenth of their size. -->
+                  <debuglevel>source</debuglevel>
                   <failOnWarning>false</failOnWarning>
                   <showWarnings>false</showWarnings>
                   <compilerArgs combine.self="override"><arg>-Xlint:none</arg><arg>-nowarn</arg></compilerArgs>
