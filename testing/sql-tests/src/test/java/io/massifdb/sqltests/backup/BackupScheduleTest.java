@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -179,12 +180,18 @@ class BackupScheduleTest {
 
   @Test
   void retentionKeepsThePeriodCoveredAndSparesOtherBackups() throws SQLException {
-    run(sql, "BACKUP TABLE t INTO 'scheduled://d'");
-    String manual = collection("d").chains().getFirst();
+    for (int i = 0; i < 4; i++) {
+      run(sql, "BACKUP TABLE t INTO 'scheduled://d'");
+    }
+    List<String> old = collection("d").chains();
+    String manual = old.get(0);
+    String first = old.get(1);
+    String second = old.get(2);
+    String damaged = old.get(3);
     create("d", " RECURRING '@yearly' WITH SCHEDULE OPTIONS retention = '1 second'");
-    String first = runOnce("d").chain();
-    String second = runOnce("d").chain();
-    String damaged = runOnce("d").chain();
+    List.of(first, second, damaged).forEach(chain -> remember("d", Folders.CHAINS, chain));
+    // A slow run is itself beyond the period when it ends, and would then replace all the others.
+    failReads("d", chain -> !old.contains(chain), ArchiveException.Kind.MISSING);
     Destination destination = STORAGE.open("scheduled://d");
     destination.list(damaged).stream()
         .filter(file -> !file.name().endsWith("manifest.mbk"))
@@ -196,6 +203,17 @@ class BackupScheduleTest {
     roundsUntil(() -> destination.list(first).isEmpty());
     assertThat(collection("d").chains()).containsExactly(manual, second, damaged, newest);
     assertThat(holds()).noneMatch(name -> name.startsWith("schedule"));
+  }
+
+  @Test
+  void retentionDeletesNothingWithinItsPeriod() throws SQLException {
+    create("young", " RECURRING '@yearly' WITH SCHEDULE OPTIONS retention = '1 hour'");
+    List<String> made = new ArrayList<>();
+    for (int i = 0; i < 4; i++) {
+      made.add(runOnce("young").chain());
+    }
+    someRounds();
+    assertThat(collection("young").chains()).isEqualTo(made);
   }
 
   @Test
@@ -236,11 +254,7 @@ class BackupScheduleTest {
     List<String> old = collection("k").chains();
     create("k", " RECURRING '@yearly' WITH SCHEDULE OPTIONS retention = '1 second'");
     old.forEach(chain -> remember("k", Folders.CHAINS, chain));
-    STORAGE.beforeEach((operation, name) -> {
-      if (operation == Operation.GET && name.startsWith(old.getLast())) {
-        throw new ArchiveException(ArchiveException.Kind.FORBIDDEN, "not readable");
-      }
-    });
+    failReads("k", chain -> !chain.equals(old.getFirst()), ArchiveException.Kind.FORBIDDEN);
     long expiry = BackupNames.end(old.getLast()).millis() + 1000;
     roundsUntil(() -> services.transactions().now().millis() > expiry);
     String newest = runOnce("k").chain();
@@ -466,6 +480,17 @@ class BackupScheduleTest {
           kind.add(transaction, id, folder);
           return state;
         });
+  }
+
+  /// Fails the reads of these chains, once the schedule has recorded them as its own.
+  private static void failReads(String name, Predicate<String> chains, ArchiveException.Kind kind) {
+    long id = schedule(name).id();
+    STORAGE.beforeEach((operation, file) -> {
+      if (operation == Operation.GET
+          && store.folders(id, Folders.CHAINS).stream().filter(chains).anyMatch(file::startsWith)) {
+        throw new ArchiveException(kind, "not readable");
+      }
+    });
   }
 
   /// As if every run since 1970 had been missed.
