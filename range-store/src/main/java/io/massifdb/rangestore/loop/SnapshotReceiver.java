@@ -150,8 +150,7 @@ final class SnapshotReceiver {
     present.calls.incrementAndGet();
     StagedSnapshot staged = present.staged;
     if (chunk.number() == staged.chunks()) {
-      // The first chunk always fits, since it may be all that a DROP has left of the range.
-      if (staged.chunks() > 0 && !hasRoomFor(staged, chunk.batch().length)) {
+      if (!hasRoomFor(staged, chunk.batch().length)) {
         giveUp(from);
         return new SnapshotAnswer.Refused("the peer's disk has no room for it");
       }
@@ -161,14 +160,20 @@ final class SnapshotReceiver {
   }
 
   /// What is staged needs its space a second time while it is installed. A snapshot that is much
-  /// smaller than what it replaces may take nearly all the space, because it frees more.
+  /// smaller than what it replaces may take nearly all the space, because it frees more. So may a
+  /// first chunk, as a short backlog of entries does. One that is both may be all that a DROP has
+  /// left of the range, and only needs to fit.
   private boolean hasRoomFor(StagedSnapshot growing, int chunkBytes) throws IOException {
     long staged = arriving.values().stream().mapToLong(it -> it.staged.bytes()).sum();
     long available = disk.space().map(Disk.Space::availableBytes).orElse(Long.MAX_VALUE);
     long left = available - staged - 2L * chunkBytes;
     DiskRoom room = loop.room();
-    return left >= room.floorBytes()
-        || (left >= room.lastBytes() && 2 * (growing.bytes() + chunkBytes) <= replacedBy(growing));
+    boolean isFirst = growing.chunks() == 0;
+    if (left >= (isFirst ? room.lastBytes() : room.floorBytes())) {
+      return true;
+    }
+    return left >= (isFirst ? 0 : room.lastBytes())
+        && 2 * (growing.bytes() + chunkBytes) <= replacedBy(growing);
   }
 
   private long replacedBy(StagedSnapshot staged) {

@@ -76,6 +76,30 @@ class SnapshotTest {
     assertThat(chunks).hasSizeGreaterThan(10).isSorted().doesNotHaveDuplicates().startsWith(0);
   }
 
+  /// Many small ranges would otherwise fill the disk to its last byte, one after the other.
+  @Test
+  void aSnapshotOfOneChunkWaitsForRoomToo() {
+    Behind behind =
+        new Behind(
+            60, LoopSettings.DEFAULT.withLimits(2_000, 1_000, Duration.ofMillis(500), 1 << 20));
+    SimulatedDisk disk = behind.follower.disk;
+    long capacity = 1 << 30;
+    long free = 100_000;
+    disk.limit(capacity, () -> 0);
+    long unused = disk.space().orElseThrow().availableBytes();
+    disk.limit(capacity, () -> unused - free);
+    behind.follower.startAfter(
+        () -> behind.follower.loop().fitTo(new DiskRoom(free, 2 << 20, /* isScarce= */ true)));
+    behind.cluster.timeline.runFor(Duration.ofSeconds(10));
+    countChunks(behind.leader);
+    assertThat(chunks).containsOnly(0);
+    assertThat(behind.follower.content()).hasSizeLessThanOrEqualTo(1);
+
+    // Less than half a reserve is enough for it.
+    disk.limit(capacity, () -> unused - 4 * free);
+    behind.caughtUp();
+  }
+
   @Test
   void aLostChunkIsSentAgainAndNothingBeforeIt() {
     Behind behind = new Behind(62, SHORT_LOG);
