@@ -58,15 +58,16 @@ final class Publishing {
     this.ids = ids;
   }
 
-  /// Returns the catalog with the restored objects; throws if they do not fit into it now.
-  Restoration check() {
-    return services.transactions().read(this::check);
-  }
-
-  private Restoration check(Transaction reader) {
-    Restoration restoration = addedTo(services.catalog().read(reader));
-    keptDatabases().forEach(database -> requireNoLargeObjects(reader, database));
-    return restoration;
+  /// Returns the catalog with the restored objects; throws if they do not fit into it. Provisional
+  /// ids are free only in the catalog that they were chosen for, so the caller names it.
+  Restoration check(CatalogSnapshot target) {
+    Restoration restoration = addedTo(target);
+    return services
+        .transactions()
+        .read(reader -> {
+          keptDatabases().forEach(database -> requireNoLargeObjects(reader, database));
+          return restoration;
+        });
   }
 
   Restoration addedTo(CatalogSnapshot target) {

@@ -183,7 +183,7 @@ public final class RestoreCommand {
     BackupChain chain = new BackupChain(whole.upTo(moment));
 
     CatalogSnapshot source = chain.catalogAt(moment);
-    CatalogSnapshot target = services.catalog().latest();
+    CatalogSnapshot target = services.catalog().loadNewest();
     String current = target.database(session.databaseId()).map(Descriptor::name).orElse("");
     RestoreTargets names =
         new RestoreTargets(
@@ -217,7 +217,7 @@ public final class RestoreCommand {
     IdMap ids =
         RestoredGroups.assigned(
             selection, IdAssignment.of(selection, target, highestId, sameCluster), target);
-    Restoration restoration = new Publishing(services, selection, ids).check();
+    Restoration restoration = new Publishing(services, selection, ids).check(target);
     CatalogSnapshot restored = restoration.catalog();
     Set<String> remarks = new LinkedHashSet<>(restoration.remarks());
     remarks.addAll(names.remarks(statement.targets()));

@@ -149,7 +149,7 @@ public final class RestoreRunner implements JobRunner {
     }
 
     Publishing publishing = new Publishing(services, selection, ids);
-    CatalogSnapshot restored = publishing.check().catalog();
+    CatalogSnapshot restored = publishing.check(services.catalog().loadNewest()).catalog();
     RestoredSequences sequences = sequences(restored, cancelled);
     sequences.set(selection, ids, chain.manifests(), details.source().moment());
     // The statement has given the warnings.
