@@ -2,6 +2,7 @@ package io.massifdb.rangestore.loop;
 
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.seam.Disk;
 import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.rangestore.snapshot.InstallMark;
@@ -11,6 +12,7 @@ import io.massifdb.rangestore.snapshot.SnapshotPart;
 import io.massifdb.rangestore.snapshot.StagedSnapshot;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -32,13 +34,23 @@ final class SnapshotReceiver {
   /// The sender counts as dead after this many call timeouts without a call.
   private static final int PATIENCE = 3;
 
-  private record Arriving(long transfer, StagedSnapshot staged, AtomicLong calls) {}
+  /// A snapshot that did not fit is refused for so many times as long as it had been arriving.
+  private static final int REST_PER_WORK = 10;
+
+  private static final Duration REST_MIN = Duration.ofSeconds(1);
+
+  private static final SnapshotAnswer NO_ROOM =
+      new SnapshotAnswer.Refused("the peer's disk has no room for it");
+
+  private record Arriving(
+      long transfer, StagedSnapshot staged, AtomicLong calls, long beganNanos) {}
 
   private final RaftLoop loop;
   private final Disk disk;
   private final ApplyWorker worker;
   private final Map<NodeId, Arriving> arriving = new TreeMap<>();
   private final Map<NodeId, Long> completed = new TreeMap<>();
+  private final Map<RangeId, Long> restsUntil = new TreeMap<>();
   private long files;
 
   /// Completes the installations that a crash interrupted, then deletes all staged files.
@@ -98,6 +110,11 @@ final class SnapshotReceiver {
       giveUp(from);
       return new SnapshotAnswer.Refused("the peer's disk is full");
     }
+    long now = loop.nowNanos();
+    if (restsUntil.getOrDefault(begin.range(), now) - now > 0) {
+      giveUp(from);
+      return NO_ROOM;
+    }
     if (!loop.call(() -> loop.opening().admits(begin))) {
       giveUp(from);
       return new SnapshotAnswer.Refused(
@@ -113,7 +130,7 @@ final class SnapshotReceiver {
     giveUp(from);
     String file = "%s/%s-%d".formatted(DIRECTORY, begin.range(), files++);
     Arriving begun =
-        new Arriving(transfer, new StagedSnapshot(disk, file, begin), new AtomicLong());
+        new Arriving(transfer, new StagedSnapshot(disk, file, begin), new AtomicLong(), now);
     arriving.put(from, begun);
     watch(from, begun);
     return new SnapshotAnswer.Staged(0);
@@ -152,28 +169,40 @@ final class SnapshotReceiver {
     if (chunk.number() == staged.chunks()) {
       if (!hasRoomFor(staged, chunk.batch().length)) {
         giveUp(from);
-        return new SnapshotAnswer.Refused("the peer's disk has no room for it");
+        restAfter(present);
+        return NO_ROOM;
       }
       staged.add(chunk.batch());
     }
     return new SnapshotAnswer.Staged(staged.chunks());
   }
 
-  /// What is staged needs its space a second time while it is installed. A snapshot that is much
-  /// smaller than what it replaces may take nearly all the space, because it frees more. So may a
-  /// first chunk, as a short backlog of entries does. One that is both may be all that a DROP has
-  /// left of the range, and only needs to fit.
+  /// A portion of what is staged needs its space twice while it is installed, and may take nearly
+  /// all of the disk for that moment. Half of the reserve must be left once the state that it
+  /// replaces is gone. That is waived for a first chunk, as for a short backlog of entries, and for
+  /// a snapshot that frees more than it takes. One that is both may be all that a DROP has left of
+  /// the range, and only needs to fit.
   private boolean hasRoomFor(StagedSnapshot growing, int chunkBytes) throws IOException {
     long staged = arriving.values().stream().mapToLong(it -> it.staged.bytes()).sum();
     long available = disk.space().map(Disk.Space::availableBytes).orElse(Long.MAX_VALUE);
-    long left = available - staged - 2L * chunkBytes;
+    long left = available - staged / InstallMark.PORTIONS - 2L * chunkBytes;
     DiskRoom room = loop.room();
     boolean isFirst = growing.chunks() == 0;
     if (left >= (isFirst ? room.lastBytes() : room.floorBytes())) {
       return true;
     }
-    return left >= (isFirst ? 0 : room.lastBytes())
-        && 2 * (growing.bytes() + chunkBytes) <= replacedBy(growing);
+    long replaced = replacedBy(growing);
+    return 2 * (growing.bytes() + chunkBytes) <= replaced
+        ? left >= (isFirst ? 0 : room.lastBytes())
+        : left >= Math.max(room.lastBytes(), room.floorBytes() - replaced);
+  }
+
+  /// The leader offers the snapshot again at its next heartbeat, which would keep both disks busy.
+  private void restAfter(Arriving refused) {
+    long now = loop.nowNanos();
+    restsUntil.values().removeIf(end -> end - now <= 0);
+    long rest = Math.max(REST_MIN.toNanos(), REST_PER_WORK * (now - refused.beganNanos));
+    restsUntil.put(refused.staged.begin().range(), now + rest);
   }
 
   private long replacedBy(StagedSnapshot staged) {

@@ -17,10 +17,31 @@ record ChunkFile(Disk disk, String name) {
         .flip();
   }
 
-  /// Reads the chunks one at a time. Returns false at the first that is missing or damaged.
-  boolean read(int chunks, Consumer<byte[]> each) throws IOException {
+  /// Returns where each chunk begins, and where the last one ends. [#read] finds any damage.
+  long[] bounds(int chunks) throws IOException {
     long size = disk.size(name);
-    long position = 0;
+    long[] bounds = new long[chunks + 1];
+    for (int i = 0; i < chunks; i++) {
+      int length =
+          size - bounds[i] < HEADER_BYTES
+              ? 0
+              : ByteBuffer.wrap(disk.read(name, bounds[i], HEADER_BYTES)).getInt();
+      bounds[i + 1] = bounds[i] + HEADER_BYTES + Math.max(0, length);
+    }
+    return bounds;
+  }
+
+  void truncate(long size) throws IOException {
+    try (Disk.AppendFile file = disk.open(name)) {
+      file.truncate(size);
+    }
+  }
+
+  /// Reads chunks from the position on, one at a time. Returns false at the first that is missing
+  /// or damaged.
+  boolean read(long from, int chunks, Consumer<byte[]> each) throws IOException {
+    long size = disk.size(name);
+    long position = from;
     for (int i = 0; i < chunks; i++) {
       if (size - position < HEADER_BYTES) {
         return false;

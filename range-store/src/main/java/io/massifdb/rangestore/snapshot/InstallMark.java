@@ -14,12 +14,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Says that the engine holds only a part of a range's snapshot, and which file has all of it. The
+/// Says that the engine holds only a part of a range's snapshot, and which file has the rest. The
 /// batch that deletes the range's old state sets the mark, and a batch after the last chunk removes
 /// it. A store that finds a mark at its start writes the chunks again before it opens any range.
 ///
+/// On a nearly full disk the chunks go to the engine in portions, from the end of the file, which
+/// is cut off after each. So a snapshot does not need its space twice.
+///
 /// Family META, key `0xED, range id (8)`; value: number of chunks (4), file name in UTF-8.
 public record InstallMark(RangeId range, ChunkFile file, int chunks) {
+  /// A portion is at most this part of the snapshot, or of the free space if that is more.
+  public static final int PORTIONS = 8;
+
   private static final byte[] FIRST_KEY = {(byte) 0xED};
   private static final byte[] END_KEY = {(byte) 0xEE};
 
@@ -57,13 +63,35 @@ public record InstallMark(RangeId range, ChunkFile file, int chunks) {
           engine.write(WriteBatch.decode(chunk));
           progress.run();
         };
-    if (!file.read(chunks, write)) {
-      throw new IOException("the snapshot of " + range + " in " + file.name() + " is damaged");
+    long[] bounds = file.bounds(chunks);
+    long available = file.disk().space().map(Disk.Space::availableBytes).orElse(Long.MAX_VALUE);
+    long portion = Math.max(bounds[chunks], available) / PORTIONS;
+    for (int end = chunks; end > 0; ) {
+      int first = end - 1;
+      while (first > 0 && bounds[end] - bounds[first - 1] <= portion) {
+        first--;
+      }
+      if (!file.read(bounds[first], end - first, write)) {
+        throw new IOException("the snapshot of " + range + " in " + file.name() + " is damaged");
+      }
+      leave(engine, first, bounds[first]);
+      end = first;
     }
-    WriteBatch last = new WriteBatch();
-    last.delete(Family.META, key());
-    engine.write(last);
+  }
+
+  /// Durably reduces the mark to the first chunks, and frees the space of the others.
+  private void leave(Engine engine, int remaining, long remainingBytes) throws IOException {
+    WriteBatch batch = new WriteBatch();
+    if (remaining == 0) {
+      batch.delete(Family.META, key());
+    } else {
+      new InstallMark(range, file, remaining).set(batch);
+    }
+    engine.write(batch);
     engine.flush();
+    if (remaining > 0) {
+      file.truncate(remainingBytes);
+    }
   }
 
   private byte[] key() {

@@ -72,7 +72,7 @@ public final class StagedSnapshot {
     return end.chunks() == chunks
         && end.bytes() == bytes
         && end.checksum() == (int) whole.getValue()
-        && file.read(chunks, _ -> {});
+        && file.read(0, chunks, _ -> {});
   }
 
   private boolean needsMark() {
@@ -123,7 +123,7 @@ public final class StagedSnapshot {
         mark.set(first);
         engine.write(first);
         mark.complete(engine, steps::begin);
-      } else if (file.read(chunks, chunk -> first.append(WriteBatch.decode(chunk)))) {
+      } else if (file.read(0, chunks, chunk -> first.append(WriteBatch.decode(chunk)))) {
         engine.write(first);
         engine.flush();
       } else {

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Snapshots on their way: streamed, throttled, resumed, checked, installed as a whole.
 class SnapshotTest {
@@ -39,8 +39,12 @@ class SnapshotTest {
       leader = cluster.leaseholder(RANGE);
       follower = cluster.stores.stream().filter(s -> s != leader).findFirst().orElseThrow();
       follower.crash();
+      write("v");
+    }
+
+    void write(String letter) {
       for (int i = 0; i < VALUES; i++) {
-        cluster.put(RANGE, "k" + i, "v".repeat(150));
+        cluster.put(RANGE, "k" + i, letter.repeat(150));
         cluster.timeline.runFor(Duration.ofMillis(50));
       }
     }
@@ -97,6 +101,63 @@ class SnapshotTest {
 
     // Less than half a reserve is enough for it.
     disk.limit(capacity, () -> unused - 4 * free);
+    behind.caughtUp();
+  }
+
+  /// Leaves the store that many bytes for its files and for what its engine gains from now on. It
+  /// should keep half of the reserve.
+  private static void limitDisk(TestStore store, long free, long reserve) {
+    long capacity = 1 << 30;
+    store.disk.limit(capacity, () -> 0);
+    long unused = store.disk.space().orElseThrow().availableBytes() - storedBytes(store);
+    store.disk.limit(capacity, () -> unused - free + storedBytes(store));
+    store.loop().fitTo(new DiskRoom(1 << 20, reserve, /* isScarce= */ true));
+  }
+
+  private static long storedBytes(TestStore store) {
+    return store.engine.approximateVersionBytes(new byte[0], new byte[] {-1, -1});
+  }
+
+  @Test
+  void aSnapshotDoesNotNeedItsSpaceTwice() {
+    Behind behind = new Behind(66, SHORT_LOG);
+    TestStore follower = behind.follower;
+    long size = storedBytes(behind.leader);
+    follower.startAfter(() -> limitDisk(follower, size * 8 / 5, 2_000));
+    long[] least = {Long.MAX_VALUE};
+    follower.engine.beforeCall(() -> least[0] = Math.min(least[0], availableBytes(follower)));
+    behind.caughtUp();
+    assertThat(least[0]).isBetween(1_000L, size * 3 / 5);
+  }
+
+  private static long availableBytes(TestStore store) {
+    return store.disk.space().orElseThrow().availableBytes();
+  }
+
+  @Test
+  void theStateThatASnapshotReplacesCountsAsRoom() {
+    Behind behind = new Behind(64, SHORT_LOG);
+    behind.follower.start();
+    behind.caughtUp();
+    behind.follower.crash();
+    behind.write("w");
+    long size = storedBytes(behind.leader);
+    behind.follower.startAfter(() -> limitDisk(behind.follower, 2 * size, 3 * size));
+    behind.caughtUp();
+    assertThat(behind.follower.content()).isEqualTo(behind.leader.content());
+  }
+
+  @Test
+  void aSnapshotThatDoesNotFitIsSeldomTriedAgain() {
+    Behind behind = new Behind(65, SHORT_LOG);
+    long size = storedBytes(behind.leader);
+    behind.follower.startAfter(() -> limitDisk(behind.follower, 2 * size, 3 * size));
+    behind.cluster.timeline.runFor(Duration.ofSeconds(20));
+    countChunks(behind.leader);
+    assertThat(behind.follower.content()).hasSizeLessThanOrEqualTo(1);
+    assertThat(chunks.stream().filter(number -> number == 0).count()).isBetween(1L, 21L);
+
+    limitDisk(behind.follower, 4 * size, 3 * size);
     behind.caughtUp();
   }
 
@@ -262,23 +323,27 @@ class SnapshotTest {
 
   /// Power goes before each call to disk and engine between the first chunk and the end.
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @CsvSource({"1, false", "2, false", "3, false", "4, true"})
   @Tag("slow")
-  void aCrashAtEachCallIsRecovered(long seed) {
+  void aCrashAtEachCallIsRecovered(long seed, boolean inPortions) {
     int calls = 0;
     for (boolean crashed = true; crashed; calls++) {
-      crashed = crashAt(seed, calls);
+      crashed = crashAt(seed, calls, inPortions);
     }
     assertThat(calls).isGreaterThan(12);
     assertThat(halfInstalled).as("crashes that left a part of the snapshot").isPositive();
   }
 
-  private boolean crashAt(long seed, int call) {
+  private boolean crashAt(long seed, int call, boolean inPortions) {
     Behind behind =
         new Behind(70 + seed, SHORT_LOG.withLimits(2_000, 1_000, Duration.ofMillis(500), 2_000));
     TestStore victim = behind.follower;
     int[] count = {0};
-    victim.start();
+    victim.startAfter(() -> {
+      if (inPortions) {
+        limitDisk(victim, 3 * storedBytes(behind.leader), 2_000);
+      }
+    });
     Runnable crash =
         () -> {
           if (!victim.disk.list("snapshots").isEmpty() && count[0]++ == call) {
