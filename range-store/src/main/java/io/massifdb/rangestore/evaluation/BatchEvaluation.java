@@ -126,6 +126,11 @@ public final class BatchEvaluation {
       int index,
       @Nullable TransactionId newerWriter,
       boolean onlyWaits) {
+    /// The answer to a read whose lock was granted on a version above its timestamp.
+    public static final Answer ON_NEWER_VERSION =
+        new Answer.Refused(
+            Answer.Reason.NEWER_VERSION, "a locked row has a newer version: read again");
+
     /// Returns a request that takes no lock, but waits for a transaction that may change the row.
     WantedLock onlyWaiting() {
       return new WantedLock(key, LockStrength.SHARED, waitPolicy, index, newerWriter, true);

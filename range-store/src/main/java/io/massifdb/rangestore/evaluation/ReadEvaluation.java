@@ -73,14 +73,24 @@ public final class ReadEvaluation {
     }
     // Usually nothing is newer than S, and then one lookup serves both the lock and the value.
     boolean isSeen = locks && (newest == null || !newest.timestamp().isAfter(at));
-    Answer.Value value =
-        valueAt(
-            evaluation, intent, () -> isSeen ? newest : evaluation.reader.newestAtOrBelow(key, at));
+    TransactionId newer =
+        locks && get.condition() != LockCondition.IF_ABSENT
+            ? newerWriter(
+                evaluation, newest, intent, admitsUpdates(evaluation, key, get.lock(), follows))
+            : null;
     evaluation.lease.cache().add(KeySpan.of(key), at, evaluation.own());
+    // The older version of a hot row is in no cache, and this reader would not get it anyway.
+    Answer answer =
+        newer != null && get.condition() == LockCondition.ALWAYS
+            ? BatchEvaluation.WantedLock.ON_NEWER_VERSION
+            : valueAt(
+                evaluation,
+                intent,
+                () -> isSeen ? newest : evaluation.reader.newestAtOrBelow(key, at));
     if (evaluation.isBelowGcThreshold(at)) {
       return tooOld(evaluation, at);
     }
-    boolean present = value.value() != null;
+    boolean present = answer instanceof Answer.Value value && value.value() != null;
     if (locks && get.condition() == LockCondition.IF_ABSENT) {
       LockStrength lock = present ? LockStrength.KEY_SHARED : get.lock();
       BatchEvaluation.WantedLock wanted =
@@ -94,13 +104,10 @@ public final class ReadEvaluation {
       evaluation.wantedLocks.add(
           present || wanted.newerWriter() != null ? wanted.onlyWaiting() : wanted);
     } else if (locks && get.condition().locks(present)) {
-      TransactionId newer =
-          newerWriter(
-              evaluation, newest, intent, admitsUpdates(evaluation, key, get.lock(), follows));
       evaluation.wantedLocks.add(
           new BatchEvaluation.WantedLock(key, get.lock(), get.waitPolicy(), index, newer, false));
     }
-    return value;
+    return answer;
   }
 
   /// KEY_SHARED tolerates newer updates, unless it follows rows and had to wait: that update may

@@ -647,10 +647,7 @@ final class BatchExecution {
       }
       if (wanted.newerWriter() != null) {
         note(Contention.changed(wanted.key(), wanted.newerWriter()));
-        answers.set(
-            wanted.index(),
-            new Answer.Refused(
-                Answer.Reason.NEWER_VERSION, "a locked row has a newer version: read again"));
+        answers.set(wanted.index(), BatchEvaluation.WantedLock.ON_NEWER_VERSION);
       }
     }
     return null;
