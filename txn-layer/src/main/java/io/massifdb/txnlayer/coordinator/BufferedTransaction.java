@@ -47,7 +47,7 @@ final class BufferedTransaction implements Transaction {
       TransactionContext context, @Nullable SpareIds spares, @Nullable LocalMirrors localMirrors) {
     this.context = context;
     Steps steps = new Steps();
-    Statements statements = new Statements(steps);
+    Statements statements = new Statements(steps, context.lifecycle);
     timestamps = new Timestamps(context, statements, spares);
     writes = new WriteSet(context, statements, timestamps);
     ReadSet reads = new ReadSet(context, statements, steps, timestamps, writes);
@@ -58,7 +58,7 @@ final class BufferedTransaction implements Transaction {
     RangeDraws draws = new RangeDraws(context, timestamps, writes, locks);
     ReadAhead ahead = new ReadAhead(context, timestamps, writes, locks, known, draws);
     mirrors = new MirrorReads(context, timestamps, writes, reads, localMirrors);
-    LockingGets gets = new LockingGets(context, locks, draws, ahead);
+    LockingGets gets = new LockingGets(context, locks, draws);
     Refresher refresher = new Refresher(context, writes, reads, locks, mirrors::vouchFor);
     SnapshotMover mover =
         new SnapshotMover(context, statements, timestamps, writes, reads, known, draws, refresher);
@@ -71,7 +71,6 @@ final class BufferedTransaction implements Transaction {
                 statements,
                 timestamps,
                 writes,
-                ahead,
                 gets,
                 refresher,
                 mover,
@@ -87,6 +86,7 @@ final class BufferedTransaction implements Transaction {
             locks,
             known,
             draws,
+            new RowSources(context, writes, reads, known, locks, mirrors, speculative),
             ahead,
             gets,
             followers,
@@ -116,7 +116,7 @@ final class BufferedTransaction implements Transaction {
             points);
     writer =
         new BufferedWrites(
-            context, steps, timestamps, writes, reads, known, locks, ahead, mirrors, points);
+            context, steps, timestamps, writes, reads, known, locks, mirrors, points);
     control =
         new StatementControl(
             context,
@@ -125,7 +125,6 @@ final class BufferedTransaction implements Transaction {
             timestamps,
             writes,
             reads,
-            known,
             locks,
             ahead,
             mirrors,
@@ -142,7 +141,6 @@ final class BufferedTransaction implements Transaction {
             writes,
             locks,
             draws,
-            ahead,
             mirrors,
             speculative,
             committer,

@@ -19,7 +19,6 @@ final class BufferedWrites implements TransactionWrites {
   private final ReadSet reads;
   private final KnownRows known;
   private final HeldLocks locks;
-  private final ReadAhead ahead;
   private final MirrorReads mirrors;
   private final PointReads points;
   private @Nullable HeldWrites heldWrites;
@@ -32,7 +31,6 @@ final class BufferedWrites implements TransactionWrites {
       ReadSet reads,
       KnownRows known,
       HeldLocks locks,
-      ReadAhead ahead,
       MirrorReads mirrors,
       PointReads points) {
     this.context = context;
@@ -42,7 +40,6 @@ final class BufferedWrites implements TransactionWrites {
     this.reads = reads;
     this.known = known;
     this.locks = locks;
-    this.ahead = ahead;
     this.mirrors = mirrors;
     this.points = points;
   }
@@ -167,7 +164,6 @@ final class BufferedWrites implements TransactionWrites {
   /// Undoes the writes after the position, and drops those that are held.
   void truncate(int position) {
     heldWrites = null;
-    ahead.end();
     writes.truncate(position);
   }
 }

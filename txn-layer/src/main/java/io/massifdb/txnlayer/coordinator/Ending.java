@@ -20,7 +20,6 @@ final class Ending {
   private final WriteSet writes;
   private final HeldLocks locks;
   private final RangeDraws draws;
-  private final ReadAhead ahead;
   private final MirrorReads mirrors;
   private final SpeculativeLocks speculative;
   private final Committer committer;
@@ -35,7 +34,6 @@ final class Ending {
       WriteSet writes,
       HeldLocks locks,
       RangeDraws draws,
-      ReadAhead ahead,
       MirrorReads mirrors,
       SpeculativeLocks speculative,
       Committer committer,
@@ -47,7 +45,6 @@ final class Ending {
     this.writes = writes;
     this.locks = locks;
     this.draws = draws;
-    this.ahead = ahead;
     this.mirrors = mirrors;
     this.speculative = speculative;
     this.committer = committer;
@@ -68,9 +65,8 @@ final class Ending {
     if (writer.exist()) {
       mirrors.beforeCommit();
     }
-    context.end();
     try {
-      ahead.end();
+      context.end();
       if (context.cancellation.isCancelled()) {
         writes.abandon();
         context.failIfCancelled();
@@ -97,9 +93,8 @@ final class Ending {
     timestamps.releaseKept();
     mirrors.beforePrepare();
     context.failIfCancelled();
-    context.end();
     try {
-      ahead.end();
+      context.end();
       writes.leaveTraces();
       preparer.get().prepare(listing);
     } finally {
@@ -133,7 +128,6 @@ final class Ending {
   void rollback() {
     if (!context.hasEnded()) {
       context.end();
-      ahead.end();
       writes.abandon();
       speculative.end(true);
       locks.releaseAll();

@@ -413,6 +413,7 @@ final class HeldLocks implements WriteThrough.Locks {
 
   /// Releases or weakens locks until those of the given step remain.
   void releaseSince(long step) {
+    context.lifecycle.raise(Lifecycle.Event.UNDO);
     Set<Request> releases = new LinkedHashSet<>();
     while (!asked.isEmpty() && asked.getLast().step > step) {
       undo(asked.removeLast(), step, releases);

@@ -78,6 +78,7 @@ final class KnownRows {
     this.context = context;
     this.timestamps = timestamps;
     this.writes = writes;
+    context.lifecycle.add(this::on);
   }
 
   /// Must be called when all recorded reads were validated at the next read timestamp.
@@ -85,10 +86,11 @@ final class KnownRows {
     locked.readAt = at;
   }
 
-  /// Must be called when the transaction forgets its reads, which no refresh validates any more.
-  void forgetRecorded() {
-    locked.byKey.clear();
-    found.byKey.clear();
+  private void on(Lifecycle.Event event) {
+    if (event == Lifecycle.Event.READS_FORGOTTEN) {
+      locked.byKey.clear();
+      found.byKey.clear();
+    }
   }
 
   // ---- locked rows

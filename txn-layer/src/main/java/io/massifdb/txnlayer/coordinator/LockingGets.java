@@ -21,17 +21,16 @@ final class LockingGets {
   private final TransactionContext context;
   private final HeldLocks locks;
   private final RangeDraws draws;
-  private final ReadAhead ahead;
 
-  LockingGets(TransactionContext context, HeldLocks locks, RangeDraws draws, ReadAhead ahead) {
+  LockingGets(TransactionContext context, HeldLocks locks, RangeDraws draws) {
     this.context = context;
     this.locks = locks;
     this.draws = draws;
-    this.ahead = ahead;
   }
 
   /// The gets must differ only in their keys.
   List<RoutedAnswer> send(TransactionHeader header, List<Request> gets) {
+    context.lifecycle.raise(Lifecycle.Event.WAIT);
     Request.Get first = (Request.Get) gets.getFirst();
     if (gets.size() == 1
         || first.lock() == LockStrength.NONE
@@ -101,7 +100,6 @@ final class LockingGets {
     }
     if (missed) {
       locks.releaseSince(step);
-      ahead.end();
     }
     return !missed;
   }

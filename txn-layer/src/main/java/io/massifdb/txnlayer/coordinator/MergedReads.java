@@ -19,7 +19,6 @@ import io.massifdb.txnlayer.mirror.MirroredIndex;
 import io.massifdb.txnlayer.routing.RangeLocation;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -87,7 +86,6 @@ final class MergedReads implements TransactionReads {
         if (keys.size() != 1) {
           throw new AssertionError("the newest version is read of one key");
         }
-        ahead.end();
         yield points.getNewest(keys.getFirst(), spec.lock());
       }
     };
@@ -99,22 +97,11 @@ final class MergedReads implements TransactionReads {
       case FOLLOW, FOLLOW_SEARCHED ->
           context.isolation.followsRows()
               ? points.lockNewest(view, keys, spec)
-              : new FoundRows(keys, values(view, keys, spec));
-      case VALUE, CHECK -> new FoundRows(keys, values(view, keys, spec));
+              : new FoundRows(keys, points.get(view, keys, spec));
+      case VALUE, CHECK -> new FoundRows(keys, points.get(view, keys, spec));
       case CLAIM -> new FoundRows(keys, points.claim(view, keys, spec.waitPolicy()));
-      case PRESENCE ->
-          new FoundRows(
-              keys,
-              mirrors.areAllPresent(keys)
-                  ? Collections.nCopies(keys.size(), PointReads.PRESENT)
-                  : points.findPresent(view, keys));
+      case PRESENCE -> new FoundRows(keys, points.findPresent(view, keys));
     };
-  }
-
-  private List<byte @Nullable []> values(ReadView view, List<Key> keys, ReadSpec spec) {
-    List<byte @Nullable []> mirrored =
-        spec.lock() == LockStrength.NONE ? mirrors.get(keys, spec.part(), spec.isCheck()) : null;
-    return mirrored != null ? mirrored : points.get(view, keys, spec);
   }
 
   @Override
@@ -132,7 +119,7 @@ final class MergedReads implements TransactionReads {
 
   private ScanCursor scanRanges(ReadView view, ScanSpec spec) {
     if (spec.lock() != LockStrength.NONE) {
-      ahead.end();
+      context.lifecycle.raise(Lifecycle.Event.WAIT);
     }
     return new RangeScanCursor(
         context,

@@ -7,7 +7,6 @@ import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.port.ScanEvaluator;
 import io.massifdb.txnlayer.KeyRead;
-import io.massifdb.txnlayer.PartOfRow;
 import io.massifdb.txnlayer.TableMirrors;
 import io.massifdb.txnlayer.footprint.ReadSpans.ReadSpan;
 import io.massifdb.txnlayer.footprint.WriteBuffer;
@@ -147,26 +146,23 @@ final class MirrorReads implements TableMirrors {
     return index != null && keys.stream().allMatch(index.span()::contains) ? index : null;
   }
 
-  /// Reads without locks. Returns null if the ranges must be asked.
-  ///
-  /// @param part the columns that the caller uses, or null for all
-  @Nullable List<byte @Nullable []> get(List<Key> keys, @Nullable PartOfRow part, boolean guard) {
-    MirroredIndex index = indexOfAll(keys);
+  /// Reads all keys without locks. Returns false if the ranges must be asked.
+  boolean answer(Lookup lookup) {
+    MirroredIndex index = indexOfAll(lookup.keys);
     IndexMirror mirror = index == null ? null : toRead(index);
     if (mirror == null) {
-      return null;
+      return false;
     }
-    List<byte @Nullable []> values = new ArrayList<>(keys.size());
-    for (Key key : keys) {
-      byte[] value = mirror.get(key);
-      values.add(value);
-      if (guard) {
+    for (int i = 0; i < lookup.keys.size(); i++) {
+      Key key = lookup.keys.get(i);
+      lookup.values[i] = mirror.get(key);
+      if (lookup.spec.check()) {
         readSet.noteRead(KeySpan.of(key), true);
       } else {
-        readSet.noteRow(key, value, part);
+        readSet.noteRow(key, lookup.values[i], lookup.spec.part());
       }
     }
-    return values;
+    return true;
   }
 
   /// Returns whether a mirror has all the parent rows, which must then still exist at the commit.

@@ -14,29 +14,22 @@ import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.txnlayer.FoundRows;
-import io.massifdb.txnlayer.PartOfRow;
 import io.massifdb.txnlayer.ReadSpec;
 import io.massifdb.txnlayer.RowMovedException;
 import io.massifdb.txnlayer.TransactionUnavailableException;
+import io.massifdb.txnlayer.coordinator.Lookup.Spec;
 import io.massifdb.txnlayer.footprint.ReclaimHistory;
-import io.massifdb.txnlayer.footprint.WriteBuffer;
 import io.massifdb.txnlayer.routing.RoutedAnswer;
 import io.massifdb.txnlayer.routing.SendOutcome;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Reads single keys, all in one round, and merges the result with the write buffer.
+/// Reads single keys. Those that no [RowSources] answer go to the ranges, all in one round.
 final class PointReads {
-  /// Stands for the value of a row of which only the existence is known.
-  @SuppressWarnings("MutablePublicArray") // it is empty
-  static final byte[] PRESENT = {};
-
   private final TransactionContext context;
   private final Timestamps timestamps;
   private final WriteSet writes;
@@ -44,6 +37,7 @@ final class PointReads {
   private final HeldLocks locks;
   private final KnownRows known;
   private final RangeDraws draws;
+  private final RowSources sources;
   private final ReadAhead ahead;
   private final LockingGets gets;
   private final RowFollower.Source followers;
@@ -64,6 +58,7 @@ final class PointReads {
       HeldLocks locks,
       KnownRows known,
       RangeDraws draws,
+      RowSources sources,
       ReadAhead ahead,
       LockingGets gets,
       RowFollower.Source followers,
@@ -76,6 +71,7 @@ final class PointReads {
     this.locks = locks;
     this.known = known;
     this.draws = draws;
+    this.sources = sources;
     this.ahead = ahead;
     this.gets = gets;
     this.followers = followers;
@@ -93,34 +89,7 @@ final class PointReads {
             false,
             read.part(),
             LockCondition.ALWAYS);
-    return read.lock() == LockStrength.NONE && !read.isCheck() && read.part() == null
-        ? lookUp(view, keys, spec)
-        : get(view, keys, spec);
-  }
-
-  /// Reads without locks, and first takes the rows that came with the last page of an index scan.
-  private List<byte @Nullable []> lookUp(ReadView view, List<Key> keys, Spec spec) {
-    if (!known.hasRowsBehindIndex() || speculative.wouldLock(keys)) {
-      return get(view, keys, spec);
-    }
-    speculative.watch(view, keys);
-    Map<Key, byte[]> rows = known.takeBehindIndex();
-    List<Key> missing = new ArrayList<>();
-    List<byte @Nullable []> values = new ArrayList<>(keys.size());
-    for (Key key : keys) {
-      byte[] value = writes.visible(key, view.position()) == null ? rows.get(key) : null;
-      values.add(value);
-      if (value == null) {
-        missing.add(key);
-      } else {
-        reads.noteRead(KeySpan.of(key), false);
-      }
-    }
-    if (!missing.isEmpty()) {
-      Iterator<byte @Nullable []> rest = get(view, missing, spec).iterator();
-      values.replaceAll(value -> value == null ? rest.next() : value);
-    }
-    return values;
+    return get(view, keys, spec);
   }
 
   List<byte @Nullable []> findPresent(ReadView view, List<Key> keys) {
@@ -172,16 +141,16 @@ final class PointReads {
     WaitPolicy waitPolicy = read.waitPolicy();
     Spec spec = conditional(lock, waitPolicy, false, LockCondition.IF_SAME_ROW);
     boolean opensSnapshot = opensSnapshot(keys);
-    byte[] @Nullable [] values = new byte[keys.size()] @Nullable [];
-    List<Integer> open = fillKnown(keys, values, view.position(), spec);
+    Lookup lookup = new Lookup(keys, spec, view.position());
+    sources.answer(view, lookup);
     departures.clear();
     brought = null;
-    List<Integer> outdated =
-        open.isEmpty()
-            ? open
-            : round(keys, open, values, view.position(), spec, true, opensSnapshot);
+    if (!lookup.open.isEmpty()) {
+      round(lookup, true, opensSnapshot);
+    }
+    List<Integer> outdated = lookup.open;
     if (outdated.isEmpty()) {
-      return new FoundRows(keys, Arrays.asList(values));
+      return new FoundRows(keys, lookup.values());
     }
     boolean searched = read.purpose() == ReadSpec.Purpose.FOLLOW_SEARCHED;
     RowFollower follower = followers.of(spec.lock(), waitPolicy, searched);
@@ -210,95 +179,58 @@ final class PointReads {
         follower.vanished();
       }
       for (int i = 0; i < changed.size(); i++) {
-        values[changed.get(i)] = newest.get(i);
+        lookup.values[changed.get(i)] = newest.get(i);
       }
     }
-    return new FoundRows(present, Arrays.asList(values));
+    return new FoundRows(present, lookup.values());
   }
 
   /// Checks the keys under exclusive locks. It reads above the snapshot where a newer version
   /// exists, but does not move the snapshot.
   List<byte @Nullable []> checkNewest(List<Key> keys) {
     Spec spec = new Spec(LockStrength.EXCLUSIVE, WaitPolicy.WAIT, true, false);
-    byte[] @Nullable [] values = new byte[keys.size()] @Nullable [];
-    List<Integer> open = fillKnown(keys, values, Integer.MAX_VALUE, spec);
-    for (boolean first = true; !open.isEmpty(); first = false) {
+    Lookup lookup = new Lookup(keys, spec, Integer.MAX_VALUE);
+    sources.fromTransaction(lookup);
+    for (boolean first = true; !lookup.open.isEmpty(); first = false) {
       timestamps.readingAt(
-          first ? timestamps.read() : timestamps.allocate(),
-          () -> open.retainAll(round(keys, open, values, Integer.MAX_VALUE, spec, true, false)));
+          first ? timestamps.read() : timestamps.allocate(), () -> round(lookup, true, false));
     }
-    return Arrays.asList(values);
+    return lookup.values();
   }
 
   private List<byte @Nullable []> get(ReadView view, List<Key> keys, Spec spec) {
-    LockStrength lock = spec.lock();
-    boolean check = spec.check();
-    int position = check ? Integer.MAX_VALUE : view.position();
     boolean opensSnapshot = opensSnapshot(keys);
-    byte[] @Nullable [] values = new byte[keys.size()] @Nullable [];
-    List<Integer> open = fillKnown(keys, values, position, spec);
-    if (speculative.areAllowed()
-        && spec.isPlain()
-        && readSpeculatively(view, keys, open, values, spec)) {
-      return Arrays.asList(values);
+    Lookup lookup = new Lookup(keys, spec, spec.check() ? Integer.MAX_VALUE : view.position());
+    sources.answer(view, lookup);
+    if (speculative.areAllowed() && spec.isPlain() && readSpeculatively(view, lookup)) {
+      return lookup.values();
     }
-    while (!open.isEmpty()) {
-      // Below SERIALIZABLE nothing is refreshed, so all keys are read again at the new timestamp.
-      open =
-          round(
-              keys,
-              open,
-              values,
-              position,
-              spec,
-              context.isolation.validatesReads(),
-              opensSnapshot);
-      opensSnapshot = false;
-      if (!open.isEmpty()) {
-        mover.move(spec.keepsValues() ? open.stream().map(keys::get).toList() : List.of(), lock);
-        open =
-            context.isolation.validatesReads()
-                ? stillUnknown(keys, open, values, position, spec)
-                : remaining(keys, position, spec);
+    boolean refreshes = context.isolation.validatesReads();
+    for (; !lookup.open.isEmpty(); opensSnapshot = false) {
+      round(lookup, refreshes, opensSnapshot);
+      if (lookup.open.isEmpty()) {
+        break;
+      }
+      mover.move(spec.keepsValues() ? lookup.openKeys() : List.of(), spec.lock());
+      if (refreshes) {
+        sources.fromTransaction(lookup); // The move may have fetched some of the rows.
+      } else {
+        // Nothing was refreshed, so all keys are read again at the new timestamp.
+        lookup.reopen();
+        lookup.offer(
+            i -> !spec.locksOwnWrites() && writes.visible(keys.get(i), lookup.position) != null);
       }
     }
-    return Arrays.asList(values);
+    return lookup.values();
   }
 
   private boolean opensSnapshot(List<Key> keys) {
     return keys.size() == 1 && timestamps.needsSnapshot();
   }
 
-  /// Fills in the values that the gateway knows, and returns the indexes of the keys to fetch.
-  private List<Integer> fillKnown(
-      List<Key> keys, byte[] @Nullable [] values, int position, Spec spec) {
-    if (spec.lock().isExclusive() && !spec.check()) {
-      locks.limit();
-    }
-    List<Integer> open = new ArrayList<>();
-    for (int i = 0; i < keys.size(); i++) {
-      WriteBuffer.Write own = writes.visible(keys.get(i), position);
-      if (own != null) {
-        values[i] = own.value();
-      }
-      if (own == null && spec.presenceOnly() && reliesOnFound(keys.get(i))) {
-        values[i] = PRESENT;
-      } else if (own == null || spec.locksOwnWrites()) {
-        KnownRows.Locked row = lockedBefore(keys.get(i), spec.lock(), spec.check());
-        if (row == null) {
-          open.add(i);
-        } else if (own == null) {
-          values[i] = row.value();
-        }
-      }
-    }
-    return open;
-  }
-
   /// Returns false if the caller must still read the keys, without a lock.
-  private boolean readSpeculatively(
-      ReadView view, List<Key> keys, List<Integer> open, byte[] @Nullable [] values, Spec spec) {
-    List<KeySpan> spans = open.stream().map(i -> KeySpan.of(keys.get(i))).toList();
+  private boolean readSpeculatively(ReadView view, Lookup lookup) {
+    List<KeySpan> spans = lookup.open.stream().map(i -> KeySpan.of(lookup.keys.get(i))).toList();
     SpeculativeLocks.Read read = speculative.begin(view, spans);
     while (read != null && read.locks()) {
       speculative.mayHold(spans);
@@ -308,9 +240,10 @@ final class PointReads {
       if (refusal == null) {
         writes.requireAlive();
         for (int i = 0; i < spans.size(); i++) {
-          values[open.get(i)] = ((Answer.Value) answers.get(i)).value();
-          reads.noteRow(spans.get(i).start(), values[open.get(i)], spec.part());
-          if (values[open.get(i)] != null) {
+          byte[] value = ((Answer.Value) answers.get(i)).value();
+          lookup.values[lookup.open.get(i)] = value;
+          reads.noteRow(spans.get(i).start(), value, lookup.spec.part());
+          if (value != null) {
             known.keepFound(spans.get(i).start());
           }
         }
@@ -343,42 +276,6 @@ final class PointReads {
         .stream()
         .map(RoutedAnswer::answer)
         .toList();
-  }
-
-  /// Fills in the rows that were fetched while the snapshot moved, and returns the other indexes.
-  private List<Integer> stillUnknown(
-      List<Key> keys, List<Integer> open, byte[] @Nullable [] values, int position, Spec spec) {
-    List<Integer> unknown = new ArrayList<>();
-    for (int i : open) {
-      KnownRows.Locked row = lockedBefore(keys.get(i), spec.lock(), spec.check());
-      if (row == null) {
-        unknown.add(i);
-      } else if (writes.visible(keys.get(i), position) == null) {
-        values[i] = row.value();
-      }
-    }
-    return unknown;
-  }
-
-  /// Returns the row, and records its read, if the key was read and locked before.
-  private KnownRows.@Nullable Locked lockedBefore(Key key, LockStrength lock, boolean check) {
-    KnownRows.Locked row = known.locked(key, lock);
-    if (row != null) {
-      reads.noteRead(KeySpan.of(key), check || row.value() != null);
-    }
-    return row;
-  }
-
-  /// Returns whether a foreign key check needs neither a read nor a lock for the key, and if so
-  /// requires the row to still exist at the commit.
-  private boolean reliesOnFound(Key key) {
-    if (!known.exists(key) || !locks.sufficeForParent(key)) {
-      return false;
-    }
-    if (!context.isolation.validatesReads()) {
-      reads.notePresent(key); // the original read may not be validated
-    }
-    return true;
   }
 
   /// NOWAIT and SKIP LOCKED reads cannot begin a transaction: after a lost reply they would mistake
@@ -430,15 +327,16 @@ final class PointReads {
 
   /// Reads the value in the ranges as a guard, ignoring the write buffer.
   byte @Nullable [] getIgnoringBuffer(Key key) {
-    byte[] @Nullable [] value = new byte[1] @Nullable [];
     Spec spec = new Spec(LockStrength.NONE, WaitPolicy.WAIT, true, false);
-    round(List.of(key), List.of(0), value, Integer.MIN_VALUE, spec, true, false);
-    return value[0];
+    Lookup lookup = new Lookup(List.of(key), spec, Integer.MIN_VALUE);
+    round(lookup, true, false);
+    return lookup.values[0];
   }
 
   FoundRows getNewest(Key key, LockStrength lock) {
     Spec spec = new Spec(lock, WaitPolicy.WAIT, false, false);
     Request get = new Request.Get(key, lock, WaitPolicy.WAIT);
+    context.lifecycle.raise(Lifecycle.Event.WAIT);
     writes.awaitFlush();
     while (true) {
       boolean begun = timestamps.idIfBegun() != null;
@@ -466,65 +364,15 @@ final class PointReads {
         List.of(key), Collections.<byte @Nullable []>singletonList(found.value()), at);
   }
 
-  private record Spec(
-      LockStrength lock,
-      WaitPolicy waitPolicy,
-      boolean check,
-      boolean presenceOnly,
-      @Nullable PartOfRow part,
-      LockCondition condition) {
-    Spec(LockStrength lock, WaitPolicy waitPolicy, boolean check, boolean presenceOnly) {
-      this(lock, waitPolicy, check, presenceOnly, null, LockCondition.ALWAYS);
-    }
-
-    /// A key that was written without a lock still needs one, unless it is only checked as a
-    /// parent.
-    boolean locksOwnWrites() {
-      return lock != LockStrength.NONE && !presenceOnly;
-    }
-
-    /// Whether the lock keeps others from changing the row, or from inserting it.
-    boolean keepsValues() {
-      return stopsUpdates() && condition == LockCondition.ALWAYS;
-    }
-
-    /// Whether the lock keeps others from changing a row that has stayed at its key.
-    boolean keepsSameRow() {
-      return stopsUpdates() && condition == LockCondition.IF_SAME_ROW;
-    }
-
-    private boolean stopsUpdates() {
-      return lock != LockStrength.NONE && lock != LockStrength.KEY_SHARED;
-    }
-
-    boolean isPlain() {
-      return lock == LockStrength.NONE && waitPolicy == WaitPolicy.WAIT && !check;
-    }
-  }
-
-  private List<Integer> remaining(List<Key> keys, int position, Spec spec) {
-    List<Integer> open = new ArrayList<>();
-    for (int i = 0; i < keys.size(); i++) {
-      if (spec.locksOwnWrites() || writes.visible(keys.get(i), position) == null) {
-        open.add(i);
-      }
-    }
-    return open;
-  }
-
-  /// Sends one round, and returns the indexes of the keys that must be read again at a later
-  /// timestamp.
+  /// Sends one round, and leaves those keys open that must be read again at a later timestamp.
   ///
   /// @param keepsRest whether the other keys' results stay valid in that case
   /// @param opensSnapshot see [SnapshotMover#offerMove]
-  private List<Integer> round(
-      List<Key> keys,
-      List<Integer> open,
-      byte[] @Nullable [] values,
-      int position,
-      Spec spec,
-      boolean keepsRest,
-      boolean opensSnapshot) {
+  private void round(Lookup lookup, boolean keepsRest, boolean opensSnapshot) {
+    List<Key> keys = lookup.keys;
+    List<Integer> open = lookup.open;
+    Spec spec = lookup.spec;
+    int position = lookup.position;
     List<Request> requests = new ArrayList<>(open.size());
     for (int i : open) {
       requests.add(new Request.Get(keys.get(i), spec.lock(), spec.waitPolicy(), spec.condition()));
@@ -552,7 +400,7 @@ final class PointReads {
         again.add(at);
       } else if (routed.answer() instanceof Answer.Value value) {
         if (!own) {
-          values[at] = value.value();
+          lookup.values[at] = value.value();
         }
         if (LockingGets.isGranted(routed)) {
           keepLocked(keys.get(at), value.value(), spec.lock());
@@ -572,7 +420,7 @@ final class PointReads {
       read.forEach(
           it -> note(it.request().span().start(), ((Answer.Value) it.answer()).value(), spec));
     }
-    return again;
+    lookup.open = again;
   }
 
   private void note(Key key, byte @Nullable [] value, Spec spec) {

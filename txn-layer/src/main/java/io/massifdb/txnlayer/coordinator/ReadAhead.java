@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 /// when it is used, so an unused one causes no conflict. [KnownRows] keeps the answers.
 ///
 /// Locks are prefetched only if all are free, and unused ones are released before the transaction
-/// waits for any lock. So it waits and deadlocks only where it would without prefetching. Confined
-/// to the transaction's thread.
+/// waits for any lock. So it waits and deadlocks only where it would without prefetching. Every
+/// event of the [Lifecycle] ends it. Confined to the transaction's thread.
 final class ReadAhead {
   /// How long a prefetch waits for a committing transaction or a leader election. The actual read
   /// waits longer.
@@ -56,6 +56,7 @@ final class ReadAhead {
     this.locks = locks;
     this.known = known;
     this.draws = draws;
+    context.lifecycle.add(_ -> end());
   }
 
   /// Returns false, and keeps nothing, if the prefetch would have had to wait.

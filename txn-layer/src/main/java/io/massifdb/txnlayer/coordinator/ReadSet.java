@@ -306,6 +306,7 @@ final class ReadSet {
   /// Forgets the reads of the running statement, which was undone before the client saw them. Those
   /// that were merged with earlier reads stay.
   void forgetOfStatement() {
+    context.lifecycle.raise(Lifecycle.Event.READS_FORGOTTEN);
     ofStatement.clear();
     filtered.keepFirst(earlierFiltered);
     partialReads.keepFirst(earlierPartial);
@@ -325,6 +326,7 @@ final class ReadSet {
   /// Forgets the reads of a first statement that was undone before the client saw them.
   void forgetAll() {
     statements.forgetReads();
+    context.lifecycle.raise(Lifecycle.Event.READS_FORGOTTEN);
     spans.clear();
     ofStatement.clear();
     filtered.clear();

@@ -25,7 +25,6 @@ final class RowFollower {
   private final Statements statements;
   private final Timestamps timestamps;
   private final WriteSet writes;
-  private final ReadAhead ahead;
   private final LockingGets gets;
   private final Refresher refresher;
   private final SnapshotMover mover;
@@ -51,7 +50,6 @@ final class RowFollower {
       Statements statements,
       Timestamps timestamps,
       WriteSet writes,
-      ReadAhead ahead,
       LockingGets gets,
       Refresher refresher,
       SnapshotMover mover,
@@ -62,7 +60,6 @@ final class RowFollower {
     this.statements = statements;
     this.timestamps = timestamps;
     this.writes = writes;
-    this.ahead = ahead;
     this.gets = gets;
     this.refresher = refresher;
     this.mover = mover;
@@ -144,7 +141,6 @@ final class RowFollower {
   /// Reads at the timestamp at which the row got this key, so that the range reports any later
   /// move.
   private Answer lock(Request.Get get, Timestamp arrival) {
-    ahead.end();
     context.watcher().locks(get.span());
     timestamps.advancePresent();
     return timestamps

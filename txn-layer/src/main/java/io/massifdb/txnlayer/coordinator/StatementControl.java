@@ -22,7 +22,6 @@ final class StatementControl implements TransactionStatements {
   private final Timestamps timestamps;
   private final WriteSet writes;
   private final ReadSet reads;
-  private final KnownRows known;
   private final HeldLocks locks;
   private final ReadAhead ahead;
   private final MirrorReads mirrors;
@@ -40,7 +39,6 @@ final class StatementControl implements TransactionStatements {
       Timestamps timestamps,
       WriteSet writes,
       ReadSet reads,
-      KnownRows known,
       HeldLocks locks,
       ReadAhead ahead,
       MirrorReads mirrors,
@@ -54,7 +52,6 @@ final class StatementControl implements TransactionStatements {
     this.timestamps = timestamps;
     this.writes = writes;
     this.reads = reads;
-    this.known = known;
     this.locks = locks;
     this.ahead = ahead;
     this.mirrors = mirrors;
@@ -94,7 +91,6 @@ final class StatementControl implements TransactionStatements {
       forgetReads();
     } else if (context.isolation.validatesReads()) {
       reads.forgetOfStatement();
-      known.forgetRecorded();
       mover.moveBetweenStatements();
     }
     reads.forgetGuardsSince(statements.firstStep());
@@ -107,7 +103,6 @@ final class StatementControl implements TransactionStatements {
 
   private void forgetReads() {
     reads.forgetAll();
-    known.forgetRecorded();
     timestamps.discardSnapshot();
   }
 
@@ -162,13 +157,7 @@ final class StatementControl implements TransactionStatements {
   public EnclosingStatement enclose() {
     writer.releaseHeld();
     speculative.allow(null);
-    Timestamp snapshot = timestamps.snapshotToKeep();
-    ahead.end();
-    EnclosingStatement outer = statements.enclose(snapshot);
-    return () -> {
-      ahead.end();
-      outer.close();
-    };
+    return statements.enclose(timestamps.snapshotToKeep());
   }
 
   @Override
@@ -224,7 +213,6 @@ final class StatementControl implements TransactionStatements {
 
   /// Releases the row locks and guards that were taken after the step.
   void unlockSince(long step) {
-    ahead.end();
     reads.forgetGuardsSince(step);
     locks.releaseSince(steps.undoableTo(step));
   }

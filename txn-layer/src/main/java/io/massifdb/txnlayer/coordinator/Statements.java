@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// transaction's thread.
 final class Statements {
   private final Steps steps;
+  private final Lifecycle lifecycle;
 
   /// Reference counts of the buffer positions that savepoints may return to and that cursors read
   /// from.
@@ -33,7 +34,8 @@ final class Statements {
   /// How many statements that no other encloses have begun within [#restartable].
   private int begunInRestartable;
 
-  Statements(Steps steps) {
+  Statements(Steps steps, Lifecycle lifecycle) {
+    this.lifecycle = lifecycle;
     this.steps = steps;
   }
 
@@ -166,12 +168,14 @@ final class Statements {
   /// Lets other statements begin. When the result is closed, the running one continues at the
   /// snapshot.
   EnclosingStatement enclose(@Nullable Timestamp snapshot) {
+    lifecycle.raise(Lifecycle.Event.NESTING);
     ReadView outer = view.keeping(snapshot);
     long step = firstStep;
     boolean first = isFirst;
     boolean hasRead = runningHasRead;
     add(pins, outer.position());
     return () -> {
+      lifecycle.raise(Lifecycle.Event.NESTING);
       release(outer);
       view = outer.restartableWhile(view.mayRestart());
       firstStep = step;

@@ -40,6 +40,7 @@ final class TransactionContext {
   final IsolationPolicy isolation;
   final boolean readOnly;
   final Cancellation cancellation = new Cancellation();
+  final Lifecycle lifecycle = new Lifecycle();
   final Progress progress;
 
   private volatile Duration lockTimeout = Duration.ZERO;
@@ -98,6 +99,7 @@ final class TransactionContext {
   /// Called when the commit, the preparation or the rollback begins.
   void end() {
     hasEnded = true;
+    lifecycle.raise(Lifecycle.Event.END);
   }
 
   boolean hasEnded() {

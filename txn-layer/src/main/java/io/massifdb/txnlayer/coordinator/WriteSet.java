@@ -162,6 +162,7 @@ final class WriteSet {
 
   /// Undoes the writes after the position.
   void truncate(int position) {
+    context.lifecycle.raise(Lifecycle.Event.UNDO);
     buffer.truncate(position);
     vacated.truncate(position);
     intents.trim(position);

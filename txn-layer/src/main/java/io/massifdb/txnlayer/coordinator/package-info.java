@@ -17,7 +17,8 @@
 ///
 /// The other classes read, lock, refresh and commit through the owners that they are given. Five of
 /// them are the transaction's face (ADR 0180): [MergedReads], [ConstraintChecks], [BufferedWrites],
-/// [StatementControl] and [Ending]. [IsolationPolicy] tells all of them what the level decides.
+/// [StatementControl] and [Ending]. [IsolationPolicy] tells all of them what the level decides, and
+/// the owners raise the events of the [Lifecycle].
 @NullMarked
 package io.massifdb.txnlayer.coordinator;
 

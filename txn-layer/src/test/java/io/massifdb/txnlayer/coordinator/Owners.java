@@ -10,7 +10,7 @@ import io.massifdb.txnlayer.cleanup.Cleanup;
 /// The owners of one transaction's state in a [World], without the classes that read and commit.
 final class Owners {
   final Steps steps = new Steps();
-  final Statements statements = new Statements(steps);
+  final Statements statements;
   final Timestamps timestamps;
   final WriteSet writes;
   final ReadSet reads;
@@ -30,6 +30,7 @@ final class Owners {
             TransactionLimits.DEFAULT,
             () -> true);
     TransactionContext context = new TransactionContext(gateway, gateway.self(), isolation, false);
+    statements = new Statements(steps, context.lifecycle);
     timestamps = new Timestamps(context, statements, null);
     writes = new WriteSet(context, statements, timestamps);
     reads = new ReadSet(context, statements, steps, timestamps, writes);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class StatementsTest {
   private static final Timestamp SNAPSHOT = new Timestamp(7);
 
-  private final Statements statements = new Statements(new Steps());
+  private final Statements statements = new Statements(new Steps(), new Lifecycle());
 
   @Test
   void aStatementIsFirstUntilAnEarlierOneHasReadOrWritten() {
@@ -21,7 +21,7 @@ class StatementsTest {
     statements.begin(0, false);
     assertThat(statements.isFirst()).isFalse();
 
-    Statements writer = new Statements(new Steps());
+    Statements writer = new Statements(new Steps(), new Lifecycle());
     writer.begin(1, true);
     assertThat(writer.isFirst()).isFalse();
   }
