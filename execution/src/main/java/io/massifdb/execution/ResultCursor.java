@@ -1,6 +1,6 @@
 package io.massifdb.execution;
 
-import io.massifdb.execution.bulk.BulkLoad;
+import io.massifdb.execution.bulk.Load;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.operator.ScopedEvaluation;
@@ -26,6 +26,7 @@ public final class ResultCursor implements AutoCloseable {
   private final ChangedRows changed;
   private final ScopedEvaluation scope;
   private final ExecutionContext context;
+  private Load load = Load.NONE;
   private boolean open;
   private boolean exhausted;
   private boolean failed;
@@ -44,6 +45,12 @@ public final class ResultCursor implements AutoCloseable {
     this.context = context;
   }
 
+  /// Finishes the load after the last row, and closes it with this cursor.
+  public ResultCursor endingWith(Load target) {
+    load = target;
+    return this;
+  }
+
   /// The columns of the rows; empty for a statement that gives none.
   public List<OutputColumn> columns() {
     return plan.columns();
@@ -58,9 +65,7 @@ public final class ResultCursor implements AutoCloseable {
     Batch batch = pull();
     if (batch == null) {
       exhausted = true;
-      if (context.data().writes() instanceof BulkLoad load) {
-        load.finish();
-      }
+      load.finish();
     } else {
       rows += batch.size();
     }
@@ -146,8 +151,6 @@ public final class ResultCursor implements AutoCloseable {
         root.close();
       }
     }
-    if (context.data().writes() instanceof BulkLoad load) {
-      load.close();
-    }
+    load.close();
   }
 }

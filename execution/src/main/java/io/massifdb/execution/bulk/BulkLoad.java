@@ -20,7 +20,7 @@ import java.util.function.Function;
 /// Ingests the first rows of a table that only this transaction can see. Entries that arrive in key
 /// order are sent at once; the others are sorted and sent by [#finish]. A small load becomes
 /// ordinary writes. Reads go to the transaction and must not touch the table.
-public final class BulkLoad extends LoadSink implements AutoCloseable {
+public final class BulkLoad extends LoadSink implements Load {
   private final TableLayout table;
   private final PrivateSpans spans;
   private final BulkServices services;
@@ -96,9 +96,7 @@ public final class BulkLoad extends LoadSink implements AutoCloseable {
     return Objects.requireNonNull(entry.value());
   }
 
-  /// Returns when the transaction can read all rows.
-  ///
-  /// @throws io.massifdb.expression.SqlException 23505
+  @Override
   public void finish() {
     if (!indexes.isEmpty()) {
       indexes.forEach(IndexLoad::finish);

@@ -9,7 +9,6 @@ import io.massifdb.execution.ResultCursor;
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.access.DirectReads;
 import io.massifdb.execution.access.DirectWrites;
-import io.massifdb.execution.bulk.BulkLoad;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.context.PartitionAccess;
 import io.massifdb.execution.context.RowIdSource;
@@ -33,6 +32,7 @@ import io.massifdb.expression.vector.Vector;
 import io.massifdb.planner.effects.EvaluationOrder;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.execution.bulk.BulkLoads;
+import io.massifdb.sqlengine.execution.bulk.InsertSink;
 import io.massifdb.sqlengine.execution.plan.SessionPlans;
 import io.massifdb.sqlengine.execution.portal.Arguments;
 import io.massifdb.sqlengine.execution.retry.RepeatGuard;
@@ -298,10 +298,16 @@ public final class PlanExecutor {
   public ResultCursor open(PlannedStatement plan, EvaluationContext evaluation, boolean guards) {
     if (plan.plan() instanceof PhysicalPlan.Insert insert
         && !(insert.input() instanceof PhysicalPlan.Values)) {
-      return Executor.execute(insert, beginInsert(insert, plan, evaluation, guards));
+      InsertSink sink =
+          new InsertSink(bulk, plan, InsertSink.Input.QUERY, () -> begin(plan, evaluation, guards));
+      return Executor.execute(insert, sink.forRows(0)).endingWith(sink);
     }
-    beginStatement(plan);
-    return Executor.execute(plan.plan(), context(plan, evaluation, null, guards));
+    return Executor.execute(plan.plan(), begin(plan, evaluation, guards));
+  }
+
+  /// Returns the sink for batches of parameters of an INSERT.
+  InsertSink sink(PlannedStatement plan, InsertSink.Input input) {
+    return new InsertSink(bulk, plan, input, () -> begin(plan, evaluation(List.of()), false));
   }
 
   /// Opens a statement of a routine.
@@ -371,35 +377,13 @@ public final class PlanExecutor {
 
   /// Begins a statement that enforces a constraint.
   ExecutionContext beginGuarding(PlannedStatement plan, List<@Nullable Object> parameters) {
-    beginStatement(plan);
-    return context(plan, evaluation(parameters), null, true);
+    return begin(plan, evaluation(parameters), true);
   }
 
-  /// Begins an INSERT. Its data access is a [BulkLoad] if ingestion is possible.
-  public ExecutionContext beginInsert(PlannedStatement plan) {
-    if (plan.plan() instanceof PhysicalPlan.Insert insert) {
-      return beginInsert(insert, plan, evaluation(List.of()), false);
-    }
+  private ExecutionContext begin(
+      PlannedStatement plan, EvaluationContext evaluation, boolean guards) {
     beginStatement(plan);
-    return context(plan, evaluation(List.of()), null, false);
-  }
-
-  /// Ingested rows appear only at the end, too late for a function that looks for them.
-  public boolean mayIngest(PhysicalPlan.Insert insert, PlannedStatement plan) {
-    return !plan.writesRowByRow() && bulk.mayIngest(insert);
-  }
-
-  private ExecutionContext beginInsert(
-      PhysicalPlan.Insert insert,
-      PlannedStatement plan,
-      EvaluationContext evaluation,
-      boolean guards) {
-    boolean ingests = mayIngest(insert, plan);
-    beginStatement(plan);
-    ExecutionContext context = context(plan, evaluation, null, guards);
-    return ingests
-        ? context.withData(bulk.load(insert, context.data(), context.memory(), evaluation))
-        : context;
+    return context(plan, evaluation, null, guards);
   }
 
   public Transaction beginStatement(PlannedStatement plan) {

@@ -18,6 +18,7 @@ import io.massifdb.execution.bulk.IndexBuild;
 import io.massifdb.execution.bulk.PrivateSpans;
 import io.massifdb.execution.bulk.RowMove;
 import io.massifdb.execution.bulk.TableProbe;
+import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.memory.MemoryBudget;
 import io.massifdb.execution.spill.SpillSpace;
 import io.massifdb.expression.call.EvaluationContext;
@@ -33,6 +34,7 @@ import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Ingestion into tables and indexes that the session's transaction has created (ADR 0043).
@@ -69,13 +71,14 @@ public final class BulkLoads implements PrivateSpans {
 
   /// Whether the INSERT fills an empty table that is private to the transaction, and never reads
   /// what it wrote.
-  public boolean mayIngest(PhysicalPlan.Insert insert) {
+  boolean mayIngest(PhysicalPlan.Insert insert) {
     return transactionSchema.isPrivateAndUnused(insert.table()) && onlyWrites(insert);
   }
 
   /// Returns a load for a COPY that commits when it ends, or null if its rows must be ordinary
   /// writes.
-  public @Nullable EmptyTableLoad intoExisting(PhysicalPlan.Insert insert) {
+  @Nullable EmptyTableLoad intoExisting(
+      PhysicalPlan.Insert insert, Supplier<ExecutionContext> statements) {
     CatalogSnapshot catalog = transactionSchema.catalog();
     TableDescriptor table = catalog.table(insert.table().tableId()).orElseThrow();
     boolean possible =
@@ -95,7 +98,8 @@ public final class BulkLoads implements PrivateSpans {
             locks,
             this,
             table,
-            insert.table())
+            insert.table(),
+            statements)
         : null;
   }
 
@@ -108,15 +112,14 @@ public final class BulkLoads implements PrivateSpans {
         && insert.references().stream().noneMatch(it -> it.parent().tableId() == table);
   }
 
-  /// Returns an access whose writes are a [BulkLoad]. Its input is read at the gateway.
-  public DataAccess load(
-      PhysicalPlan.Insert insert,
-      DataAccess data,
-      MemoryBudget memory,
-      EvaluationContext evaluation) {
-    return data.withReads(new DirectReads(kv.open(), /* guards= */ false, null))
-        .withWrites(
-            new BulkLoad(data.writes(), insert.table(), this, services(memory, evaluation)));
+  BulkLoad into(TableLayout table, ExecutionContext context) {
+    return new BulkLoad(
+        context.data().writes(), table, this, services(context.memory(), context.evaluation()));
+  }
+
+  /// Returns the reads for the input of a [BulkLoad], which use no flows.
+  DirectReads readsAtGateway() {
+    return new DirectReads(kv.open(), /* guards= */ false, null);
   }
 
   /// Whether the table is large enough for ingestion to pay off. Stops reading at that threshold.
@@ -167,7 +170,7 @@ public final class BulkLoads implements PrivateSpans {
     return rows;
   }
 
-  BulkServices services(MemoryBudget memory, EvaluationContext evaluation) {
+  private BulkServices services(MemoryBudget memory, EvaluationContext evaluation) {
     return new BulkServices(transactions, memory, spill, evaluation, session.interruption()::check);
   }
 

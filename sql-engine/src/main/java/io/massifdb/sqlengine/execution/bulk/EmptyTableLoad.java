@@ -8,8 +8,8 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.index.IndexIds;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.ddl.table.Truncation;
-import io.massifdb.execution.bulk.BulkLoad;
 import io.massifdb.execution.bulk.DivertedLoad;
+import io.massifdb.execution.bulk.Load;
 import io.massifdb.execution.bulk.TableProbe;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.write.row.DuplicateKeys;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// rows are ingested into spare indexes, which replace the table's indexes at commit. A transaction
 /// with an older catalog would miss that swap, so the session must be the only one in its database
 /// at that point.
-public final class EmptyTableLoad implements AutoCloseable {
+final class EmptyTableLoad implements Load {
   private final TransactionCoordinator transactions;
   private final CatalogStore catalogStore;
   private final RangeAdministration ranges;
@@ -39,6 +39,7 @@ public final class EmptyTableLoad implements AutoCloseable {
   private final BulkLoads bulk;
   private final TableDescriptor table;
   private final TableLayout layout;
+  private final Supplier<ExecutionContext> statements;
 
   /// Null once it is decided that the rows stay ordinary writes.
   private @Nullable DivertedLoad load;
@@ -55,7 +56,8 @@ public final class EmptyTableLoad implements AutoCloseable {
       TransactionLocks locks,
       BulkLoads bulk,
       TableDescriptor table,
-      TableLayout layout) {
+      TableLayout layout,
+      Supplier<ExecutionContext> statements) {
     this.transactions = transactions;
     this.catalogStore = catalogStore;
     this.ranges = ranges;
@@ -65,12 +67,12 @@ public final class EmptyTableLoad implements AutoCloseable {
     this.bulk = bulk;
     this.table = table;
     this.layout = layout;
-
+    this.statements = statements;
     this.load = new DivertedLoad(layout);
   }
 
   /// Returns the context in which to write the next batch.
-  public ExecutionContext forBatch(ExecutionContext context, int rows) {
+  ExecutionContext forBatch(ExecutionContext context, int rows) {
     // The entries of a load that may yet be diverted cannot wait to be sorted, so a load that looks
     // large learns at once if it never will be.
     if (load != null && load.writtenBytes() == 0 && rows >= Batch.CAPACITY && !mayDivert()) {
@@ -110,13 +112,7 @@ public final class EmptyTableLoad implements AutoCloseable {
             .table(table.id())
             .orElseThrow();
     TableLayout target = TableLayout.of(spare, layout.schemaName()).withObjectNames(spare, catalog);
-    rows.divert(
-        target,
-        new BulkLoad(
-            context.data().writes(),
-            target,
-            bulk,
-            bulk.services(context.memory(), context.evaluation())));
+    rows.divert(target, bulk.into(target, context));
   }
 
   /// Whether replacing the table's indexes would lose nothing: no row, split point, change stream
@@ -135,7 +131,8 @@ public final class EmptyTableLoad implements AutoCloseable {
   }
 
   /// The transaction must commit next, since new sessions may wait from here until [#close].
-  public void finish(Supplier<ExecutionContext> statement) {
+  @Override
+  public void finish() {
     DivertedLoad rows = load;
     TableDescriptor filled = spare;
     if (rows == null || filled == null) {
@@ -147,7 +144,7 @@ public final class EmptyTableLoad implements AutoCloseable {
       // The ingestion fixed a snapshot, which is older than those that other transactions have
       // taken since.
       kv.open().reads().catchUp();
-      ExecutionContext context = statement.get();
+      ExecutionContext context = statements.get();
       rows.writeBack(
           context.data(), taken -> DuplicateKeys.error(layout, taken, context.evaluation()));
     }
