@@ -84,6 +84,16 @@ public final class StatisticsSample {
     return StrictMath.log(1 - random.nextDouble());
   }
 
+  public int capacity() {
+    return capacity;
+  }
+
+  /// Ends the sample of a table of which it was shown a random one of each `stride` rows.
+  public TableStatistics statisticsOfOneIn(long stride) {
+    rows *= stride;
+    return statistics();
+  }
+
   public TableStatistics statistics() {
     // The correlation needs the order of the table.
     sample.sort(Comparator.comparingLong(it -> it.number));

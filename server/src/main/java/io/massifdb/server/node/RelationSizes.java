@@ -39,6 +39,10 @@ public final class RelationSizes {
     return counts(measure(table, table.primary(), ROWS_BUDGET));
   }
 
+  long liveRows(KeySpan span) {
+    return counts(measure(span, "the table", BUDGET)).live();
+  }
+
   private static RowCounts counts(List<Answer.Size> parts) {
     return new RowCounts(
         parts.stream().mapToLong(Answer.Size::liveKeys).sum(),
@@ -64,7 +68,11 @@ public final class RelationSizes {
   }
 
   private List<Answer.Size> measure(TableDescriptor table, IndexDescriptor index, Duration budget) {
-    KeySpan span = table.storageId().span(index.id());
+    return measure(table.storageId().span(index.id()), "\"" + table.name() + "\"", budget);
+  }
+
+  /// @param name what the span is called in an error
+  private List<Answer.Size> measure(KeySpan span, String name, Duration budget) {
     List<Request> measure = List.of(new Request.Upkeep.MeasureSpan(span));
     List<Answer.Size> parts = new ArrayList<>();
     for (RoutedAnswer part : sender.sendAcross(null, measure, budget, null)) {
@@ -75,7 +83,7 @@ public final class RelationSizes {
                 ? refused.message()
                 : part.answer().toString();
         throw new SqlException(
-            new SqlState("57P03"), "could not get the size of \"" + table.name() + "\": " + cause);
+            new SqlState("57P03"), "could not get the size of " + name + ": " + cause);
       }
       parts.add(size);
     }

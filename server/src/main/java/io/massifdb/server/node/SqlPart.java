@@ -173,7 +173,12 @@ final class SqlPart {
             streams.planner(),
             plans,
             tableStatistics,
-            new TableSampler(transactions, memory, spill, seams.random().split("statistics")),
+            new TableSampler(
+                transactions,
+                new RelationSizes(storage.sender)::liveRows,
+                memory,
+                spill,
+                seams.random().split("statistics")),
             new VectorUpkeep(
                 transactions,
                 catalog,
