@@ -7,6 +7,7 @@ import java.net.URLClassLoader;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine;
@@ -20,11 +21,13 @@ final class TrainingLoads {
   private static final String FUZZ = "io.massifdb.fuzzer.Fuzz";
   private static final String MEASURE = "io.massifdb.benchmarks.comparison.MeasureCommand";
   private static final int MILLIS_PER_QUERY = 13;
+  private static final int MILLIS_PER_ROUND = 150;
 
   private TrainingLoads() {}
 
-  /// Runs generated queries for the planner, then reads, updates, commits in one range and in
-  /// several, and batches, each for about `millis`. Returns the exit status of the loads.
+  /// Runs generated queries for the planner and an application, then reads, updates, commits in one
+  /// range and in several, and batches, each for about `millis`. Returns the exit status of the
+  /// loads.
   static int run(String url, int millis) {
     try (URLClassLoader tools = new URLClassLoader(jars(), TrainingLoads.class.getClassLoader())) {
       String[] queries = {"--url", url, "--queries", Integer.toString(millis / MILLIS_PER_QUERY)};
@@ -32,6 +35,7 @@ final class TrainingLoads {
           .loadClass(FUZZ)
           .getMethod("run", PrintStream.class, String[].class)
           .invoke(null, System.out, queries);
+      TrainingApplication.run(url, millis / MILLIS_PER_ROUND);
       return new CommandLine(tools.loadClass(MEASURE))
           .execute(
               "--url=" + url,
@@ -41,7 +45,7 @@ final class TrainingLoads {
               "--warm-up-millis=" + millis,
               "--windows=1",
               "--window-millis=500");
-    } catch (IOException | ReflectiveOperationException e) {
+    } catch (IOException | SQLException | ReflectiveOperationException e) {
       throw new IllegalStateException("could not run the training loads: " + e, e);
     }
   }
