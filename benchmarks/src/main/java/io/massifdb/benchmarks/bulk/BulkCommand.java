@@ -34,7 +34,8 @@ public final class BulkCommand implements Callable<Integer> {
   private static final String UNKNOWN = "-";
   private static final int ROWS_MIN = 100;
   private static final int ROWS_MAX = 1_000_000_000;
-  private static final double IDLE_CORES_MAX = 0.25;
+  private static final double EXTRA_CORES_MAX = 0.1;
+  private static final int BASELINE_SECONDS_MAX = 20;
   private static final int REST_AFTER_INGESTION_MAX = 10;
 
   @Option(names = "--url", required = true, paramLabel = "JDBC-URL", description = "the server")
@@ -79,6 +80,9 @@ public final class BulkCommand implements Callable<Integer> {
   @Option(names = "--out", paramLabel = "FILE", description = "file to which the lines go as well")
   private @Nullable Path out;
 
+  /// What the servers use for the small writes and their periodic tasks alone.
+  private double idleCores;
+
   /// For the command line.
   public BulkCommand() {}
 
@@ -110,6 +114,7 @@ public final class BulkCommand implements Callable<Integer> {
       LargeTable table = new LargeTable(large, copyFile);
       table.drop();
       try (SmallWrites small = SmallWrites.start(second)) {
+        measureIdleCores();
         for (Step step : Step.all(rows)) {
           if (step.name().compareTo(last) <= 0) {
             measure(step, table, small);
@@ -132,6 +137,23 @@ public final class BulkCommand implements Callable<Integer> {
     }
   }
 
+  /// Takes the quietest quarter of a pause, since new servers still compile and settle. Too low a
+  /// baseline only makes a clean-up look longer.
+  private void measureIdleCores() throws IOException, InterruptedException {
+    if (processes.isEmpty() || rest == 0) {
+      return;
+    }
+    Meter meter = new Meter(processes, List.of());
+    Duration quarter = Duration.ofSeconds(Math.min(rest, BASELINE_SECONDS_MAX)).dividedBy(4);
+    idleCores = Double.POSITIVE_INFINITY;
+    for (int i = 0; i < 4; i++) {
+      double before = meter.processorSeconds();
+      Thread.sleep(quarter);
+      idleCores =
+          Math.min(idleCores, (meter.processorSeconds() - before) * 1e3 / quarter.toMillis());
+    }
+  }
+
   private void measure(Step step, LargeTable table, SmallWrites small)
       throws IOException, SQLException, InterruptedException {
     Meter meter = new Meter(processes, List.of());
@@ -148,6 +170,7 @@ public final class BulkCommand implements Callable<Integer> {
     rest(step.name().isIngested() ? Math.min(rest, REST_AFTER_INGESTION_MAX) : rest, meter);
     long rested = System.nanoTime();
     double usedWhenRested = meter.processorSeconds();
+    double idleSeconds = idleCores * (rested - written) / 1e9;
     // This check comes last, so that it does not help with the clean-up that is being measured.
     if (step.name() != Step.Name.LOAD) {
       table.checkIndex(step, rows + rows / 2);
@@ -162,7 +185,7 @@ public final class BulkCommand implements Callable<Integer> {
             latencies(small.between(start, written)),
             latencies(small.between(written, rested)),
             number("%.1f", usedWhenWritten - usedAtStart),
-            number("%.1f", usedWhenRested - usedWhenWritten),
+            number("%.1f", Math.max(0, usedWhenRested - usedWhenWritten - idleSeconds)),
             number("%.0f", meter.peakMebibytes()),
             answer,
             step.label()));
@@ -173,7 +196,8 @@ public final class BulkCommand implements Callable<Integer> {
     for (int second = 0; second < seconds; second++) {
       if (idle > 0) {
         used.add(meter.processorSeconds());
-        if (second >= idle && used.getLast() - used.get(second - idle) < IDLE_CORES_MAX * idle) {
+        if (second >= idle
+            && used.getLast() - used.get(second - idle) < (idleCores + EXTRA_CORES_MAX) * idle) {
           return;
         }
       }
