@@ -10,7 +10,6 @@ import io.massifdb.execution.write.ChangedRows;
 import io.massifdb.execution.write.MutationOperator;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
@@ -89,16 +88,6 @@ public final class ResultCursor implements AutoCloseable {
       failed = true;
       throw e instanceof SqlException error ? scope.deferredErrors().original(error) : e;
     }
-  }
-
-  /// Reuses the operators for the next statement, with the same context except for `evaluation`.
-  /// This run must have succeeded and been closed.
-  public ResultCursor again(EvaluationContext evaluation) {
-    if (open || failed) {
-      throw new AssertionError("the operators are not at rest");
-    }
-    scope.restart(evaluation);
-    return new ResultCursor(plan, root, changed, scope, context);
   }
 
   public void drain() {

@@ -252,11 +252,6 @@ public final class MapDataAccess
     }
   }
 
-  @Override
-  public void withChecks(Runnable work) {
-    work.run();
-  }
-
   // ---- what only matters beside other nodes and transactions
 
   @Override

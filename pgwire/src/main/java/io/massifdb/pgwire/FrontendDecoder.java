@@ -100,6 +100,22 @@ public final class FrontendDecoder {
     return oversized == null ? new FrontendDecoder(this)::next : () -> null;
   }
 
+  /// Whether fewer than `bytesMax` bytes wait, which end within a message, and no message before it
+  /// obliges the server to answer.
+  boolean isAmidPipeline(int bytesMax) {
+    if (oversized != null || end - start >= bytesMax) {
+      return false;
+    }
+    int at = start;
+    while (end - at > Integer.BYTES && length(at + 1) < end - at) {
+      if ("PBDE".indexOf(buffer[at]) < 0 || length(at + 1) < Integer.BYTES) {
+        return false;
+      }
+      at += 1 + length(at + 1);
+    }
+    return at > start && at < end;
+  }
+
   /// The next message, or null when more bytes are needed.
   public @Nullable FrontendMessage next() {
     return startup ? nextStartup() : nextTyped();

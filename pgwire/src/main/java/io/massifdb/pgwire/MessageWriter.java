@@ -39,7 +39,6 @@ public final class MessageWriter implements ResultSink {
   private long floor;
 
   private boolean held;
-  private boolean retained;
 
   /// The offset of the first unsent notice, or -1.
   private int firstNotice = -1;
@@ -128,11 +127,6 @@ public final class MessageWriter implements ResultSink {
   @Override
   public void release() {
     held = false;
-  }
-
-  /// Like [#hold], but lasts across statements.
-  public void retain(boolean on) {
-    retained = on;
   }
 
   public void flush() {
@@ -650,7 +644,7 @@ public final class MessageWriter implements ResultSink {
     } catch (SqlException _) {
       notice(severity, report.state().code(), report.message(), report.detail());
     }
-    if (size > HELD_NOTICE_BYTES_MAX || (!held && !retained)) {
+    if (size > HELD_NOTICE_BYTES_MAX || !held) {
       flush();
     } else if (ahead) {
       sendNoticesAhead();
@@ -732,7 +726,7 @@ public final class MessageWriter implements ResultSink {
   private void end() {
     putInt(messageStart, size - messageStart);
     unfinished = false;
-    if (size >= FULL_BYTES && !held && !retained) {
+    if (size >= FULL_BYTES && !held) {
       flush();
     }
   }

@@ -29,6 +29,8 @@ public final class PgConnection {
   /// Classes of SQLSTATEs; see [#isReproducible].
   private static final Set<String> MOMENTARY_ERRORS = Set.of("40", "53", "57", "58", "XX");
 
+  private static final int GATHERED_BYTES_MAX = 256 << 10;
+
   private final ConnectionHost host;
   private final FrontendDecoder decoder;
   private final MessageWriter writer;
@@ -49,10 +51,6 @@ public final class PgConnection {
   private @Nullable SessionPort session;
   private boolean encrypted;
 
-  /// True while deferred checks run. An error then belongs to an earlier Execute, not to the
-  /// current message.
-  private boolean settling;
-
   /// True from ReadyForQuery until the client's next message.
   private boolean resting;
 
@@ -63,7 +61,7 @@ public final class PgConnection {
   /// @param following how many of the due messages came after that message
   private record Conflict(Step step, byte[] unsent, int following) {}
 
-  private record Step(FrontendMessage message, boolean copyOfExecute, boolean settling) {}
+  private record Step(FrontendMessage message, boolean copyOfExecute) {}
 
   private enum State {
     STARTUP,
@@ -86,20 +84,19 @@ public final class PgConnection {
     this.writer = writer;
   }
 
-  /// Handles all complete messages that the decoder has. Blocks while statements run.
+  /// Handles all complete messages that the decoder has. Blocks while statements run. Statements
+  /// share round trips only if they have arrived together, so it first waits for the rest of a
+  /// pipeline that is evidently on its way.
   public Next process() {
+    if (state == State.READY && decoder.isAmidPipeline(GATHERED_BYTES_MAX)) {
+      return Next.CONTINUE;
+    }
     try (var _ = session == null ? null : session.serve(inRound)) {
       while (true) {
         decoder.expect(writer.encoding());
         FrontendMessage message = transcript.takeDue();
         inRound |= message != null;
         message = message == null ? decoder.next() : message;
-        if (message == null && session != null && session.hasDeferredChecks()) {
-          if (decoder.hasBytes()) {
-            return Next.CONTINUE; // the rest of a message has yet to arrive
-          }
-          message = new FrontendMessage.Flush();
-        }
         if (message == null) {
           writer.flush();
           return Next.CONTINUE;
@@ -127,9 +124,6 @@ public final class PgConnection {
       host.loginFailed(parameters, error);
     } else {
       host.statementFailed(error);
-      if (session.hasDeferredChecks()) {
-        session.failed();
-      }
     }
     writer.error("FATAL", error);
     writer.flush();
@@ -288,9 +282,6 @@ public final class PgConnection {
     }
     resting = false;
     if (message instanceof FrontendMessage.Terminate) {
-      if (open.hasDeferredChecks()) {
-        open.failed();
-      }
       return Next.CLOSE;
     }
     if (state == State.SKIPPING && !(message instanceof FrontendMessage.Sync)) {
@@ -343,13 +334,11 @@ public final class PgConnection {
       conflict =
           earlier != null
               ? earlier
-              : new Conflict(
-                  new Step(message, copyOfExecute, settling), unsent, transcript.due().size());
+              : new Conflict(new Step(message, copyOfExecute), unsent, transcript.due().size());
       writer.sent().beginComparing(repeat);
       transcript.rewind();
       state = State.READY;
       copyOfExecute = false;
-      settling = false;
     } else if (earlier != null && error.state().equals(SqlState.QUERY_CANCELED)) {
       abandonRepeat(earlier, error, open);
     } else {
@@ -383,7 +372,6 @@ public final class PgConnection {
     inRound = true;
     resting = false;
     copyOfExecute = met.step().copyOfExecute();
-    settling = met.step().settling();
     failed(error, met.step().message(), open);
   }
 
@@ -398,10 +386,7 @@ public final class PgConnection {
     writer.error("ERROR", error);
     boolean copyOfQuery = isCopyEnd(message) && !copyOfExecute;
     copyOfExecute = false;
-    boolean ofEarlier = settling;
-    settling = false;
-    if (message instanceof FrontendMessage.Sync
-        || ((isSimple(message) || copyOfQuery) && !ofEarlier)) {
+    if (message instanceof FrontendMessage.Sync || isSimple(message) || copyOfQuery) {
       ready(open);
     } else {
       state = State.SKIPPING;
@@ -453,37 +438,6 @@ public final class PgConnection {
   }
 
   private void serve(FrontendMessage message, MessageLookahead upcoming, SessionPort open) {
-    settling = open.hasDeferredChecks() && !mayPrecedeDeferredChecks(message);
-    if (settling) {
-      open.runDeferredChecks();
-      settling = false;
-    }
-    try {
-      converse(message, upcoming, open);
-    } catch (SqlException e) {
-      // A conflict may have rolled the transaction back already, which leaves nothing to check in.
-      if (open.hasDeferredChecks()
-          && !e.state().equals(SqlState.QUERY_CANCELED)
-          && !e.state().code().startsWith("40")
-          && !open.mustEnd()) {
-        open.runDeferredChecks(); // the error of an earlier statement comes first
-      }
-      throw e;
-    }
-  }
-
-  /// Whether the message may be served before deferred checks have run, because it leaves no state
-  /// behind if an earlier statement turns out to have failed.
-  private static boolean mayPrecedeDeferredChecks(FrontendMessage message) {
-    return switch (message) {
-      case FrontendMessage.Parse parse -> parse.name().isEmpty();
-      case FrontendMessage.Bind bind -> bind.portal().isEmpty();
-      case FrontendMessage.Describe _, FrontendMessage.Execute _, FrontendMessage.Sync _ -> true;
-      default -> false;
-    };
-  }
-
-  private void converse(FrontendMessage message, MessageLookahead upcoming, SessionPort open) {
     if (open.isCopying() && !isAllowedDuringCopy(message)) {
       throw unexpected(message);
     }

@@ -51,14 +51,6 @@ public interface SessionPort extends AutoCloseable {
   ///   conflict, as part of this call. If a statement is next, the two may share round trips.
   void execute(FrontendMessage.Execute message, MessageLookahead upcoming);
 
-  /// Whether some statements have buffered responses but deferred checks that have not run yet.
-  /// Those responses must not be sent.
-  boolean hasDeferredChecks();
-
-  /// Runs the deferred checks. If one fails, the responses from its statement on are discarded.
-  /// [#execute] and [#sync] do this themselves.
-  void runDeferredChecks();
-
   void closeStatement(String name);
 
   void closePortal(String name);

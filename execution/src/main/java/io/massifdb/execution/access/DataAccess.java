@@ -42,10 +42,6 @@ public record DataAccess(
     return new DataAccess(reads, NoAccess.NONE, NoAccess.NONE, usage, Journal.NONE, null);
   }
 
-  public static DataAccess onlyWriting(DataWrites writes, TableUsage usage, Journal journal) {
-    return new DataAccess(NoAccess.NONE, NoAccess.NONE, writes, usage, journal, null);
-  }
-
   public DataAccess withReads(DataReads other) {
     return new DataAccess(other, checks, writes, usage, journal, rowMoves);
   }

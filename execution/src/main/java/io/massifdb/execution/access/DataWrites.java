@@ -43,19 +43,14 @@ public interface DataWrites {
   /// statement has deleted it, and taken after either has inserted it. If [#checksLate] holds, a
   /// flush or the commit may find the duplicate, whose failure [DuplicateKeys#error] describes.
   ///
-  /// @param taken gives the error for a duplicate key, which may be thrown later
+  /// @param taken gives the error for a duplicate key
   void insert(List<KeyValue> entries, Function<Key, SqlException> taken);
 
   /// See [TransactionWrites#moved].
   void moved(Key from, RowOutcome outcome);
 
-  /// Checks a foreign key, and calls `missing`, possibly later, with the index of each key that has
-  /// no row.
+  /// Checks a foreign key, and calls `missing` with the index of each key that has no row.
   void requirePresent(Parents parents, IntConsumer missing);
-
-  /// Runs the work at the point where [#requirePresent] would report. It runs again if the writes
-  /// are retried.
-  void withChecks(Runnable work);
 
   /// Whether [#insert] may leave its check to the next flush or to the commit.
   boolean checksLate();

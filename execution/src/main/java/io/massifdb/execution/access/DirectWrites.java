@@ -16,6 +16,7 @@ import io.massifdb.txnlayer.FoundRows;
 import io.massifdb.txnlayer.HeldWrites;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.KeyRead;
+import io.massifdb.txnlayer.LockNotAvailableException;
 import io.massifdb.txnlayer.ReadSpec;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionReads;
@@ -30,8 +31,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param checksLate true for a single-statement transaction, whose commit checks that inserted
 ///   keys are free and so saves a round trip
-public record DirectWrites(Transaction transaction, boolean checksLate)
+/// @param waitPolicy for the keys that an INSERT checks
+public record DirectWrites(Transaction transaction, boolean checksLate, WaitPolicy waitPolicy)
     implements DataWrites, DataWrites.Buffer {
+  public DirectWrites(Transaction transaction, boolean checksLate) {
+    this(transaction, checksLate, WaitPolicy.WAIT);
+  }
+
   @Override
   public void write(Kind kind, Key key, byte @Nullable [] value) {
     if (kind == Kind.REMOVAL) {
@@ -58,7 +64,9 @@ public record DirectWrites(Transaction transaction, boolean checksLate)
     if (!checksLate) {
       List<Key> keys = Each.map(entries, KeyValue::key);
       ReadSpec spec =
-          isReadCommitted() ? ReadSpec.claim(WaitPolicy.WAIT) : Specs.check(Locking.TO_WRITE);
+          isReadCommitted()
+              ? ReadSpec.claim(waitPolicy)
+              : Specs.check(new Locking(Locking.TO_WRITE.strength(), waitPolicy));
       FoundRows found = transaction.reads().read(keys, spec);
       for (int i = 0; i < keys.size(); i++) {
         if (found.isPresent(i)) {
@@ -117,13 +125,8 @@ public record DirectWrites(Transaction transaction, boolean checksLate)
   }
 
   @Override
-  public void withChecks(Runnable work) {
-    work.run();
-  }
-
-  @Override
   public DataWrites checking(boolean late) {
-    return new DirectWrites(transaction, late);
+    return new DirectWrites(transaction, late, waitPolicy);
   }
 
   @Override
@@ -167,8 +170,10 @@ public record DirectWrites(Transaction transaction, boolean checksLate)
       inserted.forEach(key -> reads.add(KeyRead.ofRow(key, LockStrength.NO_KEY_EXCLUSIVE)));
     }
     parents.forEach(key -> reads.add(KeyRead.ofPresence(key)));
-    if (reads.size() > 1) {
-      var _ = transaction.reads().readAhead(reads);
+    if (reads.size() > 1
+        && !transaction.reads().readAhead(reads)
+        && waitPolicy == WaitPolicy.NO_WAIT) {
+      throw new LockNotAvailableException("a key or its parent is locked");
     }
   }
 }

@@ -106,11 +106,6 @@ enum NoAccess implements DataReads, RowChecks, DataWrites {
   }
 
   @Override
-  public void withChecks(Runnable work) {
-    throw unexpected();
-  }
-
-  @Override
   public boolean checksLate() {
     throw unexpected();
   }

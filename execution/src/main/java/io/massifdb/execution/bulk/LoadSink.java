@@ -44,11 +44,6 @@ abstract class LoadSink implements DataWrites {
   }
 
   @Override
-  public final void withChecks(Runnable work) {
-    transaction.withChecks(work);
-  }
-
-  @Override
   public final boolean checksLate() {
     return false;
   }

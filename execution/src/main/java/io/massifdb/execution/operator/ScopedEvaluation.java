@@ -25,21 +25,13 @@ import org.jspecify.annotations.Nullable;
 
 /// The session's context, and the current rows of the correlated joins of this query.
 public class ScopedEvaluation implements EvaluationContext {
-  private EvaluationContext session;
+  private final EvaluationContext session;
   private final Map<Integer, @Nullable Object[]> rows = new TreeMap<>();
   private long lastRowNumber;
   private @Nullable DeferredErrors deferred;
 
   public ScopedEvaluation(EvaluationContext session) {
     this.session = session;
-  }
-
-  /// Resets this scope for another statement.
-  public void restart(EvaluationContext next) {
-    session = next;
-    rows.clear();
-    lastRowNumber = 0;
-    deferred = null;
   }
 
   /// Shared by all scopes of the statement.

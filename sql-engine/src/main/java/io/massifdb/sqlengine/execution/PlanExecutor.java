@@ -21,7 +21,6 @@ import io.massifdb.execution.reference.ReferenceEvents;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.execution.trigger.StatementTriggers;
 import io.massifdb.execution.usage.TableUsage;
-import io.massifdb.execution.write.fastpath.PostponedWrites;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
@@ -29,6 +28,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
+import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.planner.effects.EvaluationOrder;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.execution.bulk.BulkLoads;
@@ -329,43 +329,16 @@ public final class PlanExecutor {
     return Executor.execute(plan.plan(), context(plan, evaluation, null, false), rows);
   }
 
-  /// Checks the rights for an INSERT that is postponed, and locks its table.
-  public void admitPostponed(PlannedStatement plan) {
-    requireRights(plan);
-    requireWritable(plan);
-    session.statement().runs(plan.plan());
-    transaction.locks().require(plan);
-    requireReplicaIdentities(plan);
+  /// Opens one INSERT that stands for many runs of the plan. It does not wait for the locks of
+  /// keys.
+  public ResultCursor openTogether(
+      PlannedStatement plan, PhysicalPlan.Insert all, boolean checksLate) {
+    ExecutionContext context = begin(plan, evaluation(List.of()), false).withoutParts();
+    DirectWrites writes = new DirectWrites(transaction.kv().open(), checksLate, WaitPolicy.NO_WAIT);
+    return Executor.execute(all, context.withData(context.data().withWrites(writes)));
   }
 
-  /// Records the writes and checks of one INSERT that combines many runs of the plan.
-  public void recordTogether(
-      PlannedStatement plan, PhysicalPlan.Insert all, PostponedWrites writes) {
-    DataAccess data = DataAccess.onlyWriting(writes, TableUsage.NONE, journal);
-    try (ResultCursor cursor =
-        Executor.execute(
-            all, context(plan, evaluation(List.of()), null, false).withData(data).withoutParts())) {
-      cursor.drain();
-    }
-  }
-
-  /// Opens an INSERT whose writes and checks are only recorded.
-  ///
-  /// @param previous a finished run of this plan into the same writes, whose operators are reused
-  public ResultCursor openPostponed(
-      PlannedStatement plan,
-      EvaluationContext evaluation,
-      PostponedWrites writes,
-      @Nullable ResultCursor previous) {
-    return previous != null
-        ? previous.again(evaluation)
-        : Executor.execute(
-            plan.plan(),
-            context(plan, evaluation, null, false)
-                .withData(DataAccess.onlyWriting(writes, usage(), journal)));
-  }
-
-  /// Runs a statement. If other statements follow it, it does not defer its checks to the commit.
+  /// Runs a statement. If anything but the commit may follow it, it leaves no checks to that.
   public void whileFollowed(boolean byOthers, Runnable statement) {
     followed = byOthers;
     try {

@@ -287,16 +287,6 @@ public final class Session implements SessionPort {
   }
 
   @Override
-  public boolean hasDeferredChecks() {
-    return extended.isUnsettled();
-  }
-
-  @Override
-  public void runDeferredChecks() {
-    extended.settle();
-  }
-
-  @Override
   public void closeStatement(String name) {
     extended.closeStatement(name);
   }
@@ -414,6 +404,7 @@ public final class Session implements SessionPort {
     interruption.close();
     var _ = kept.mayKeep(0);
     portals.onUseOfHeld(() -> {});
+    extended.failed();
     copy.closeCopy();
     portals.closeAll();
     transaction.rollback();

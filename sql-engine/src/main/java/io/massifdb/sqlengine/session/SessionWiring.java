@@ -391,6 +391,7 @@ final class SessionWiring {
             repeats,
             statements,
             portals,
+            resources.sequences(),
             resources.state());
   }
 

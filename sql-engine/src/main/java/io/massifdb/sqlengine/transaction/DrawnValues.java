@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /// The values that a transaction has taken from outside its snapshot, such as times, random numbers
@@ -188,6 +189,12 @@ public final class DrawnValues {
         i++;
       }
     };
+  }
+
+  /// Returns a test of whether values that are drawn from now on may have been sealed.
+  public BooleanSupplier watchSeals() {
+    long sends = sent.sends();
+    return () -> sent.isComplete() && sent.sends() != sends;
   }
 
   // ---- statements

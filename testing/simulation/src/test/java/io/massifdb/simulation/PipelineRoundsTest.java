@@ -54,12 +54,62 @@ class PipelineRoundsTest {
         client.query("CREATE TABLE numbered (id serial PRIMARY KEY, n int)");
         client.query("INSERT INTO numbered (n) VALUES (0)");
         List<Call> calls = batch("INSERT INTO numbered (n) VALUES ($1)", 1, SIZE);
-        // A read for each key, but no write to the sequence for each.
-        assertThat(requests(client, calls)).isLessThan(SIZE + 16);
+        // One for the sequence and one for the commit, and perhaps some of the node's upkeep.
+        assertThat(requests(client, calls)).isLessThan(8);
         assertThat(client.query("SELECT last_value FROM numbered_id_seq").rows())
             .containsExactly(List.of("" + (SIZE + 1)));
         assertThat(client.query("SELECT count(*) FROM numbered WHERE id = n + 1").rows())
             .containsExactly(List.of("" + (SIZE + 1)));
+      }
+    });
+  }
+
+  @Test
+  void aBatchReturnsItsGeneratedKeysInOrder() {
+    world.play(() -> {
+      try (SimulatedClient client = withTables()) {
+        client.query("CREATE TABLE keyed (id int GENERATED ALWAYS AS IDENTITY PRIMARY KEY, n int)");
+        client.query("BEGIN");
+        List<Call> calls = batch("INSERT INTO keyed (n) VALUES ($1) RETURNING id - n", 1, SIZE);
+        assertThat(client.pipeline(calls))
+            .hasSize(SIZE)
+            .allSatisfy(answer -> assertThat(answer.rows()).containsExactly(List.of("0")));
+        client.query("ROLLBACK");
+        assertThat(requests(client, "BEGIN", calls)).isEqualTo(2);
+      }
+    });
+  }
+
+  @Test
+  void aBatchThatFailsIsUndoneWithItsValues() {
+    world.play(() -> {
+      try (SimulatedClient client = withTables()) {
+        client.query("CREATE TABLE kid (id serial, parent int PRIMARY KEY REFERENCES parent)");
+        client.query("BEGIN");
+        assertThatThrownBy(
+                () -> client.pipeline(batch("INSERT INTO kid (parent) VALUES ($1)", 98, 9)))
+            .hasMessageContaining("violates foreign key");
+        client.query("ROLLBACK");
+        assertThat(client.query("SELECT lastval(), nextval('kid_id_seq')").rows())
+            .containsExactly(List.of("4", "5"));
+      }
+    });
+  }
+
+  @Test
+  void insertsThatDifferShareTheirChecks() {
+    world.play(() -> {
+      try (SimulatedClient client = withTables()) {
+        List<Call> literal = new ArrayList<>();
+        List<Call> alternating = new ArrayList<>();
+        for (int id = 1001; id <= 1040; id++) {
+          literal.add(Call.of("INSERT INTO stock VALUES (" + id + ", 0)"));
+          alternating.add(Call.of("INSERT INTO parent VALUES ($1)", id));
+          alternating.add(Call.of("INSERT INTO child VALUES ($1, $1, $1, 1)", id));
+        }
+        assertThat(requests(client, "BEGIN", literal)).isOne();
+        // The first two find their tables unlocked.
+        assertThat(requests(client, "BEGIN", alternating)).isLessThanOrEqualTo(2);
       }
     });
   }
@@ -123,6 +173,25 @@ class PipelineRoundsTest {
         holder.query("COMMIT");
         world.sleep(Duration.ofSeconds(2));
         assertThat(errors).singleElement().asString().contains("(id)=(3) already exists");
+      }
+    });
+  }
+
+  @Test
+  void aBatchThatWaitsForAParentHoldsNoLaterKey() {
+    world.play(() -> {
+      try (SimulatedClient holder = withTables();
+          SimulatedClient batcher = world.connect(gateway(), "batcher")) {
+        holder.query("BEGIN");
+        holder.query("SELECT * FROM parent WHERE id = 4 FOR UPDATE");
+        batcher.query("BEGIN");
+        List<String> errors = spawn(batcher, batch(CHILD, 1, 9));
+        holder.pipeline(batch(CHILD, 7, 2));
+        holder.query("ROLLBACK");
+        world.sleep(Duration.ofSeconds(2));
+        assertThat(errors).isEmpty();
+        assertThat(batcher.query("SELECT count(*) FROM child").rows())
+            .containsExactly(List.of("9"));
       }
     });
   }

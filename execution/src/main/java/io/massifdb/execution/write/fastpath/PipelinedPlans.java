@@ -10,7 +10,6 @@ import io.massifdb.execution.operator.ValuesOperator;
 import io.massifdb.execution.operator.ValuesRecognizer;
 import io.massifdb.execution.operator.WideRows;
 import io.massifdb.execution.operator.scan.SpanEncoder;
-import io.massifdb.execution.reference.KeyEvents;
 import io.massifdb.execution.reference.ParentKeys;
 import io.massifdb.execution.write.ConflictingRows;
 import io.massifdb.execution.write.row.GeneratedColumns;
@@ -48,20 +47,12 @@ import org.jspecify.annotations.Nullable;
 public final class PipelinedPlans {
   private static final Set<String> WITHOUT_EFFECT = Set.of("gen_random_uuid", "clock_timestamp");
 
+  /// More rows would be computed twice to save a round trip that hardly counts.
+  private static final int ROWS_MAX = 256;
+
   private PipelinedPlans() {}
 
-  /// Whether the plan is an INSERT of literal or parameter rows. It reads nothing, so
-  /// [PostponedWrites] can record its writes.
-  public static boolean mayBePostponed(PhysicalPlan plan) {
-    return plan instanceof Insert insert
-        && insert.conflict() == null
-        && hasGivenRows(insert)
-        && !mayHaveManyWideRows(insert)
-        && insert.table().indexes().stream()
-            .allMatch(index -> index.state().isPublic() && !index.excludes());
-  }
-
-  /// All rows of a postponed statement stay in memory, so it must have one or only narrow ones.
+  /// The rows are computed together to find their keys, so there must be one or only narrow ones.
   private static boolean mayHaveManyWideRows(Insert insert) {
     PhysicalPlan input = insert.input();
     List<Expression> computed = new ArrayList<>(insert.row());
@@ -75,12 +66,6 @@ public final class PipelinedPlans {
     insert.table().expressions().forEach(it -> computed.add(it.value()));
     return values.rows().size() > 1
         && (WideRows.mayWiden(computed) || Each.any(values.rows(), WideRows::mayWiden));
-  }
-
-  /// Whether the runs of an INSERT that [#mayBePostponed] can share their operators. They then
-  /// share their [ReferenceEvents] too, so there must never be any.
-  public static boolean mayShareOperators(Insert insert) {
-    return Each.all(insert.references(), it -> !it.timing().isDeferrable());
   }
 
   /// Whether the keys that the statement reads first follow from its parameters; see [#addReads].
@@ -116,7 +101,8 @@ public final class PipelinedPlans {
               && hasHarmlessIndexes(delete.table())
               && areHarmless(delete.returning())
               && hasKnownKeys(delete.input());
-      case Insert insert -> isUpsertOfKnownRows(insert);
+      case Insert insert ->
+          insert.conflict() == null ? hasGivenRows(insert) : isUpsertOfKnownRows(insert);
       default -> false;
     };
   }
@@ -129,14 +115,17 @@ public final class PipelinedPlans {
           reads.add(KeyRead.ofRow(key, get.locking().strength()));
         }
       }
-      case Insert insert -> addReadsOfUpsert(insert, context, reads);
+      case Insert insert -> addReadsOfInsert(insert, context, reads);
       default -> addReads(plan.children().getFirst(), context, reads);
     }
   }
 
-  private static void addReadsOfUpsert(
+  private static void addReadsOfInsert(
       Insert insert, EvaluationContext context, List<KeyRead> reads) {
-    LockStrength strength = ConflictingRows.strength(insert);
+    LockStrength strength =
+        insert.conflict() == null
+            ? LockStrength.NO_KEY_EXCLUSIVE
+            : ConflictingRows.strength(insert);
     Operator values = given(insert.input(), context);
     values.open();
     for (Batch given = values.next(); given != null; given = values.next()) {
@@ -152,7 +141,7 @@ public final class PipelinedPlans {
       for (int i = 0; i < rows.size(); i++) {
         @Nullable Object[] row = rows.datums(i);
         for (IndexLayout index : insert.table().indexes()) {
-          if (index.mayConflict(row)) {
+          if (index.mayConflict(row) && !(index.primary() && hasHiddenKey(insert.table()))) {
             reads.add(KeyRead.ofRow(index.key(row), strength));
           }
         }
@@ -173,8 +162,7 @@ public final class PipelinedPlans {
     if (conflict == null
         || !hasGivenRows(insert)
         || !insert.referenced().isEmpty()
-        || insert.table().primary().keyOrdinals().stream()
-            .anyMatch(ordinal -> insert.table().columns().get(ordinal).hidden())) {
+        || hasHiddenKey(insert.table())) {
       return false;
     }
     return switch (conflict.action()) {
@@ -184,11 +172,21 @@ public final class PipelinedPlans {
     };
   }
 
+  private static boolean hasHiddenKey(TableLayout table) {
+    return Each.any(table.primary().keyOrdinals(), it -> table.columns().get(it).hidden());
+  }
+
   private static boolean hasGivenRows(Insert insert) {
     return areGiven(insert.input())
-        && insert.duties().isEmpty()
-        && hasHarmlessIndexes(insert.table())
+        && !mayHaveManyWideRows(insert)
         && areHarmless(insert.row())
+        && storesHarmlessly(insert);
+  }
+
+  /// Whether all that an INSERT does with its rows, once they are computed, is harmless.
+  static boolean storesHarmlessly(Insert insert) {
+    return insert.duties().isEmpty()
+        && hasHarmlessIndexes(insert.table())
         && areHarmless(insert.checks(), insert.generated(), insert.returning());
   }
 
@@ -199,7 +197,7 @@ public final class PipelinedPlans {
   private static boolean areGiven(PhysicalPlan rows) {
     Values values = ValuesRecognizer.of(rows);
     if (values != null) {
-      return values.rows().size() <= KeyEvents.FEW_MAX // missing parents stay in memory
+      return values.rows().size() <= ROWS_MAX
           && values.rows().stream().allMatch(PipelinedPlans::areHarmless);
     }
     return rows instanceof Compute compute
@@ -237,12 +235,13 @@ public final class PipelinedPlans {
   }
 
   private static boolean isHarmless(@Nullable Expression expression) {
-    return expression == null
-        || !ExpressionTree.any(
-            expression,
-            node ->
-                node instanceof Expression.Call call
-                    && (call.function().isVolatile() || RoutineFunctions.idOf(call.function()) != 0)
-                    && !WITHOUT_EFFECT.contains(call.function().name()));
+    return expression == null || !ExpressionTree.any(expression, PipelinedPlans::mayHaveEffect);
+  }
+
+  /// Judges the node without its operands.
+  static boolean mayHaveEffect(Expression node) {
+    return node instanceof Expression.Call call
+        && (call.function().isVolatile() || RoutineFunctions.idOf(call.function()) != 0)
+        && !WITHOUT_EFFECT.contains(call.function().name());
   }
 }

@@ -1,12 +1,16 @@
 package io.massifdb.execution.write.fastpath;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.massifdb.execution.operator.ValuesRecognizer;
 import io.massifdb.execution.operator.WideRows;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.RoutineFunctions;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.OutputColumn;
+import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Compute;
 import io.massifdb.planner.plan.PhysicalPlan.Insert;
 import io.massifdb.planner.plan.PhysicalPlan.Values;
@@ -21,6 +25,9 @@ public final class VectorInsert {
   private static final Set<String> STATEMENT_TIMES =
       Set.of("statement_timestamp", "follower_read_timestamp");
 
+  /// The only effect that a run may have.
+  private static final Set<String> DRAWS = Set.of("nextval");
+
   private final Insert insert;
   private final List<OutputColumn> parameters;
   private final List<Expression> row;
@@ -31,12 +38,14 @@ public final class VectorInsert {
     this.row = Each.map(cells, VectorInsert::overColumns);
   }
 
-  /// Returns null unless one INSERT succeeds exactly when all the runs do, and stores the same.
-  ///
-  /// @param insert one that [PipelinedPlans#mayShareOperators]
-  public static @Nullable VectorInsert of(Insert insert, List<SqlType> parameterTypes) {
+  /// Returns null unless one INSERT succeeds exactly when all the runs do, and stores and returns
+  /// the same.
+  public static @Nullable VectorInsert of(PhysicalPlan plan, List<SqlType> parameterTypes) {
+    if (!(plan instanceof Insert insert) || insert.conflict() != null) {
+      return null;
+    }
     Values values = ValuesRecognizer.of(insert.input());
-    if (values == null || values.rows().size() != 1 || insert.returning() != null) {
+    if (values == null || values.rows().size() != 1) {
       return null;
     }
     List<Expression> cells = values.rows().getFirst();
@@ -46,31 +55,51 @@ public final class VectorInsert {
             insert.references(),
             it -> it.partitions() != null || it.parent().tableId() == insert.table().tableId());
     return !mayReferToItself
+            && PipelinedPlans.storesHarmlessly(insert)
+            && Each.all(insert.table().indexes(), it -> it.state().isPublic() && !it.excludes())
             && !WideRows.mayWiden(cells)
-            && Each.all(cells, it -> isParameter(it, parameterTypes) || isSameForAllRuns(it))
+            && !Each.any(cells, it -> ExpressionTree.any(it, node -> isUnfit(node, parameterTypes)))
+            && drawsAtMostOnce(cells, insert.row())
+            && Each.all(insert.row(), VectorInsert::isSameForAllRuns)
             && Each.all(insert.checks(), it -> isSameForAllRuns(it.condition()))
+            && Each.all(
+                requireNonNullElse(insert.returning(), List.of()), VectorInsert::isSameForAllRuns)
         ? new VectorInsert(insert, parameterTypes, cells)
         : null;
   }
 
-  /// Only plain parameters qualify. The number of runs is limited by parameter size, and other
-  /// expressions could make a row far larger.
-  private static boolean isParameter(Expression cell, List<SqlType> types) {
-    return switch (cell) {
-      case Expression.Parameter parameter ->
-          parameter.type().sameKind(types.get(parameter.index()));
-      case Expression.Cast cast -> isParameter(cast.operand(), types);
-      default -> false;
-    };
+  private static boolean isUnfit(Expression node, List<SqlType> types) {
+    return node instanceof Expression.Parameter parameter
+        ? !parameter.type().sameKind(types.get(parameter.index()))
+        : isStatementTime(node);
+  }
+
+  /// A vector is computed column by column, so two effects would come in another order.
+  private static boolean drawsAtMostOnce(List<Expression> cells, List<Expression> row) {
+    List<Expression> effects = new ArrayList<>();
+    cells.forEach(it -> addEffects(it, effects));
+    row.forEach(it -> addEffects(it, effects));
+    return effects.isEmpty()
+        || (effects.size() == 1
+            && effects.getFirst() instanceof Expression.Call call
+            && RoutineFunctions.idOf(call.function()) == 0
+            && DRAWS.contains(call.function().name()));
+  }
+
+  private static void addEffects(Expression expression, List<Expression> effects) {
+    if (PipelinedPlans.mayHaveEffect(expression)) {
+      effects.add(expression);
+    }
+    expression.children().forEach(it -> addEffects(it, effects));
+  }
+
+  private static boolean isStatementTime(Expression node) {
+    return node instanceof Expression.Call call && STATEMENT_TIMES.contains(call.function().name());
   }
 
   private static boolean isSameForAllRuns(Expression expression) {
     return !ExpressionTree.any(
-        expression,
-        node ->
-            node instanceof Expression.Parameter
-                || (node instanceof Expression.Call call
-                    && STATEMENT_TIMES.contains(call.function().name())));
+        expression, node -> node instanceof Expression.Parameter || isStatementTime(node));
   }
 
   private static Expression overColumns(Expression cell) {
@@ -94,7 +123,7 @@ public final class VectorInsert {
         insert.references(),
         insert.referenced(),
         null,
-        null,
+        insert.returning(),
         insert.duties());
   }
 

@@ -225,29 +225,19 @@ public final class ForeignKeyChecker {
         if (!isCheckedLater(check)) {
           throw mixed(check);
         }
-        @Nullable Object[] row = rows.datums(i);
-        context
-            .data()
-            .writes()
-            .withChecks(() -> note(check.keyOid(), Kind.PARTLY_NULL, check.columns(), row));
+        note(check.keyOid(), Kind.PARTLY_NULL, check.columns(), rows.datums(i));
       }
     }
     Map<Key, Integer> wanted =
         ParentKeys.of(
             check, rows, unchanged, context.evaluation(), row -> missing(check, rows, row));
     if (defersParents(check)) {
-      context
-          .data()
-          .writes()
-          .withChecks(() -> wanted.values().forEach(row -> missing(check, rows, row)));
+      wanted.values().forEach(row -> missing(check, rows, row));
     } else if (!wanted.isEmpty()) {
       List<Integer> firstRows = List.copyOf(wanted.values());
       Parents parents = ParentKeys.parents(check, rows, wanted, context.evaluation());
       context.data().writes().requirePresent(parents, i -> missing(check, rows, firstRows.get(i)));
-      context
-          .data()
-          .writes()
-          .withChecks(() -> keepUnlocked(check, parents.keys(), rows, firstRows));
+      keepUnlocked(check, parents.keys(), rows, firstRows);
     }
   }
 

@@ -22,7 +22,6 @@ public final class Portal {
   private @Nullable Batch batch;
   private int nextRow;
   private boolean finished;
-  private long parameterBytes;
   private @Nullable CursorRows rows;
   private @Nullable List<Column> heldColumns;
   private @Nullable List<Column> knownColumns;
@@ -191,17 +190,5 @@ public final class Portal {
     if (open != null) {
       open.close();
     }
-  }
-
-  /// Notes the size of the parameters as the client sent them.
-  public Portal boundFrom(List<byte @Nullable []> sent) {
-    for (byte[] value : sent) {
-      parameterBytes += value == null ? 0 : value.length;
-    }
-    return this;
-  }
-
-  public long parameterBytes() {
-    return parameterBytes;
   }
 }

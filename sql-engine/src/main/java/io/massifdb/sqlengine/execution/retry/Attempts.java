@@ -182,6 +182,11 @@ public final class Attempts {
     return sent.isWithheld() || (sent.isComplete() && sent.sends() != sendsBefore);
   }
 
+  /// Commits the implicit transaction within [#run].
+  public void commit() {
+    commit.run();
+  }
+
   /// Commits the implicit transaction, and translates an error for the client.
   public void commitImplicit() {
     role = user.current();

@@ -2,7 +2,6 @@ package io.massifdb.sqlengine.session.protocol;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.pgwire.FrontendMessage;
@@ -12,12 +11,14 @@ import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.plan.PreparedStatement;
 import io.massifdb.sqlengine.execution.portal.Portal;
 import io.massifdb.sqlengine.execution.portal.Portals;
+import io.massifdb.sqlengine.execution.portal.ResultEncoder;
 import io.massifdb.sqlengine.execution.retry.TransactionRepeats;
 import io.massifdb.sqlengine.session.dispatch.StatementRunner;
 import io.massifdb.sqlengine.session.resources.SessionState;
 import io.massifdb.sqlengine.statement.lifecycle.StatementLifecycle;
 import io.massifdb.sqlengine.statement.prepared.StatementPreparer;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.sequence.SessionSequences;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -41,9 +42,8 @@ public final class ExtendedQueries {
   private final TransactionRepeats repeats;
   private final Map<String, PreparedStatement> statements;
   private final Portals portals;
+  private final SessionSequences sequences;
   private final SessionState state;
-  private final PostponedInserts inserts;
-  private final LookAhead lookAhead;
   private final Pipeline pipeline;
 
   /// The writer mark before the replies of a statement that may have deferred its unique checks to
@@ -62,8 +62,8 @@ public final class ExtendedQueries {
       TransactionRepeats repeats,
       Map<String, PreparedStatement> statements,
       Portals portals,
+      SessionSequences sequences,
       SessionState state) {
-
     this.clock = clock;
     this.writer = writer;
     this.transaction = transaction;
@@ -75,24 +75,19 @@ public final class ExtendedQueries {
     this.repeats = repeats;
     this.statements = statements;
     this.portals = portals;
+    this.sequences = sequences;
     this.state = state;
-    this.inserts = new PostponedInserts(writer, transaction, executor, lifecycle, statements);
-    this.lookAhead =
-        new LookAhead(
-            writer,
-            transaction.characteristics(),
-            transaction.schema(),
-            executor,
-            statements,
-            preparer::prepareAhead);
+    LookAhead lookAhead =
+        new LookAhead(writer, transaction, executor, statements, preparer::prepareAhead);
     this.pipeline =
         new Pipeline(
-            transaction.status(),
-            transaction.kv(),
-            transaction.schema(),
+            transaction,
             executor,
-            inserts,
-            lookAhead);
+            writer,
+            statements,
+            sequences,
+            lookAhead,
+            lifecycle::commitInStatement);
   }
 
   public void parse(FrontendMessage.Parse message) {
@@ -103,40 +98,40 @@ public final class ExtendedQueries {
     }
     repeats.aboutToReplace(message.name());
     lifecycle.textArrives(message.sql());
+    InsertBatch batch = pipeline.batch();
     statements.put(
         message.name(),
-        lifecycle.stoppable(
-            message.sql(),
-            () ->
-                preparer
-                    .prepare(message.sql(), message.parameterOids())
-                    .parsedFrom(message.sql())));
+        batch != null
+            ? batch.statement()
+            : lifecycle.stoppable(
+                message.sql(),
+                () ->
+                    preparer
+                        .prepare(message.sql(), message.parameterOids())
+                        .parsedFrom(message.sql())));
     state.prepared(message.name(), message.sql(), false);
   }
 
   public void bind(FrontendMessage.Bind message) {
-    PreparedStatement statement = statement(message.statement()).withCurrentTypes(executor.plans());
-    List<SqlType> types = statement.parameterTypes();
-    if (message.parameters().size() != types.size()) {
-      throw new SqlException(
-          SqlState.PROTOCOL_VIOLATION,
-          "bind message supplies %d parameters, but prepared statement \"%s\" requires %d"
-              .formatted(message.parameters().size(), message.statement(), types.size()));
-    }
+    InsertBatch batch = pipeline.batch();
+    PreparedStatement statement =
+        batch != null
+            ? batch.statement()
+            : statement(message.statement()).withCurrentTypes(executor.plans());
     if (!message.portal().isEmpty() && portals.find(message.portal()) != null) {
       throw new SqlException(
           SqlState.DUPLICATE_CURSOR, "cursor \"" + message.portal() + "\" already exists");
     }
     portals.close(message.portal());
-    EvaluationContext evaluation = executor.evaluation(List.of());
     List<@Nullable Object> values =
-        ParameterDecoder.decoded(
-            message.parameters(), message.parameterFormats(), types, writer.encoding(), evaluation);
+        batch != null
+            ? batch.nextParameters()
+            : ParameterDecoder.decoded(
+                message, statement, writer.encoding(), executor.evaluation(List.of()));
     portals.put(
         message.portal(),
         new Portal(statement, values, message.resultFormats())
-            .createdAt(clock.wallMillis() * 1000)
-            .boundFrom(message.parameters()));
+            .createdAt(clock.wallMillis() * 1000));
   }
 
   private PreparedStatement statement(String name) {
@@ -178,6 +173,11 @@ public final class ExtendedQueries {
       writer.noData(); // PgJDBC asks for each statement of a batch; the plan is not needed
       return;
     }
+    InsertBatch batch = pipeline.batch();
+    if (batch != null) {
+      writer.rowDescription(ResultEncoder.withFormats(batch.plan().columns(), formats));
+      return;
+    }
     var _ =
         lifecycle.stoppable(
             statement.sql(),
@@ -194,15 +194,23 @@ public final class ExtendedQueries {
       writer.emptyQueryResponse();
       return;
     }
+    InsertBatch batch = pipeline.batch();
+    if (batch != null) {
+      lifecycle.textArrives(portal.statement().message());
+      lifecycle.attempt(
+          parsed.sql(),
+          false,
+          _ -> {
+            parsed.ignored().forEach(writer::ignored);
+            pipeline.answer(batch, portal);
+          });
+      return;
+    }
     int maxRows = givesRows(parsed.statement()) ? message.maxRows() : 0;
     boolean pipelined = Pipeline.mayTakePart(portal, parsed, maxRows);
     if (!pipelined) {
-      lookAhead.end();
+      pipeline.end();
     }
-    if (!pipelined || !(parsed.statement() instanceof Statement.Insert) || inserts.isFull()) {
-      inserts.settle();
-    }
-
     boolean alone =
         upcoming.isSyncNext()
             && maxRows == 0
@@ -219,7 +227,8 @@ public final class ExtendedQueries {
       return;
     }
     if (pipelined && parsed.statement() instanceof Statement.Insert && upcoming.isStatementNext()) {
-      lifecycle.repeats(() -> Repetitions.of(portal.statement().sql(), statements, upcoming));
+      sequences.statementRepeats(
+          () -> new Repetitions(portal, false, statements, upcoming).binds().size());
     }
     lifecycle.attempt(
         parsed.sql(),
@@ -236,23 +245,15 @@ public final class ExtendedQueries {
         });
   }
 
-  public boolean isUnsettled() {
-    return !inserts.isEmpty();
-  }
-
-  public void settle() {
-    inserts.settle();
-  }
-
   /// Ends the pipeline.
   ///
   /// @param commit ends the implicit transaction, if one is open
   public void sync(Runnable commit) {
-    lookAhead.end();
-    long mark = inserts.isEmpty() ? uncheckedFrom : NOWHERE;
+    pipeline.end();
+    long mark = uncheckedFrom;
     uncheckedFrom = NOWHERE;
     try {
-      inserts.settleAndCommit(commit);
+      commit.run();
     } catch (SqlException e) {
       if (e.state().equals(SqlState.UNIQUE_VIOLATION)) {
         var _ = writer.rewind(mark);
@@ -263,8 +264,7 @@ public final class ExtendedQueries {
 
   public void failed() {
     uncheckedFrom = NOWHERE;
-    inserts.discard();
-    lookAhead.end();
+    pipeline.end();
   }
 
   /// As in PostgreSQL, DML without RETURNING runs to completion whatever the row limit is. PgJDBC

@@ -12,8 +12,10 @@ import io.massifdb.sqlengine.execution.portal.Portal;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
 import io.massifdb.sqlengine.transaction.CatalogView;
 import io.massifdb.sqlengine.transaction.Characteristics;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqllocks.lock.LockOwner;
 import io.massifdb.sqllocks.lock.LockRequest;
 import io.massifdb.txnlayer.KeyRead;
 import io.massifdb.txnlayer.Transaction;
@@ -35,6 +37,7 @@ final class LookAhead {
   private final ResultSink results;
   private final Characteristics characteristics;
   private final CatalogView catalogView;
+  private final LockOwner tableLocks;
   private final PlanExecutor executor;
   private final Map<String, PreparedStatement> statements;
   private final Function<FrontendMessage.Parse, @Nullable PreparedStatement> preparer;
@@ -50,14 +53,14 @@ final class LookAhead {
   ///   DML
   LookAhead(
       ResultSink results,
-      Characteristics characteristics,
-      CatalogView catalogView,
+      SessionTransaction transaction,
       PlanExecutor executor,
       Map<String, PreparedStatement> statements,
       Function<FrontendMessage.Parse, @Nullable PreparedStatement> preparer) {
     this.results = results;
-    this.characteristics = characteristics;
-    this.catalogView = catalogView;
+    this.characteristics = transaction.characteristics();
+    this.catalogView = transaction.schema();
+    this.tableLocks = transaction.locks().owner();
     this.executor = executor;
     this.statements = statements;
     this.preparer = preparer;
@@ -158,8 +161,7 @@ final class LookAhead {
     ParsedStatement parsed = statement.parsed();
     if (parsed == null
         || parsed.asOf() != null
-        || !(parsed.statement() instanceof Statement.Planned)
-        || bind.parameters().size() != statement.parameterTypes().size()) {
+        || !(parsed.statement() instanceof Statement.Planned)) {
       return false;
     }
     PlannedStatement plan = executor.plans().of(statement, parsed);
@@ -172,9 +174,8 @@ final class LookAhead {
     return addReads(
         plan,
         ParameterDecoder.decoded(
-            bind.parameters(),
-            bind.parameterFormats(),
-            statement.withCurrentTypes(executor.plans()).parameterTypes(),
+            bind,
+            statement.withCurrentTypes(executor.plans()),
             results.encoding(),
             executor.evaluation(List.of())),
         reads);
@@ -201,7 +202,8 @@ final class LookAhead {
     return true;
   }
 
-  private static boolean isCovered(LockRequest lock, PlannedStatement first) {
-    return Each.any(first.locks().tables(), it -> it.name().equals(lock.name()));
+  private boolean isCovered(LockRequest lock, PlannedStatement first) {
+    return tableLocks.holds(lock)
+        || Each.any(first.locks().tables(), it -> it.name().equals(lock.name()));
   }
 }

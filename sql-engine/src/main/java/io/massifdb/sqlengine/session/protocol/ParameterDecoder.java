@@ -1,10 +1,14 @@
 package io.massifdb.sqlengine.session.protocol;
 
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.codec.BinaryFormat;
 import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.pgwire.FrontendMessage;
+import io.massifdb.sqlengine.execution.plan.PreparedStatement;
 import io.massifdb.sqlengine.execution.portal.ResultEncoder;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +17,21 @@ import org.jspecify.annotations.Nullable;
 /// Decodes the values of a Bind or a FunctionCall, each in text or binary form.
 public final class ParameterDecoder {
   private ParameterDecoder() {}
+
+  static List<@Nullable Object> decoded(
+      FrontendMessage.Bind bind,
+      PreparedStatement statement,
+      TextEncoding encoding,
+      EvaluationContext evaluation) {
+    List<SqlType> types = statement.parameterTypes();
+    if (bind.parameters().size() != types.size()) {
+      throw new SqlException(
+          SqlState.PROTOCOL_VIOLATION,
+          "bind message supplies %d parameters, but prepared statement \"%s\" requires %d"
+              .formatted(bind.parameters().size(), bind.statement(), types.size()));
+    }
+    return decoded(bind.parameters(), bind.parameterFormats(), types, encoding, evaluation);
+  }
 
   public static List<@Nullable Object> decoded(
       List<byte @Nullable []> given,

@@ -1,44 +1,52 @@
 package io.massifdb.sqlengine.session.protocol;
 
-import io.massifdb.execution.write.fastpath.PipelinedPlans;
+import io.massifdb.execution.write.fastpath.VectorInsert;
 import io.massifdb.pgwire.MessageLookahead;
-import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.execution.PlanExecutor;
+import io.massifdb.sqlengine.execution.plan.PreparedStatement;
 import io.massifdb.sqlengine.execution.portal.Portal;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
-import io.massifdb.sqlengine.transaction.BlockStatus;
-import io.massifdb.sqlengine.transaction.CatalogView;
-import io.massifdb.sqlengine.transaction.KvTransaction;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.sequence.SessionSequences;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Lets pipelined statements share round trips: plain INSERTs through [PostponedInserts], and
-/// key-based statements through [LookAhead].
+/// Lets the statements that wait in the input share round trips with the running one: repetitions
+/// of an INSERT as an [InsertBatch], and other statements by key through [LookAhead].
 final class Pipeline {
-  private final BlockStatus status;
-  private final KvTransaction kv;
-  private final CatalogView catalogView;
+  private final SessionTransaction transaction;
   private final PlanExecutor executor;
-  private final PostponedInserts inserts;
+  private final ResultSink results;
+  private final Map<String, PreparedStatement> statements;
+  private final SessionSequences sequences;
   private final LookAhead lookAhead;
+  private final Runnable commit;
 
-  /// The last plan found postponable. A batch repeats one plan, so it is examined only once.
-  private @Nullable PhysicalPlan postponable;
+  /// The batch that has run, until its last execution has its reply.
+  private @Nullable InsertBatch batch;
 
+  /// How many of the next executions belong to a batch that was undone.
+  private int unbatched;
+
+  /// @param commit commits the implicit transaction within the running statement
   Pipeline(
-      BlockStatus status,
-      KvTransaction kv,
-      CatalogView catalogView,
+      SessionTransaction transaction,
       PlanExecutor executor,
-      PostponedInserts inserts,
-      LookAhead lookAhead) {
-    this.status = status;
-    this.kv = kv;
-    this.catalogView = catalogView;
+      ResultSink results,
+      Map<String, PreparedStatement> statements,
+      SessionSequences sequences,
+      LookAhead lookAhead,
+      Runnable commit) {
+    this.transaction = transaction;
     this.executor = executor;
-    this.inserts = inserts;
+    this.results = results;
+    this.statements = statements;
+    this.sequences = sequences;
     this.lookAhead = lookAhead;
+    this.commit = commit;
   }
 
   /// Whether the portal is a query or DML, without AS OF, that runs from start to end in one call.
@@ -50,34 +58,93 @@ final class Pipeline {
         && parsed.statement() instanceof Statement.Planned;
   }
 
+  /// Returns the batch that has already run the statement of the next message, if there is one. It
+  /// may have committed too, so serving that message must not fail.
+  @Nullable InsertBatch batch() {
+    return batch;
+  }
+
   /// Runs a portal for which [#mayTakePart] holds. `alone` runs it in the ordinary way.
   void run(Portal portal, ParsedStatement parsed, MessageLookahead upcoming, Runnable alone) {
-    boolean followed = upcoming.isStatementNext();
-    if (!lookAhead.coversNext() && (followed || !inserts.isEmpty())) {
-      boolean begins = status.isIdle();
-      status.ensure();
-      // Plans are not cached after DDL: planning twice would cost more than round trips save.
-      if (!catalogView.hasOwnSchemaChanges() && !kv.readsPast()) {
-        PlannedStatement plan =
-            executor.plans().generic(parsed, portal.statement().given(), portal.parameters());
-        portal.statement().requireSameResult(plan.columns());
-        if (!plan.writesRowByRow() && mayBePostponed(plan.plan())) {
-          inserts.add(portal, plan, begins);
-          return;
-        }
-        inserts.settleInStatement();
+    boolean mayBatch = unbatched == 0;
+    unbatched = Math.max(0, unbatched - 1);
+    if (!lookAhead.coversNext() && upcoming.isStatementNext()) {
+      boolean begins = transaction.status().isIdle();
+      PlannedStatement plan = planOf(portal, parsed);
+      if (plan != null && mayBatch && runBatch(portal, plan, upcoming, begins)) {
+        return;
+      }
+      // A batch that was undone may have ended the transaction, and with it the plan's locks.
+      plan = transaction.status().isIdle() ? planOf(portal, parsed) : plan;
+      if (plan != null) {
         lookAhead.begin(portal, plan, upcoming);
       }
     }
-    executor.whileFollowed(followed, alone);
+    executor.whileFollowed(!upcoming.isSyncNext(), alone);
   }
 
-  @SuppressWarnings("ReferenceEquality")
-  private boolean mayBePostponed(PhysicalPlan plan) {
-    if (plan != postponable && !PipelinedPlans.mayBePostponed(plan)) {
+  /// Returns null after DDL. Plans are not cached then, and planning twice would cost more than the
+  /// round trips save.
+  private @Nullable PlannedStatement planOf(Portal portal, ParsedStatement parsed) {
+    transaction.status().ensure();
+    if (transaction.schema().hasOwnSchemaChanges() || transaction.kv().readsPast()) {
+      return null;
+    }
+    PlannedStatement plan =
+        executor.plans().generic(parsed, portal.statement().given(), portal.parameters());
+    portal.statement().requireSameResult(plan.columns());
+    return plan;
+  }
+
+  /// @param begins whether the portal has opened an implicit transaction
+  private boolean runBatch(
+      Portal portal, PlannedStatement plan, MessageLookahead upcoming, boolean begins) {
+    VectorInsert vector =
+        plan.writesRowByRow() ? null : VectorInsert.of(plan.plan(), plan.parameterTypes());
+    if (vector == null) {
       return false;
     }
-    postponable = plan;
-    return true;
+    Repetitions following = new Repetitions(portal, plan.givesRows(), statements, upcoming);
+    InsertBatch all =
+        new InsertBatch(transaction, executor, results, plan, portal, following.binds());
+    if (all.size() == 1) {
+      return false;
+    }
+    executor.requireRights(plan);
+    executor.requireWritable(plan);
+    // A repeat of the transaction must first show that its replies are those that the client has.
+    boolean commits =
+        begins
+            && following.endAtSync()
+            && all.size() > following.binds().size()
+            && !plan.givesRows()
+            && !results.sent().isWithheld();
+    batch = all;
+    Runnable takeBackValues = sequences.beginBatch();
+    if (commits ? all.runAndCommit(vector, commit) : all.run(vector)) {
+      answer(all, portal);
+      return true;
+    }
+    takeBackValues.run();
+    batch = null;
+    unbatched = all.size() - 1;
+    return false;
+  }
+
+  /// Writes the reply of an execution that the batch has run.
+  void answer(InsertBatch done, Portal portal) {
+    if (!done.answer(portal)) {
+      end();
+    }
+  }
+
+  /// Gives up all that was done for statements which have not been served.
+  void end() {
+    lookAhead.end();
+    unbatched = 0;
+    if (batch != null) {
+      batch.close();
+      batch = null;
+    }
   }
 }

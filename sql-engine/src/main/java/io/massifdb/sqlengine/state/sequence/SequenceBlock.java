@@ -6,12 +6,14 @@ import io.massifdb.catalog.descriptor.SequenceDescriptor;
 public final class SequenceBlock {
   private final SequenceDescriptor sequence;
   private final long epoch;
+  private final long count;
   private long next;
   private long remaining;
 
   SequenceBlock(SequenceDescriptor sequence, long epoch, long first, long count) {
     this.sequence = sequence;
     this.epoch = epoch;
+    this.count = count;
     this.next = first;
     this.remaining = count;
   }
@@ -37,6 +39,16 @@ public final class SequenceBlock {
     next += front.remaining * sequence.increment();
     remaining -= front.remaining;
     return front;
+  }
+
+  long used() {
+    return count - remaining;
+  }
+
+  /// Puts back the last values, so that only this many are used.
+  void returnTo(long used) {
+    next -= (used() - used) * sequence.increment();
+    remaining = count - used;
   }
 
   long epoch() {

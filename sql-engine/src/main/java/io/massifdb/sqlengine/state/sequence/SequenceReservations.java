@@ -4,9 +4,11 @@ import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.kvapi.admission.StopSignal;
 import io.massifdb.kvapi.admission.Work;
+import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,6 +61,24 @@ public final class SequenceReservations {
   /// @param count how many repeats of the statement follow it in the input
   public void statementRepeats(IntSupplier count) {
     repetitions = count;
+  }
+
+  /// Lets the running statement draw for its repetitions too. Returns an action that puts back the
+  /// values that it has drawn from the latest blocks, so that the repetitions get them.
+  public Runnable beginBatch() {
+    IntSupplier following = repetitions;
+    repetitions = () -> 0;
+    Map<SequenceBlock, Long> used = new IdentityHashMap<>();
+    blocks().forEach(block -> used.put(block, block.used()));
+    return () -> {
+      repetitions = following;
+      blocks().forEach(block -> block.returnTo(used.getOrDefault(block, 0L)));
+    };
+  }
+
+  private Stream<SequenceBlock> blocks() {
+    return Stream.concat(ofStatement.values().stream(), cached.values().stream())
+        .map(Reservation::block);
   }
 
   /// Compares whole descriptors, since a rolled-back ALTER SEQUENCE leaves its version number to

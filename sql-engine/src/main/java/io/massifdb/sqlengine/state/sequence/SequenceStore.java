@@ -163,7 +163,8 @@ public final class SequenceStore {
 
   /// Gives back the unused values of a block, unless the sequence has moved since.
   public void release(SequenceBlock block) {
-    if (block.remaining() == 0) {
+    // The position before a block's first value may lie outside of the sequence's bounds.
+    if (block.remaining() == 0 || block.used() == 0) {
       return;
     }
     SequenceDescriptor sequence = block.sequence();

@@ -19,7 +19,6 @@ import io.massifdb.sqlengine.transaction.sequence.SessionSequences;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Utility;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -102,11 +101,6 @@ public final class StatementLifecycle {
     statement.notices().forEach(text -> results.notice("NOTICE", "42622", text));
   }
 
-  /// Tells the sequences how many repeats of the next statement follow it in the input.
-  public void repeats(IntSupplier count) {
-    sequences.statementRepeats(count);
-  }
-
   // ---- repeats of the transaction
 
   public void roundBegins() {
@@ -179,26 +173,6 @@ public final class StatementLifecycle {
     }
   }
 
-  /// Runs leftover work of statements that have ended, with the lifecycle of a statement.
-  public void resume(String sql, Runnable work) {
-    begin(sql, true);
-    Clock.Timer timeout = startTimeout();
-    try {
-      work.run();
-      tokens.report();
-    } catch (RuntimeException e) {
-      throw fail(e);
-    } catch (Error e) {
-      watch.end(e);
-      throw e;
-    } finally {
-      watch.end(null);
-      timeout.cancel();
-      interruption.end();
-      activity.becomeIdle(transaction.status().protocolStatus());
-    }
-  }
-
   /// Runs a command that has no timeout and is never run again, such as a change stream.
   public void runUntimed(String text, Runnable command) {
     transaction.drawn().preventRepeat();
@@ -216,6 +190,11 @@ public final class StatementLifecycle {
       interruption.end();
       activity.becomeIdle(transaction.status().protocolStatus());
     }
+  }
+
+  /// Commits the implicit transaction as a part of the running statement.
+  public void commitInStatement() {
+    attempts.commit();
   }
 
   /// Commits the implicit transaction, accounting it as the remainder of the last statement.

@@ -116,10 +116,14 @@ public final class SessionSequences implements SequenceAccess {
   /// Returns to those answers, so that a repeat of the transaction gets the same.
   public void undoToMark() {
     if (marked != null) {
-      obtained.clear();
-      obtained.putAll(marked.values());
-      lastSequence = marked.lastSequence();
+      returnTo(marked);
     }
+  }
+
+  private void returnTo(Obtained earlier) {
+    obtained.clear();
+    obtained.putAll(earlier.values());
+    lastSequence = earlier.lastSequence();
   }
 
   public SequencePosition position(SequenceDescriptor sequence) {
@@ -145,6 +149,23 @@ public final class SessionSequences implements SequenceAccess {
 
   public void statementRepeats(IntSupplier count) {
     reservations.statementRepeats(count);
+  }
+
+  /// Begins a statement that stands for its repetitions too. Returns an action that takes back all
+  /// that it has drawn, for when it is undone.
+  public Runnable beginBatch() {
+    Obtained before = new Obtained(Map.copyOf(obtained), lastSequence);
+    Runnable redraw = drawn.restorer();
+    BooleanSupplier areSealed = drawn.watchSeals();
+    Runnable putBack = reservations.beginBatch();
+    return () -> {
+      // Sealed values are handed out again as they are, and must not come twice.
+      if (!areSealed.getAsBoolean()) {
+        putBack.run();
+      }
+      redraw.run();
+      returnTo(before);
+    };
   }
 
   public void statementEnded() {

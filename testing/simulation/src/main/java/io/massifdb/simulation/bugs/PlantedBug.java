@@ -476,6 +476,14 @@ public enum PlantedBug {
       no("rangestore.lease.CounterWindows", "close"),
       yes("rangestore.lease.CounterWindows$Window", "endsAt")),
 
+  // ---- batches
+  BATCH_NOT_UNDONE(
+      "the statements of a batch that has failed run again beside its rows",
+      without("sqlengine.session.protocol.InsertBatch", "run", "rollbackTo", false)),
+  BATCH_KEEPS_VALUES(
+      "a batch that is undone keeps the values that it drew from a sequence",
+      no("sqlengine.state.sequence.SequenceBlock", "returnTo")),
+
   // ---- backups
   BACKUP_WITHOUT_REVISIONS(
       "an incremental backup promises every moment and has only the newest versions",
@@ -649,7 +657,11 @@ public enum PlantedBug {
           case PREPARED_CLAIMS_DROPPED -> List.of(WorkloadKind.PREPARED_MIX);
           case VECTOR_SEARCH_NOT_VALIDATED, OLD_VECTOR_STAYS, PENDING_VECTORS_UNSEEN ->
               List.of(WorkloadKind.VECTORS);
-          case WINDOW_NOT_DURABLE, DEPOSED_SERVES_WINDOW, SETVAL_LEAVES_WINDOW ->
+          case WINDOW_NOT_DURABLE,
+              DEPOSED_SERVES_WINDOW,
+              SETVAL_LEAVES_WINDOW,
+              BATCH_NOT_UNDONE,
+              BATCH_KEEPS_VALUES ->
               List.of(WorkloadKind.SEQUENCES);
           case BACKUP_WITHOUT_REVISIONS -> List.of(WorkloadKind.BACKUP);
           case EXPIRY_NOT_RECHECKED -> List.of(WorkloadKind.TTL);
@@ -884,6 +896,8 @@ public enum PlantedBug {
       case WINDOW_NOT_DURABLE -> windows + "theNextLeaseBeginsBeyondAllThatWasGiven";
       case DEPOSED_SERVES_WINDOW -> windows + "aDeposedLeaseholderServesNothing";
       case SETVAL_LEAVES_WINDOW -> windows + "settingTheCounterEndsItsWindow";
+      case BATCH_NOT_UNDONE, BATCH_KEEPS_VALUES ->
+          "simulation.PipelineRoundsTest#aBatchThatFailsIsUndoneWithItsValues";
       case LOCKS_NOT_CLEARED ->
           "rangestore.replica.LockHandOverTest#aLeaseThatIsLostTakesItsLocksAlong";
       case ORACLE_WITHOUT_LEASE_CHECK ->

@@ -4,6 +4,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.history.ClientOutcome;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,6 +41,7 @@ final class SequenceWorkload implements Workload {
   /// By client: the last tick at which its session is known to have had no values cached.
   private final Map<Integer, Long> cacheEmptyAt = new TreeMap<>();
 
+  private int lastCode;
   private long soldOutAt = Long.MAX_VALUE;
 
   SequenceWorkload(Isolation isolation, SeededRandom random) {
@@ -55,6 +57,8 @@ final class SequenceWorkload implements Workload {
     return List.of(
         "CREATE TABLE IF NOT EXISTS tickets (id BIGSERIAL PRIMARY KEY, n INT NOT NULL)",
         "ALTER SEQUENCE %s INCREMENT BY %d CACHE %d".formatted(SERIAL, increment, cache),
+        "CREATE TABLE IF NOT EXISTS claims (code INT PRIMARY KEY, id BIGINT DEFAULT nextval('%s'))"
+            .formatted(SERIAL),
         "CREATE SEQUENCE IF NOT EXISTS seats MAXVALUE " + seatsMax);
   }
 
@@ -74,12 +78,13 @@ final class SequenceWorkload implements Workload {
       move(actor);
       return;
     }
-    switch (random.nextInt(8)) {
+    switch (random.nextInt(10)) {
       case 0 -> {
         var _ = readLastValue(actor);
       }
       case 1 -> takeSeat(actor);
       case 2 -> insertInTransaction(actor);
+      case 5, 6 -> claimInBatch(actor);
       case 3, 4 -> {
         long began = reservedSince(actor);
         var _ =
@@ -132,6 +137,31 @@ final class SequenceWorkload implements Workload {
     if (outcome == ClientOutcome.COMMITTED) {
       inserted.addAll(ids);
     }
+  }
+
+  /// Clients claim neighbouring codes, so a batch often meets a lock or a duplicate. It is then
+  /// undone, and its statements must get the values that it drew exactly once.
+  private void claimInBatch(Actor actor) {
+    List<Connection.Call> calls = new ArrayList<>();
+    lastCode += 2;
+    for (int code = lastCode; code < lastCode + 3; code++) {
+      calls.add(Connection.Call.of("INSERT INTO claims VALUES ($1) RETURNING id", code));
+    }
+    var _ =
+        actor.transact(
+            isolation.begin(),
+            () -> {
+              long began = reservedSince(actor);
+              try {
+                actor.pipeline(calls).forEach(answer -> taken(actor, answer, began));
+              } catch (SqlException e) {
+                if (!e.state().equals(SqlState.UNIQUE_VIOLATION)) {
+                  throw e;
+                }
+                return false;
+              }
+              return actor.random().chance(0.3);
+            });
   }
 
   private void move(Actor actor) {
