@@ -197,6 +197,26 @@ class PipelineRoundsTest {
   }
 
   @Test
+  void aTimeoutAppliesToEachStatementOfABatch() {
+    world.play(() -> {
+      try (SimulatedClient first = withTables();
+          SimulatedClient second = world.connect(gateway(), "second");
+          SimulatedClient batcher = world.connect(gateway(), "batcher")) {
+        first.query("BEGIN; INSERT INTO stock VALUES (303, 0)");
+        second.query("BEGIN; INSERT INTO stock VALUES (307, 0)");
+        batcher.query("SET statement_timeout = '3s'");
+        List<String> errors = spawn(batcher, batch("INSERT INTO stock VALUES ($1, 0)", 301, 9));
+        first.query("ROLLBACK");
+        world.sleep(Duration.ofSeconds(2));
+        second.query("ROLLBACK");
+        world.sleep(Duration.ofSeconds(1));
+        assertThat(errors).isEmpty();
+        assertThat(first.query("SELECT id FROM stock WHERE id > 300").rows()).hasSize(9);
+      }
+    });
+  }
+
+  @Test
   void aBatchThatIsRunAgainStaysOneTransaction() {
     world.play(() -> {
       try (SimulatedClient holder = withTables();

@@ -7,6 +7,7 @@ import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.plan.PreparedStatement;
 import io.massifdb.sqlengine.execution.portal.Portal;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
+import io.massifdb.sqlengine.state.settings.Derived;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.sequence.SessionSequences;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
@@ -24,6 +25,8 @@ final class Pipeline {
   private final SessionSequences sequences;
   private final LookAhead lookAhead;
   private final Runnable commit;
+  private final Derived<Long> statementTimeout;
+  private final Derived<Long> lockTimeout;
 
   /// The batch that has run, until its last execution has its reply.
   private @Nullable InsertBatch batch;
@@ -47,6 +50,8 @@ final class Pipeline {
     this.sequences = sequences;
     this.lookAhead = lookAhead;
     this.commit = commit;
+    this.statementTimeout = Derived.number(transaction.settings(), "statement_timeout");
+    this.lockTimeout = Derived.number(transaction.settings(), "lock_timeout");
   }
 
   /// Whether the portal is a query or DML, without AS OF, that runs from start to end in one call.
@@ -112,13 +117,8 @@ final class Pipeline {
     }
     executor.requireRights(plan);
     executor.requireWritable(plan);
-    // A repeat of the transaction must first show that its replies are those that the client has.
-    boolean commits =
-        begins
-            && following.endAtSync()
-            && all.size() > following.binds().size()
-            && !plan.givesRows()
-            && !results.sent().isWithheld();
+    boolean isWhole = begins && following.endAtSync() && all.size() > following.binds().size();
+    boolean commits = isWhole && mayCommitAtOnce(plan);
     batch = all;
     Runnable takeBackValues = sequences.beginBatch();
     if (commits ? all.runAndCommit(vector, commit) : all.run(vector)) {
@@ -129,6 +129,16 @@ final class Pipeline {
     batch = null;
     unbatched = all.size() - 1;
     return false;
+  }
+
+  /// Encoding returned rows may fail, and a repeat of the transaction must first show that its
+  /// replies are those that the client has. A timeout is meant for one execution, but the commit
+  /// waits for the keys of all.
+  private boolean mayCommitAtOnce(PlannedStatement plan) {
+    return !plan.givesRows()
+        && !results.sent().isWithheld()
+        && statementTimeout.get() == 0
+        && lockTimeout.get() == 0;
   }
 
   /// Writes the reply of an execution that the batch has run.

@@ -4,7 +4,7 @@ import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.kvapi.admission.StopSignal;
 import io.massifdb.kvapi.admission.Work;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntSupplier;
@@ -68,10 +68,11 @@ public final class SequenceReservations {
   public Runnable beginBatch() {
     IntSupplier following = repetitions;
     repetitions = () -> 0;
-    Map<SequenceBlock, Long> used = new IdentityHashMap<>();
+    Map<SequenceBlock, Long> used = new HashMap<>();
     blocks().forEach(block -> used.put(block, block.used()));
     return () -> {
       repetitions = following;
+      reservedFor = following.getAsInt();
       blocks().forEach(block -> block.returnTo(used.getOrDefault(block, 0L)));
     };
   }
