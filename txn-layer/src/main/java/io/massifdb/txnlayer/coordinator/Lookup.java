@@ -23,8 +23,7 @@ final class Lookup {
   /// In the order of the keys; null for a key that has no row, or is open.
   final byte[] @Nullable [] values;
 
-  /// The indexes of the keys that have no answer yet.
-  List<Integer> open;
+  private List<Integer> open;
 
   /// @param check whether the read is validated at every isolation level
   /// @param part the columns that the caller uses, or null for all
@@ -70,6 +69,15 @@ final class Lookup {
     this.position = position;
     this.values = new byte[keys.size()] @Nullable [];
     reopen();
+  }
+
+  /// Returns the indexes of the keys that have no answer yet.
+  List<Integer> open() {
+    return open;
+  }
+
+  void leaveOpen(List<Integer> indexes) {
+    open = indexes;
   }
 
   /// Makes all keys open.

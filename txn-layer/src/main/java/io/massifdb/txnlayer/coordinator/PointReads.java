@@ -145,10 +145,10 @@ final class PointReads {
     sources.answer(view, lookup);
     departures.clear();
     brought = null;
-    if (!lookup.open.isEmpty()) {
+    if (!lookup.open().isEmpty()) {
       round(lookup, true, opensSnapshot);
     }
-    List<Integer> outdated = lookup.open;
+    List<Integer> outdated = lookup.open();
     if (outdated.isEmpty()) {
       return new FoundRows(keys, lookup.values());
     }
@@ -191,7 +191,7 @@ final class PointReads {
     Spec spec = new Spec(LockStrength.EXCLUSIVE, WaitPolicy.WAIT, true, false);
     Lookup lookup = new Lookup(keys, spec, Integer.MAX_VALUE);
     sources.fromTransaction(lookup);
-    for (boolean first = true; !lookup.open.isEmpty(); first = false) {
+    for (boolean first = true; !lookup.open().isEmpty(); first = false) {
       timestamps.readingAt(
           first ? timestamps.read() : timestamps.allocate(), () -> round(lookup, true, false));
     }
@@ -206,9 +206,9 @@ final class PointReads {
       return lookup.values();
     }
     boolean refreshes = context.isolation.validatesReads();
-    for (; !lookup.open.isEmpty(); opensSnapshot = false) {
+    for (; !lookup.open().isEmpty(); opensSnapshot = false) {
       round(lookup, refreshes, opensSnapshot);
-      if (lookup.open.isEmpty()) {
+      if (lookup.open().isEmpty()) {
         break;
       }
       mover.move(spec.keepsValues() ? lookup.openKeys() : List.of(), spec.lock());
@@ -230,7 +230,7 @@ final class PointReads {
 
   /// Returns false if the caller must still read the keys, without a lock.
   private boolean readSpeculatively(ReadView view, Lookup lookup) {
-    List<KeySpan> spans = lookup.open.stream().map(i -> KeySpan.of(lookup.keys.get(i))).toList();
+    List<KeySpan> spans = lookup.open().stream().map(i -> KeySpan.of(lookup.keys.get(i))).toList();
     SpeculativeLocks.Read read = speculative.begin(view, spans);
     while (read != null && read.locks()) {
       speculative.mayHold(spans);
@@ -241,7 +241,7 @@ final class PointReads {
         writes.requireAlive();
         for (int i = 0; i < spans.size(); i++) {
           byte[] value = ((Answer.Value) answers.get(i)).value();
-          lookup.values[lookup.open.get(i)] = value;
+          lookup.values[lookup.open().get(i)] = value;
           reads.noteRow(spans.get(i).start(), value, lookup.spec.part());
           if (value != null) {
             known.keepFound(spans.get(i).start());
@@ -370,7 +370,7 @@ final class PointReads {
   /// @param opensSnapshot see [SnapshotMover#offerMove]
   private void round(Lookup lookup, boolean keepsRest, boolean opensSnapshot) {
     List<Key> keys = lookup.keys;
-    List<Integer> open = lookup.open;
+    List<Integer> open = lookup.open();
     Spec spec = lookup.spec;
     int position = lookup.position;
     List<Request> requests = new ArrayList<>(open.size());
@@ -420,7 +420,7 @@ final class PointReads {
       read.forEach(
           it -> note(it.request().span().start(), ((Answer.Value) it.answer()).value(), spec));
     }
-    lookup.open = again;
+    lookup.leaveOpen(again);
   }
 
   private void note(Key key, byte @Nullable [] value, Spec spec) {

@@ -4,6 +4,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.txnlayer.footprint.WriteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +52,7 @@ final class RowSources {
   void answer(ReadView view, Lookup lookup) {
     Lookup.Spec spec = lookup.spec;
     if (fromMirror(lookup)) {
-      lookup.open.clear();
+      lookup.leaveOpen(new ArrayList<>());
       return;
     }
     if (spec.lock() == LockStrength.NONE && !spec.check() && spec.part() == null) {

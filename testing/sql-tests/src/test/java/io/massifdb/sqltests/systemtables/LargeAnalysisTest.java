@@ -43,21 +43,27 @@ class LargeAnalysisTest {
       run(connection, "ANALYZE " + table);
 
       double rows =
-          number(connection, "SELECT reltuples FROM pg_class WHERE relname = '%s'", table);
+          number(connection, "SELECT reltuples FROM pg_class WHERE relname = '" + table + "'");
       assertThat(rows).isCloseTo(ROWS, withinPercentage(3));
       assertThat(rows != ROWS).as("estimated").isEqualTo(isThinned);
-      String column = "SELECT %s FROM pg_stats WHERE tablename = '%s' AND attname = '%s'";
-      assertThat(number(connection, column, "null_frac", table, "half")).isBetween(0.48, 0.52);
-      assertThat(number(connection, column, "n_distinct", table, "half")).isEqualTo(4);
-      assertThat(number(connection, column, "n_distinct", table, "id")).isEqualTo(-1);
-      assertThat(number(connection, column, "correlation", table, "id")).isGreaterThan(0.99);
-      assertThat(number(connection, column, "histogram_bounds[51]", table, "id"))
+      assertThat(statistic(connection, "null_frac", table, "half")).isBetween(0.48, 0.52);
+      assertThat(statistic(connection, "n_distinct", table, "half")).isEqualTo(4);
+      assertThat(statistic(connection, "n_distinct", table, "id")).isEqualTo(-1);
+      assertThat(statistic(connection, "correlation", table, "id")).isGreaterThan(0.99);
+      assertThat(statistic(connection, "histogram_bounds[51]", table, "id"))
           .isCloseTo(ROWS / 2.0, withinPercentage(4));
     }
   }
 
-  private static double number(Connection connection, String query, Object... parts)
+  private static double statistic(Connection connection, String figure, String table, String column)
       throws SQLException {
-    return Double.parseDouble(rows(connection, query.formatted(parts)).getFirst());
+    return number(
+        connection,
+        "SELECT %s FROM pg_stats WHERE tablename = '%s' AND attname = '%s'"
+            .formatted(figure, table, column));
+  }
+
+  private static double number(Connection connection, String query) throws SQLException {
+    return Double.parseDouble(rows(connection, query).getFirst());
   }
 }
