@@ -19,7 +19,7 @@ class LargeAnalysisTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
 
   /// A prime, which no estimate from one of several rows can be.
-  private static final int ROWS = 250_007;
+  private static final int ROWS = 400_009;
 
   @ParameterizedTest
   @CsvSource(
