@@ -100,18 +100,25 @@ public final class FrontendDecoder {
     return oversized == null ? new FrontendDecoder(this)::next : () -> null;
   }
 
-  /// Whether fewer than `bytesMax` bytes wait, which end within a message, and no message before it
-  /// obliges the server to answer.
+  /// Whether fewer than `bytesMax` bytes wait, which end within a message, and nothing so far
+  /// obliges the server to answer. A length that will be refused does, as no rest may follow it.
   boolean isAmidPipeline(int bytesMax) {
     if (oversized != null || end - start >= bytesMax) {
       return false;
     }
     int at = start;
-    while (end - at > Integer.BYTES && length(at + 1) < end - at) {
-      if ("PBDE".indexOf(buffer[at]) < 0 || length(at + 1) < Integer.BYTES) {
+    while (end - at > Integer.BYTES) {
+      int length = length(at + 1);
+      if (length < Integer.BYTES || length > MESSAGE_BYTES_MAX) {
         return false;
       }
-      at += 1 + length(at + 1);
+      if (length >= end - at) {
+        break;
+      }
+      if ("PBDE".indexOf(buffer[at]) < 0) {
+        return false;
+      }
+      at += 1 + length;
     }
     return at > start && at < end;
   }

@@ -63,6 +63,24 @@ class FrontendDecoderTest {
   }
 
   @Test
+  void theRestOfAPipelineIsAwaitedOnlyAfterALengthThatIsAccepted() {
+    assertThat(isAmidPipelineAfterAnnouncing(100)).isTrue();
+    assertThat(isAmidPipelineAfterAnnouncing(FrontendDecoder.MESSAGE_BYTES_MAX)).isTrue();
+    for (int length : new int[] {-1, 0, 3, 1 << 27, Integer.MAX_VALUE}) {
+      assertThat(isAmidPipelineAfterAnnouncing(length)).as("length %d", length).isFalse();
+    }
+  }
+
+  private static boolean isAmidPipelineAfterAnnouncing(int length) {
+    ByteBuffer bytes = ByteBuffer.allocate(15);
+    bytes.put((byte) 'E').putInt(9).put((byte) 0).putInt(0);
+    bytes.put((byte) 'B').putInt(length);
+    FrontendDecoder pipeline = new FrontendDecoder();
+    pipeline.feed(bytes.flip());
+    return pipeline.isAmidPipeline(1 << 10);
+  }
+
+  @Test
   void beforeTheLoginMessagesAreShort() {
     decoder.feed(ByteBuffer.allocate(8).putInt(1 << 20).putInt(3 << 16).flip());
     assertViolation();
