@@ -107,6 +107,7 @@ public final class LeaseStateKeeper {
       LeaseState begun =
           new LeaseState(
               term.getAsLong(),
+              mark,
               new TimestampCache(settings.timestampCacheEntries(), mark),
               new RecentWrites(mark, applier.caches().check()),
               new RecordLiveness(services.clock(), settings.recordTimeout()),

@@ -58,7 +58,7 @@ final class GarbageCollection {
     if (!isDue(thresholds)) {
       return 0;
     }
-    boolean scans = hasNewVersions();
+    boolean scans = hasNewVersions(lease);
     boolean raised =
         (scans || hasRecords())
             && raise(
@@ -91,10 +91,13 @@ final class GarbageCollection {
         : !thresholds.gcThreshold().minusMillis(thresholds.stepMillis()).isBefore(before);
   }
 
-  /// Only versions written since the last scan, or above its threshold, can have become garbage.
-  private boolean hasNewVersions() {
+  /// Only versions written since the last scan, or above its threshold, can have become garbage. Of
+  /// those that came with a snapshot or are older than this process, only the lease knows a bound.
+  private boolean hasNewVersions(LeaseState lease) {
     Timestamp before = scanned;
-    return before == null || applier.newestApplied().isAfter(before);
+    return before == null
+        || applier.newestApplied().isAfter(before)
+        || (lease.lowWaterMark().isAfter(before) && mayHaveDeadVersions());
   }
 
   private boolean mayHaveDeadVersions() {

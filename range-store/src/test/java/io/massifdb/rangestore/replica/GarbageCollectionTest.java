@@ -66,6 +66,18 @@ class GarbageCollectionTest {
   }
 
   @Test
+  void whatWasDeletedBeforeARestartGoesWithoutAnotherWrite() {
+    h.write("a", "1");
+    Timestamp beforeDeletion = h.allocate();
+    delete("a");
+    h.reopen("a");
+
+    assertThat(collect(beforeDeletion)).isZero();
+    assertThat(collect(h.allocate())).isEqualTo(2);
+    assertThat(versions()).isZero();
+  }
+
+  @Test
   void journalsGoAlthoughNobodyDeletesThem() {
     h.write("a", "1");
     writeJournal();

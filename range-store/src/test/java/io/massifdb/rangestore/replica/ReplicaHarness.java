@@ -203,6 +203,13 @@ final class ReplicaHarness implements ReplicaHost {
     replica.leaseStates().current(Duration.ofSeconds(1));
   }
 
+  /// Opens the key's range anew from the engine, and leads it in its second term, as after a
+  /// restart.
+  void reopen(String key) {
+    open(at(key(key)).range());
+    group(key).changeLease();
+  }
+
   Timestamp allocate() {
     if (oracleDown) {
       throw new TimestampUnavailableException("the oracle is down");
