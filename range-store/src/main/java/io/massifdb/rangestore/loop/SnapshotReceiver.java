@@ -177,23 +177,28 @@ final class SnapshotReceiver {
     return new SnapshotAnswer.Staged(staged.chunks());
   }
 
+  /// Whether there is room for the chunk, and for all that is known to follow it.
+  ///
   /// A portion of what is staged needs its space twice while it is installed, and may take nearly
   /// all of the disk for that moment. Half of the reserve must be left once the state that it
-  /// replaces is gone. That is waived for a first chunk, as for a short backlog of entries, and for
-  /// a snapshot that frees more than it takes. One that is both may be all that a DROP has left of
-  /// the range, and only needs to fit.
+  /// replaces is gone. That is waived for what may be the only chunk, as for a short backlog of
+  /// entries, and for a snapshot that frees more than it takes. One that is both may be all that a
+  /// DROP has left of the range, and only needs to fit.
   private boolean hasRoomFor(StagedSnapshot growing, int chunkBytes) throws IOException {
+    long size = Math.max(growing.bytes() + chunkBytes, growing.begin().bytesMin());
+    long following = size - growing.bytes() - chunkBytes;
     long staged = arriving.values().stream().mapToLong(it -> it.staged.bytes()).sum();
     long available = disk.space().map(Disk.Space::availableBytes).orElse(Long.MAX_VALUE);
-    long left = available - staged / InstallMark.PORTIONS - 2L * chunkBytes;
+    long left =
+        available - following - (staged + following) / InstallMark.PORTIONS - 2L * chunkBytes;
     DiskRoom room = loop.room();
-    boolean isFirst = growing.chunks() == 0;
-    if (left >= (isFirst ? room.lastBytes() : room.floorBytes())) {
+    boolean isOnly = size == chunkBytes;
+    if (left >= (isOnly ? room.lastBytes() : room.floorBytes())) {
       return true;
     }
     long replaced = replacedBy(growing);
-    return 2 * (growing.bytes() + chunkBytes) <= replaced
-        ? left >= (isFirst ? 0 : room.lastBytes())
+    return 2 * size <= replaced
+        ? left >= (isOnly ? 0 : room.lastBytes())
         : left >= Math.max(room.lastBytes(), room.floorBytes() - replaced);
   }
 

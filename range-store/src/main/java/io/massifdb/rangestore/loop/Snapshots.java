@@ -112,7 +112,8 @@ final class Snapshots {
             state.get().configuration(),
             descriptor.get(),
             machine.spans(),
-            machine.absorbed());
+            machine.absorbed(),
+            machine.bytesMin());
     SnapshotTransfer sending =
         new SnapshotTransfer(
             loop, transport, throttle, job.node, transfer, begin, () -> isWanted(job));

@@ -45,6 +45,9 @@ public interface RangeStateMachine {
   /// Returns the spans of all replicated state of the range. They overlap no other range's.
   List<EngineSpan> spans();
 
+  /// Returns a lower bound for the size of the keys and values in [#spans].
+  long bytesMin();
+
   /// Returns the range that this one absorbed last. A store that receives a snapshot must remove
   /// its replica of that range.
   default Optional<RangeId> absorbed() {

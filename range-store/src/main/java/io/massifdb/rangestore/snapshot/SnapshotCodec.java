@@ -53,6 +53,7 @@ public final class SnapshotCodec {
             .setTerm(begin.term())
             .setSnapshotIndex(begin.snapshotIndex())
             .setSnapshotTerm(begin.snapshotTerm())
+            .setBytesMin(begin.bytesMin())
             .setRangeDescriptor(ByteString.copyFrom(DescriptorCodec.encode(begin.descriptor())))
             .setMembers(
                 MemberSets.newBuilder()
@@ -117,7 +118,8 @@ public final class SnapshotCodec {
             members.getAutoLeave()),
         DescriptorCodec.decodeRange(begin.getRangeDescriptor().toByteArray()),
         spans,
-        begin.hasAbsorbed() ? Optional.of(new RangeId(begin.getAbsorbed())) : Optional.empty());
+        begin.hasAbsorbed() ? Optional.of(new RangeId(begin.getAbsorbed())) : Optional.empty(),
+        begin.getBytesMin());
   }
 
   private static SnapshotPart chunk(SnapshotChunk chunk) {

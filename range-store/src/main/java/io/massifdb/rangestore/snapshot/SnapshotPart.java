@@ -13,6 +13,7 @@ public sealed interface SnapshotPart {
   ///
   /// @param term the sending leader's term
   /// @param spans the spans of all replicated state of the range
+  /// @param bytesMin the chunks have at least this size together
   record Begin(
       RangeId range,
       long from,
@@ -23,7 +24,8 @@ public sealed interface SnapshotPart {
       ConfigurationState members,
       RangeDescriptor descriptor,
       List<EngineSpan> spans,
-      Optional<RangeId> absorbed)
+      Optional<RangeId> absorbed,
+      long bytesMin)
       implements SnapshotPart {}
 
   /// An encoded write batch of puts.

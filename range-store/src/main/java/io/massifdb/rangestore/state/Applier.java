@@ -366,6 +366,13 @@ public final class Applier implements RangeStateMachine {
   }
 
   @Override
+  public long bytesMin() {
+    // Intents do not count, because a run stores them in less space than they are counted with.
+    RangeStatistics statistics = state().statistics();
+    return statistics.isEstimate() ? 0 : statistics.versionBytes();
+  }
+
+  @Override
   public Optional<RangeId> absorbed() {
     RangeState present = state;
     return present == null ? Optional.empty() : Optional.ofNullable(present.absorbed());

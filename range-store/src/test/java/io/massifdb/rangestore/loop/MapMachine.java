@@ -84,6 +84,11 @@ final class MapMachine implements RangeStateMachine {
   }
 
   @Override
+  public long bytesMin() {
+    return 0;
+  }
+
+  @Override
   public List<EngineSpan> spans() {
     RangeDescriptor present = descriptor.orElseThrow();
     byte[] key = descriptorKey(range);

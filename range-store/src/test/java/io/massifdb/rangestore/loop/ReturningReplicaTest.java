@@ -190,7 +190,8 @@ class ReturningReplicaTest {
       RangeId range, String from, String to, Optional<RangeId> absorbed) {
     ConfigurationState members = ConfigurationState.of(List.of(1L, 2L), List.of());
     RangeDescriptor descriptor = TestCluster.descriptor(range, from, to, 1, 2);
-    return new SnapshotPart.Begin(range, 2, 1, 6, 20, 6, members, descriptor, List.of(), absorbed);
+    return new SnapshotPart.Begin(
+        range, 2, 1, 6, 20, 6, members, descriptor, List.of(), absorbed, 0);
   }
 
   /// Adds or removes a learner on the second store.

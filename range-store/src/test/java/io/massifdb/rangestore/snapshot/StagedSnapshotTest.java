@@ -40,7 +40,7 @@ class StagedSnapshotTest {
             disk,
             "staged",
             new SnapshotPart.Begin(
-                range.id(), 1, 2, 5, 20, 5, members, range, spans, Optional.empty()));
+                range.id(), 1, 2, 5, 20, 5, members, range, spans, Optional.empty(), 0));
     snapshot.add(row(2).encode());
     snapshot.close("");
     disk.flipBit("staged", disk.size("staged") - 1);
