@@ -3,9 +3,10 @@
 # up all the time and take turns. Prints each window, and rewrites benchmarks/target/sql.md after each load; the exit code
 # is 1 if a load failed. Needs psql, pgbench and sysbench.
 #
-#   benchmarks/src/main/sh/compare.sh [--out FILE] [--peer postgres|LAUNCHER] [OPTION...]
+#   benchmarks/src/main/sh/compare.sh [--out FILE] [--peer postgres|LAUNCHER] [--also LAUNCHER] [OPTION...]
 #
-# --peer LAUNCHER compares with three processes of another build of MassifDB.
+# --peer LAUNCHER compares with three processes of another build of MassifDB. --also LAUNCHER keeps PostgreSQL as the peer,
+# and gives that build the same turns.
 # The options are those of 'massif workload compare', and may be in COMPARE_OPTIONS too:
 #   --loads read,tpcc,...   some loads only; so does LOADS
 #   --spread-only           without the windows in which all clients use one node
@@ -18,9 +19,10 @@ set -euo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/servers.sh"
 out=$root/benchmarks/target/sql.md
 peer=postgres
+other=
 read -ra options <<<"${COMPARE_OPTIONS:-} ${LOADS:+--loads $LOADS}"
 usage() {
-  sed -n '2,15s/^# \{0,1\}//p' "$0"
+  sed -n '2,16s/^# \{0,1\}//p' "$0"
   exit 2
 }
 while [ $# -gt 0 ]; do
@@ -29,12 +31,17 @@ while [ $# -gt 0 ]; do
   case $1 in
     --out) out=$2 ;;
     --peer) peer=$2 ;;
+    --also) other=$2 ;;
     --loads | --windows | --*-millis | --connections | --warehouses | --shrink) options+=("$1" "$2") ;;
     *) usage ;;
   esac
   shift 2
 done
-[[ $peer == postgres || -x $peer ]] || usage
+if [ "$peer" != postgres ]; then
+  [ -z "$other" ] || usage
+  other=$peer
+fi
+[[ -z $other || -x $other ]] || usage
 [ -w "$(dirname "$out")" ] || { echo "cannot write $out" >&2; exit 2; }
 # The nodes are new, so a run that has pgbench also measures its cold rate.
 if [[ ${options[*]} != *--cold-millis* && (${options[*]} != *--loads* || " ${options[*]} " == *[\ ,]pgbench[\ ,]*) ]]; then
@@ -44,6 +51,8 @@ fi
 # A statement that hangs fails its load, not the run.
 properties='socketTimeout=120'
 servers=()
+version=
+their_cache=
 
 # Sets 'build' to what runs, and 'cache' to whether it uses the start-up cache.
 start_nodes() { # URL-OPTION PIDS-OPTION METRICS-OPTION
@@ -67,15 +76,16 @@ if [ "$peer" = postgres ]; then
   servers+=(--postgres "jdbc:postgresql://127.0.0.1:$port/postgres?$properties" --postgres-pids "$(postgres_pids)")
   version="PostgreSQL $(postgres_query "$port" 'SHOW server_version' | cut -d' ' -f1)"
   note="PostgreSQL's settings: $(setting synchronous_standby_names), $(setting synchronous_commit), $(setting fsync), $(setting shared_buffers)."
-  start_nodes --massif --massif-pids --metrics
 else
-  massif=$peer start_nodes --other --postgres-pids --other-metrics
-  version="beside $build"
   note="Each build has three nodes, and the ratio is this build's rate divided by the other's."
-  their_cache=$cache
-  start_nodes --massif --massif-pids --metrics
-  [ "$cache" = "$their_cache" ] || { echo "this build runs $cache, but the other $their_cache; run 'massif train'" >&2; exit 1; }
 fi
+if [ -n "$other" ]; then
+  massif=$other start_nodes --other --other-pids --other-metrics
+  version="${version:+$version, }beside $build"
+  their_cache=$cache
+fi
+start_nodes --massif --massif-pids --metrics
+[ "$cache" = "${their_cache:-$cache}" ] || { echo "this build runs $cache, but the other $their_cache; run 'massif train'" >&2; exit 1; }
 
 # The client is always that of this checkout, since an older build may lack some options.
 status=0

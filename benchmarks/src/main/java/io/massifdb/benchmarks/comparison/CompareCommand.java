@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// `massif workload compare`: MassifDB and a peer, both running, in turns.
+/// `massif workload compare`: MassifDB and its peers, all running, in turns.
 @Command(
     name = "compare",
     description =
-        "Loads on MassifDB and on PostgreSQL or another build, in alternating windows; prints a"
+        "Loads on MassifDB beside PostgreSQL, another build or both, in turns; prints a"
             + " Markdown table.",
     mixinStandardHelpOptions = true)
 public final class CompareCommand implements Callable<Integer> {
@@ -30,7 +30,7 @@ public final class CompareCommand implements Callable<Integer> {
   @Option(
       names = "--other",
       paramLabel = "JDBC-URL",
-      description = "instead of --postgres: once for each node of another build of MassifDB")
+      description = "once for each node of another build of MassifDB")
   private List<String> otherNodes = new ArrayList<>();
 
   @Option(
@@ -40,16 +40,15 @@ public final class CompareCommand implements Callable<Integer> {
       description = "once for each node, with one host")
   private List<String> nodes = new ArrayList<>();
 
-  @Option(names = "--user", description = "user of both (default ${DEFAULT-VALUE})")
+  @Option(names = "--user", description = "user of all (default ${DEFAULT-VALUE})")
   private String user = "massif";
 
   @Option(
       names = "--postgres-pids",
       split = ",",
       paramLabel = "PID",
-      description =
-          "the postmasters or other nodes on this machine, for processor time and wake-ups")
-  private List<Long> peerProcesses = new ArrayList<>();
+      description = "the postmasters on this machine, for processor time and wake-ups")
+  private List<Long> postgresProcesses = new ArrayList<>();
 
   @Option(
       names = "--massif-pids",
@@ -57,6 +56,13 @@ public final class CompareCommand implements Callable<Integer> {
       paramLabel = "PID",
       description = "the same of the nodes")
   private List<Long> nodeProcesses = new ArrayList<>();
+
+  @Option(
+      names = "--other-pids",
+      split = ",",
+      paramLabel = "PID",
+      description = "the same of the other build")
+  private List<Long> otherProcesses = new ArrayList<>();
 
   @Option(
       names = "--metrics",
@@ -159,8 +165,8 @@ public final class CompareCommand implements Callable<Integer> {
               + " more");
       return 2;
     }
-    if ((postgres == null) == otherNodes.isEmpty()) {
-      System.err.println("massif workload: give either --postgres or --other");
+    if (postgres == null && otherNodes.isEmpty()) {
+      System.err.println("massif workload: give --postgres, --other or both");
       return 2;
     }
     List<Case> cases = new ArrayList<>(Case.standard(warehouses, shrink));
@@ -179,16 +185,21 @@ public final class CompareCommand implements Callable<Integer> {
       return 2;
     }
     List<Row> rows = cases.stream().map(Row::new).toList();
-    Meter peerMeter = new Meter(peerProcesses, otherMetrics);
+    List<Comparison.Servers> others = new ArrayList<>();
+    if (!otherNodes.isEmpty()) {
+      others.add(servers("other build", otherNodes, new Meter(otherProcesses, otherMetrics), true));
+    }
     Comparison.Servers peer =
         postgres == null
-            ? servers("other build", otherNodes, peerMeter, true)
-            : servers("PostgreSQL", List.of(postgres), peerMeter, false);
+            ? others.removeFirst()
+            : servers(
+                "PostgreSQL", List.of(postgres), new Meter(postgresProcesses, List.of()), false);
     // The window of pgbench has whole seconds.
     Duration cold = Duration.ofSeconds(Math.ceilDiv(coldMillis, 1000));
     new Comparison(
             peer,
             servers("MassifDB", nodes, new Meter(nodeProcesses, metrics), true),
+            others,
             connections,
             new Comparison.Timing(
                 windows,

@@ -4,18 +4,21 @@ import io.massifdb.benchmarks.client.Endpoint;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Takes loads through their steps on both systems. A load that fails is left out from then on.
+/// Takes loads through their steps on all systems. A load that fails is left out from then on.
 final class Comparison {
   /// The load whose first seconds are measured apart.
   static final String COLD_LOAD = "pgbench";
 
-  /// A pause that keeps a window's background work out of the other system's window.
+  /// A pause that keeps a window's background work out of the next system's window.
   private static final Duration REST = Duration.ofMillis(100);
 
   /// The servers of one system, with the addresses that clients use.
@@ -44,12 +47,15 @@ final class Comparison {
     void progressed() throws IOException;
   }
 
+  private record Turn(Servers servers, Subject.Clients clients, Row.Side side) {}
+
   private interface Step {
     void run(Row row) throws Exception;
   }
 
   private final Servers theirs;
   private final Servers ours;
+  private final List<Servers> beside;
   private final int connections;
   private final Timing timing;
   private final Listener listener;
@@ -57,7 +63,15 @@ final class Comparison {
   private final long begun = System.nanoTime();
   private String current = "";
 
-  Comparison(Servers theirs, Servers ours, int connections, Timing timing, Listener listener) {
+  /// @param beside other builds, which take the same turns and are compared with the peer too
+  Comparison(
+      Servers theirs,
+      Servers ours,
+      List<Servers> beside,
+      int connections,
+      Timing timing,
+      Listener listener) {
+    this.beside = List.copyOf(beside);
     this.theirs = theirs;
     this.ours = ours;
     this.connections = connections;
@@ -73,14 +87,10 @@ final class Comparison {
     for (Case.Stage stage : Case.Stage.values()) {
       List<Row> rows = all.stream().filter(row -> row.load.stage() == stage).toList();
       each(rows, this::prepare);
-      each(rows, row -> row.spread = pass(row, theirs, ours, Duration.ZERO, "measured"));
+      each(rows, row -> row.spread = pass(row, it -> it, Duration.ZERO, "measured"));
       Duration settling = timing.settling;
       if (settling != null && !stage.hasOneClient()) {
-        each(
-            rows,
-            row ->
-                row.oneNode =
-                    pass(row, theirs.atOneNode(), ours.atOneNode(), settling, "at one node"));
+        each(rows, row -> row.oneNode = pass(row, Servers::atOneNode, settling, "at one node"));
       }
       each(rows, this::verify);
     }
@@ -113,9 +123,15 @@ final class Comparison {
     return servers;
   }
 
+  /// All systems in the order of their windows: ours first, and the peer last.
+  private List<Servers> inTurn() {
+    return Stream.of(List.of(ours), beside, List.of(theirs)).flatMap(List::stream).toList();
+  }
+
   private void prepare(Row row) throws Exception {
-    prepare(row, theirs);
-    prepare(row, ours);
+    for (Servers servers : inTurn()) {
+      prepare(row, servers);
+    }
     say(row, "loaded");
   }
 
@@ -129,10 +145,11 @@ final class Comparison {
   }
 
   private void startCold(Row row) throws Exception {
-    if (theirs.compiles) {
-      row.theirCold = cold(row, theirs);
+    for (Servers servers : inTurn().reversed()) {
+      if (servers.compiles) {
+        row.cold.put(servers.name, cold(row, servers));
+      }
     }
-    row.ourCold = cold(row, ours);
   }
 
   private Window cold(Row row, Servers servers) throws Exception {
@@ -149,23 +166,37 @@ final class Comparison {
   }
 
   /// Each load warms up right before its windows, since other loads make the JVMs discard code.
-  private Row.Pass pass(Row row, Servers peer, Servers nodes, Duration lead, String title)
+  private Row.Pass pass(Row row, UnaryOperator<Servers> placement, Duration lead, String title)
       throws Exception {
-    try (Subject.Clients their = open(row, peer);
-        Subject.Clients our = open(row, nodes)) {
-      Row.Pass pass =
-          new Row.Pass(
-              new Row.Side(new Figures(), peer.compiles ? warmUp(row, peer, their, lead) : null),
-              new Row.Side(new Figures(), warmUp(row, nodes, our, lead)));
-      // This fills PostgreSQL's caches, and wakes a peer that has been idle during our warm-up.
-      var _ = window(row, peer, their, timing.window, "warming up");
-      for (int i = 1; i <= timing.windows; i++) {
-        pass.ours().figures().add(window(row, nodes, our, timing.window, "window " + i));
-        pass.theirs().figures().add(window(row, peer, their, timing.window, "window " + i));
+    List<Turn> turns = new ArrayList<>();
+    List<Subject.Clients> opened = new ArrayList<>();
+    try {
+      for (Servers servers : inTurn().reversed().stream().map(placement).toList()) {
+        Subject.Clients clients = open(row, servers);
+        opened.add(clients);
+        WarmUp warmUp = servers.compiles ? warmUp(row, servers, clients, lead) : null;
+        turns.addFirst(
+            new Turn(servers, clients, new Row.Side(servers.name, new Figures(), warmUp)));
       }
-      say(row, title + ": " + Table.summary(pass));
-      return pass;
+      // This fills PostgreSQL's caches, and wakes those that have been idle during our warm-up.
+      for (Turn turn : turns.subList(1, turns.size())) {
+        var _ = window(row, turn.servers, turn.clients, timing.window, "warming up");
+      }
+      for (int i = 1; i <= timing.windows; i++) {
+        for (Turn turn : turns) {
+          turn.side
+              .figures()
+              .add(window(row, turn.servers, turn.clients, timing.window, "window " + i));
+        }
+      }
+    } finally {
+      for (Subject.Clients clients : opened) {
+        clients.close();
+      }
     }
+    Row.Pass pass = new Row.Pass(turns.stream().map(Turn::side).toList());
+    say(row, title + ": " + Table.summary(pass));
+    return pass;
   }
 
   private WarmUp warmUp(Row row, Servers servers, Subject.Clients clients, Duration least)
@@ -202,8 +233,9 @@ final class Comparison {
   /// Rates of wrong results are worth nothing.
   private void verify(Row row) throws SQLException {
     try {
-      row.load.subject().verify(on(theirs).endpoints.getFirst());
-      row.load.subject().verify(on(ours).endpoints.getFirst());
+      for (Servers servers : inTurn().reversed()) {
+        row.load.subject().verify(on(servers).endpoints.getFirst());
+      }
     } catch (SQLException | RuntimeException e) {
       row.spread = null;
       row.oneNode = null;

@@ -1,6 +1,9 @@
 package io.massifdb.benchmarks.comparison;
 
 import java.util.DoubleSummaryStatistics;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -9,18 +12,33 @@ final class Row {
   /// One system's part of a pass.
   ///
   /// @param warmUp null for PostgreSQL, which has no code to compile
-  record Side(Figures figures, @Nullable WarmUp warmUp) {}
+  record Side(String system, Figures figures, @Nullable WarmUp warmUp) {}
 
-  /// Windows that alternated.
-  record Pass(Side theirs, Side ours) {
-    double ratio() {
-      return ours.figures.median() / theirs.figures.median();
+  /// Windows that took turns.
+  ///
+  /// @param sides ours first, and the peer's last
+  record Pass(List<Side> sides) {
+    Side ours() {
+      return sides.getFirst();
     }
 
-    /// The ratio of each of our windows to the peer's window that followed it.
-    DoubleSummaryStatistics ratios() {
-      return IntStream.range(0, ours.figures.rates().size())
-          .mapToDouble(i -> ours.figures.rate(i) / theirs.figures.rate(i))
+    Side theirs() {
+      return sides.getLast();
+    }
+
+    /// The other builds, which are compared with the peer as ours is.
+    List<Side> beside() {
+      return sides.subList(1, sides.size() - 1);
+    }
+
+    double ratio(Side side) {
+      return side.figures.median() / theirs().figures.median();
+    }
+
+    /// The ratio of each of the side's windows to the peer's window that followed it.
+    DoubleSummaryStatistics ratios(Side side) {
+      return IntStream.range(0, side.figures.rates().size())
+          .mapToDouble(i -> side.figures.rate(i) / theirs().figures.rate(i))
           .summaryStatistics();
     }
   }
@@ -29,10 +47,9 @@ final class Row {
   @Nullable Pass spread;
   @Nullable Pass oneNode;
 
-  /// The first window of nodes that had run no load before.
-  @Nullable Window ourCold;
+  /// By system, the first window of nodes that had run no load before.
+  final Map<String, Window> cold = new HashMap<>();
 
-  @Nullable Window theirCold;
   @Nullable String failure;
 
   Row(Case load) {

@@ -54,8 +54,8 @@ final class Table {
   static String summary(Row.Pass pass) {
     return "%s (%s) = %s / %s"
         .formatted(
-            number(pass.ratio()),
-            ratios(pass),
+            number(pass.ratio(pass.ours())),
+            ratios(pass, pass.ours()),
             number(pass.ours().figures().median()),
             number(pass.theirs().figures().median()));
   }
@@ -77,14 +77,18 @@ final class Table {
           "",
           oneClient ? "MassifDB" : "MassifDB, spread",
           spread.ours(),
-          List.of("**" + number(spread.ratio()) + "**", ratios(spread), aim),
+          List.of(
+              "**" + number(spread.ratio(spread.ours())) + "**",
+              ratios(spread, spread.ours()),
+              aim),
           false);
+      spread.beside().forEach(side -> line(spread, side, oneClient ? "" : ", spread"));
     }
     Row.Pass oneNode = row.oneNode;
     if (oneNode != null) {
       line("", peer.name() + ", again", oneNode.theirs(), baseline, false);
-      List<String> compared = List.of(number(oneNode.ratio()), ratios(oneNode), NONE);
-      line("", "MassifDB, one node", oneNode.ours(), compared, false);
+      line(oneNode, oneNode.ours(), ", one node");
+      oneNode.beside().forEach(side -> line(oneNode, side, ", one node"));
     }
     if (row.failure != null) {
       List<String> cells = new ArrayList<>(List.of(spread == null ? label : "", "", "**failed**"));
@@ -95,28 +99,35 @@ final class Table {
 
   private void addCold(Row row, Duration length) {
     Row.Pass warm = row.spread;
-    if (warm == null || row.ourCold == null) {
+    if (warm == null || row.cold.isEmpty()) {
       return;
     }
     text.append('\n');
     head(List.of("load", "system", "cold, per second", "warm", "cold ÷ warm", "compiling, %"));
     String label = "the first %s s of %s".formatted(length.toSeconds(), row.load.name());
-    if (row.theirCold != null) {
-      coldLine(label, peer.name(), row.theirCold, warm.theirs());
+    for (Row.Side side : warm.sides().reversed()) {
+      Window cold = row.cold.get(side.system());
+      if (cold != null) {
+        coldLine(label, cold, side);
+      }
     }
-    coldLine(label, "MassifDB", row.ourCold, warm.ours());
   }
 
-  private void coldLine(String label, String system, Window cold, Row.Side warm) {
+  private void coldLine(String label, Window cold, Row.Side warm) {
     double rate = warm.figures().median();
     line(
         List.of(
             label,
-            system,
+            warm.system(),
             number(cold.perSecond()),
             number(rate),
             number(cold.perSecond() / rate),
             number(cold.compilingPercent())));
+  }
+
+  private void line(Row.Pass pass, Row.Side side, String placement) {
+    List<String> compared = List.of(number(pass.ratio(side)), ratios(pass, side), NONE);
+    line("", side.system() + placement, side, compared, false);
   }
 
   /// A query's parallel workers end with it, and nobody keeps their wake-ups.
@@ -148,8 +159,8 @@ final class Table {
         : warmUp.length().toSeconds() + (warmUp.level() ? "" : ", **not level**");
   }
 
-  private static String ratios(Row.Pass pass) {
-    return range(pass.ratios().getMin(), pass.ratios().getMax());
+  private static String ratios(Row.Pass pass, Row.Side side) {
+    return range(pass.ratios(side).getMin(), pass.ratios(side).getMax());
   }
 
   private static String range(double lowest, double highest) {
