@@ -31,36 +31,13 @@ public record ScanSpec(
     boolean seesOwnStatement,
     boolean guard,
     byte @Nullable [] rowKeys) {
-  public ScanSpec(
-      KeySpans spans,
-      boolean reverse,
-      byte @Nullable [] program,
-      long rowLimit,
-      long chunkBytes,
-      LockStrength lock,
-      WaitPolicy waitPolicy,
-      boolean seesOwnStatement,
-      boolean guard) {
-    this(
-        spans,
-        reverse,
-        program,
-        rowLimit,
-        chunkBytes,
-        lock,
-        waitPolicy,
-        seesOwnStatement,
-        guard,
-        null);
+  /// Returns a scan of raw keys and values, without a limit or locks.
+  public static ScanSpec all(KeySpans spans) {
+    return new ScanSpec(spans, false, null, 0, 0, LockStrength.NONE, WaitPolicy.WAIT, false, false, null);
   }
 
   public static ScanSpec all(KeySpan span) {
-    return new ScanSpec(
-        KeySpans.of(span), false, null, 0, 0, LockStrength.NONE, WaitPolicy.WAIT, false, false);
-  }
-
-  public static ScanSpec program(KeySpan span, byte[] program) {
-    return all(span).withProgram(program);
+    return all(KeySpans.of(span));
   }
 
   /// Returns what the scan takes from its spans, or null if it takes all that they hold.
@@ -69,45 +46,19 @@ public record ScanSpec(
   }
 
   public ScanSpec withProgram(byte @Nullable [] newProgram) {
-    return new ScanSpec(
-        spans,
-        reverse,
-        newProgram,
-        rowLimit,
-        chunkBytes,
-        lock,
-        waitPolicy,
-        seesOwnStatement,
-        guard,
-        rowKeys);
+    return with(spans, reverse, newProgram, rowLimit, rowKeys);
   }
 
   public ScanSpec withRowKeys(byte[] keys) {
-    return new ScanSpec(
-        spans,
-        reverse,
-        program,
-        rowLimit,
-        chunkBytes,
-        lock,
-        waitPolicy,
-        seesOwnStatement,
-        guard,
-        keys);
+    return with(spans, reverse, program, rowLimit, keys);
   }
 
   public ScanSpec withLimit(long newRowLimit) {
-    return new ScanSpec(
-        spans,
-        reverse,
-        program,
-        newRowLimit,
-        chunkBytes,
-        lock,
-        waitPolicy,
-        seesOwnStatement,
-        guard,
-        rowKeys);
+    return over(spans, newRowLimit);
+  }
+
+  public ScanSpec over(KeySpans newSpans, long newRowLimit) {
+    return with(newSpans, reverse, program, newRowLimit, rowKeys);
   }
 
   public ScanSpec withLock(LockStrength newLock, WaitPolicy newWaitPolicy) {
@@ -125,43 +76,28 @@ public record ScanSpec(
   }
 
   public ScanSpec reversed() {
-    return new ScanSpec(
-        spans,
-        !reverse,
-        program,
-        rowLimit,
-        chunkBytes,
-        lock,
-        waitPolicy,
-        seesOwnStatement,
-        guard,
-        rowKeys);
+    return with(spans, !reverse, program, rowLimit, rowKeys);
   }
 
   /// Returns this scan as a constraint check, which sees the running statement's writes and is a
   /// guard.
   public ScanSpec asCheck() {
     return new ScanSpec(
-        spans, reverse, program, rowLimit, chunkBytes, lock, waitPolicy, true, true);
+        spans, reverse, program, rowLimit, chunkBytes, lock, waitPolicy, true, true, null);
   }
 
   /// Returns this scan as a guard. That reads its rows anew, so none are sent along.
   public ScanSpec asGuard() {
     return new ScanSpec(
-        spans, reverse, program, rowLimit, chunkBytes, lock, waitPolicy, seesOwnStatement, true);
+        spans, reverse, program, rowLimit, chunkBytes, lock, waitPolicy, seesOwnStatement, true, null);
   }
 
   /// Returns this scan restricted to the keys, which must be ascending.
   public ScanSpec ofRows(List<Key> keys) {
-    return new ScanSpec(
-        new KeySpans(keys.stream().map(KeySpan::of).toList()),
-        false,
-        program,
-        0,
-        chunkBytes,
-        lock,
-        waitPolicy,
-        seesOwnStatement,
-        guard);
+    return with(new KeySpans(keys.stream().map(KeySpan::of).toList()), false, program, 0, null);
+  }
+
+  private ScanSpec with(KeySpans spans, boolean reverse, byte @Nullable [] program, long rowLimit, byte @Nullable [] rowKeys) {
+    return new ScanSpec(spans, reverse, program, rowLimit, chunkBytes, lock, waitPolicy, seesOwnStatement, guard, rowKeys);
   }
 }

@@ -52,110 +52,41 @@ public record TransactionLimits(
   }
 
   public TransactionLimits withBudgets(Duration request, Duration recovery) {
-    return new TransactionLimits(
-        bufferBytesMax,
-        readSpansMax,
-        listedLocksMax,
-        stagedKeysMax,
-        stagedKeyBytesMax,
-        onePhaseBytesMax,
-        pageBytesMax,
-        request,
-        recovery,
-        heartbeatInterval,
-        heartbeatTrust);
+    return withTimes(request, recovery, heartbeatInterval, heartbeatTrust);
   }
 
   public TransactionLimits withHeartbeat(Duration interval, Duration trust) {
-    return new TransactionLimits(
-        bufferBytesMax,
-        readSpansMax,
-        listedLocksMax,
-        stagedKeysMax,
-        stagedKeyBytesMax,
-        onePhaseBytesMax,
-        pageBytesMax,
-        requestBudget,
-        recoveryBudget,
-        interval,
-        trust);
+    return withTimes(requestBudget, recoveryBudget, interval, trust);
   }
 
   /// A transaction with more keys writes its intents first, and commits in a second round.
   public TransactionLimits withStagedKeys(int max) {
-    return new TransactionLimits(
-        bufferBytesMax,
-        readSpansMax,
-        listedLocksMax,
-        max,
-        stagedKeyBytesMax,
-        onePhaseBytesMax,
-        pageBytesMax,
-        requestBudget,
-        recoveryBudget,
-        heartbeatInterval,
-        heartbeatTrust);
+    return withSizes(bufferBytesMax, readSpansMax, listedLocksMax, max, pageBytesMax);
   }
 
   /// Beyond this number, neighbouring read spans are merged.
   public TransactionLimits withReadSpans(int max) {
-    return new TransactionLimits(
-        bufferBytesMax,
-        max,
-        listedLocksMax,
-        stagedKeysMax,
-        stagedKeyBytesMax,
-        onePhaseBytesMax,
-        pageBytesMax,
-        requestBudget,
-        recoveryBudget,
-        heartbeatInterval,
-        heartbeatTrust);
+    return withSizes(bufferBytesMax, max, listedLocksMax, stagedKeysMax, pageBytesMax);
   }
 
   public TransactionLimits withListedLocks(int max) {
-    return new TransactionLimits(
-        bufferBytesMax,
-        readSpansMax,
-        max,
-        stagedKeysMax,
-        stagedKeyBytesMax,
-        onePhaseBytesMax,
-        pageBytesMax,
-        requestBudget,
-        recoveryBudget,
-        heartbeatInterval,
-        heartbeatTrust);
+    return withSizes(bufferBytesMax, readSpansMax, max, stagedKeysMax, pageBytesMax);
   }
 
   /// Beyond this size, writes are flushed before the commit.
   public TransactionLimits withBuffer(long bytesMax) {
-    return new TransactionLimits(
-        bytesMax,
-        readSpansMax,
-        listedLocksMax,
-        stagedKeysMax,
-        stagedKeyBytesMax,
-        onePhaseBytesMax,
-        pageBytesMax,
-        requestBudget,
-        recoveryBudget,
-        heartbeatInterval,
-        heartbeatTrust);
+    return withSizes(bytesMax, readSpansMax, listedLocksMax, stagedKeysMax, pageBytesMax);
   }
 
   public TransactionLimits withPages(long bytesMax) {
-    return new TransactionLimits(
-        bufferBytesMax,
-        readSpansMax,
-        listedLocksMax,
-        stagedKeysMax,
-        stagedKeyBytesMax,
-        onePhaseBytesMax,
-        bytesMax,
-        requestBudget,
-        recoveryBudget,
-        heartbeatInterval,
-        heartbeatTrust);
+    return withSizes(bufferBytesMax, readSpansMax, listedLocksMax, stagedKeysMax, bytesMax);
+  }
+
+  private TransactionLimits withSizes(long bufferBytesMax, int readSpansMax, int listedLocksMax, int stagedKeysMax, long pageBytesMax) {
+    return new TransactionLimits(bufferBytesMax, readSpansMax, listedLocksMax, stagedKeysMax, stagedKeyBytesMax, onePhaseBytesMax, pageBytesMax, requestBudget, recoveryBudget, heartbeatInterval, heartbeatTrust);
+  }
+
+  private TransactionLimits withTimes(Duration requestBudget, Duration recoveryBudget, Duration heartbeatInterval, Duration heartbeatTrust) {
+    return new TransactionLimits(bufferBytesMax, readSpansMax, listedLocksMax, stagedKeysMax, stagedKeyBytesMax, onePhaseBytesMax, pageBytesMax, requestBudget, recoveryBudget, heartbeatInterval, heartbeatTrust);
   }
 }

@@ -1,5 +1,6 @@
 package io.massifdb.execution.access;
 
+import java.util.Objects;
 import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.txnlayer.RowChecks;
 import io.massifdb.txnlayer.Transaction;
@@ -8,13 +9,14 @@ import org.jspecify.annotations.Nullable;
 /// The operators' view of a transaction. A load, a sub-query or a batch of inserts replaces one
 /// part, and keeps the others. All calls block.
 ///
+/// @param checksIfAny null, like `writesIfAny`, in the access of a sub-query, which only reads
 /// @param usage the statistics in which operators count their reads and writes
 /// @param journal where changes to published tables are recorded
 /// @param rowMoves null if no open cursor can see the writes
 public record DataAccess(
     DataReads reads,
-    RowChecks checks,
-    DataWrites writes,
+    @Nullable RowChecks checksIfAny,
+    @Nullable DataWrites writesIfAny,
     TableUsage usage,
     Journal journal,
     @Nullable RowMoves rowMoves) {
@@ -39,14 +41,22 @@ public record DataAccess(
   }
 
   public static DataAccess onlyReading(DataReads reads, TableUsage usage) {
-    return new DataAccess(reads, NoAccess.NONE, NoAccess.NONE, usage, Journal.NONE, null);
+    return new DataAccess(reads, null, null, usage, Journal.NONE, null);
+  }
+
+  public RowChecks checks() {
+    return Objects.requireNonNull(checksIfAny, "this access only reads");
+  }
+
+  public DataWrites writes() {
+    return Objects.requireNonNull(writesIfAny, "this access only reads");
   }
 
   public DataAccess withReads(DataReads other) {
-    return new DataAccess(other, checks, writes, usage, journal, rowMoves);
+    return new DataAccess(other, checksIfAny, writesIfAny, usage, journal, rowMoves);
   }
 
   public DataAccess withWrites(DataWrites other) {
-    return new DataAccess(reads, checks, other, usage, journal, rowMoves);
+    return new DataAccess(reads, checksIfAny, other, usage, journal, rowMoves);
   }
 }

@@ -24,11 +24,6 @@ public final class Specs {
     return ReadSpec.check(locking.strength(), locking.waitPolicy()).atPresent();
   }
 
-  /// Returns a scan of raw keys and values, without a limit or locks.
-  public static ScanSpec scan(KeySpans spans) {
-    return scan(spans, false, null, 0, Locking.NONE);
-  }
-
   /// @param program encoded scan program to run beside the data; null for raw keys and values
   /// @param rowLimit 0 means no limit
   public static ScanSpec scan(
@@ -42,6 +37,6 @@ public final class Specs {
         locking.strength(),
         locking.waitPolicy(),
         false,
-        false);
+        false, null);
   }
 }

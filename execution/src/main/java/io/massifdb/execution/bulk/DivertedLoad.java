@@ -2,6 +2,7 @@ package io.massifdb.execution.bulk;
 
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.access.DataAccess;
@@ -111,7 +112,7 @@ public final class DivertedLoad implements AutoCloseable {
   public void writeBack(DataAccess data, Function<Key, SqlException> taken) {
     Set<Key> present = new HashSet<>(Each.map(written, KeyValue::key));
     for (Route route : routes) {
-      try (DataReads.Chunks chunks = data.reads().scan(Specs.scan(KeySpans.of(route.spare)))) {
+      try (DataReads.Chunks chunks = data.reads().scan(ScanSpec.all(route.spare))) {
         for (DataReads.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
           Work.checkpoint();
           List<KeyValue> entries =

@@ -2,6 +2,7 @@ package io.massifdb.execution.bulk;
 
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.access.DataReads;
@@ -68,7 +69,7 @@ public final class RowMove {
     long rows = 0;
     RowReader stamps = new RowReader(source.primary().valueLayout(), new int[0]);
     try (DataReads.Chunks chunks =
-        data.reads().scan(Specs.scan(KeySpans.of(source.primary().span())))) {
+        data.reads().scan(ScanSpec.all(source.primary().span()))) {
       for (DataReads.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
         for (KeyValue pair : chunk.pairs()) {
           Work.checkpoint();

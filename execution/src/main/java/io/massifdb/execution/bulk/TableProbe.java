@@ -1,5 +1,6 @@
 package io.massifdb.execution.bulk;
 
+import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.access.DataAccess;
@@ -24,7 +25,7 @@ public final class TableProbe {
     long rows = 0;
     long bytes = 0;
     KeySpans all = KeySpans.of(table.primary().span());
-    try (DataReads.Chunks chunks = data.reads().scan(Specs.scan(all))) {
+    try (DataReads.Chunks chunks = data.reads().scan(ScanSpec.all(all))) {
       while (bytes < bytesMin) {
         DataReads.Chunk chunk = chunks.next(PAGE_ROWS);
         if (chunk == null) {

@@ -2,6 +2,7 @@ package io.massifdb.execution.check;
 
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.access.DataAccess;
@@ -252,7 +253,7 @@ public final class IndexCheck {
     private Iterator<KeyValue> chunk = Collections.emptyIterator();
 
     Entries(DataAccess data, IndexLayout index, Runnable cancelled) {
-      this.chunks = data.reads().scan(Specs.scan(KeySpans.of(index.span())));
+      this.chunks = data.reads().scan(ScanSpec.all(index.span()));
       this.cancelled = cancelled;
     }
 

@@ -2,6 +2,7 @@ package io.massifdb.execution.check;
 
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.layout.VectorKeys;
@@ -240,7 +241,7 @@ final class VectorIndexCheck {
   }
 
   private void forEachGroup(KeySpan span, Consumer<List<KeyValue>> groups) {
-    try (DataReads.Chunks chunks = data.reads().scan(Specs.scan(KeySpans.of(span)))) {
+    try (DataReads.Chunks chunks = data.reads().scan(ScanSpec.all(span))) {
       for (DataReads.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
         List<KeyValue> pairs = chunk.pairs();
         for (int from = 0; from < pairs.size(); from += LOOKUPS) {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Delivers the rows of its inputs, one input after the other: UNION ALL, or the partitions of a
 /// table.
-public final class AppendOperator implements Operator {
+public final class AppendOperator implements OnDemandOperator {
   private final Supplier<List<Operator>> chosenInputs;
   private final EvaluationContext context;
   private List<Operator> inputs = List.of();
@@ -25,11 +25,6 @@ public final class AppendOperator implements Operator {
   public void open() {
     inputs = chosenInputs.get();
     next = 0;
-  }
-
-  @Override
-  public @Nullable Batch next() {
-    return next(ALL);
   }
 
   @Override

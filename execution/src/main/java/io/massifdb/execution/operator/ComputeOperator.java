@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Applies a filter and projections.
-public final class ComputeOperator implements Operator {
+public final class ComputeOperator implements OnDemandOperator {
   private final Compute plan;
   private final Operator input;
   private final EvaluationContext context;
@@ -46,11 +46,6 @@ public final class ComputeOperator implements Operator {
   public void open() {
     unfinished = null;
     input.open();
-  }
-
-  @Override
-  public @Nullable Batch next() {
-    return next(ALL);
   }
 
   @Override

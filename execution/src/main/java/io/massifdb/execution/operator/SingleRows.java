@@ -4,7 +4,7 @@ import io.massifdb.expression.vector.Batch;
 import org.jspecify.annotations.Nullable;
 
 /// Cuts the batches of its input into rows, for an operator that works row by row.
-public final class SingleRows implements Operator {
+public final class SingleRows implements OnDemandOperator {
   private final Operator input;
   private @Nullable Batch batch;
   private int next;
@@ -23,11 +23,6 @@ public final class SingleRows implements Operator {
     batch = null;
     delivered = 0;
     input.open();
-  }
-
-  @Override
-  public @Nullable Batch next() {
-    return next(ALL);
   }
 
   @Override

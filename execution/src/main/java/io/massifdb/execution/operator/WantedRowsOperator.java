@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Returns no more rows of its input than are wanted, for consumers that lock every row they
 /// receive.
-public final class WantedRowsOperator implements Operator {
+public final class WantedRowsOperator implements OnDemandOperator {
   private final Operator input;
   private @Nullable Batch rest;
 
@@ -17,11 +17,6 @@ public final class WantedRowsOperator implements Operator {
   public void open() {
     rest = null;
     input.open();
-  }
-
-  @Override
-  public @Nullable Batch next() {
-    return next(ALL);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.massifdb.execution.profile;
 
+import io.massifdb.execution.operator.OnDemandOperator;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.expression.hashtable.KeyFilter;
 import io.massifdb.expression.vector.Batch;
@@ -7,7 +8,7 @@ import io.massifdb.planner.plan.PhysicalPlan;
 import org.jspecify.annotations.Nullable;
 
 /// Counts and times what goes through an operator.
-public final class MeasuredOperator implements Operator {
+public final class MeasuredOperator implements OnDemandOperator {
   private final Operator operator;
   private final NodeMeasure measure;
   private final PhysicalPlan node;
@@ -39,11 +40,6 @@ public final class MeasuredOperator implements Operator {
     long spent = profile.leave() - started;
     measure.nanos += spent;
     measure.nanosToFirst += spent;
-  }
-
-  @Override
-  public @Nullable Batch next() {
-    return next(ALL);
   }
 
   @Override

@@ -115,7 +115,7 @@ public final class Comparisons {
     return Boolean.compare(Double.isNaN(left), Double.isNaN(right));
   }
 
-  private static int compareUuids(UUID left, UUID right) {
+  public static int compareUuids(UUID left, UUID right) {
     int high = Long.compareUnsigned(left.getMostSignificantBits(), right.getMostSignificantBits());
     return high != 0
         ? high

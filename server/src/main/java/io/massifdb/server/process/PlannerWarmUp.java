@@ -1,5 +1,7 @@
 package io.massifdb.server.process;
 
+import io.massifdb.sqlfrontend.bind.context.PastMoments;
+import io.massifdb.planner.peek.RunValues;
 import io.massifdb.catalog.CatalogDependencies;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.planner.settings.PlannerSettings;
@@ -54,6 +56,6 @@ public final class PlannerWarmUp {
                 null,
                 null,
                 Variables.NONE,
-                new CatalogDependencies());
+                new CatalogDependencies(), RunValues.NONE, PastMoments.NONE);
   }
 }

@@ -76,10 +76,6 @@ public final class PastReads implements PastMoments {
       this.policyInputs = policyInputs;
     }
 
-    public Transaction reader() {
-      return snapshot.reader();
-    }
-
     public CatalogSnapshot catalog() {
       return snapshot.catalog();
     }

@@ -43,10 +43,6 @@ public final class Savepoints {
     return savepoints.isEmpty();
   }
 
-  public void create(String name) {
-    create(name, () -> {});
-  }
-
   /// @param undo runs first in each rollback to this savepoint
   public void create(String name, Runnable undo) {
     List<Mark> marks = new ArrayList<>();

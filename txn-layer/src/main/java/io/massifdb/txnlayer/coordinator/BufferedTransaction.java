@@ -98,22 +98,8 @@ final class BufferedTransaction implements Transaction {
     Supplier<Preparer> preparer =
         () -> new Preparer(context, timestamps, writes, reads, locks, gets, refresher);
 
-    reader =
-        new MergedReads(
-            context,
-            statements,
-            timestamps,
-            writes,
-            reads,
-            known,
-            locks,
-            draws,
-            ahead,
-            mirrors,
-            mover,
-            speculative,
-            followers,
-            points);
+    RangeScanCursor.Source scans = new RangeScanCursor.Source(context, statements, timestamps, writes, reads, locks, known, draws, followers, mover, speculative);
+    reader = new MergedReads(context, statements, timestamps, writes, reads, ahead, mirrors, mover, scans, points);
     writer =
         new BufferedWrites(
             context, steps, timestamps, writes, reads, known, locks, mirrors, points);

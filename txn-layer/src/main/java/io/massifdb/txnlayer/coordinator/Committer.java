@@ -426,7 +426,7 @@ final class Committer {
         if (invalid != null) {
           return finishWith(record.abort(), invalid);
         }
-        Answer answer = record.commit(commitForm(target));
+        Answer answer = record.end(commitForm(target));
         switch (answer) {
           case Answer.Committed(Timestamp committed) -> {
             return done(committed, false);

@@ -32,14 +32,10 @@ final class MergedReads implements TransactionReads {
   private final Timestamps timestamps;
   private final WriteSet writes;
   private final ReadSet reads;
-  private final KnownRows known;
-  private final HeldLocks locks;
-  private final RangeDraws draws;
   private final ReadAhead ahead;
   private final MirrorReads mirrors;
   private final SnapshotMover mover;
-  private final SpeculativeLocks speculative;
-  private final RowFollower.Source followers;
+  private final RangeScanCursor.Source scans;
   private final PointReads points;
 
   MergedReads(
@@ -48,28 +44,20 @@ final class MergedReads implements TransactionReads {
       Timestamps timestamps,
       WriteSet writes,
       ReadSet reads,
-      KnownRows known,
-      HeldLocks locks,
-      RangeDraws draws,
       ReadAhead ahead,
       MirrorReads mirrors,
       SnapshotMover mover,
-      SpeculativeLocks speculative,
-      RowFollower.Source followers,
+      RangeScanCursor.Source scans,
       PointReads points) {
     this.context = context;
     this.statements = statements;
     this.timestamps = timestamps;
     this.writes = writes;
     this.reads = reads;
-    this.known = known;
-    this.locks = locks;
-    this.draws = draws;
     this.ahead = ahead;
     this.mirrors = mirrors;
     this.mover = mover;
-    this.speculative = speculative;
-    this.followers = followers;
+    this.scans = scans;
     this.points = points;
   }
 
@@ -121,20 +109,7 @@ final class MergedReads implements TransactionReads {
     if (spec.lock() != LockStrength.NONE) {
       context.lifecycle.raise(Lifecycle.Event.WAIT);
     }
-    return new RangeScanCursor(
-        context,
-        statements,
-        timestamps,
-        writes,
-        reads,
-        locks,
-        known,
-        draws,
-        followers,
-        mover,
-        speculative,
-        view,
-        spec);
+    return scans.of(view, spec);
   }
 
   @Override

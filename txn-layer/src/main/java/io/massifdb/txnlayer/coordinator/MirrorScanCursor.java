@@ -157,19 +157,7 @@ final class MirrorScanCursor implements ScanCursor {
   private void turnToRanges() {
     KeySpans spans = restInKeyOrder();
     rest.clear();
-    ScanSpec others =
-        new ScanSpec(
-            spans,
-            spec.reverse(),
-            spec.program(),
-            rowsLeft,
-            spec.chunkBytes(),
-            spec.lock(),
-            spec.waitPolicy(),
-            spec.seesOwnStatement(),
-            spec.guard(),
-            spec.rowKeys());
-    atRanges = ranges.apply(others);
+    atRanges = ranges.apply(spec.over(spans, rowsLeft));
   }
 
   @Override

@@ -144,8 +144,8 @@ final class OwnRecord {
     return new TransactionOutcome.Unknown(String.valueOf(answer)); // the caller retries
   }
 
-  /// Asks to change the record from PENDING or STAGING to COMMITTED. The range may refuse or push.
-  Answer commit(CommitForm.Commit form) {
+  /// Asks to change the record from PENDING or STAGING to COMMITTED, or from PENDING to PREPARED. The range may refuse or push.
+  Answer end(CommitForm form) {
     return gateway
         .sender()
         .send(
@@ -155,18 +155,7 @@ final class OwnRecord {
         .getFirst();
   }
 
-  /// Asks to change the record from PENDING to PREPARED.
-  Answer prepare(CommitForm.Prepared form) {
-    return gateway
-        .sender()
-        .send(
-            header,
-            List.of(new Request.EndTransaction(anchor, form)),
-            gateway.limits().requestBudget())
-        .getFirst();
-  }
-
-  /// Like [#abort], after [#prepare] has got no definite answer. Returns the range's last answer,
+  /// Like [#abort], after a request to prepare has got no definite answer. Returns the range's last answer,
   /// which tells if the record is PREPARED.
   Answer abortUnlessPrepared() {
     Deadline deadline = deadline();

@@ -236,7 +236,7 @@ final class Preparer {
 
   private void changeRecord(KeyValue listed) {
     OwnRecord record = record();
-    Answer answer = record.prepare(new CommitForm.Prepared(touchedSpans(), listed));
+    Answer answer = record.end(new CommitForm.Prepared(touchedSpans(), listed));
     if (!(answer instanceof Answer.State)) {
       answer = record.abortUnlessPrepared();
     }

@@ -46,17 +46,13 @@ final class RangeScanCursor implements ScanCursor {
   /// of it.
   private static final int RETESTED_ROWS_MAX = 4_096;
 
+  private final Source source;
   private final TransactionContext context;
   private final Statements statements;
   private final Timestamps timestamps;
   private final WriteSet writes;
   private final ReadSet reads;
   private final HeldLocks locks;
-  private final KnownRows known;
-  private final RangeDraws draws;
-  private final RowFollower.Source followers;
-  private final SnapshotMover mover;
-  private final SpeculativeLocks speculative;
   private final byte @Nullable [] rowKeys;
   private final SpeculativeLocks.@Nullable Read speculation;
   private final ScanSpec spec;
@@ -83,7 +79,8 @@ final class RangeScanCursor implements ScanCursor {
   /// statement's snapshot.
   private boolean atPresent;
 
-  RangeScanCursor(
+  /// Creates the scans of one transaction.
+  record Source(
       TransactionContext context,
       Statements statements,
       Timestamps timestamps,
@@ -94,20 +91,20 @@ final class RangeScanCursor implements ScanCursor {
       RangeDraws draws,
       RowFollower.Source followers,
       SnapshotMover mover,
-      SpeculativeLocks speculative,
-      ReadView view,
-      ScanSpec spec) {
-    this.context = context;
-    this.statements = statements;
-    this.timestamps = timestamps;
-    this.writes = writes;
-    this.reads = reads;
-    this.locks = locks;
-    this.known = known;
-    this.draws = draws;
-    this.followers = followers;
-    this.mover = mover;
-    this.speculative = speculative;
+      SpeculativeLocks speculative) {
+    RangeScanCursor of(ReadView view, ScanSpec spec) {
+      return new RangeScanCursor(this, view, spec);
+    }
+  }
+
+  private RangeScanCursor(Source source, ReadView view, ScanSpec spec) {
+    this.source = source;
+    this.context = source.context;
+    this.statements = source.statements;
+    this.timestamps = source.timestamps;
+    this.writes = source.writes;
+    this.reads = source.reads;
+    this.locks = source.locks;
     this.spec = spec;
     // The rows behind an index are committed ones, which an own intent may hide.
     this.rowKeys = writes.hasFlushed() ? null : spec.rowKeys();
@@ -119,7 +116,7 @@ final class RangeScanCursor implements ScanCursor {
     this.rowsLeft = spec.rowLimit();
     boolean plain =
         spec.lock() == LockStrength.NONE && spec.waitPolicy() == WaitPolicy.WAIT && !spec.guard();
-    this.speculation = plain ? speculative.begin(view, spec.spans().all()) : null;
+    this.speculation = plain ? source.speculative.begin(view, spec.spans().all()) : null;
     this.fittingRows = spec.lock() != LockStrength.NONE && mayRetest() ? RETESTED_ROWS_MAX : 0;
     statements.mark(position);
   }
@@ -165,7 +162,7 @@ final class RangeScanCursor implements ScanCursor {
   /// Handles a page whose rows are locked and of which one has a version above the snapshot.
   private void metNewerVersion() {
     if (!mayRetest() || statements.view().mayRestart().getAsBoolean()) {
-      mover.move();
+      source.mover.move();
     } else {
       atPresent = true;
       timestamps.advancePresent();
@@ -191,7 +188,7 @@ final class RangeScanCursor implements ScanCursor {
     page.departures().forEach(it -> departures.put(it.key(), it));
     // A scan of several spans must be in key order, so the rows are cut into ascending runs.
     List<List<Key>> runs = new ArrayList<>();
-    RowFollower follower = followers.of(spec.lock(), spec.waitPolicy(), /* searched= */ true);
+    RowFollower follower = source.followers.of(spec.lock(), spec.waitPolicy(), /* searched= */ true);
     for (Key found : page.rows()) {
       Key key = follower.follow(found, departures.get(found));
       if (key != null && spec.spans().contains(key)) {
@@ -204,19 +201,7 @@ final class RangeScanCursor implements ScanCursor {
     follower.finish(null);
     for (List<Key> run : runs) {
       retests.add(
-          new RangeScanCursor(
-              context,
-              statements,
-              timestamps,
-              writes,
-              reads,
-              locks,
-              known,
-              draws,
-              followers,
-              mover,
-              speculative,
-              statements.view(),
+          source.of(statements.view(),
               spec.ofRows(run)));
     }
   }
@@ -246,7 +231,7 @@ final class RangeScanCursor implements ScanCursor {
     }
     TransactionHeader offered =
         timestamps.isRangeDrawDue() && todo.equals(spec.spans())
-            ? draws.offer(firstPart(todo, context.deadline()).hull(), position)
+            ? source.draws.offer(firstPart(todo, context.deadline()).hull(), position)
             : null;
     ScanChunk first = mayBegin(todo) ? beginWith(todo) : null;
     if (first != null) {
@@ -290,7 +275,7 @@ final class RangeScanCursor implements ScanCursor {
     ReclaimHistory.Moment sent = context.gateway.registry().now();
     long step = locks.step();
     SendOutcome outcome =
-        draws.sendToOneRange(
+        source.draws.sendToOneRange(
             header, List.of(request(part, pageRows, overlay)), deadline, context.cancellation);
     if (spec.lock() != LockStrength.NONE) {
       part.all().forEach(span -> locks.asked(span, spec.lock()));
@@ -321,7 +306,7 @@ final class RangeScanCursor implements ScanCursor {
         && (speculation == null || !speculation.locks())
         && spec.lock() == LockStrength.NONE
         && writes.isBufferEmpty()
-        && !draws.isOracleNearer(todo.hull().start());
+        && !source.draws.isOracleNearer(todo.hull().start());
   }
 
   /// Reads a transaction's first page and lets the leaseholder allocate the begin timestamp, as a
@@ -356,9 +341,9 @@ final class RangeScanCursor implements ScanCursor {
       SpeculativeLocks.Read read, TransactionHeader header, KeySpans part, List<KeyValue> overlay) {
     long rows = pageRows == 0 ? read.rowsMax() : Math.min(pageRows, read.rowsMax());
     Request scan = request(part, rows, overlay, read.strength(), read.waitPolicy());
-    speculative.mayHold(part.all());
+    source.speculative.mayHold(part.all());
     SendOutcome outcome =
-        draws.sendToOneRange(
+        source.draws.sendToOneRange(
             header,
             List.of(scan),
             Deadline.in(context.gateway.clock(), read.budget()),
@@ -445,7 +430,7 @@ final class RangeScanCursor implements ScanCursor {
       atPresent = false;
       page.locked().forEach(this::noteRow);
       if (rowKeys != null) {
-        known.keepBehindIndex(page.rowsBehind());
+        source.known.keepBehindIndex(page.rowsBehind());
       }
       ahead.learnOutput(page.output().length);
       advance(part, page.resume(), page.rows(), page.visited());

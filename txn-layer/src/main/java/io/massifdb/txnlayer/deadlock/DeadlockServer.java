@@ -38,12 +38,7 @@ public final class DeadlockServer {
         reply.error("malformed report of waits");
         return;
       }
-      LeaderReply answer = report(edges);
-      reply.ok(
-          MessageCodec.encode(
-              answer instanceof LeaderReply.NotLeader
-                  ? new LeaderReply.NotLeader(leaderHint.get())
-                  : answer));
+      reply.ok(MessageCodec.encode(report(edges).hinting(leaderHint)));
     };
   }
 

@@ -1,5 +1,6 @@
 package io.massifdb.txnlayer.leader;
 
+import java.util.function.Supplier;
 import io.massifdb.kvapi.Evictions;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
@@ -29,4 +30,9 @@ public sealed interface LeaderReply {
   record NotLeader(@Nullable NodeId hint) implements LeaderReply {}
 
   record Unavailable(String message) implements LeaderReply {}
+
+  /// Tells a caller that has asked the wrong node where the lease may be.
+  default LeaderReply hinting(Supplier<@Nullable NodeId> leaderHint) {
+    return this instanceof NotLeader ? new NotLeader(leaderHint.get()) : this;
+  }
 }

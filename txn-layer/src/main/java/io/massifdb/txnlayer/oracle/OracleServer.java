@@ -171,9 +171,7 @@ public final class OracleServer {
     if (pool != null && reply instanceof LeaderReply.Allocated drawn) {
       return new LeaderReply.Allocated(drawn.first(), drawn.count(), drawn.evictions(), pool);
     }
-    return reply instanceof LeaderReply.NotLeader
-        ? new LeaderReply.NotLeader(leaderHint.get())
-        : reply;
+    return reply.hinting(leaderHint);
   }
 
   /// Allocates `count` timestamps for this node. It blocks while a window is made durable.

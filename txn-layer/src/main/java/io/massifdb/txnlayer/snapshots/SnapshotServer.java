@@ -37,12 +37,7 @@ public final class SnapshotServer {
         reply.error("malformed report of snapshots");
         return;
       }
-      LeaderReply answer = register(report);
-      reply.ok(
-          MessageCodec.encode(
-              answer instanceof LeaderReply.NotLeader
-                  ? new LeaderReply.NotLeader(leaderHint.get())
-                  : answer));
+      reply.ok(MessageCodec.encode(register(report).hinting(leaderHint)));
     };
   }
 

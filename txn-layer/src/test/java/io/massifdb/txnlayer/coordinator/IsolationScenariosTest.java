@@ -115,7 +115,7 @@ class IsolationScenariosTest implements InWorld.Inhabited {
 
   private static void lockByScan(Transaction transaction, WaitPolicy waiting) {
     transaction.statements().begin();
-    ScanSpec scan = ScanSpec.program(new KeySpan(key("n"), key("o")), new byte[] {10});
+    ScanSpec scan = ScanSpec.all(new KeySpan(key("n"), key("o"))).withProgram(new byte[] {10});
     try (ScanCursor rows =
         transaction.reads().scan(scan.withLock(LockStrength.EXCLUSIVE, waiting))) {
       assertThat(rows.next(0)).isNotNull();

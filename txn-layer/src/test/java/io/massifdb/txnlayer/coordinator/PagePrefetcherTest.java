@@ -77,7 +77,7 @@ class PagePrefetcherTest implements InWorld.Inhabited {
                 LockStrength.NONE,
                 WaitPolicy.WAIT,
                 false,
-                false));
+                false, null));
   }
 
   private static void take(ScanCursor cursor, List<Key> found, int pagesMax) {

@@ -53,7 +53,7 @@ class RangePrefetcherTest implements InWorld.Inhabited {
   }
 
   private static ScanCursor counting(Transaction transaction) {
-    return transaction.reads().scan(ScanSpec.program(TABLE, new byte[] {ROWS_IN_PAGE}));
+    return transaction.reads().scan(ScanSpec.all(TABLE).withProgram(new byte[] {ROWS_IN_PAGE}));
   }
 
   private static int count(ScanCursor cursor, int chunksMax) {
@@ -115,7 +115,7 @@ class RangePrefetcherTest implements InWorld.Inhabited {
     }
     transaction.statements().begin();
     world.ranges.hops = 10;
-    ScanSpec spec = ScanSpec.program(TABLE, new byte[] {ROWS_IN_PAGE});
+    ScanSpec spec = ScanSpec.all(TABLE).withProgram(new byte[] {ROWS_IN_PAGE});
     for (ScanSpec each : List.of(spec, spec.reversed())) {
       long begun = world.clock.monotonicNanos();
       assertThat(count(transaction.reads().scan(each), Integer.MAX_VALUE)).isEqualTo(315);

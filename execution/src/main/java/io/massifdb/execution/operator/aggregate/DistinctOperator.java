@@ -1,5 +1,6 @@
 package io.massifdb.execution.operator.aggregate;
 
+import io.massifdb.execution.operator.OnDemandOperator;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.spill.SpillFile;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// Streams the first row for each combination of values in some columns. When the keys exceed an
 /// operator's memory, rows with unseen keys spill to disk, partitioned by hash. After the input
 /// ends, the partitions are processed one at a time.
-public final class DistinctOperator implements Operator {
+public final class DistinctOperator implements OnDemandOperator {
   private record Waiting(SpillFile file, int level) {}
 
   private final PhysicalPlan plan;
@@ -56,11 +57,6 @@ public final class DistinctOperator implements Operator {
   public void open() {
     seen = new KeyTable(context.memory());
     input.open();
-  }
-
-  @Override
-  public @Nullable Batch next() {
-    return next(ALL);
   }
 
   @Override

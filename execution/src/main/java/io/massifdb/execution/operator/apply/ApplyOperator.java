@@ -1,5 +1,6 @@
 package io.massifdb.execution.operator.apply;
 
+import io.massifdb.execution.operator.OnDemandOperator;
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.BatchBuilder;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// in one round, and repeats until nothing is missing. A row needs no real run if its trial
 /// completed or an earlier row had the same values. Errors and volatile calls happen only in real
 /// runs, exactly as without batching.
-public final class ApplyOperator implements Operator {
+public final class ApplyOperator implements OnDemandOperator {
   private static final int FIRST_GROUP_ROWS = 16;
 
   /// Limits the rounds, because each one restarts a row's trial from the beginning.
@@ -99,11 +100,6 @@ public final class ApplyOperator implements Operator {
   public void open() {
     forget();
     left.open();
-  }
-
-  @Override
-  public @Nullable Batch next() {
-    return next(ALL);
   }
 
   @Override

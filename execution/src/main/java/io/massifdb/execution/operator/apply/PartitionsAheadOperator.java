@@ -1,5 +1,6 @@
 package io.massifdb.execution.operator.apply;
 
+import io.massifdb.execution.operator.OnDemandOperator;
 import com.google.common.collect.Lists;
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.operator.Operator;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads the beginnings of a table's partitions together, where each would otherwise cost a round
 /// trip to another region. [Trials] find those reads, as they do for a subquery (ADR 0064).
-public final class PartitionsAheadOperator implements Operator {
+public final class PartitionsAheadOperator implements OnDemandOperator {
   /// One round for the entries of an index, and one for their rows.
   private static final int ROUNDS_MAX = 2;
 
@@ -61,11 +62,6 @@ public final class PartitionsAheadOperator implements Operator {
   public void open() {
     begun = false;
     partitions.open();
-  }
-
-  @Override
-  public @Nullable Batch next() {
-    return next(ALL);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.massifdb.execution.operator.join;
 
+import io.massifdb.execution.operator.OnDemandOperator;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.execution.access.DataReads;
 import io.massifdb.execution.access.Specs;
@@ -43,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Groups start small, in case there is a LIMIT above, and grow while they find few entries. A
 /// group whose entries exceed an operator's memory is halved.
-public final class LookupJoinOperator implements Operator {
+public final class LookupJoinOperator implements OnDemandOperator {
   private static final int FIRST_ROWS = 32;
 
   /// The most entries that a group should find, because they are held in memory.
@@ -121,11 +122,6 @@ public final class LookupJoinOperator implements Operator {
     groupRows = FIRST_ROWS;
     halves.clear();
     groups.open();
-  }
-
-  @Override
-  public @Nullable Batch next() {
-    return next(ALL);
   }
 
   @Override

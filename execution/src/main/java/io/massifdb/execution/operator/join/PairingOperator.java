@@ -1,5 +1,6 @@
 package io.massifdb.execution.operator.join;
 
+import io.massifdb.execution.operator.OnDemandOperator;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.memory.RowStore;
 import io.massifdb.execution.operator.BatchBuilder;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// A subclass supplies the candidate right rows for each left row. This class tests the condition
 /// on batches of pairs and produces the output for the kind of join. INNER, LEFT, SEMI and ANTI
 /// keep the order of the left rows.
-abstract class PairingOperator implements Operator {
+abstract class PairingOperator implements OnDemandOperator {
   private final JoinKind kind;
   private final int pairsMax;
   private final Operator left;
@@ -110,11 +111,6 @@ abstract class PairingOperator implements Operator {
     rightMatched = new BitSet();
     nextRight = 0;
     prepareRight(rows);
-  }
-
-  @Override
-  public @Nullable Batch next() {
-    return next(ALL);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.massifdb.execution.operator.join;
 
+import io.massifdb.execution.operator.OnDemandOperator;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.memory.RowStore;
 import io.massifdb.execution.operator.Expressions;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Partitioning loses the order of the left rows, so the right rows of an ordered join must fit in
 /// memory.
-public final class SpillingHashJoin implements Operator {
+public final class SpillingHashJoin implements OnDemandOperator {
   private record Pair(@Nullable SpillFile left, @Nullable SpillFile right) {
     void close() {
       if (left != null) {
@@ -162,11 +163,6 @@ public final class SpillingHashJoin implements Operator {
     if (file != null) {
       context.noteSpill(plan, file.bytes());
     }
-  }
-
-  @Override
-  public @Nullable Batch next() {
-    return next(ALL);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.massifdb.execution.operator.scan;
 
+import java.util.ArrayList;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.PlanParts;
@@ -57,6 +58,19 @@ final class EntryProgram {
     this.types = columns.types;
     this.filter = RowFilter.of(filter, parts);
     this.projections = projections.isEmpty() ? null : new Expressions(projections, parts);
+  }
+
+  /// Returns the values that are not null, and adds their keys to `present`.
+  static List<byte[]> present(List<Key> keys, List<byte @Nullable []> values, List<Key> present) {
+    List<byte[]> rows = new ArrayList<>(keys.size());
+    for (int i = 0; i < keys.size(); i++) {
+      byte[] value = values.get(i);
+      if (value != null) {
+        present.add(keys.get(i));
+        rows.add(value);
+      }
+    }
+    return rows;
   }
 
   /// The i-th physical row belongs to the i-th entry. A batch with no selected rows is not

@@ -1,5 +1,6 @@
 package io.massifdb.execution.operator.scan;
 
+import io.massifdb.execution.operator.OnDemandOperator;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.InvertedLayout;
 import io.massifdb.execution.context.ExecutionContext;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Asks inverted indexes for candidates, fetches their rows and tests them. When the operands of
 /// this run have no terms, as `LIKE '%a%'` has no trigram, it scans the table instead.
-public final class InvertedScanOperator implements Operator {
+public final class InvertedScanOperator implements OnDemandOperator {
   private static final int FETCH_MIN = 16;
 
   private final PhysicalPlan.InvertedScan plan;
@@ -201,11 +202,6 @@ public final class InvertedScanOperator implements Operator {
   }
 
   @Override
-  public @Nullable Batch next() {
-    return next(ALL);
-  }
-
-  @Override
   public @Nullable Batch next(int wanted) {
     if (recheck == null || exact) {
       return nextFound(wanted);
@@ -255,14 +251,7 @@ public final class InvertedScanOperator implements Operator {
     List<byte @Nullable []> values =
         keys.isEmpty() ? List.of() : context.data().reads().read(keys, ReadSpec.PLAIN).values();
     List<Key> present = new ArrayList<>();
-    List<byte[]> rows = new ArrayList<>();
-    for (int i = 0; i < keys.size(); i++) {
-      byte[] value = values.get(i);
-      if (value != null) {
-        present.add(keys.get(i));
-        rows.add(value);
-      }
-    }
+    List<byte[]> rows = EntryProgram.present(keys, values, present);
     fetched += rows.size();
     return program.run(present, rows, scope);
   }

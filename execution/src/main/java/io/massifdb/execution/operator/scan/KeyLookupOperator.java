@@ -2,6 +2,7 @@ package io.massifdb.execution.operator.scan;
 
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.execution.operator.OnDemandOperator;
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Expressions;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Fetches and locks the rows of a unique index whose keys the input supplies, with one request of
 /// sorted keys per batch.
-public final class KeyLookupOperator implements Operator {
+public final class KeyLookupOperator implements OnDemandOperator {
   private final KeyLookup plan;
   private final Operator input;
   private final EvaluationContext context;
@@ -54,11 +55,6 @@ public final class KeyLookupOperator implements Operator {
   public void open() {
     delivered.clear();
     input.open();
-  }
-
-  @Override
-  public @Nullable Batch next() {
-    return next(ALL);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.massifdb.execution.operator.scan;
 
+import io.massifdb.execution.operator.OnDemandOperator;
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Operator;
@@ -14,7 +15,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Locks the rows that pass through it, and tests those again that have changed.
-public final class LockRowsOperator implements Operator {
+public final class LockRowsOperator implements OnDemandOperator {
   private final Operator input;
   private final List<SqlType> types;
   private final List<TableLocker> tables;
@@ -36,11 +37,6 @@ public final class LockRowsOperator implements Operator {
   public void open() {
     tables.forEach(TableLocker::open);
     input.open();
-  }
-
-  @Override
-  public @Nullable Batch next() {
-    return next(ALL);
   }
 
   @Override

@@ -1,7 +1,9 @@
 package io.massifdb.execution.operator.scan;
 
+import static io.massifdb.execution.operator.scan.EntryProgram.present;
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.execution.operator.OnDemandOperator;
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.access.Specs;
 import io.massifdb.execution.operator.Operator;
@@ -27,7 +29,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Fetches rows by their full key.
-public final class PointGetOperator implements Operator {
+public final class PointGetOperator implements OnDemandOperator {
   private final PointGet plan;
   private final int batchRows;
   private final DataAccess data;
@@ -53,11 +55,6 @@ public final class PointGetOperator implements Operator {
   public void open() {
     keys = new SpanEncoder(plan.index(), context).keys(plan.spans());
     next = 0;
-  }
-
-  @Override
-  public @Nullable Batch next() {
-    return next(ALL);
   }
 
   @Override
@@ -118,19 +115,6 @@ public final class PointGetOperator implements Operator {
         ? Collections.singletonList(
             data.reads().read(List.of(chunk.getFirst()), Specs.read(plan.locking())).value())
         : data.reads().read(chunk, Specs.read(plan.locking())).values();
-  }
-
-  private static List<byte[]> present(
-      List<Key> chunk, List<byte @Nullable []> values, List<Key> present) {
-    List<byte[]> rows = new ArrayList<>(chunk.size());
-    for (int i = 0; i < chunk.size(); i++) {
-      byte[] value = values.get(i);
-      if (value != null) {
-        present.add(chunk.get(i));
-        rows.add(value);
-      }
-    }
-    return rows;
   }
 
   /// Like [#present], but locks the rows. A row whose key has changed matches only if the new key

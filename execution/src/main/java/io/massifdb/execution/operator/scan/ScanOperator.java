@@ -1,5 +1,6 @@
 package io.massifdb.execution.operator.scan;
 
+import io.massifdb.execution.operator.OnDemandOperator;
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.access.DataReads;
 import io.massifdb.execution.access.Specs;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads spans of an index, chunk by chunk. The filter, the projections and the first phase of an
 /// aggregation run at the ranges.
-public final class ScanOperator implements Operator {
+public final class ScanOperator implements OnDemandOperator {
   /// A caller that wants more rows gets whole pages, which are read ahead and can be served from
   /// memory.
   private static final int SMALL_PAGE_ROWS_MAX = 2048;
@@ -152,11 +153,6 @@ public final class ScanOperator implements Operator {
   @Override
   public boolean hasLastingBatches() {
     return true;
-  }
-
-  @Override
-  public @Nullable Batch next() {
-    return next(ALL);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.massifdb.execution.operator.scan;
 
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.execution.operator.OnDemandOperator;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.VectorLayout;
 import io.massifdb.execution.context.ExecutionContext;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The rounds do not depend on how many rows are wanted. So the pages that OFFSET cuts from one
 /// search neither overlap nor leave gaps.
-public final class VectorScanOperator implements Operator {
+public final class VectorScanOperator implements OnDemandOperator {
   private static final int USUAL_LIMIT = 10;
   private static final int GROWTH = 4;
 
@@ -105,11 +106,6 @@ public final class VectorScanOperator implements Operator {
     goal = 0;
     delivered = 0;
     fetched = 0;
-  }
-
-  @Override
-  public @Nullable Batch next() {
-    return next(ALL);
   }
 
   @Override
@@ -181,14 +177,7 @@ public final class VectorScanOperator implements Operator {
   /// @param present receives the key of each physical row of the result
   private Batch fetch(List<Key> keys, List<Key> present) {
     List<byte @Nullable []> values = context.data().reads().read(keys, ReadSpec.PLAIN).values();
-    List<byte[]> rows = new ArrayList<>();
-    for (int i = 0; i < keys.size(); i++) {
-      byte[] value = values.get(i);
-      if (value != null) {
-        present.add(keys.get(i));
-        rows.add(value);
-      }
-    }
+    List<byte[]> rows = EntryProgram.present(keys, values, present);
     fetched += rows.size();
     return program.run(present, rows, scope);
   }

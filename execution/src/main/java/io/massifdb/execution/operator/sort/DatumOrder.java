@@ -87,7 +87,7 @@ public final class DatumOrder {
       case Long number -> Long.compare(number, (Long) right);
       case String text -> compareTexts(text, (String) right);
       case byte[] bytes -> Arrays.compareUnsigned(bytes, (byte[]) right);
-      case UUID uuid -> compareUuids(uuid, (UUID) right);
+      case UUID uuid -> Comparisons.compareUuids(uuid, (UUID) right);
       default -> throw new AssertionError("no order for " + left.getClass());
     };
   }
@@ -141,13 +141,6 @@ public final class DatumOrder {
       }
     }
     return Integer.compare(left.length(), right.length());
-  }
-
-  private static int compareUuids(UUID left, UUID right) {
-    int high = Long.compareUnsigned(left.getMostSignificantBits(), right.getMostSignificantBits());
-    return high != 0
-        ? high
-        : Long.compareUnsigned(left.getLeastSignificantBits(), right.getLeastSignificantBits());
   }
 
   private static Object present(@Nullable Object value) {

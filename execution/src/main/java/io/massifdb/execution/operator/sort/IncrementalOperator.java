@@ -1,5 +1,6 @@
 package io.massifdb.execution.operator.sort;
 
+import io.massifdb.execution.operator.OnDemandOperator;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.expression.call.EvaluationContext;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// A segment holds whole groups of rows that agree in the presorted columns. It is either part of
 /// one batch, or a single group that spans batches. So an operator that spills, and thereby loses
 /// the order of its input, never holds more than one group.
-public final class IncrementalOperator implements Operator {
+public final class IncrementalOperator implements OnDemandOperator {
   private final Operator input;
   private final Operator operation;
   private final RowOrder groupOrder;
@@ -68,11 +69,6 @@ public final class IncrementalOperator implements Operator {
   public void open() {
     inputEnded = false;
     input.open();
-  }
-
-  @Override
-  public @Nullable Batch next() {
-    return next(ALL);
   }
 
   @Override

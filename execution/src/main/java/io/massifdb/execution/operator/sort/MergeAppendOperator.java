@@ -1,5 +1,6 @@
 package io.massifdb.execution.operator.sort;
 
+import io.massifdb.execution.operator.OnDemandOperator;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.expression.call.EvaluationContext;
@@ -15,7 +16,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Merges inputs that are sorted alike. Among equal rows, those of an earlier input come first.
-public final class MergeAppendOperator implements Operator {
+public final class MergeAppendOperator implements OnDemandOperator {
   /// A smaller first page would only cost further requests.
   private static final int PAGE_ROWS_MIN = 4;
 
@@ -51,11 +52,6 @@ public final class MergeAppendOperator implements Operator {
       input.open();
       empty.add(new Cursor(empty.size()));
     }
-  }
-
-  @Override
-  public @Nullable Batch next() {
-    return next(ALL);
   }
 
   @Override

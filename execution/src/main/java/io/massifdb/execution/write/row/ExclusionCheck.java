@@ -1,5 +1,6 @@
 package io.massifdb.execution.write.row;
 
+import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.InvertedLayout;
 import io.massifdb.catalog.layout.TableLayout;
@@ -362,8 +363,8 @@ public final class ExclusionCheck {
     KeySpans spans = KeySpans.union(Each.map(probes, Probe::span));
     try (DataReads.Chunks chunks =
         earlier
-            ? data.reads().scan(Specs.scan(spans))
-            : data.reads().scan(Specs.scan(spans).asCheck())) {
+            ? data.reads().scan(ScanSpec.all(spans))
+            : data.reads().scan(ScanSpec.all(spans).asCheck())) {
       for (DataReads.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
         List<Key> keys = Each.map(chunk.pairs(), entry -> layout.rowKey(entry.key()));
         List<byte @Nullable []> stored =

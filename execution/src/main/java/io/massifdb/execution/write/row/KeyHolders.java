@@ -2,6 +2,7 @@ package io.massifdb.execution.write.row;
 
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.access.DataAccess;
@@ -31,7 +32,7 @@ public record KeyHolders(
 
   private boolean anyLeaves(KeySpan entries) {
     try (DataReads.Chunks chunks =
-        data.reads().scan(Specs.scan(KeySpans.union(List.of(entries))).asCheck())) {
+        data.reads().scan(ScanSpec.all(KeySpans.union(List.of(entries))).asCheck())) {
       for (DataReads.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
         if (Each.any(chunk.pairs(), this::leaves)) {
           return true;

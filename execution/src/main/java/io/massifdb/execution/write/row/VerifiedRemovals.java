@@ -2,6 +2,7 @@ package io.massifdb.execution.write.row;
 
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.access.DataAccess;
@@ -114,7 +115,7 @@ final class VerifiedRemovals {
   private void removeLost() {
     List<Key> found = new ArrayList<>();
     try (DataReads.Chunks chunks =
-        data.reads().scan(Specs.scan(KeySpans.of(index.span())).asCheck())) {
+        data.reads().scan(ScanSpec.all(index.span()).asCheck())) {
       for (DataReads.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
         for (KeyValue entry : chunk.pairs()) {
           Work.checkpoint();

@@ -346,12 +346,7 @@ public final class SessionPlans {
         types);
   }
 
-  /// Plans an internal statement that reads the given rows. The plan is not cached.
-  public PlannedStatement over(StoredRows rows, String sql) {
-    return over(rows, sql, List.of(), List.of());
-  }
-
-  /// Like `over`, for one run with these values, which locks no partition that they prune.
+  /// Plans an internal statement that reads the given rows, for one run with these values. The plan locks no partition that they prune, and is not cached.
   public PlannedStatement over(
       StoredRows rows, String sql, List<@Nullable SqlType> types, List<@Nullable Object> values) {
     return locked(() ->
@@ -387,7 +382,7 @@ public final class SessionPlans {
             user,
             rows,
             Variables.NONE,
-            new CatalogDependencies());
+            new CatalogDependencies(), RunValues.NONE, PastMoments.NONE);
   }
 
   /// Plans under a catalog that need not be the transaction's. The plan is not cached.

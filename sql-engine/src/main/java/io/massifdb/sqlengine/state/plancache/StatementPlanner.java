@@ -76,38 +76,11 @@ public final class StatementPlanner {
     return systemTables;
   }
 
-  /// Makes a generic plan.
+  /// Makes a plan for these values. It may run only with values that pass its guard.
   ///
   /// @param user the user whose policies apply; null for none
   /// @param given rows that the caller will pass to the executor
   /// @param dependencies receives what the planner looks up, even if it fails
-  public PlannedStatement plan(
-      ParsedStatement parsed,
-      CatalogSnapshot catalog,
-      long databaseId,
-      List<String> searchPath,
-      List<@Nullable SqlType> parameterTypes,
-      PlannerSettings settings,
-      @Nullable Rights user,
-      @Nullable StoredRows given,
-      Variables variables,
-      CatalogDependencies dependencies) {
-    return plan(
-        parsed,
-        catalog,
-        databaseId,
-        searchPath,
-        parameterTypes,
-        settings,
-        user,
-        given,
-        variables,
-        dependencies,
-        RunValues.NONE,
-        PastMoments.NONE);
-  }
-
-  /// A plan for these values. It may run only with values that pass its guard.
   public PlannedStatement plan(
       ParsedStatement parsed,
       CatalogSnapshot catalog,

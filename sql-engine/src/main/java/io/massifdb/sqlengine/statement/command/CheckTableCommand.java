@@ -1,5 +1,7 @@
 package io.massifdb.sqlengine.statement.command;
 
+import io.massifdb.sqlfrontend.bind.context.PastMoments;
+import io.massifdb.planner.peek.RunValues;
 import io.massifdb.catalog.CatalogDependencies;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
@@ -238,6 +240,6 @@ public final class CheckTableCommand {
         null,
         null,
         Variables.NONE,
-        new CatalogDependencies());
+        new CatalogDependencies(), RunValues.NONE, PastMoments.NONE);
   }
 }

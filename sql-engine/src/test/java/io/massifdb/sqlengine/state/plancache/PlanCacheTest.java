@@ -3,6 +3,8 @@ package io.massifdb.sqlengine.state.plancache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.massifdb.sqlfrontend.bind.context.PastMoments;
+import io.massifdb.planner.peek.RunValues;
 import io.massifdb.catalog.CatalogDependencies;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -136,6 +138,6 @@ class PlanCacheTest {
             null,
             null,
             Variables.NONE,
-            new CatalogDependencies());
+            new CatalogDependencies(), RunValues.NONE, PastMoments.NONE);
   }
 }
