@@ -21,6 +21,9 @@ public final class DmlComparison {
   private static final Set<String> VIOLATIONS =
       Set.of("21000", "23001", "23502", "23503", "23505", "23514");
 
+  /// One batch in so many has plain tables.
+  private static final int PLAIN_EVERY = 5;
+
   private final Server expected;
   private final Server actual;
   private final long seed;
@@ -50,7 +53,9 @@ public final class DmlComparison {
   /// The first difference ends the batch.
   public void batch(int batch, int cases, Budget budget) throws SQLException {
     boolean newerSql = expected.knowsNewerSql();
-    List<DmlTable> tables = DmlTable.schema(Choices.of(seed, batch * 1000L), newerSql);
+    Choices shapes = Choices.of(seed, batch * 1000L);
+    List<DmlTable> tables =
+        batch % PLAIN_EVERY == PLAIN_EVERY - 1 ? DmlTable.plainSchema(shapes) : DmlTable.schema(shapes, newerSql);
     create(expected, tables);
     create(actual, tables);
     DmlContents contents = new DmlContents(List.of());

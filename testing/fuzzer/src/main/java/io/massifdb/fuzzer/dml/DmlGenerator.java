@@ -69,6 +69,9 @@ final class DmlGenerator {
     if (contents.of(main).size() > ROWS_MAX && choices.percent(50)) {
       return new Generated("DELETE", delete(main, ""));
     }
+    if (main.isPlain() && choices.percent(70)) {
+      return new Generated("change by key", returning(changeByKey()));
+    }
     return switch (choices.below(13)) {
       case 0 -> new Generated("INSERT", returning(insert(main)));
       case 1, 2 -> new Generated("UPDATE", returning(update(main, "")));
@@ -208,6 +211,13 @@ final class DmlGenerator {
   private String update(DmlTable table, String gate) {
     return "UPDATE %s AS t SET %s%s%s"
         .formatted(table.name(), assignments(table, Keys.ANY, ""), where(table, " FROM "), gate);
+  }
+
+  private String changeByKey() {
+    String where = " WHERE t.id = " + focus + (choices.percent(30) ? " AND " + condition(main, "t") : "");
+    return choices.percent(20)
+        ? "DELETE FROM " + main.name() + " AS t" + where
+        : "UPDATE " + main.name() + " AS t SET " + assignments(main, Keys.ANY, "") + where;
   }
 
   private String delete(DmlTable table, String gate) {

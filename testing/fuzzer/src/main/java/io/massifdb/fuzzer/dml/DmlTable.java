@@ -1,5 +1,6 @@
 package io.massifdb.fuzzer.dml;
 
+import java.util.stream.Stream;
 import io.massifdb.fuzzer.cases.Choices;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +36,30 @@ record DmlTable(
       tables.add(of("t" + i, tables.isEmpty() ? null : tables.getLast(), choices, newerSql));
     }
     return tables;
+  }
+
+  /// Tables with nothing but a primary key and checks. A change of one row that commits by itself
+  /// runs as a write program there, and the same change in a block runs through the operators.
+  static List<DmlTable> plainSchema(Choices choices) {
+    return Stream.of("t0", "t1", "t2").map(name -> plain(name, choices)).toList();
+  }
+
+  private static DmlTable plain(String name, Choices choices) {
+    String definition =
+        """
+        CREATE TABLE %s (id int PRIMARY KEY, u int, s text, k int%s, flag boolean, v int%s, \
+        ref bigint DEFAULT 1, up int, g int DEFAULT 2)\
+        """
+            .formatted(
+                name,
+                choices.any("", " CHECK (k <> v + 7)"),
+                choices.any("", " NOT NULL", " CHECK (v < 12)"));
+    return new DmlTable(name, List.of(definition), List.of(new Arbiter("id", "(id)")), null, "id", false);
+  }
+
+  /// Whether the table is one of a [#plainSchema].
+  boolean isPlain() {
+    return !definition.getFirst().contains("GENERATED");
   }
 
   private static DmlTable of(

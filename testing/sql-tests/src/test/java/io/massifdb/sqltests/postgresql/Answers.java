@@ -24,7 +24,13 @@ final class Answers {
       boolean several = step.sql().strip().matches("(?s).*;.+");
       return this != EXTENDED || several
           ? client.query(step.sql(), step.copyLines())
-          : client.execute(step.sql(), step.copyLines());
+          : client.execute(step.sql(), step.copyLines(), mayBeWriteProgram(step));
+    }
+
+    /// A Flush keeps such a statement from committing by itself. So the operators run what a write
+    /// program runs in the simple query.
+    private static boolean mayBeWriteProgram(Script.Step step) {
+      return step.sql().strip().matches("(?is)(UPDATE|DELETE)\\s.*");
     }
   }
 

@@ -106,6 +106,11 @@ final class WireClient implements AutoCloseable {
   /// Parse, Bind, Describe and Execute, all sent with a Sync as libpq does; the data of a COPY and
   /// another Sync behind them.
   Answer execute(String sql, List<String> copyLines) throws IOException {
+    return execute(sql, copyLines, false);
+  }
+
+  /// @param flushes whether a Flush stands between the Execute and the Sync
+  Answer execute(String sql, List<String> copyLines, boolean flushes) throws IOException {
     message(
         'P',
         body -> {
@@ -117,6 +122,9 @@ final class WireClient implements AutoCloseable {
     message('B', body -> body.write(new byte[8]));
     message('D', body -> body.write(new byte[] {'P', 0}));
     message('E', body -> body.write(new byte[5]));
+    if (flushes) {
+      message('H', _ -> {});
+    }
     message('S', _ -> {});
     out.flush();
     syncs = true;
