@@ -33,7 +33,8 @@ public record ScanSpec(
     byte @Nullable [] rowKeys) {
   /// Returns a scan of raw keys and values, without a limit or locks.
   public static ScanSpec all(KeySpans spans) {
-    return new ScanSpec(spans, false, null, 0, 0, LockStrength.NONE, WaitPolicy.WAIT, false, false, null);
+    return new ScanSpec(
+        spans, false, null, 0, 0, LockStrength.NONE, WaitPolicy.WAIT, false, false, null);
   }
 
   public static ScanSpec all(KeySpan span) {
@@ -89,7 +90,16 @@ public record ScanSpec(
   /// Returns this scan as a guard. That reads its rows anew, so none are sent along.
   public ScanSpec asGuard() {
     return new ScanSpec(
-        spans, reverse, program, rowLimit, chunkBytes, lock, waitPolicy, seesOwnStatement, true, null);
+        spans,
+        reverse,
+        program,
+        rowLimit,
+        chunkBytes,
+        lock,
+        waitPolicy,
+        seesOwnStatement,
+        true,
+        null);
   }
 
   /// Returns this scan restricted to the keys, which must be ascending.
@@ -97,7 +107,22 @@ public record ScanSpec(
     return with(new KeySpans(keys.stream().map(KeySpan::of).toList()), false, program, 0, null);
   }
 
-  private ScanSpec with(KeySpans spans, boolean reverse, byte @Nullable [] program, long rowLimit, byte @Nullable [] rowKeys) {
-    return new ScanSpec(spans, reverse, program, rowLimit, chunkBytes, lock, waitPolicy, seesOwnStatement, guard, rowKeys);
+  private ScanSpec with(
+      KeySpans spans,
+      boolean reverse,
+      byte @Nullable [] program,
+      long rowLimit,
+      byte @Nullable [] rowKeys) {
+    return new ScanSpec(
+        spans,
+        reverse,
+        program,
+        rowLimit,
+        chunkBytes,
+        lock,
+        waitPolicy,
+        seesOwnStatement,
+        guard,
+        rowKeys);
   }
 }

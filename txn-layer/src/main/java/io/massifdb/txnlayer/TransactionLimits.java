@@ -82,11 +82,42 @@ public record TransactionLimits(
     return withSizes(bufferBytesMax, readSpansMax, listedLocksMax, stagedKeysMax, bytesMax);
   }
 
-  private TransactionLimits withSizes(long bufferBytesMax, int readSpansMax, int listedLocksMax, int stagedKeysMax, long pageBytesMax) {
-    return new TransactionLimits(bufferBytesMax, readSpansMax, listedLocksMax, stagedKeysMax, stagedKeyBytesMax, onePhaseBytesMax, pageBytesMax, requestBudget, recoveryBudget, heartbeatInterval, heartbeatTrust);
+  private TransactionLimits withSizes(
+      long bufferBytesMax,
+      int readSpansMax,
+      int listedLocksMax,
+      int stagedKeysMax,
+      long pageBytesMax) {
+    return new TransactionLimits(
+        bufferBytesMax,
+        readSpansMax,
+        listedLocksMax,
+        stagedKeysMax,
+        stagedKeyBytesMax,
+        onePhaseBytesMax,
+        pageBytesMax,
+        requestBudget,
+        recoveryBudget,
+        heartbeatInterval,
+        heartbeatTrust);
   }
 
-  private TransactionLimits withTimes(Duration requestBudget, Duration recoveryBudget, Duration heartbeatInterval, Duration heartbeatTrust) {
-    return new TransactionLimits(bufferBytesMax, readSpansMax, listedLocksMax, stagedKeysMax, stagedKeyBytesMax, onePhaseBytesMax, pageBytesMax, requestBudget, recoveryBudget, heartbeatInterval, heartbeatTrust);
+  private TransactionLimits withTimes(
+      Duration requestBudget,
+      Duration recoveryBudget,
+      Duration heartbeatInterval,
+      Duration heartbeatTrust) {
+    return new TransactionLimits(
+        bufferBytesMax,
+        readSpansMax,
+        listedLocksMax,
+        stagedKeysMax,
+        stagedKeyBytesMax,
+        onePhaseBytesMax,
+        pageBytesMax,
+        requestBudget,
+        recoveryBudget,
+        heartbeatInterval,
+        heartbeatTrust);
   }
 }

@@ -1,9 +1,9 @@
 package io.massifdb.execution.access;
 
-import java.util.Objects;
 import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.txnlayer.RowChecks;
 import io.massifdb.txnlayer.Transaction;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The operators' view of a transaction. A load, a sub-query or a batch of inserts replaces one

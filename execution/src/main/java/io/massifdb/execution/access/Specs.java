@@ -37,6 +37,7 @@ public final class Specs {
         locking.strength(),
         locking.waitPolicy(),
         false,
-        false, null);
+        false,
+        null);
   }
 }

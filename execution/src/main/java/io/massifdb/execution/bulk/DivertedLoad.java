@@ -2,20 +2,18 @@ package io.massifdb.execution.bulk;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.access.DataReads;
 import io.massifdb.execution.access.DataWrites;
-import io.massifdb.execution.access.Specs;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
-import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.admission.Work;
+import io.massifdb.txnlayer.ScanSpec;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;

@@ -2,19 +2,17 @@ package io.massifdb.execution.bulk;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.access.DataReads;
-import io.massifdb.execution.access.Specs;
 import io.massifdb.execution.write.row.DuplicateKeys;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.RowReader;
 import io.massifdb.expression.value.RowStamps;
-import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.admission.Work;
+import io.massifdb.txnlayer.ScanSpec;
 import org.jspecify.annotations.Nullable;
 
 /// Copies the stored rows of a table to a new primary index. It evaluates nothing, so no trigger,
@@ -68,8 +66,7 @@ public final class RowMove {
   private long copy(DataAccess data, BulkLoad load, Runnable cancelled) {
     long rows = 0;
     RowReader stamps = new RowReader(source.primary().valueLayout(), new int[0]);
-    try (DataReads.Chunks chunks =
-        data.reads().scan(ScanSpec.all(source.primary().span()))) {
+    try (DataReads.Chunks chunks = data.reads().scan(ScanSpec.all(source.primary().span()))) {
       for (DataReads.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
         for (KeyValue pair : chunk.pairs()) {
           Work.checkpoint();

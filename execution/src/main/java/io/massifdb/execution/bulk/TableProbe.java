@@ -1,6 +1,5 @@
 package io.massifdb.execution.bulk;
 
-import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.access.DataAccess;
@@ -9,6 +8,7 @@ import io.massifdb.execution.access.Specs;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.planner.plan.Locking;
+import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.txnlayer.Transaction;
 import java.util.Objects;
 import java.util.OptionalLong;

@@ -2,12 +2,10 @@ package io.massifdb.execution.check;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.access.DataReads;
-import io.massifdb.execution.access.Specs;
 import io.massifdb.execution.bulk.BulkServices;
 import io.massifdb.execution.check.Problem.Kind;
 import io.massifdb.execution.spill.EntrySorter;
@@ -17,9 +15,9 @@ import io.massifdb.execution.write.row.RowText;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.Key;
-import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.admission.Work;
+import io.massifdb.txnlayer.ScanSpec;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HexFormat;

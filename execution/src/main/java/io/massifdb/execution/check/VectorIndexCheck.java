@@ -2,14 +2,12 @@ package io.massifdb.execution.check;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.layout.VectorKeys;
 import io.massifdb.catalog.layout.VectorLayout;
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.access.DataReads;
-import io.massifdb.execution.access.Specs;
 import io.massifdb.execution.bulk.BulkServices;
 import io.massifdb.execution.check.Problem.Kind;
 import io.massifdb.execution.spill.EntrySorter;
@@ -28,6 +26,7 @@ import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.txnlayer.ReadSpec;
+import io.massifdb.txnlayer.ScanSpec;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,13 +1,13 @@
 package io.massifdb.server.process;
 
-import io.massifdb.sqlfrontend.bind.context.PastMoments;
-import io.massifdb.planner.peek.RunValues;
 import io.massifdb.catalog.CatalogDependencies;
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.planner.peek.RunValues;
 import io.massifdb.planner.settings.PlannerSettings;
 import io.massifdb.planner.statistics.Statistics;
 import io.massifdb.server.seam.DeepStackScheduler;
 import io.massifdb.sqlengine.state.plancache.StatementPlanner;
+import io.massifdb.sqlfrontend.bind.context.PastMoments;
 import io.massifdb.sqlfrontend.bind.context.Variables;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.systemcatalog.SystemTables;
@@ -56,6 +56,8 @@ public final class PlannerWarmUp {
                 null,
                 null,
                 Variables.NONE,
-                new CatalogDependencies(), RunValues.NONE, PastMoments.NONE);
+                new CatalogDependencies(),
+                RunValues.NONE,
+                PastMoments.NONE);
   }
 }

@@ -98,8 +98,22 @@ final class BufferedTransaction implements Transaction {
     Supplier<Preparer> preparer =
         () -> new Preparer(context, timestamps, writes, reads, locks, gets, refresher);
 
-    RangeScanCursor.Source scans = new RangeScanCursor.Source(context, statements, timestamps, writes, reads, locks, known, draws, followers, mover, speculative);
-    reader = new MergedReads(context, statements, timestamps, writes, reads, ahead, mirrors, mover, scans, points);
+    RangeScanCursor.Source scans =
+        new RangeScanCursor.Source(
+            context,
+            statements,
+            timestamps,
+            writes,
+            reads,
+            locks,
+            known,
+            draws,
+            followers,
+            mover,
+            speculative);
+    reader =
+        new MergedReads(
+            context, statements, timestamps, writes, reads, ahead, mirrors, mover, scans, points);
     writer =
         new BufferedWrites(
             context, steps, timestamps, writes, reads, known, locks, mirrors, points);

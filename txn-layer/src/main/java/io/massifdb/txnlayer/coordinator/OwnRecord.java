@@ -144,7 +144,8 @@ final class OwnRecord {
     return new TransactionOutcome.Unknown(String.valueOf(answer)); // the caller retries
   }
 
-  /// Asks to change the record from PENDING or STAGING to COMMITTED, or from PENDING to PREPARED. The range may refuse or push.
+  /// Asks to change the record from PENDING or STAGING to COMMITTED, or from PENDING to PREPARED.
+  /// The range may refuse or push.
   Answer end(CommitForm form) {
     return gateway
         .sender()
@@ -155,8 +156,8 @@ final class OwnRecord {
         .getFirst();
   }
 
-  /// Like [#abort], after a request to prepare has got no definite answer. Returns the range's last answer,
-  /// which tells if the record is PREPARED.
+  /// Like [#abort], after a request to prepare has got no definite answer. Returns the range's last
+  /// answer, which tells if the record is PREPARED.
   Answer abortUnlessPrepared() {
     Deadline deadline = deadline();
     while (true) {

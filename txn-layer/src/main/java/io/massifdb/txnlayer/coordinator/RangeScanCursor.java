@@ -188,7 +188,8 @@ final class RangeScanCursor implements ScanCursor {
     page.departures().forEach(it -> departures.put(it.key(), it));
     // A scan of several spans must be in key order, so the rows are cut into ascending runs.
     List<List<Key>> runs = new ArrayList<>();
-    RowFollower follower = source.followers.of(spec.lock(), spec.waitPolicy(), /* searched= */ true);
+    RowFollower follower =
+        source.followers.of(spec.lock(), spec.waitPolicy(), /* searched= */ true);
     for (Key found : page.rows()) {
       Key key = follower.follow(found, departures.get(found));
       if (key != null && spec.spans().contains(key)) {
@@ -200,9 +201,7 @@ final class RangeScanCursor implements ScanCursor {
     }
     follower.finish(null);
     for (List<Key> run : runs) {
-      retests.add(
-          source.of(statements.view(),
-              spec.ofRows(run)));
+      retests.add(source.of(statements.view(), spec.ofRows(run)));
     }
   }
 

@@ -1,11 +1,11 @@
 package io.massifdb.txnlayer.leader;
 
-import java.util.function.Supplier;
 import io.massifdb.kvapi.Evictions;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The reply of a service on the system range's leaseholder.

@@ -194,7 +194,8 @@ class DistantScanTest implements InWorld.Inhabited {
         random.nextInt(4) == 0 ? LockStrength.EXCLUSIVE : LockStrength.NONE,
         WaitPolicy.WAIT,
         false,
-        false, null);
+        false,
+        null);
   }
 
   /// Between the pages, ranges split, and later statements write and are undone.

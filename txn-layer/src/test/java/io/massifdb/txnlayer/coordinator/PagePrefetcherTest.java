@@ -77,7 +77,8 @@ class PagePrefetcherTest implements InWorld.Inhabited {
                 LockStrength.NONE,
                 WaitPolicy.WAIT,
                 false,
-                false, null));
+                false,
+                null));
   }
 
   private static void take(ScanCursor cursor, List<Key> found, int pagesMax) {

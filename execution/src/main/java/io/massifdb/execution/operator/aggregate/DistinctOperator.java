@@ -1,7 +1,7 @@
 package io.massifdb.execution.operator.aggregate;
 
-import io.massifdb.execution.operator.OnDemandOperator;
 import io.massifdb.execution.context.ExecutionContext;
+import io.massifdb.execution.operator.OnDemandOperator;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.spill.SpillFile;
 import io.massifdb.execution.spill.SpillPartitions;

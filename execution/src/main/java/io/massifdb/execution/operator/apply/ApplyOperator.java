@@ -1,9 +1,9 @@
 package io.massifdb.execution.operator.apply;
 
-import io.massifdb.execution.operator.OnDemandOperator;
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.BatchBuilder;
+import io.massifdb.execution.operator.OnDemandOperator;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.operator.ScopedEvaluation;
 import io.massifdb.execution.operator.apply.SubQueryResultCache.Result;

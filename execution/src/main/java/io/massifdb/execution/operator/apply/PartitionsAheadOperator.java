@@ -1,8 +1,8 @@
 package io.massifdb.execution.operator.apply;
 
-import io.massifdb.execution.operator.OnDemandOperator;
 import com.google.common.collect.Lists;
 import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.operator.OnDemandOperator;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.operator.ScopedEvaluation;
 import io.massifdb.expression.vector.Batch;

@@ -1,12 +1,12 @@
 package io.massifdb.execution.operator.join;
 
-import io.massifdb.execution.operator.OnDemandOperator;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.execution.access.DataReads;
 import io.massifdb.execution.access.Specs;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.memory.RowStore;
 import io.massifdb.execution.operator.Expressions;
+import io.massifdb.execution.operator.OnDemandOperator;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.operator.scan.EncodedProgram;
 import io.massifdb.execution.operator.scan.RowFetcher;

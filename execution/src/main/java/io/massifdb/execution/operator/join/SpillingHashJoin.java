@@ -1,9 +1,9 @@
 package io.massifdb.execution.operator.join;
 
-import io.massifdb.execution.operator.OnDemandOperator;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.memory.RowStore;
 import io.massifdb.execution.operator.Expressions;
+import io.massifdb.execution.operator.OnDemandOperator;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.spill.SpillFile;
 import io.massifdb.execution.spill.SpillPartitions;

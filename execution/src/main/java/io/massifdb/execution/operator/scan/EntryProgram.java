@@ -1,6 +1,5 @@
 package io.massifdb.execution.operator.scan;
 
-import java.util.ArrayList;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.PlanParts;
@@ -14,6 +13,7 @@ import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
 import io.massifdb.kvapi.Key;
 import io.massifdb.planner.plan.PhysicalPlan;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

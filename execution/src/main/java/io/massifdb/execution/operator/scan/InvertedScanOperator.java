@@ -1,11 +1,10 @@
 package io.massifdb.execution.operator.scan;
 
-import io.massifdb.execution.operator.OnDemandOperator;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.InvertedLayout;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.Expressions;
-import io.massifdb.execution.operator.Operator;
+import io.massifdb.execution.operator.OnDemandOperator;
 import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;

@@ -2,10 +2,10 @@ package io.massifdb.execution.operator.scan;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.execution.operator.OnDemandOperator;
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Expressions;
+import io.massifdb.execution.operator.OnDemandOperator;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.operator.WantedRowsOperator;
 import io.massifdb.execution.usage.Reads;

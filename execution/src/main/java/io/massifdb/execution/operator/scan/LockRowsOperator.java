@@ -1,8 +1,8 @@
 package io.massifdb.execution.operator.scan;
 
-import io.massifdb.execution.operator.OnDemandOperator;
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.operator.BatchBuilder;
+import io.massifdb.execution.operator.OnDemandOperator;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.operator.WantedRowsOperator;
 import io.massifdb.expression.call.EvaluationContext;

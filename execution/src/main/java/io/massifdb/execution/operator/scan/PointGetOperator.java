@@ -3,10 +3,9 @@ package io.massifdb.execution.operator.scan;
 import static io.massifdb.execution.operator.scan.EntryProgram.present;
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.execution.operator.OnDemandOperator;
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.access.Specs;
-import io.massifdb.execution.operator.Operator;
+import io.massifdb.execution.operator.OnDemandOperator;
 import io.massifdb.execution.operator.PlanParts;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;

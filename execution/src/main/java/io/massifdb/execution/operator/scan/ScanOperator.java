@@ -1,11 +1,10 @@
 package io.massifdb.execution.operator.scan;
 
-import io.massifdb.execution.operator.OnDemandOperator;
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.access.DataReads;
 import io.massifdb.execution.access.Specs;
 import io.massifdb.execution.operator.Expressions;
-import io.massifdb.execution.operator.Operator;
+import io.massifdb.execution.operator.OnDemandOperator;
 import io.massifdb.execution.operator.PlanParts;
 import io.massifdb.execution.profile.PlanProfile;
 import io.massifdb.execution.usage.Reads;

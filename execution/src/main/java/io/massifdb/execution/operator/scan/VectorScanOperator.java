@@ -2,11 +2,11 @@ package io.massifdb.execution.operator.scan;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.execution.operator.OnDemandOperator;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.VectorLayout;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.Expressions;
+import io.massifdb.execution.operator.OnDemandOperator;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.execution.vectorindex.TreeSearch;

@@ -1,7 +1,7 @@
 package io.massifdb.execution.operator.sort;
 
-import io.massifdb.execution.operator.OnDemandOperator;
 import io.massifdb.execution.operator.BatchBuilder;
+import io.massifdb.execution.operator.OnDemandOperator;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.hashtable.KeyFilter;

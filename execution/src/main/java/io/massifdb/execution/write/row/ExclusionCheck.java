@@ -1,6 +1,5 @@
 package io.massifdb.execution.write.row;
 
-import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.InvertedLayout;
 import io.massifdb.catalog.layout.TableLayout;
@@ -24,6 +23,7 @@ import io.massifdb.kvapi.KeySpans;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.txnlayer.Claims;
 import io.massifdb.txnlayer.ReadSpec;
+import io.massifdb.txnlayer.ScanSpec;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;

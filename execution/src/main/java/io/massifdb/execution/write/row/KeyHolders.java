@@ -2,18 +2,17 @@ package io.massifdb.execution.write.row;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.access.DataReads;
-import io.massifdb.execution.access.Specs;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
+import io.massifdb.txnlayer.ScanSpec;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

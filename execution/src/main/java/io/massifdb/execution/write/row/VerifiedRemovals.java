@@ -2,7 +2,6 @@ package io.massifdb.execution.write.row;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.access.DataAccess;
@@ -11,11 +10,11 @@ import io.massifdb.execution.access.DataWrites;
 import io.massifdb.execution.access.Specs;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
-import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.txnlayer.ReadSpec;
+import io.massifdb.txnlayer.ScanSpec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -114,8 +113,7 @@ final class VerifiedRemovals {
 
   private void removeLost() {
     List<Key> found = new ArrayList<>();
-    try (DataReads.Chunks chunks =
-        data.reads().scan(ScanSpec.all(index.span()).asCheck())) {
+    try (DataReads.Chunks chunks = data.reads().scan(ScanSpec.all(index.span()).asCheck())) {
       for (DataReads.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
         for (KeyValue entry : chunk.pairs()) {
           Work.checkpoint();

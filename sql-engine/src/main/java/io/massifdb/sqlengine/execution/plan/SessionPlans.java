@@ -346,7 +346,8 @@ public final class SessionPlans {
         types);
   }
 
-  /// Plans an internal statement that reads the given rows, for one run with these values. The plan locks no partition that they prune, and is not cached.
+  /// Plans an internal statement that reads the given rows, for one run with these values. The plan
+  /// locks no partition that they prune, and is not cached.
   public PlannedStatement over(
       StoredRows rows, String sql, List<@Nullable SqlType> types, List<@Nullable Object> values) {
     return locked(() ->
@@ -382,7 +383,9 @@ public final class SessionPlans {
             user,
             rows,
             Variables.NONE,
-            new CatalogDependencies(), RunValues.NONE, PastMoments.NONE);
+            new CatalogDependencies(),
+            RunValues.NONE,
+            PastMoments.NONE);
   }
 
   /// Plans under a catalog that need not be the transaction's. The plan is not cached.

@@ -1,7 +1,5 @@
 package io.massifdb.sqlengine.statement.command;
 
-import io.massifdb.sqlfrontend.bind.context.PastMoments;
-import io.massifdb.planner.peek.RunValues;
 import io.massifdb.catalog.CatalogDependencies;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
@@ -23,6 +21,7 @@ import io.massifdb.execution.spill.SpillSpace;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.pgwire.ResultSink.Column;
+import io.massifdb.planner.peek.RunValues;
 import io.massifdb.planner.settings.PlannerSettings;
 import io.massifdb.planner.settings.Technique;
 import io.massifdb.sqlengine.execution.PlanExecutor;
@@ -37,6 +36,7 @@ import io.massifdb.sqlengine.transaction.KvTransaction;
 import io.massifdb.sqlengine.transaction.TransactionLocks;
 import io.massifdb.sqlengine.transaction.TransactionSchema;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
+import io.massifdb.sqlfrontend.bind.context.PastMoments;
 import io.massifdb.sqlfrontend.bind.context.Variables;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.Utility;
@@ -240,6 +240,8 @@ public final class CheckTableCommand {
         null,
         null,
         Variables.NONE,
-        new CatalogDependencies(), RunValues.NONE, PastMoments.NONE);
+        new CatalogDependencies(),
+        RunValues.NONE,
+        PastMoments.NONE);
   }
 }

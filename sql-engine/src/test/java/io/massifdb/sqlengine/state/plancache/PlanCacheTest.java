@@ -3,8 +3,6 @@ package io.massifdb.sqlengine.state.plancache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.massifdb.sqlfrontend.bind.context.PastMoments;
-import io.massifdb.planner.peek.RunValues;
 import io.massifdb.catalog.CatalogDependencies;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -12,8 +10,10 @@ import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.planner.peek.RunValues;
 import io.massifdb.planner.settings.PlannerSettings;
 import io.massifdb.sqlengine.TestTables;
+import io.massifdb.sqlfrontend.bind.context.PastMoments;
 import io.massifdb.sqlfrontend.bind.context.Variables;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.systemcatalog.SystemTables;
@@ -138,6 +138,8 @@ class PlanCacheTest {
             null,
             null,
             Variables.NONE,
-            new CatalogDependencies(), RunValues.NONE, PastMoments.NONE);
+            new CatalogDependencies(),
+            RunValues.NONE,
+            PastMoments.NONE);
   }
 }

@@ -55,7 +55,9 @@ public final class DmlComparison {
     boolean newerSql = expected.knowsNewerSql();
     Choices shapes = Choices.of(seed, batch * 1000L);
     List<DmlTable> tables =
-        batch % PLAIN_EVERY == PLAIN_EVERY - 1 ? DmlTable.plainSchema(shapes) : DmlTable.schema(shapes, newerSql);
+        batch % PLAIN_EVERY == PLAIN_EVERY - 1
+            ? DmlTable.plainSchema(shapes)
+            : DmlTable.schema(shapes, newerSql);
     create(expected, tables);
     create(actual, tables);
     DmlContents contents = new DmlContents(List.of());

@@ -214,7 +214,8 @@ final class DmlGenerator {
   }
 
   private String changeByKey() {
-    String where = " WHERE t.id = " + focus + (choices.percent(30) ? " AND " + condition(main, "t") : "");
+    String where =
+        " WHERE t.id = " + focus + (choices.percent(30) ? " AND " + condition(main, "t") : "");
     return choices.percent(20)
         ? "DELETE FROM " + main.name() + " AS t" + where
         : "UPDATE " + main.name() + " AS t SET " + assignments(main, Keys.ANY, "") + where;

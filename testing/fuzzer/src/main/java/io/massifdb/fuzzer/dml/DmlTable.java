@@ -1,9 +1,9 @@
 package io.massifdb.fuzzer.dml;
 
-import java.util.stream.Stream;
 import io.massifdb.fuzzer.cases.Choices;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A table for generated DML. All have the same columns; their indexes and constraints vary. Each
@@ -54,7 +54,8 @@ record DmlTable(
                 name,
                 choices.any("", " CHECK (k <> v + 7)"),
                 choices.any("", " NOT NULL", " CHECK (v < 12)"));
-    return new DmlTable(name, List.of(definition), List.of(new Arbiter("id", "(id)")), null, "id", false);
+    return new DmlTable(
+        name, List.of(definition), List.of(new Arbiter("id", "(id)")), null, "id", false);
   }
 
   /// Whether the table is one of a [#plainSchema].
