@@ -36,6 +36,11 @@ class GeneratedStatementsTest {
   }
 
   @Test
+  void changeRowsByWriteProgramsAsInPostgresql() {
+    compareWithPostgresql("100", "--dml", "--batch=4");
+  }
+
+  @Test
   void tellEqualValuesApartOnlyAfterGrouping() {
     compareWithPostgresql("40", "--forms", "EQUAL_VALUES");
   }
