@@ -55,8 +55,8 @@ class SavepointsTest {
 
   @Test
   void aRollbackKeepsItsSavepointAndDropsTheLaterOnes() {
-    savepoints.create("a");
-    savepoints.create("b");
+    savepoints.create("a", () -> {});
+    savepoints.create("b", () -> {});
 
     savepoints.rollbackTo("a");
     savepoints.rollbackTo("a");
@@ -67,8 +67,8 @@ class SavepointsTest {
 
   @Test
   void aReleaseDropsItsSavepointAndTheLaterOnes() {
-    savepoints.create("a");
-    savepoints.create("b");
+    savepoints.create("a", () -> {});
+    savepoints.create("b", () -> {});
 
     savepoints.release("a");
 
@@ -78,8 +78,8 @@ class SavepointsTest {
 
   @Test
   void aRepeatedNameHidesTheOlderSavepointUntilItIsReleased() {
-    savepoints.create("a");
-    savepoints.create("a");
+    savepoints.create("a", () -> {});
+    savepoints.create("a", () -> {});
 
     savepoints.rollbackTo("a");
     savepoints.release("a");
@@ -90,8 +90,8 @@ class SavepointsTest {
 
   @Test
   void onlyARollbackToAKnownSavepointEndsTheFailedState() {
-    savepoints.create("a");
-    savepoints.create("b");
+    savepoints.create("a", () -> {});
+    savepoints.create("b", () -> {});
     assertThat(parts.status.failBlock()).isTrue();
     savepoints.unlockSinceNewest();
 
@@ -105,7 +105,7 @@ class SavepointsTest {
 
   @Test
   void aRollbackRestoresTheAccessMode() {
-    savepoints.create("a");
+    savepoints.create("a", () -> {});
     parts.characteristics.setModes(new TransactionModes(null, true, null));
 
     savepoints.rollbackTo("a");
