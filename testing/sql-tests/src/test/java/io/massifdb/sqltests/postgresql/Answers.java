@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 
@@ -22,15 +23,29 @@ final class Answers {
     /// Only a simple query holds several statements.
     WireClient.Answer ask(WireClient client, Script.Step step) throws IOException {
       boolean several = step.sql().strip().matches("(?s).*;.+");
-      return this != EXTENDED || several
-          ? client.query(step.sql(), step.copyLines())
-          : client.execute(step.sql(), step.copyLines(), mayBeWriteProgram(step));
+      if (this != EXTENDED || several) {
+        return client.query(step.sql(), step.copyLines());
+      }
+      // A Flush keeps a change from committing by itself. So the operators run what a write
+      // program runs in the simple query.
+      return step.sql().strip().matches("(?is)(UPDATE|DELETE)\\s.*")
+          ? withTagAfterCommit(client.execute(step.sql(), step.copyLines(), true))
+          : client.execute(step.sql(), step.copyLines());
     }
 
-    /// A Flush keeps such a statement from committing by itself. So the operators run what a write
-    /// program runs in the simple query.
-    private static boolean mayBeWriteProgram(Script.Step step) {
-      return step.sql().strip().matches("(?is)(UPDATE|DELETE)\\s.*");
+    /// A simple query commits before it sends its tag, and sends none if that fails.
+    private static WireClient.Answer withTagAfterCommit(WireClient.Answer answer) {
+      List<String> lines = new ArrayList<>(answer.lines());
+      for (int i = 0; i + 1 < lines.size(); i++) {
+        if (lines.get(i).matches("-- (UPDATE|DELETE) \\d+")) {
+          if (lines.get(i + 1).startsWith("ERROR ")) {
+            lines.remove(i);
+          } else if (lines.get(i + 1).matches("(?s)(NOTICE|WARNING|INFO) .*")) {
+            Collections.swap(lines, i, i + 1);
+          }
+        }
+      }
+      return new WireClient.Answer(lines);
     }
   }
 
