@@ -116,8 +116,8 @@ public final class PointGetOperator implements OnDemandOperator {
         : data.reads().read(chunk, Specs.read(plan.locking())).values();
   }
 
-  /// Like [#present], but locks the rows. A row whose key has changed matches only if the new key
-  /// is wanted too.
+  /// Like [EntryProgram#present], but locks the rows. A row whose key has changed matches only if
+  /// the new key is wanted too.
   private List<byte[]> lock(List<Key> chunk, List<Key> present) {
     List<@Nullable KeyValue> locked = follow(chunk);
     List<byte[]> rows = new ArrayList<>(chunk.size());
