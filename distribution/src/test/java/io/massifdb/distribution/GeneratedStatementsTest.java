@@ -30,14 +30,10 @@ class GeneratedStatementsTest {
     compareWithPostgresql("300");
   }
 
+  /// The third hundred has the plain tables, on which write programs run.
   @Test
   void changeRowsAsInPostgresql() {
-    compareWithPostgresql("200", "--dml");
-  }
-
-  @Test
-  void changeRowsByWriteProgramsAsInPostgresql() {
-    compareWithPostgresql("100", "--dml", "--batch=4");
+    compareWithPostgresql("300", "--dml");
   }
 
   @Test

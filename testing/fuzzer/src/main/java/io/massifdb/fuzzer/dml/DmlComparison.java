@@ -24,6 +24,8 @@ public final class DmlComparison {
   /// One batch in so many has plain tables.
   private static final int PLAIN_EVERY = 5;
 
+  private static final int FIRST_PLAIN = 2;
+
   private final Server expected;
   private final Server actual;
   private final long seed;
@@ -55,7 +57,7 @@ public final class DmlComparison {
     boolean newerSql = expected.knowsNewerSql();
     Choices shapes = Choices.of(seed, batch * 1000L);
     List<DmlTable> tables =
-        batch % PLAIN_EVERY == PLAIN_EVERY - 1
+        batch % PLAIN_EVERY == FIRST_PLAIN
             ? DmlTable.plainSchema(shapes)
             : DmlTable.schema(shapes, newerSql);
     create(expected, tables);
