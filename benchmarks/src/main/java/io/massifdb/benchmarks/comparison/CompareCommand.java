@@ -169,6 +169,12 @@ public final class CompareCommand implements Callable<Integer> {
       System.err.println("massif workload: give --postgres, --other or both");
       return 2;
     }
+    if ((postgres == null && !postgresProcesses.isEmpty())
+        || (otherNodes.isEmpty() && !otherProcesses.isEmpty())) {
+      System.err.println(
+          "massif workload: --postgres-pids needs --postgres, and --other-pids --other");
+      return 2;
+    }
     List<Case> cases = new ArrayList<>(Case.standard(warehouses, shrink));
     if (!loads.isEmpty()) {
       cases.addAll(Case.further());
