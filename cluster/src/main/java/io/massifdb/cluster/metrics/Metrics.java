@@ -1,5 +1,7 @@
 package io.massifdb.cluster.metrics;
 
+import java.util.concurrent.Executor;
+import java.util.concurrent.CompletableFuture;
 import io.massifdb.kvapi.seam.Clock;
 import io.prometheus.metrics.core.datapoints.CounterDataPoint;
 import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
@@ -91,7 +93,18 @@ public final class Metrics implements Clock.Observer {
   private final CounterDataPoint planMisses = planCache.labelValues("miss");
   private final CounterDataPoint planShapes = planCache.labelValues("shape");
 
+  private final Executor textWriter;
+
+  /// Writes the text format on the thread that asks for it.
   public Metrics() {
+    this(Runnable::run);
+  }
+
+  /// @param textWriter runs the library's writer of the text format. It puts single characters into
+  ///     a `BufferedWriter`, which on a virtual thread copies its buffer for each of the first
+  ///     8,192. A node that is asked all the time needs platform threads here.
+  public Metrics(Executor textWriter) {
+    this.textWriter = textWriter;
     for (String state : WATCHED_STATES) {
       errors.initLabelValues(state);
     }
@@ -230,6 +243,10 @@ public final class Metrics implements Clock.Observer {
     Scrape scrape = new Scrape(Set.copyOf(names));
     registry.scrape(scrape::includes).forEach(scrape::add);
     sources.forEach(source -> source.report(scrape));
+    return CompletableFuture.supplyAsync(() -> written(scrape), textWriter).join();
+  }
+
+  private static byte[] written(Scrape scrape) {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     try {
       PrometheusTextFormatWriter.create().write(text, scrape.snapshots());

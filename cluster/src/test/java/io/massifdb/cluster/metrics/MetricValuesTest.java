@@ -1,5 +1,8 @@
 package io.massifdb.cluster.metrics;
 
+import java.util.concurrent.CompletableFuture;
+import java.lang.management.ManagementFactory;
+import com.sun.management.ThreadMXBean;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
@@ -18,6 +21,21 @@ class MetricValuesTest {
     metrics.gauge("a_first", "Help", () -> 3);
     assertThat(new String(metrics.text(List.of("a_first")), UTF_8))
         .isEqualTo("# HELP a_first Help\n# TYPE a_first gauge\na_first 3.0\n");
+  }
+
+  /// Other threads count too, so the least of several readings does.
+  @Test
+  void aVirtualThreadThatLetsAPlatformThreadWriteMakesLittleGarbage() {
+    Metrics node = new Metrics(Thread.ofPlatform()::start);
+    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    long least = Long.MAX_VALUE;
+    for (int i = 0; i < 10; i++) {
+      long before = threads.getTotalThreadAllocatedBytes();
+      assertThat(CompletableFuture.supplyAsync(node::text, Thread::startVirtualThread).join())
+          .isNotEmpty();
+      least = Math.min(least, threads.getTotalThreadAllocatedBytes() - before);
+    }
+    assertThat(least).isLessThan(400_000);
   }
 
   @Test
