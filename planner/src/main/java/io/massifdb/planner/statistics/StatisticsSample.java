@@ -30,7 +30,7 @@ public final class StatisticsSample {
   private static final int BUCKETS = 100;
 
   private final List<Integer> columnIds;
-  private final List<SqlType> types;
+  private final List<ValueKey> encoders;
   private final RandomSource random;
   private final int capacity;
   private final List<Sampled> sample = new ArrayList<>();
@@ -52,7 +52,7 @@ public final class StatisticsSample {
 
   public StatisticsSample(List<Integer> columnIds, List<SqlType> types, RandomSource random) {
     this.columnIds = List.copyOf(columnIds);
-    this.types = List.copyOf(types);
+    this.encoders = types.stream().map(ValueKey::new).toList();
     this.random = random;
     this.capacity = Math.min(ROWS_MAX, VALUES_MAX / Math.max(1, types.size()));
   }
@@ -66,7 +66,7 @@ public final class StatisticsSample {
     byte[] @Nullable [] keys = new byte[values.length] @Nullable [];
     for (int i = 0; i < values.length; i++) {
       Object value = values[i];
-      keys[i] = value == null ? null : ValueKey.of(value, types.get(i));
+      keys[i] = value == null ? null : encoders.get(i).keyOf(value);
     }
     if (sample.size() < capacity) {
       sample.add(new Sampled(rows, keys));
@@ -99,7 +99,7 @@ public final class StatisticsSample {
     sample.sort(Comparator.comparingLong(it -> it.number));
     Map<Integer, ColumnStatistics> columns = new TreeMap<>();
     for (int i = 0; i < columnIds.size(); i++) {
-      if (ValueKey.isSupported(types.get(i))) {
+      if (encoders.get(i).hasKeys()) {
         columns.put(columnIds.get(i), column(i));
       }
     }
@@ -108,19 +108,21 @@ public final class StatisticsSample {
 
   private record Counted(byte[] key, int count) {}
 
+  /// @param place among the column's values that are not NULL, in the order of the table
+  private record Placed(byte[] key, int place) {}
+
   private ColumnStatistics column(int column) {
-    List<byte[]> keys = new ArrayList<>();
+    List<Placed> keys = new ArrayList<>(sample.size());
     for (Sampled row : sample) {
       byte[] key = row.keys[column];
       if (key != null) {
-        keys.add(key);
+        keys.add(new Placed(key, keys.size()));
       }
     }
-    if (sample.isEmpty() || keys.isEmpty()) {
+    if (keys.isEmpty()) {
       return new ColumnStatistics(sample.isEmpty() ? 0 : 1, 0, 0, List.of(), List.of());
     }
-    List<byte[]> asStored = List.copyOf(keys);
-    keys.sort(Arrays::compareUnsigned);
+    keys.sort((a, b) -> Arrays.compareUnsigned(a.key(), b.key()));
     List<Counted> values = counted(keys);
     double distinct = distinct(values, keys.size());
     List<Counted> common = common(values, keys.size(), distinct);
@@ -128,40 +130,38 @@ public final class StatisticsSample {
     return new ColumnStatistics(
         1 - keys.size() / sampled,
         distinct,
-        correlation(asStored, values),
+        correlation(keys, values),
         common.stream().map(it -> new CommonValue(it.key(), it.count() / sampled)).toList(),
         bounds(values, Set.copyOf(common)));
   }
 
   /// Returns Spearman's rank correlation between storage order and value order, both counted from
   /// the middle. Equal values share their mean rank.
-  private static double correlation(List<byte[]> asStored, List<Counted> values) {
-    double first = -(asStored.size() - 1) / 2.0;
-    Map<ByteBuffer, Double> ranks = new HashMap<>();
-    double next = first;
-    for (Counted value : values) {
-      ranks.put(ByteBuffer.wrap(value.key()), next + (value.count() - 1) / 2.0);
-      next += value.count();
-    }
+  private static double correlation(List<Placed> sorted, List<Counted> values) {
+    double first = -(sorted.size() - 1) / 2.0;
     double products = 0;
     double rankSquares = 0;
     double placeSquares = 0;
-    for (int i = 0; i < asStored.size(); i++) {
-      double rank = Objects.requireNonNull(ranks.get(ByteBuffer.wrap(asStored.get(i))));
-      double place = first + i;
-      products += rank * place;
-      rankSquares += rank * rank;
-      placeSquares += place * place;
+    int next = 0;
+    for (Counted value : values) {
+      double rank = first + next + (value.count() - 1) / 2.0;
+      for (int i = 0; i < value.count(); i++) {
+        double place = first + sorted.get(next++).place();
+        products += rank * place;
+        rankSquares += rank * rank;
+        placeSquares += place * place;
+      }
     }
     return rankSquares == 0 ? 0 : products / Math.sqrt(rankSquares * placeSquares);
   }
 
-  private static List<Counted> counted(List<byte[]> sorted) {
+  private static List<Counted> counted(List<Placed> sorted) {
     List<Counted> values = new ArrayList<>();
     int start = 0;
     for (int i = 1; i <= sorted.size(); i++) {
-      if (i == sorted.size() || !Arrays.equals(sorted.get(i), sorted.get(start))) {
-        values.add(new Counted(sorted.get(start), i - start));
+      byte[] key = sorted.get(start).key();
+      if (i == sorted.size() || !Arrays.equals(sorted.get(i).key(), key)) {
+        values.add(new Counted(key, i - start));
         start = i;
       }
     }

@@ -9,6 +9,19 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class StatisticsSampleTest {
+  /// The ranks are 2.5, 1, 2.5, 5 and 4, whose correlation with 1 to 5 is 7 / sqrt(95).
+  @Test
+  void equalValuesShareTheirRankAndNullsHaveNoPlace() {
+    StatisticsSample sample =
+        new StatisticsSample(List.of(1), List.of(SqlType.TEXT), new SeededRandom(1));
+    for (String value : new String[] {"b", null, "a", "b", "dd", null, "c"}) {
+      assertThat(sample.wants()).isTrue();
+      sample.take(new Object[] {value});
+    }
+    assertThat(sample.statistics().column(1).correlation())
+        .isCloseTo(7 / Math.sqrt(95), within(1e-12));
+  }
+
   @Test
   void aLargeTableIsSampledEvenlyFromFewOfItsRows() {
     int rows = 300_000;
