@@ -1,7 +1,5 @@
 package io.massifdb.cluster.metrics;
 
-import java.util.concurrent.Executor;
-import java.util.concurrent.CompletableFuture;
 import io.massifdb.kvapi.seam.Clock;
 import io.prometheus.metrics.core.datapoints.CounterDataPoint;
 import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
@@ -14,7 +12,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongConsumer;
 
@@ -101,8 +101,8 @@ public final class Metrics implements Clock.Observer {
   }
 
   /// @param textWriter runs the library's writer of the text format. It puts single characters into
-  ///     a `BufferedWriter`, which on a virtual thread copies its buffer for each of the first
-  ///     8,192. A node that is asked all the time needs platform threads here.
+  ///   a `BufferedWriter`, which on a virtual thread copies its buffer for each of the first 8,192.
+  ///   A node that is asked all the time needs platform threads here.
   public Metrics(Executor textWriter) {
     this.textWriter = textWriter;
     for (String state : WATCHED_STATES) {

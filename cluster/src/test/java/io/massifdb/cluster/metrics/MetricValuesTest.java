@@ -1,14 +1,14 @@
 package io.massifdb.cluster.metrics;
 
-import java.util.concurrent.CompletableFuture;
-import java.lang.management.ManagementFactory;
-import com.sun.management.ThreadMXBean;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class MetricValuesTest {

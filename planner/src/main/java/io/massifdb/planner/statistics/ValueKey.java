@@ -1,10 +1,9 @@
 package io.massifdb.planner.statistics;
 
-import io.massifdb.expression.codec.KeyWriter;
 import io.massifdb.catalog.name.Recollation;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.codec.KeyColumn;
-import io.massifdb.expression.codec.StorageId;
+import io.massifdb.expression.codec.KeyWriter;
 import io.massifdb.expression.type.SqlType;
 import java.util.Arrays;
 import java.util.List;

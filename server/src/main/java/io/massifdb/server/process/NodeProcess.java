@@ -102,7 +102,8 @@ public final class NodeProcess implements AutoCloseable {
   private final EventLoops loops;
   private final SecureRandomSource random = new SecureRandomSource();
   private final NodeAddresses addresses = new NodeAddresses();
-  private final Metrics metrics = new Metrics(Thread.ofPlatform().daemon().name("metrics-text")::start);
+  private final Metrics metrics =
+      new Metrics(Thread.ofPlatform().daemon().name("metrics-text")::start);
   private final AuditLog audit;
   private final FileDisk disk;
   private final StoreFormat format;
