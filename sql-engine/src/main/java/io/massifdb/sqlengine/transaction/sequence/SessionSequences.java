@@ -233,14 +233,13 @@ public final class SessionSequences implements SequenceAccess {
   @Override
   public long last() {
     Long value = obtained.get(lastSequence);
-    if (value == null) {
+    if (value == null
+        || !(schema.catalog().relation(lastSequence).orElse(null)
+            instanceof SequenceDescriptor sequence)) {
       throw new SqlException(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, "lastval is not yet defined in this session");
     }
-    if (schema.catalog().relation(lastSequence).orElse(null)
-        instanceof SequenceDescriptor sequence) {
-      require(sequence, "usage", "select");
-    }
+    require(sequence, "usage", "select");
     return value;
   }
 

@@ -99,6 +99,20 @@ class SequencesAcrossNodesTest {
     assertThat(rows(two, "SELECT nextval('gate_seq')")).containsExactly("102");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"DROP SEQUENCE brief_seq", "DROP TABLE brief", "ALTER TABLE brief DROP n"})
+  void lastvalEndsWithItsSequence(String drop) throws SQLException {
+    run(one, "DROP TABLE IF EXISTS brief", "CREATE TABLE brief (id int, n int)");
+    run(one, "CREATE SEQUENCE brief_seq OWNED BY brief.n", "SELECT nextval('brief_seq')");
+    run(one, "BEGIN", drop);
+    assertFails(one, "SELECT lastval()", "55000");
+    run(one, "ROLLBACK");
+    assertThat(rows(one, "SELECT lastval()")).containsExactly("1");
+    run(two, drop);
+    assertFails(one, "SELECT lastval()", "55000");
+  }
+
   @Test
   void limitsAndCyclesAreShared() throws SQLException {
     run(one, "CREATE SEQUENCE tiny MAXVALUE 3", "CREATE SEQUENCE wheel MAXVALUE 3 CYCLE");
