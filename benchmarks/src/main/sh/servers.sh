@@ -53,17 +53,17 @@ postgres_start() { # DIRECTORY PORT SETTING...
   as_postgres "$postgres_bin/pg_ctl" -D "$directory" -l "$directory/log" -w start >/dev/null
 }
 
-postgres_primary() { # DIRECTORY PORT
+postgres_primary() { # DIRECTORY PORT SETTING...
   mkdir "$1"
   [ "$(id -u)" != 0 ] || { chown postgres "$1"; chmod 777 "$work"; }
   as_postgres "$postgres_bin/initdb" -D "$1" --locale=C.UTF-8 --encoding=UTF8 -U massif -A trust >/dev/null
-  postgres_start "$1" "$2"
+  postgres_start "$@"
 }
 
 # A commit waits until one of the two standbys has flushed it too: two of three copies, as a Raft quorum of three.
-postgres_replicated() { # PORT
+postgres_replicated() { # PORT SETTING...
   local port=$1 standby i
-  postgres_primary "$work/pgs" "$port"
+  postgres_primary "$work/pgs" "$@"
   for i in 1 2; do
     as_postgres "$postgres_bin/pg_basebackup" -D "$work/pgs$i" -h 127.0.0.1 -p "$port" -U massif -R -c fast \
       -d "host=127.0.0.1 port=$port user=massif application_name=s$i"

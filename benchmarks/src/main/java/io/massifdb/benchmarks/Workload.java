@@ -3,6 +3,7 @@ package io.massifdb.benchmarks;
 import io.massifdb.benchmarks.bulk.BulkCommand;
 import io.massifdb.benchmarks.comparison.CompareCommand;
 import io.massifdb.benchmarks.comparison.MeasureCommand;
+import io.massifdb.benchmarks.sweep.SweepCommand;
 import io.massifdb.benchmarks.tpcc.TpccCommand;
 import io.massifdb.benchmarks.tpch.TpchCommand;
 import io.massifdb.benchmarks.vectors.VectorsCommand;
@@ -26,6 +27,7 @@ import picocli.CommandLine.Command;
       TpccCommand.class,
       TpchCommand.class,
       EverydayCommand.class,
+      SweepCommand.class,
       VectorsCommand.class
     })
 public final class Workload {
