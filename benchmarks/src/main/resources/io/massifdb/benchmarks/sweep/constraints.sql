@@ -122,7 +122,7 @@ DELETE FROM rate WHERE lower(valid) % 2 = 1;
 -- script: domains and generated columns; size 4000
 CREATE DOMAIN quantity AS int CHECK (VALUE > 0);
 CREATE TABLE t (id int GENERATED ALWAYS AS IDENTITY PRIMARY KEY, amount quantity,
-  twice int GENERATED ALWAYS AS (amount * 2) STORED, half int GENERATED ALWAYS AS (amount / 2));
+  twice int GENERATED ALWAYS AS (amount * 2) STORED, half int GENERATED ALWAYS AS (id / 2));
 -- timed
 INSERT INTO t (amount) SELECT generate_series(1, :n);
 SELECT sum(twice), sum(half) FROM t;

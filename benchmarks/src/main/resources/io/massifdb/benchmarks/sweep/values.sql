@@ -82,7 +82,7 @@ CREATE TYPE mood AS ENUM ('sad', 'fine', 'glad');
 CREATE TYPE place AS (city text, code int);
 CREATE TABLE t (id int PRIMARY KEY, mood mood, home place, during int4range);
 -- timed
-INSERT INTO t SELECT g, (enum_range(NULL::mood))[g % 3 + 1], ROW('c' || g % 9, g), int4range(3 * g, 3 * g + 2) FROM generate_series(1, :n) g;
+INSERT INTO t SELECT g, (enum_range(NULL::mood))[g % 3 + 1], ROW('c' || g % 9, g)::place, int4range(3 * g, 3 * g + 2) FROM generate_series(1, :n) g;
 SELECT mood, max((home).code), upper(range_agg(during)) FROM t GROUP BY mood;
 
 -- script: hstore, citext and ltree; size 2000

@@ -8,6 +8,7 @@ import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.vector.BytesVector;
 import io.massifdb.expression.vector.Rows;
 import io.massifdb.expression.vector.Vector;
 import java.util.ArrayList;
@@ -91,13 +92,22 @@ final class CallNode extends CompiledExpression {
     Function.CallSite site = new Function.CallSite(context, types, type(), rows.count());
     Vector result = rows.result(type());
     boolean strict = function.isStrict();
+    @Nullable Object[] before = new @Nullable Object[vectors.length];
     for (int i = 0; i < rows.count(); i++) {
       context.checkCancelled(); // one call may take long
       int row = rows.row(i);
       @Nullable Object[] values = new @Nullable Object[vectors.length];
       boolean sawNull = false;
       for (int a = 0; a < values.length; a++) {
-        values[a] = vectors[a].get(row);
+        // A text that all rows share is decoded once.
+        values[a] =
+            before[a] instanceof String same
+                    && !vectors[a].isNull(row)
+                    && vectors[a] instanceof BytesVector texts
+                    && texts.isShared(row, rows.row(i - 1))
+                ? same
+                : vectors[a].get(row);
+        before[a] = values[a];
         sawNull |= values[a] == null;
       }
       result.set(row, strict && sawNull ? null : call(values, site));

@@ -73,7 +73,8 @@ final class Leaves {
 
     @Override
     @Nullable Object value(Rows rows, EvaluationContext context) {
-      return type().kind() == TypeKind.TEXT && context.parameter(index) instanceof String text
+      return (type().kind() == TypeKind.TEXT || type().kind() == TypeKind.JSONB)
+              && context.parameter(index) instanceof String text
           ? text
           : super.value(rows, context);
     }

@@ -6,32 +6,44 @@ import io.massifdb.expression.hashtable.KeyBytes;
 import io.massifdb.expression.hashtable.KeyTable;
 import io.massifdb.expression.memory.MemoryAccount;
 import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.RoutineFunctions;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.LongVector;
 import io.massifdb.expression.vector.Rows;
 import io.massifdb.expression.vector.Vector;
+import java.lang.ref.WeakReference;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// `x IN (...)` and `x = ANY (array)` over values that are the same for all rows: one look into a
-/// hash table for a row, however long the list. The table is made for each batch, since nodes are
-/// shared and parameters change.
+/// `x IN (...)`, `x = ANY (array)` and `x <> ALL (array)` over values that are the same for all
+/// rows: one look into a hash table for a row, however long the list.
 final class MembershipNode extends CompiledExpression {
-  /// With fewer rows, the hash table costs more than it saves.
+  /// With fewer rows, making the hash table costs more than it saves.
   private static final int ROWS_MIN = 4;
+
+  private record Members(ArrayValue array, KeyTable table, boolean hasNull) {}
 
   private final CompiledExpression operand;
   private final CompiledExpression array;
+  private final boolean negated;
   private final CompiledExpression rowByRow;
 
+  /// The table of the last batch, which serves the next if that has the same array. The reference
+  /// is weak because a cached plan must not keep a parameter.
+  private volatile WeakReference<@Nullable Members> last = new WeakReference<>(null);
+
   private MembershipNode(
-      CompiledExpression operand, CompiledExpression array, CompiledExpression rowByRow) {
+      CompiledExpression operand,
+      CompiledExpression array,
+      boolean negated,
+      CompiledExpression rowByRow) {
     super(SqlType.BOOLEAN);
     this.operand = operand;
     this.array = array;
+    this.negated = negated;
     this.rowByRow = rowByRow;
   }
 
@@ -44,21 +56,33 @@ final class MembershipNode extends CompiledExpression {
                 .allMatch(
                     it -> OnceNode.isConstantPerBatch(it) && it.type().sameKind(operand.type()));
     return hashes
-        ? new MembershipNode(
-            operand, new ListNodes.ArrayNode(list, SqlType.array(operand.type())), rowByRow)
+        ? new MembershipNode(operand, asArray(in, list, operand.type()), false, rowByRow)
         : rowByRow;
   }
 
+  private static CompiledExpression asArray(
+      Expression.In in, CompiledExpression[] list, SqlType element) {
+    List<@Nullable Object> values = new ArrayList<>();
+    for (Expression each : in.list()) {
+      if (!(each instanceof Expression.Constant constant)) {
+        return new ListNodes.ArrayNode(list, SqlType.array(element));
+      }
+      values.add(constant.value());
+    }
+    return new Leaves.ConstantNode(
+        new Expression.Constant(ArrayValue.of(element, values), SqlType.array(element)));
+  }
+
   static CompiledExpression of(
-      Expression.Quantified any, CompiledExpression operand, CompiledExpression array) {
-    CompiledExpression rowByRow = new ListNodes.QuantifiedNode(operand, array, any);
+      Expression.Quantified test, CompiledExpression operand, CompiledExpression array) {
+    CompiledExpression rowByRow = new ListNodes.QuantifiedNode(operand, array, test);
     boolean hashes =
-        !any.all()
-            && any.operator().name().equals("=")
+        test.operator().name().equals(test.all() ? "<>" : "=")
+            && RoutineFunctions.idOf(test.operator()) == 0
             && isScalar(operand.type())
             && array.type().elementType().sameKind(operand.type())
-            && OnceNode.isConstantPerBatch(any.array());
-    return hashes ? new MembershipNode(operand, array, rowByRow) : rowByRow;
+            && OnceNode.isConstantPerBatch(test.array());
+    return hashes ? new MembershipNode(operand, array, test.all(), rowByRow) : rowByRow;
   }
 
   private static boolean isScalar(SqlType type) {
@@ -68,39 +92,45 @@ final class MembershipNode extends CompiledExpression {
   @Override
   Vector evaluate(Rows rows, EvaluationContext context) {
     if (rows.count() < ROWS_MIN
-        || !(array.evaluate(Rows.of(new Batch(1)), context).get(0) instanceof ArrayValue members)
-        || members.values().isEmpty()) {
+        || !(array.evaluate(Rows.of(new Batch(1)), context).get(0) instanceof ArrayValue listed)
+        || listed.isEmpty()) {
       return rowByRow.evaluate(rows, context);
     }
     KeyBytes key = new KeyBytes();
-    KeyTable table = table(members.values(), key);
-    boolean hasNull = members.values().stream().anyMatch(Objects::isNull);
+    Members members = members(listed, key);
     Vector values = operand.evaluate(rows, context);
     LongVector result = (LongVector) rows.result(type());
     for (int i = 0; i < rows.count(); i++) {
       int row = rows.row(i);
       key.clear();
       key.add(values, row);
-      boolean found = table.find(key) != KeyTable.ABSENT;
-      if (key.hasNull() || (hasNull && !found)) {
+      boolean found = members.table.find(key) != KeyTable.ABSENT;
+      if (key.hasNull() || (members.hasNull && !found)) {
         result.setNull(row);
       } else {
-        result.setBoolean(row, found);
+        result.setBoolean(row, found != negated);
       }
     }
     return result;
   }
 
-  private KeyTable table(List<? extends @Nullable Object> members, KeyBytes key) {
+  @SuppressWarnings("ReferenceEquality") // Comparing the elements would cost as much as hashing.
+  private Members members(ArrayValue listed, KeyBytes key) {
+    Members known = last.get();
+    if (known != null && known.array == listed) {
+      return known;
+    }
     KeyTable table = new KeyTable(MemoryAccount.UNBOUNDED);
-    Vector vector = Vector.create(operand.type(), members.size());
-    vector.resize(members.size());
-    for (int i = 0; i < members.size(); i++) {
-      vector.set(i, members.get(i));
+    Vector vector = Vector.create(operand.type(), listed.size());
+    vector.resize(listed.size());
+    for (int i = 0; i < listed.size(); i++) {
+      vector.set(i, listed.values().get(i));
       key.clear();
       key.add(vector, i);
       table.add(key);
     }
-    return table;
+    Members members = new Members(listed, table, vector.hasNulls());
+    last = new WeakReference<>(members);
+    return members;
   }
 }

@@ -12,6 +12,15 @@ import org.jspecify.annotations.Nullable;
 public final class BytesVector extends Vector {
   private static final int EXPECTED_BYTES_MAX = 1 << 20;
 
+  /// A join repeats one row's values for each of its partners. Consecutive copies of a value of
+  /// this length share their bytes.
+  private static final int SHARED_BYTES_MIN = 1 << 10;
+
+  /// The last long value that was copied into a vector.
+  ///
+  /// @param contents that of the source. The source itself would be kept from the collector
+  private record Copy(Object contents, int sourceStart, int start, int length) {}
+
   private byte[] data;
   private int used;
   private int[] starts;
@@ -19,6 +28,12 @@ public final class BytesVector extends Vector {
 
   /// Whether [#data] belongs to someone else, so that it must not be written to.
   private boolean borrowed;
+
+  /// Stands for the bytes in [#data], which do not change until [#clear]. It is made on demand. If
+  /// two threads that read the vector each make one, a value is only copied once more.
+  private @Nullable Object contents;
+
+  private @Nullable Copy lastCopy;
 
   public BytesVector(SqlType type, int capacity) {
     super(type, capacity);
@@ -139,6 +154,8 @@ public final class BytesVector extends Vector {
       borrowed = false;
     }
     used = 0;
+    contents = null;
+    lastCopy = null;
   }
 
   @Override
@@ -183,7 +200,37 @@ public final class BytesVector extends Vector {
   @Override
   void copyValue(Vector source, int sourceRow, int row) {
     BytesVector from = (BytesVector) source;
-    setBytes(row, from.data, from.starts[sourceRow], from.ends[sourceRow]);
+    if (from.length(sourceRow) < SHARED_BYTES_MIN) {
+      setBytes(row, from.data, from.starts[sourceRow], from.ends[sourceRow]);
+    } else {
+      copyLongValue(from, sourceRow, row);
+    }
+  }
+
+  private void copyLongValue(BytesVector from, int sourceRow, int row) {
+    Object source = from.contents;
+    if (source == null) {
+      source = new Object();
+      from.contents = source;
+    }
+    int start = from.starts[sourceRow];
+    int length = from.length(sourceRow);
+    Copy last = lastCopy;
+    if (last != null
+        && last.contents.equals(source)
+        && last.sourceStart == start
+        && last.length == length) {
+      starts[row] = last.start;
+      ends[row] = last.start + length;
+    } else {
+      setBytes(row, from.data, start, start + length);
+      lastCopy = new Copy(source, start, starts[row], length);
+    }
+  }
+
+  /// Whether two rows that are not NULL share their bytes, as those of a constant do.
+  public boolean isShared(int row, int other) {
+    return starts[row] == starts[other] && ends[row] == ends[other];
   }
 
   @Override

@@ -46,7 +46,11 @@ public final class InvertedPaths {
   }
 
   /// @param share the share of the table's rows that the condition finds
-  private record Found(TermCondition condition, double share) {}
+  private record Found(TermCondition condition, double share) {
+    boolean isScalar() {
+      return condition.matches().allMatch(it -> it.part().isScalar());
+    }
+  }
 
   /// Returns null if no inverted index supports any of the conditions.
   static @Nullable Planned plan(TableRead read, CardinalityEstimator estimator) {
@@ -202,7 +206,14 @@ public final class InvertedPaths {
     parts.sort(Comparator.comparingDouble(Found::share));
     return new Found(
         new TermCondition.And(Each.map(parts, Found::condition)),
-        CardinalityEstimator.combinedSelectivity(Each.map(parts, Found::share)));
+        combinedShare(parts, /* scalars= */ true) * combinedShare(parts, /* scalars= */ false));
+  }
+
+  /// Comparisons of scalars are taken to be independent of searches for terms, as a room is of the
+  /// times of its bookings.
+  private static double combinedShare(List<Found> parts, boolean scalars) {
+    return CardinalityEstimator.combinedSelectivity(
+        parts.stream().filter(it -> it.isScalar() == scalars).map(Found::share).toList());
   }
 
   private @Nullable Found any(List<Expression> conditions) {
@@ -215,7 +226,7 @@ public final class InvertedPaths {
         return null;
       }
       parts.add(found.condition());
-      if (found.condition().matches().allMatch(it -> it.part().isScalar())) {
+      if (found.isScalar()) {
         scalars += found.share();
       } else {
         // Cap the sum, or a few guessed shares would rule out the index.

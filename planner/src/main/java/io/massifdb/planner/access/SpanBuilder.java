@@ -1,5 +1,7 @@
 package io.massifdb.planner.access;
 
+import static io.massifdb.planner.plan.SpanTemplate.COMBINATIONS_MAX;
+
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.Expression.Or;
 import io.massifdb.kvapi.admission.Work;
@@ -16,8 +18,6 @@ import org.jspecify.annotations.Nullable;
 /// range. If every operand of an OR narrows the spans further, each gets its own branch, as in `a <
 /// 1 OR a > 9`, `(a, b) > (1, 2)` and `(a, b) IN ((1, 2), (3, 4))`.
 final class SpanBuilder {
-  private static final int COMBINATIONS_MAX = 5000;
-
   /// @param used conjuncts that the spans express completely
   record Spans(SpanTemplate template, Set<Expression> used) {}
 
@@ -106,13 +106,13 @@ final class SpanBuilder {
       ColumnFact points = points(own, combinations);
       if (points == null) {
         if (bounded) {
-          spans.add(range(own, used));
+          spans.add(range(own, SpanTemplate.mayBeCut(spans) ? new LinkedHashSet<>() : used));
         }
         break;
       }
       spans.add(points.span());
       combinations *= Math.max(1, points.span().count());
-      if (points.exact()) {
+      if (points.exact() && !SpanTemplate.mayBeCut(spans)) {
         used.add(points.conjunct());
       }
     }

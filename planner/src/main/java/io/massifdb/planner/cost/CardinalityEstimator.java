@@ -262,6 +262,25 @@ public final class CardinalityEstimator {
             statistics.table(table.primary().tableId()).column(table.columns().get(ordinal).id()));
   }
 
+  /// Returns the share of a table's rows that agree with a row in these columns, erring towards
+  /// many: common values count as often as they occur, and without statistics all rows agree.
+  public double tiedShare(TableLayout table, Set<Integer> ordinals) {
+    if (Each.any(table.indexes(), it -> it.unique() && ordinals.containsAll(it.keyOrdinals()))) {
+      return 0;
+    }
+    double share = 1;
+    for (int ordinal : ordinals) {
+      ColumnStatistics column =
+          statistics.table(table.primary().tableId()).column(table.columns().get(ordinal).id());
+      if (column != null) {
+        double common =
+            column.common().stream().mapToDouble(it -> it.fraction() * it.fraction()).sum();
+        share = Math.min(share, Math.max(common, column.equalUnknown()));
+      }
+    }
+    return share;
+  }
+
   /// How closely a column follows the primary key, up or down: 0 to 1.
   public double correlation(TableLayout table, int ordinal) {
     return correlation(

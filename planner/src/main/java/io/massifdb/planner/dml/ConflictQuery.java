@@ -43,8 +43,7 @@ final class ConflictQuery {
         new Compute(condition.columns(), condition, new Column(0, SqlType.BOOLEAN), null);
     List<OutputColumn> columns = new ArrayList<>(passed.columns());
     columns.addAll(assigned.columns());
-    return newRow(
-        new Apply(columns, passed, assigned, JoinKind.INNER, UNREAD, null), 1, update, table);
+    return newRow(new Apply(columns, passed, assigned, JoinKind.INNER, UNREAD), 1, update, table);
   }
 
   private static RelNode part(Project all, RelNode input, int from, int to) {

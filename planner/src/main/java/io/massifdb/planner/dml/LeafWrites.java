@@ -285,8 +285,7 @@ final class LeafWrites {
             new PhysicalPlan.Values(columns, List.of(values)),
             query,
             JoinKind.INNER,
-            Conflict.ROW,
-            null);
+            Conflict.ROW);
     return new PhysicalPlan.Compute(row, both, null, shifted(fromParent, columns.size()));
   }
 

@@ -269,8 +269,6 @@ final class ExplainTree {
       }
       case NestedLoopJoin join ->
           add(found, "Join Filter", join.condition(), names(join.left(), join.right()));
-      case Apply apply ->
-          add(found, "Join Filter", apply.condition(), names(apply.left(), apply.right()));
       case PhysicalPlan.Append append -> addMergeKeys(found, append.mergeKeys(), plan);
       case SetOperation operation -> addMergeKeys(found, operation.mergeKeys(), plan);
       default -> {}

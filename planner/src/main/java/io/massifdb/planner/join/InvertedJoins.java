@@ -17,6 +17,8 @@ import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// Joins by conditions such as `a.during && b.during`: an inverted index of the right table is
@@ -72,9 +74,29 @@ final class InvertedJoins {
     }
     double share = estimator.rows(search.plan()) / Math.max(1, right.rows());
     return new Piece(
-        new PhysicalPlan.Apply(columns, left.plan(), partners, kind, LEFT_ROW, null),
+        new PhysicalPlan.Apply(columns, left.plan(), partners, kind, LEFT_ROW),
         positions,
         CardinalityEstimator.joinRows(kind, left.rows(), right.rows(), Math.min(1, share)));
+  }
+
+  /// Returns how many pairs of rows pass the equalities of a join, only to be tested by a condition
+  /// that an inverted index could answer. For the periods of one key, that is their square.
+  static double sparedTests(
+      Piece left, Piece right, Conditions conditions, CardinalityEstimator estimator) {
+    LookupTarget target = right.lookup();
+    if (target == null
+        || conditions.equalities().isEmpty()
+        || !Each.any(target.read().table().secondaries(), index -> index.inverted() != null)) {
+      return 0;
+    }
+    List<Expression> rest = Each.map(conditions.rest(), it -> overTable(it, left, target));
+    Set<Integer> equal = new TreeSet<>();
+    for (Equality equality : conditions.equalities()) {
+      equal.addAll(ExpressionTree.columns(overTable(equality.right(), left, target)));
+    }
+    return InvertedPaths.narrowed(target.read(), rest, estimator) == null
+        ? 0
+        : left.rows() * right.rows() * estimator.tiedShare(target.read().table(), equal);
   }
 
   /// Rewrites the right table's columns as its ordinals, and the left row's columns as

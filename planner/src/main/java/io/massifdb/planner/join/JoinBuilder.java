@@ -182,6 +182,10 @@ public final class JoinBuilder {
 
   private @Nullable Piece readForEachRow(
       JoinKind kind, Piece left, Piece right, Conditions conditions, boolean mayRepeat) {
+    Piece untied = searchedInRight(kind, left, right, conditions, /* savesReading= */ false);
+    if (untied != null) {
+      return untied;
+    }
     Piece lookup = lookup(kind, left, right, conditions, mayRepeat, /* always= */ true);
     // Only a join that stops at the first partner can beat lookups.
     if (lookup != null
@@ -230,6 +234,10 @@ public final class JoinBuilder {
   /// A join of the two pieces as they are, or by lookups in a plain read.
   private Piece direct(
       JoinKind kind, Piece left, Piece right, Conditions conditions, boolean mayRepeat) {
+    Piece untied = searched(kind, left, right, conditions, /* savesReading= */ false);
+    if (untied != null) {
+      return untied;
+    }
     Piece lookup =
         settings.allows(Technique.LOOKUP_JOIN)
             ? lookup(kind, left, right, conditions, mayRepeat, /* always= */ false)
@@ -239,7 +247,7 @@ public final class JoinBuilder {
     }
     List<Equality> equalities = conditions.equalities();
     List<Expression> rest = conditions.rest();
-    Piece searched = searched(kind, left, right, conditions.all(), !equalities.isEmpty());
+    Piece searched = searched(kind, left, right, conditions, /* savesReading= */ true);
     if (searched != null) {
       return searched;
     }
@@ -255,26 +263,41 @@ public final class JoinBuilder {
     return inMemory(kind, left, right, equalities, rest);
   }
 
-  /// Returns a join through an inverted index, or null if there is none or an in-memory join is
-  /// cheaper.
+  /// Returns a join through an inverted index, or null if there is none or it saves too little.
+  ///
+  /// @param savesReading whether the alternative reads the whole table and joins it in memory. If
+  ///   not, the searches must cost less than testing the pairs that the equalities leave, which
+  ///   every other join has to do
   private @Nullable Piece searched(
-      JoinKind kind, Piece left, Piece right, List<Expression> conjuncts, boolean hashable) {
-    if (!settings.allows(Technique.LOOKUP_JOIN) || !settings.allows(Technique.INDEX_SCAN)) {
-      return null;
-    }
-    double pairs =
-        hashable ? JoinCosts.hash(left.rows(), right.rows(), 0) : left.rows() * right.rows();
-    Piece found =
-        InvertedJoins.of(kind, left, right, conjuncts, right.scanCost() + pairs, estimator);
+      JoinKind kind, Piece left, Piece right, Conditions conditions, boolean savesReading) {
+    Piece found = searchedInRight(kind, left, right, conditions, savesReading);
     return found != null || kind != JoinKind.INNER
         ? found
-        : InvertedJoins.of(
+        : searchedInRight(
             kind,
             /* left= */ right,
             /* right= */ left,
-            conjuncts,
-            left.scanCost() + pairs,
-            estimator);
+            new Conditions(
+                Each.map(conditions.equalities(), Equality::mirrored), conditions.rest()),
+            savesReading);
+  }
+
+  private @Nullable Piece searchedInRight(
+      JoinKind kind, Piece left, Piece right, Conditions conditions, boolean savesReading) {
+    if (!settings.allows(Technique.LOOKUP_JOIN) || !settings.allows(Technique.INDEX_SCAN)) {
+      return null;
+    }
+    double saved = InvertedJoins.sparedTests(left, right, conditions, estimator);
+    if (savesReading) {
+      saved +=
+          right.scanCost()
+              + (conditions.equalities().isEmpty()
+                  ? left.rows() * right.rows()
+                  : JoinCosts.hash(left.rows(), right.rows(), 0));
+    }
+    return saved == 0
+        ? null
+        : InvertedJoins.of(kind, left, right, conditions.all(), saved, estimator);
   }
 
   /// Returns a merge, hash or nested loop join.

@@ -77,8 +77,7 @@ final class ParameterizedJoins {
     }
     Piece shape = JoinBuilder.shape(kind, outer, partners);
     PhysicalPlan plan =
-        new PhysicalPlan.Apply(
-            shape.plan().columns(), outer.plan(), partners.plan(), kind, id, null);
+        new PhysicalPlan.Apply(shape.plan().columns(), outer.plan(), partners.plan(), kind, id);
     return new Piece(plan, shape.positions(), rows);
   }
 

@@ -497,16 +497,24 @@ public sealed interface PhysicalPlan {
   /// Runs the right plan again for each left row, whose columns it sees as correlation `id`.
   ///
   /// @param kind INNER, LEFT, SEMI or ANTI
+  /// @param unread the left columns that only the right plan reads. They keep their places in the
+  ///   joined rows but may hold NULL, so that a document is not copied for each of its elements
   record Apply(
       List<OutputColumn> columns,
       PhysicalPlan left,
       PhysicalPlan right,
       JoinKind kind,
       int id,
-      @Nullable Expression condition)
+      List<Integer> unread)
       implements Binary {
     public Apply {
       columns = List.copyOf(columns);
+      unread = List.copyOf(unread);
+    }
+
+    public Apply(
+        List<OutputColumn> columns, PhysicalPlan left, PhysicalPlan right, JoinKind kind, int id) {
+      this(columns, left, right, kind, id, List.of());
     }
   }
 

@@ -14,6 +14,9 @@ import java.util.function.Predicate;
 public record SpanTemplate(List<List<ColumnSpan>> branches, double coverage) {
   public static final SpanTemplate ALL = of(List.of());
 
+  /// With more combinations of values than this, a branch does without a further column.
+  public static final int COMBINATIONS_MAX = 5000;
+
   public SpanTemplate {
     branches = Each.map(branches, List::copyOf);
     for (List<ColumnSpan> branch : branches) {
@@ -44,12 +47,22 @@ public record SpanTemplate(List<List<ColumnSpan>> branches, double coverage) {
 
   /// Whether every column of the key is bound to points, so that rows can be fetched by key.
   public boolean isPoints(int keyColumnCount) {
+    if (Each.any(branches, SpanTemplate::mayBeCut)) {
+      return false;
+    }
     for (int place = 0; place < keyColumnCount; place++) {
       if (!all(place, it -> it instanceof ColumnSpan.Points || it instanceof ColumnSpan.Elements)) {
         return false;
       }
     }
     return !isAll();
+  }
+
+  /// Whether a branch combines several arrays. Their lengths are not known before the run, which
+  /// leaves out the columns from the second array on if the combinations are too many. So the
+  /// conditions on those columns must also be tested.
+  public static boolean mayBeCut(List<ColumnSpan> branch) {
+    return branch.stream().filter(ColumnSpan.Elements.class::isInstance).count() > 1;
   }
 
   /// Whether all entries have the same value in the key column at that place.

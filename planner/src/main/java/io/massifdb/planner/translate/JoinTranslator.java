@@ -376,7 +376,11 @@ public final class JoinTranslator {
     List<Integer> shown = List.copyOf(ExpressionTree.withColumns(needed, above).tailSet(leftWidth));
     Piece right = some(correlate.getRight(), Each.map(shown, column -> column - leftWidth));
     int id = correlate.getCorrelationId().getId();
-    Piece whole = applied(kind, left, right, id).filtered(above);
+    SortedSet<Integer> read = ExpressionTree.withColumns(needed, above);
+    if (first != null) {
+      read = ExpressionTree.withColumns(read, Each.map(first.keys(), FirstRows.Key::value));
+    }
+    Piece whole = applied(kind, left, right, id, read).filtered(above);
     if (first == null) {
       return whole;
     }
@@ -389,7 +393,7 @@ public final class JoinTranslator {
         && choice.isOpen()) {
       Piece ordered =
           translator.complete(correlate.getLeft(), leftOwn, choice.goalFor(order, left.rows()));
-      choice.offer(applied(kind, ordered, right, id).filtered(above), order.keys().size());
+      choice.offer(applied(kind, ordered, right, id, read).filtered(above), order.keys().size());
     }
     return choice.best();
   }
@@ -412,14 +416,23 @@ public final class JoinTranslator {
   }
 
   /// @param left has all its columns, in the order in which the right side refers to them
-  private static Piece applied(JoinKind kind, Piece left, Piece right, int id) {
+  /// @param read the columns that are read above the join
+  private static Piece applied(JoinKind kind, Piece left, Piece right, int id, Set<Integer> read) {
     int width = left.width() + (kind.outputsBothSides() ? right.positions().length : 0);
     Piece shape =
         kind.outputsBothSides()
             ? JoinBuilder.shape(kind, left.shifted(0, width), right.shifted(left.width(), width))
             : left;
     List<OutputColumn> columns = shape.plan().columns();
-    PhysicalPlan plan = new Apply(columns, left.plan(), right.plan(), kind, id, null);
-    return new Piece(plan, shape.positions(), left.rows() * Math.max(1, right.rows()));
+    int[] positions = shape.positions().clone();
+    List<Integer> unread = new ArrayList<>();
+    for (int column = 0; column < left.width() && kind.outputsBothSides(); column++) {
+      if (!read.contains(column)) {
+        unread.add(column);
+        positions[column] = Piece.ABSENT;
+      }
+    }
+    PhysicalPlan plan = new Apply(columns, left.plan(), right.plan(), kind, id, unread);
+    return new Piece(plan, positions, left.rows() * Math.max(1, right.rows()));
   }
 }

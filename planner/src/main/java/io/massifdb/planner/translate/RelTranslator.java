@@ -163,8 +163,7 @@ final class RelTranslator implements JoinInput.Translator {
             row.filtered(conditions).plan(),
             input.plan(),
             JoinKind.INNER,
-            unread,
-            null);
+            unread);
     return new Piece(plan, input.positions(), input.rows());
   }
 

@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
 /// Decides how often, and in which direction, a [TtlPass] goes through its table.
 ///
 /// Where a table references itself, a deleted row may free one that the pass has had to leave. The
-/// pass then turns round. So two sweeps suffice if all children lie behind their parents, and any
-/// tree needs at most one for each level. No row is remembered from one sweep to the next.
+/// pass tries such a parent at once if it lies in the same leaf. It then turns round, for the
+/// parents in other leaves and to count what is left. No row is remembered from one sweep to the
+/// next.
 final class Sweeps {
   /// For each leaf, the index entry behind its expired rows, at which a backward sweep begins.
   private final Map<Long, Key> ends = new TreeMap<>();
@@ -50,6 +51,10 @@ final class Sweeps {
 
   void noteReferencedRow() {
     metReferencedRow = true;
+  }
+
+  boolean hasMetReferencedRow() {
+    return metReferencedRow;
   }
 
   void noteDeleted(long rows) {

@@ -25,6 +25,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.DoubleConsumer;
 import org.jspecify.annotations.Nullable;
@@ -202,15 +204,35 @@ final class TtlPass implements AutoCloseable {
     }
   }
 
-  /// Returns false if the table was locked or has changed before all rows were tried.
+  /// Deletes the rows, and then the parents that this has freed, level by level. Returns false if
+  /// the table was locked or has changed before all rows were tried.
   private boolean deleteAll(List<Key> keys) {
+    SortedSet<Key> parents = new TreeSet<>();
+    boolean triedAll = deleteInBatches(keys, parents);
+    // A parent that stays is counted when a sweep meets it.
+    TtlPosition counted = position;
+    int locked = lockedKeys.size();
+    while (triedAll && !parents.isEmpty()) {
+      List<Key> level = List.copyOf(parents);
+      parents.clear();
+      triedAll = deleteInBatches(level, parents);
+    }
+    position = counted;
+    lockedKeys.subList(locked, lockedKeys.size()).clear();
+    return triedAll;
+  }
+
+  /// @param parents receives the parents of deleted rows, once a row has been found to be
+  ///   referenced
+  private boolean deleteInBatches(List<Key> keys, Set<Key> parents) {
     for (int from = 0; from < keys.size(); ) {
       TableDescriptor table = table();
       RowTtl ttl = requireNonNull(table.ttl());
       batchSize = Math.min(batchSize, withinRate(ttl.deleteBatchSize(), ttl.deleteRateLimit()));
       List<Key> batch = keys.subList(from, Math.min(keys.size(), from + batchSize));
       long began = services.clock().monotonicNanos();
-      switch (session.run(table, catalog, it -> it.delete(target(table), batch))) {
+      switch (session.run(
+          table, catalog, it -> it.delete(target(table), batch, sweeps.hasMetReferencedRow()))) {
         case ExpiredRows.Outcome.Postponed _ -> {
           return false;
         }
@@ -220,6 +242,7 @@ final class TtlPass implements AutoCloseable {
           batchSize = slow ? Math.max(1, batch.size() / 2) : batchSize * 2;
           from += batch.size();
           count(done, table);
+          parents.addAll(done.parents());
         }
         case ExpiredRows.Outcome.Failed(SqlException error) -> {
           if (NODE_TROUBLE.contains(error.state().code())) {

@@ -47,6 +47,10 @@ public final class ApplyOperator implements OnDemandOperator {
   private final @Nullable Trials trials;
 
   private Batch rows = new Batch(0);
+
+  /// The columns of [#rows] as the joined rows get them.
+  private Vector[] shown = {};
+
   private int next;
 
   /// The results of the rows from `groupStart` to `groupEnd`, as far as trials have found them.
@@ -77,9 +81,6 @@ public final class ApplyOperator implements OnDemandOperator {
       DataAccess data,
       BiFunction<DataAccess, ScopedEvaluation, Operator> copies,
       ExecutionContext context) {
-    if (plan.condition() != null) {
-      throw new AssertionError("conditions stand above or within: " + plan);
-    }
     this.plan = plan;
     this.left = new InputGroups(left, plan.left().types());
     this.right = right;
@@ -128,10 +129,23 @@ public final class ApplyOperator implements OnDemandOperator {
               trials == null || context.isRowByRow(plan.left()) ? 1 : Math.min(groupRows, wanted),
               wanted);
       rows = batch == null ? new Batch(0) : batch;
+      shown = batch == null ? rows.columns() : withoutUnread(batch);
       next = 0;
       groupEnd = 0;
     }
     return next < rows.size();
+  }
+
+  private Vector[] withoutUnread(Batch batch) {
+    Vector[] columns = batch.columns().clone();
+    for (int column : plan.unread()) {
+      Vector nulls = Vector.create(types.get(column), batch.rowCount());
+      nulls.appendNull();
+      nulls.resize(batch.rowCount());
+      nulls.spreadFirst();
+      columns[column] = nulls;
+    }
+    return columns;
   }
 
   private void beginGroup() {
@@ -231,15 +245,15 @@ public final class ApplyOperator implements OnDemandOperator {
 
   private void finish(int leftRow, boolean matched, BatchBuilder builder) {
     if (plan.kind() == JoinKind.LEFT && !matched) {
-      builder.append(rows.columns(), leftRow, noRight, -1);
+      builder.append(shown, leftRow, noRight, -1);
     } else if (!plan.kind().outputsBothSides() && matched == (plan.kind() == JoinKind.SEMI)) {
-      builder.append(rows.columns(), leftRow);
+      builder.append(shown, leftRow);
     }
   }
 
   private boolean repeat(Result result, int leftRow, BatchBuilder builder) {
     for (int row = result.start(); row < result.end() && plan.kind().outputsBothSides(); row++) {
-      builder.append(rows.columns(), leftRow, known.columns(), row);
+      builder.append(shown, leftRow, known.columns(), row);
     }
     return result.start() < result.end();
   }
@@ -254,7 +268,7 @@ public final class ApplyOperator implements OnDemandOperator {
       current.keeps = current.keeps && known.add(needed(found));
       if (plan.kind().outputsBothSides()) {
         for (int i = 0; i < found.size(); i++) {
-          builder.append(rows.columns(), current.leftRow, found.columns(), found.row(i));
+          builder.append(shown, current.leftRow, found.columns(), found.row(i));
         }
         return;
       }
@@ -281,6 +295,7 @@ public final class ApplyOperator implements OnDemandOperator {
 
   private void forget() {
     rows = new Batch(0);
+    shown = rows.columns();
     next = 0;
     groupEnd = 0;
     known.clear();

@@ -24,6 +24,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Makes key spans from a template, once the parameters are known.
 public final class SpanEncoder {
+  /// A list of at most this many values is combined with one of any length, as tenants are with
+  /// ids.
+  private static final int FACTOR_MAX = 16;
+
   private final IndexLayout index;
   private final EvaluationContext context;
 
@@ -59,7 +63,7 @@ public final class SpanEncoder {
     int pointColumns = ranged ? columns.size() - 1 : columns.size();
     for (List<@Nullable Object> prefix : combinations(columns.subList(0, pointColumns))) {
       KeySpan span =
-          columns.getLast() instanceof ColumnSpan.Range range
+          prefix.size() == pointColumns && columns.getLast() instanceof ColumnSpan.Range range
               ? rangeSpan(prefix, range)
               : pointSpan(prefix);
       if (span != null) {
@@ -97,11 +101,20 @@ public final class SpanEncoder {
     return values.size() == columns.size() ? List.of(index.keyOf(values)) : List.of();
   }
 
+  /// The combinations lack the last columns if the branch is cut ([SpanTemplate#mayBeCut]).
   private List<List<@Nullable Object>> combinations(List<ColumnSpan> columns) {
     List<List<@Nullable Object>> found = new ArrayList<>();
     found.add(List.of());
     for (int i = 0; i < columns.size(); i++) {
       List<@Nullable Object> values = values(columns.get(i), index.keyColumns().get(i).type());
+      if (SpanTemplate.mayBeCut(columns.subList(0, i + 1))) {
+        found = found.stream().distinct().toList();
+        values = values.stream().distinct().toList();
+        if (Math.min(found.size(), values.size()) > FACTOR_MAX
+            && (long) found.size() * values.size() > SpanTemplate.COMBINATIONS_MAX) {
+          break;
+        }
+      }
       List<List<@Nullable Object>> longer = new ArrayList<>(found.size() * values.size());
       for (List<@Nullable Object> prefix : found) {
         for (Object value : values) {

@@ -40,8 +40,9 @@ public final class SortOperator implements Operator {
 
   /// Returns the store's row numbers in sorted order.
   public static int[] order(RowStore rows, RowOrder rowOrder, ExecutionContext context) {
-    // The numbers and the merge's copy of them.
-    long bytes = rows.size() * 8L;
+    long[] heads = rowOrder.heads(rows.columns(), rows.size());
+    // The numbers, the merge's copy of them, and the heads.
+    long bytes = (rows.size() + (long) heads.length) * 8;
     context.memory().reserve(bytes);
     int[] numbers = new int[rows.size()];
     Arrays.setAll(numbers, i -> i);
@@ -51,7 +52,9 @@ public final class SortOperator implements Operator {
           if ((a + b) % COMPARISONS_PER_CHECK == 0) {
             context.evaluation().checkCancelled();
           }
-          return rowOrder.compare(rows.columns(), a, rows.columns(), b);
+          return heads.length > 0 && heads[a] != heads[b]
+              ? Long.compareUnsigned(heads[a], heads[b])
+              : rowOrder.compare(rows.columns(), a, rows.columns(), b);
         });
     context.memory().release(bytes);
     return numbers;

@@ -51,10 +51,6 @@ final class WindowFrames {
     return value instanceof Number number ? Math.min(number.longValue(), Integer.MAX_VALUE) : 0;
   }
 
-  boolean startsAtPartition() {
-    return frame.start().kind() == WindowFrame.Kind.UNBOUNDED_PRECEDING;
-  }
-
   boolean hasExclusion() {
     return frame.exclude() != WindowFrame.Exclude.NO_OTHERS;
   }

@@ -8,6 +8,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Accumulator;
 import io.massifdb.planner.plan.WindowCall;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// One window function over one partition.
@@ -107,8 +108,13 @@ final class WindowFunction {
   }
 
   private @Nullable Object nth(int row, long number) {
+    int start = frames.start(row);
+    int end = frames.end(row);
+    if (!frames.hasExclusion()) {
+      return number <= end - start ? argument(0, start + (int) number - 1) : null;
+    }
     long left = number;
-    for (int other = frames.start(row); other < frames.end(row); other++) {
+    for (int other = start; other < end; other++) {
       if (!frames.isExcluded(row, other) && --left == 0) {
         return argument(0, other);
       }
@@ -130,31 +136,30 @@ final class WindowFunction {
       throw new AssertionError("no aggregate: " + function);
     }
     List<SqlType> types = call.arguments().stream().map(partition::type).toList();
-    boolean growing = frames.startsAtPartition() && !frames.hasExclusion();
-    Accumulator accumulator = implementation.create(types, call.type(), context);
-    accumulator.ensureGroups(1);
-    int added = 0;
+    Supplier<Accumulator> empty =
+        () -> {
+          Accumulator accumulator = implementation.create(types, call.type(), context);
+          accumulator.ensureGroups(1);
+          return accumulator;
+        };
+    MovingAggregate moving = new MovingAggregate(empty, this::add, function.isMergeable());
     for (int row = 0; row < values.length; row++) {
       context.checkCancelled();
-      int end = frames.end(row);
-      if (growing) {
-        // The frame only grows from row to row: one accumulator serves all.
-        boolean same = row > 0 && added >= end;
-        for (; added < end; added++) {
-          add(accumulator, added);
-        }
-        values[row] = same ? values[row - 1] : accumulator.result(0);
-        continue;
-      }
-      Accumulator own = implementation.create(types, call.type(), context);
-      own.ensureGroups(1);
-      for (int other = frames.start(row); other < end; other++) {
-        if (!frames.isExcluded(row, other)) {
-          add(own, other);
-        }
-      }
-      values[row] = own.result(0);
+      values[row] =
+          frames.hasExclusion()
+              ? withoutExcluded(row, empty.get())
+              : moving.over(frames.start(row), frames.end(row));
     }
+  }
+
+  private @Nullable Object withoutExcluded(int row, Accumulator accumulator) {
+    int end = frames.end(row);
+    for (int other = frames.start(row); other < end; other++) {
+      if (!frames.isExcluded(row, other)) {
+        add(accumulator, other);
+      }
+    }
+    return accumulator.result(0);
   }
 
   private void add(Accumulator accumulator, int row) {

@@ -2,6 +2,7 @@ package io.massifdb.expression.function.format;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.RecentTexts;
 import io.massifdb.expression.datetime.TemplateTexts;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -43,6 +44,8 @@ final class NumberPattern {
       Pattern.compile(
           "EEEE|FM|MI|PL|PR|RN|SG|SP|TH|eeee|fm|mi|pl|pr|rn|sg|sp|th|[09.,BCDGLSVbcdglsv]");
 
+  private static final RecentTexts<NumberPattern> RECENT = new RecentTexts<>(NumberPattern::new);
+
   private final List<Element> elements = new ArrayList<>();
   private final Set<Kind> kinds = EnumSet.noneOf(Kind.class);
   private int wholeDigits;
@@ -52,7 +55,11 @@ final class NumberPattern {
   private int zerosEnd;
   private int digitsBeforeSign = -1;
 
-  NumberPattern(String template) {
+  static NumberPattern of(String template) {
+    return RECENT.get(template);
+  }
+
+  private NumberPattern(String template) {
     TemplateTexts.requireLength(template);
     Matcher keyword = KEYWORD.matcher(template);
     int at = 0;

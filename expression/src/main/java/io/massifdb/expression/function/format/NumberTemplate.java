@@ -76,11 +76,11 @@ final class NumberTemplate {
 
   /// PostgreSQL prints the exponent form of an `integer` through a float, so a half rounds to even.
   static String formatInt4(long value, String template) {
-    return format(BigDecimal.valueOf(value), new NumberPattern(template), RoundingMode.HALF_EVEN);
+    return format(BigDecimal.valueOf(value), NumberPattern.of(template), RoundingMode.HALF_EVEN);
   }
 
   static String format(Numeric value, String template) {
-    NumberPattern pattern = new NumberPattern(template);
+    NumberPattern pattern = NumberPattern.of(template);
     if (value.isFinite()) {
       return format(value.value(), pattern, RoundingMode.HALF_UP);
     }
@@ -96,7 +96,7 @@ final class NumberTemplate {
   ///
   /// @param digitsMax 6 for real, 15 for double precision
   static String format(double value, int digitsMax, String template) {
-    NumberPattern pattern = new NumberPattern(template);
+    NumberPattern pattern = NumberPattern.of(template);
     double product = value * Math.pow(10, pattern.shift());
     double shifted = digitsMax == 6 ? (float) product : product;
     if (!Double.isFinite(shifted)) {

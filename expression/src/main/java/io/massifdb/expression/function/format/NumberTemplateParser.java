@@ -31,7 +31,7 @@ final class NumberTemplateParser {
 
   private NumberTemplateParser(String text, String template) {
     this.text = text.codePoints().toArray();
-    this.pattern = new NumberPattern(template);
+    this.pattern = NumberPattern.of(template);
   }
 
   static @Nullable Numeric parse(String text, String template) {

@@ -104,22 +104,12 @@ public final class JsonAccess {
     return current;
   }
 
-  /// If the name occurs more than once, the last field wins.
   private static @Nullable String field(String json, String name) {
-    if (JsonParts.isObject(json)) {
-      for (JsonParts.Part part : JsonParts.of(json).reversed()) {
-        if (part.name().equals(name)) {
-          return part.json();
-        }
-      }
-    }
-    return null;
+    return JsonParts.isObject(json) ? JsonIndex.of(json).field(name) : null;
   }
 
   private static @Nullable String element(String json, int index) {
-    List<JsonParts.Part> parts = JsonParts.isArray(json) ? JsonParts.of(json) : List.of();
-    int place = index < 0 ? parts.size() + index : index;
-    return place >= 0 && place < parts.size() ? parts.get(place).json() : null;
+    return JsonParts.isArray(json) ? JsonIndex.of(json).element(index) : null;
   }
 
   /// PostgreSQL stores a scalar jsonb as a one-element array, which `->` exposes.

@@ -17,6 +17,7 @@ import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.sqlengine.execution.PlanExecutor;
@@ -74,7 +75,9 @@ public final class ExpiredRows {
   public sealed interface Outcome {
     /// @param kept the expired rows that a policy hides or that a trigger keeps
     /// @param locked the expired rows that other transactions hold
-    record Done(long deleted, List<Key> kept, List<Key> locked) implements Outcome {}
+    /// @param parents the rows of the same leaf that the deleted ones referred to, if asked for
+    record Done(long deleted, List<Key> kept, List<Key> locked, List<Key> parents)
+        implements Outcome {}
 
     /// One of the rows has caused the error, and none is deleted.
     record Failed(SqlException error) implements Outcome {}
@@ -131,9 +134,10 @@ public final class ExpiredRows {
   ///
   /// @throws SqlException if the cause of an error is not among the rows, as with a missing
   ///   privilege
-  public Outcome delete(Target target, List<Key> keys) {
+  public Outcome delete(Target target, List<Key> keys, boolean findsParents) {
     try {
-      return transact("DELETE FROM " + target.shown(), () -> deleteExpired(target, keys));
+      return transact(
+          "DELETE FROM " + target.shown(), () -> deleteExpired(target, keys, findsParents));
     } catch (SqlException e) {
       if (reachedRows) {
         return new Outcome.Failed(e);
@@ -145,7 +149,7 @@ public final class ExpiredRows {
     }
   }
 
-  private Outcome deleteExpired(Target target, List<Key> keys) {
+  private Outcome deleteExpired(Target target, List<Key> keys, boolean findsParents) {
     Plans current = locked(target, LockMode.ROW_EXCLUSIVE);
     if (current == null || !current.scan.stores(keys.getFirst())) {
       return new Outcome.Postponed();
@@ -173,13 +177,20 @@ public final class ExpiredRows {
             .filter(i -> rows.get(i) == null)
             .mapToObj(keys::get)
             .toList();
+    List<KeyValue> children =
+        IntStream.range(0, findsParents ? keys.size() : 0)
+            .filter(i -> expired.containsKey(keys.get(i)))
+            .mapToObj(i -> new KeyValue(keys.get(i), requireNonNull(rows.get(i))))
+            .toList();
+    List<Key> parents = current.parents.of(children, open);
     long deleted = expired.isEmpty() ? 0 : delete.run(List.copyOf(expired.values()));
     return new Outcome.Done(
         deleted,
         deleted == expired.size()
             ? List.of()
             : stillExpired(current.scan, expired.keySet(), target),
-        stillExpired(current.scan, absent, target));
+        stillExpired(current.scan, absent, target),
+        deleted == 0 ? List.of() : parents);
   }
 
   /// A change of the TTL blocks no writer. But a transaction that has read the descriptor cannot
@@ -297,6 +308,7 @@ public final class ExpiredRows {
     final List<Long> lineage;
     final String searchPath;
     final ExpiryScan scan;
+    final ParentRows parents;
     private @Nullable KeyedDelete delete;
 
     Plans(TableDescriptor table, TableDescriptor leaf, CatalogSnapshot catalog) {
@@ -315,6 +327,7 @@ public final class ExpiredRows {
       this.lineage = Each.map(PartitionTree.lineage(catalog, leaf), TableDescriptor::id);
       this.searchPath = SafeSearchPath.of(usualPath, table, owner);
       this.scan = new ExpiryScan(leaf, sql, planner.expiration(sql, leaf, catalog));
+      this.parents = new ParentRows(leaf, lineage, catalog);
     }
 
     /// Most jobs find nothing to delete, and then plan nothing.

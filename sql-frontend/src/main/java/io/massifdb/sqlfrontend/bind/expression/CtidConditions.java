@@ -4,20 +4,26 @@ import com.google.common.collect.ImmutableList;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.system.RowAddress;
+import io.massifdb.expression.registry.FunctionLibrary;
+import io.massifdb.expression.registry.ResolvedFunction;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.Operators;
 import io.massifdb.sqlfrontend.algebra.QuantifiedOperator;
 import io.massifdb.sqlfrontend.algebra.ResolvedOperator;
+import io.massifdb.sqlfrontend.algebra.TableFunctionOperator;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.ExpressionSummary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.AggregateCall;
 import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalProject;
+import org.apache.calcite.rel.logical.LogicalTableFunctionScan;
+import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexSubQuery;
@@ -144,6 +150,11 @@ final class CtidConditions {
     if (!Each.all(tids, CtidConditions::isRepeatable)) {
       return original;
     }
+    if (isJoined(ctid, tids)) {
+      SqlType type = SqlType.array(RowAddress.TYPE);
+      RexNode array = binding.call(type, false, SqlStdOperatorTable.ARRAY_VALUE_CONSTRUCTOR, tids);
+      return in(original.getOperands().subList(0, 1), elements(array), original);
+    }
     List<RexNode> tests = new ArrayList<>();
     for (int i = 0; i < ctid.key.size(); i++) {
       List<RexNode> operands = new ArrayList<>(List.of(ctid.key.get(i)));
@@ -162,12 +173,33 @@ final class CtidConditions {
     if (!isRepeatable(array)) {
       return original;
     }
+    if (isJoined(ctid, List.of(array))) {
+      return in(original.getOperands().subList(0, 1), elements(array), original);
+    }
     List<RexNode> tests = new ArrayList<>();
     for (int i = 0; i < ctid.key.size(); i++) {
       RexNode values = call(ctid.address.parts(i), array);
       tests.add(original.clone(original.getType(), List.of(ctid.key.get(i), values)));
     }
     return narrowed(tests, original);
+  }
+
+  /// Whether a list is joined as rows. A list for each of several key columns would stand for all
+  /// their combinations.
+  private static boolean isJoined(Ctid ctid, List<RexNode> values) {
+    return ctid.key.size() > 1 && Each.all(values, it -> ExpressionSummary.of(it).isClosed());
+  }
+
+  private RelNode elements(RexNode array) {
+    ResolvedFunction unnest =
+        FunctionLibrary.resolveOrThrow("unnest", List.of(SqlType.array(RowAddress.TYPE)));
+    RexNode call =
+        binding.call(
+            RowAddress.TYPE, true, new TableFunctionOperator(unnest, false), List.of(array));
+    RelDataType row = binding.types().builder().add("tid", call.getType()).build();
+    RelOptCluster cluster = binding.cluster();
+    return new LogicalTableFunctionScan(
+        cluster, cluster.traitSet(), List.of(), call, null, row, null);
   }
 
   /// The original still compares the stamp, and excludes mixtures of the listed keys.
